@@ -36,6 +36,7 @@ record LabOpening(LabOptions options, PrintWriter out, PrintWriter err) {
     if (!Display.isAnnounced()) {
       return withoutDisplay();
     }
+    Display.chooseRenderer();
     var revoke =
         Stop.gracefully(
             () -> {
