@@ -259,42 +259,23 @@ public final class PixelSurface implements Surface {
 
   private void cover(int index, int premultiplied) {
     isTouched = true;
-    var below = pixels[index];
-    var keep = 255 - (premultiplied >>> 24);
-    pixels[index] =
-        premultiplied
-            + (divide((below >>> 24) * keep) << 24
-                | divide((below >> 16 & 0xFF) * keep) << 16
-                | divide((below >> 8 & 0xFF) * keep) << 8
-                | divide((below & 0xFF) * keep));
+    pixels[index] = premultiplied + scaled(pixels[index], 255 - (premultiplied >>> 24));
   }
 
   private void blend(int index, int argb, double coverage) {
-    if (coverage <= 0) {
-      return;
+    int alpha = coverage >= 1 ? argb >>> 24 : (int) ((argb >>> 24) * coverage + 0.5);
+    if (alpha > 0) {
+      cover(index, scaled(argb | 0xFF000000, alpha));
     }
-    var alpha = (int) ((argb >>> 24) * Math.min(1, coverage) + 0.5);
-    if (alpha == 0) {
-      return;
-    }
-    isTouched = true;
-    if (alpha == 255) {
-      pixels[index] = argb;
-      return;
-    }
-    var below = pixels[index];
-    var keep = 255 - alpha;
-    var a = alpha + divide((below >>> 24) * keep);
-    var r = divide((argb >> 16 & 0xFF) * alpha) + divide((below >> 16 & 0xFF) * keep);
-    var g = divide((argb >> 8 & 0xFF) * alpha) + divide((below >> 8 & 0xFF) * keep);
-    var b = divide((argb & 0xFF) * alpha) + divide((below & 0xFF) * keep);
-    pixels[index] =
-        Math.min(255, a) << 24 | Math.min(a, r) << 16 | Math.min(a, g) << 8 | Math.min(a, b);
   }
 
-  /// A product of two bytes, divided by 255 and rounded.
-  private static int divide(int product) {
-    return (product + 128 + (product + 128 >> 8)) >> 8;
+  /// Each of four bytes times a part of 255, rounded; two of them by one multiplication (Blinn:
+  /// Three wrongs make a right, 1995).
+  private static int scaled(int argb, int part) {
+    int even = (argb & 0xFF00FF) * part + 0x800080;
+    int odd = (argb >>> 8 & 0xFF00FF) * part + 0x800080;
+    return (even + (even >>> 8 & 0xFF00FF)) >>> 8 & 0xFF00FF
+        | (odd + (odd >>> 8 & 0xFF00FF)) & 0xFF00FF00;
   }
 
   private static double square(double value) {

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /// Where the cards stand: laid out anew when something that matters is new, on their way there, and
 /// as near as somebody looks. Application thread only.
 final class CardPlaces {
+  /// Cards that fade in are never quite away.
+  private static final double FAINTEST = 0.25;
+
   private final LabViewModel model;
   private final Lens lens;
   private final CardTravel travel = new CardTravel();
@@ -45,8 +48,7 @@ final class CardPlaces {
   CardPlan at(ShownMoment now, TextSize text) {
     var snapshot = now.snapshot();
     layOut(snapshot, text);
-    var isAtOnce =
-        model.appearance().reducedMotionProperty().get() || now.isJump() || !now.isLive();
+    var isAtOnce = now.isJump() || !now.isLive();
     var standing =
         travel.toward(
             whole,
@@ -60,7 +62,16 @@ final class CardPlaces {
       nearness = wanted;
       metrics = zoom == 1 ? whole.metrics() : Magnifier.metrics(whole, zoom, ground, text);
     }
-    return Magnifier.seen(standing, metrics, zoom, ground);
+    return Magnifier.seen(isMotionReduced() ? whole : standing, metrics, zoom, ground);
+  }
+
+  /// Of the cards: where they may not travel, they fade in at their new places.
+  double opacity() {
+    return isMotionReduced() ? FAINTEST + (1 - FAINTEST) * travel.progress() : 1;
+  }
+
+  private boolean isMotionReduced() {
+    return model.appearance().reducedMotionProperty().get();
   }
 
   private void layOut(ClusterSnapshot snapshot, TextSize text) {

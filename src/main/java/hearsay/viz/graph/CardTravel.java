@@ -20,6 +20,7 @@ final class CardTravel {
   private @Nullable CardPlan shown;
   private Object occasion = "";
   private long sinceNanos;
+  private double part = 1;
 
   /// Where cards stand now.
   ///
@@ -31,7 +32,7 @@ final class CardTravel {
       sinceNanos = nanos;
     }
     occasion = next;
-    var part = (double) (nanos - sinceNanos) / DURATION_NANOS;
+    part = (double) (nanos - sinceNanos) / DURATION_NANOS;
     var start = from;
     if (start == null || isAtOnce || part >= 1 || wanted.boxes().size() > MAX_TRAVELLERS) {
       from = null;
@@ -41,6 +42,11 @@ final class CardTravel {
       shown = between(start, wanted, 1 - Math.pow(1 - Math.max(0, part), 3));
     }
     return shown;
+  }
+
+  /// How much of the time that the way takes has passed, 0 to 1; 1 where nothing travels.
+  double progress() {
+    return isUnderWay() ? Math.max(0, part) : 1;
   }
 
   boolean isUnderWay() {

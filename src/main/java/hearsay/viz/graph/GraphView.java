@@ -170,6 +170,9 @@ public final class GraphView extends Region {
     }
     marks.add(showing.before(), fresh);
     var isServerChanged = server.pulsed(showing);
+    if (getWidth() == 0) {
+      return; // the first layout plans all, and knows for how much room
+    }
     var isStale =
         // Who heard whom at the server's may have changed as well.
         (showing.isJump() && (server.isVisible() || PlanChanges.areBetween(before, next)))
@@ -231,6 +234,7 @@ public final class GraphView extends Region {
     sights.show(snapshot, plan, places.whole(), free, palette(), outputScale());
     setClip(lens.frame(new Box(0, 0, getWidth(), getHeight())));
     cards.setClip(lens.frame(area));
+    cards.setOpacity(places.opacity());
     // The server's ways lead out of the area.
     pixels.setClip(server.isVisible() ? null : lens.frame(area));
     server.connect(plan);
