@@ -1,4 +1,5 @@
 import hearsay.cli.HelpTexts;
+import hearsay.cli.RootCommand;
 import hearsay.text.Language;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,9 +10,9 @@ import picocli.CommandLine;
 
 /// Writes what `man` and the shell know of the program, made from its commands, into a directory
 /// `share`. Run by the build of the packaged program.
-void main(String[] args) throws IOException, ClassNotFoundException {
+void main(String[] args) throws IOException {
   var share = Path.of(args[0]);
-  var hearsay = new CommandLine(Class.forName("hearsay.cli.RootCommand"));
+  var hearsay = RootCommand.commandLine();
   hearsay.setResourceBundle(new HelpTexts());
   write(
       share.resolve("bash-completion/completions/hearsay"), AutoComplete.bash("hearsay", hearsay));

@@ -2,6 +2,7 @@ package hearsay.cli;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -18,22 +19,23 @@ import picocli.CommandLine.Spec;
     name = "hearsay",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    scope = CommandLine.ScopeType.INHERIT,
-    subcommands = {
-      TrainCommand.class,
-      LabCommand.class,
-      JoinCommand.class,
-      TourCommand.class,
-      ExportCommand.class,
-      LessonCommand.class,
-      SimulateCommand.class,
-      NodeCommand.class,
-      DiscoveryCommand.class,
-      CheckNodeCommand.class,
-      TlsCommand.class,
-      MaelstromCommand.class
-    })
-final class RootCommand implements Callable<Integer> {
+    scope = CommandLine.ScopeType.INHERIT)
+public final class RootCommand implements Callable<Integer> {
+  private static final List<Class<?>> COMMANDS =
+      List.of(
+          TrainCommand.class,
+          LabCommand.class,
+          JoinCommand.class,
+          TourCommand.class,
+          ExportCommand.class,
+          LessonCommand.class,
+          SimulateCommand.class,
+          NodeCommand.class,
+          DiscoveryCommand.class,
+          CheckNodeCommand.class,
+          TlsCommand.class,
+          MaelstromCommand.class);
+
   @Spec private CommandSpec spec;
 
   /// Read by [SpokenArgument] before this is; here it is only for the help.
@@ -46,7 +48,14 @@ final class RootCommand implements Callable<Integer> {
 
   /// Runs one command line: results go to `out`, the one line about a failure to `err`.
   static int execute(PrintWriter out, PrintWriter err, String... args) {
-    return commandLine()
+    // To read the options of all commands takes longer than a node needs to start.
+    var named =
+        COMMANDS.stream()
+            .filter(
+                command ->
+                    args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0]))
+            .toList();
+    return commandLine(named.isEmpty() ? COMMANDS : named)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setOut(out)
         .setErr(err)
@@ -55,9 +64,16 @@ final class RootCommand implements Callable<Integer> {
         .execute(args);
   }
 
-  /// All commands, whose help is in the language that is spoken.
-  static CommandLine commandLine() {
-    return new CommandLine(new RootCommand()).setHelpFactory(RootCommand::help);
+  /// All commands, whose help is in the language that is spoken. Public for the build, which makes
+  /// a manual of them.
+  public static CommandLine commandLine() {
+    return commandLine(COMMANDS);
+  }
+
+  private static CommandLine commandLine(List<Class<?>> commands) {
+    var root = new CommandLine(new RootCommand());
+    commands.forEach(root::addSubcommand);
+    return root.setHelpFactory(RootCommand::help);
   }
 
   /// Reads its texts only now: a server that starts does not wait for them.
