@@ -18,6 +18,12 @@ final class Crowd implements Benchmark {
         millis(name + "started", run.millisTo("started") - run.millisTo("starting")),
         millis(name + "first on all", run.millisTo("met") - run.millisTo("started")),
         millis(name + "second on all", run.millisTo("again") - run.millisTo("met")),
+        Figure.of(
+            name + "one of each on all",
+            Journalling.ON,
+            Unit.MILLIS,
+            new Budget.AtMost(10_000),
+            run.millisTo("all") - run.millisTo("again")),
         Figure.of(name + "heap", Journalling.ON, Unit.MEBIBYTES, Budget.NONE, run.value("heap")),
         Footprint.resident(
             name + "resident",

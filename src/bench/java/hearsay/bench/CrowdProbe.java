@@ -5,7 +5,8 @@ import hearsay.crdt.CounterRule;
 import hearsay.journal.event.Topology;
 import java.io.IOException;
 
-/// A thousand real nodes with a few links each, until one operation is visible on all of them.
+/// A thousand real nodes with a few links each, until one operation is visible on all of them, and
+/// then one of each.
 final class CrowdProbe implements Probe {
   private static final int SEED = 1;
 
@@ -27,6 +28,11 @@ final class CrowdProbe implements Probe {
       mesh.increment(mesh.size() - 1);
       mesh.awaitAll(2);
       marks.mark("again");
+      for (var node = 0; node < mesh.size(); node++) {
+        mesh.increment(node);
+      }
+      mesh.awaitAll(2L + mesh.size());
+      marks.mark("all");
       Footprint.now().mark(marks);
     }
   }

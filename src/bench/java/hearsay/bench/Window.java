@@ -8,7 +8,7 @@ import java.util.List;
 /// a display and with the software renderer, so that every machine can be asked.
 final class Window implements Benchmark {
   private static final int FEW = 5;
-  private static final List<Integer> MANY = List.of(60, 150);
+  private static final List<Integer> MANY = List.of(60, 150, 1_000);
 
   static List<Probe> probes() {
     var probes = new ArrayList<Probe>(List.of(new WindowProbe(FEW)));

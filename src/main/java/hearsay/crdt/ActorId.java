@@ -2,6 +2,7 @@ package hearsay.crdt;
 
 import static hearsay.contract.Contract.require;
 
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// One incarnation of one node, the unit that owns a counter entry.
@@ -18,9 +19,32 @@ public record ActorId(String name, long incarnation) implements Comparable<Actor
   /// begin alike, and a state is searched by them.
   private static final int STRIDE = 16;
 
+  /// So far [#search] looks for the very object: a few lines of a processor's cache.
+  private static final int NEAR = 32;
+
   public ActorId {
     int bytes = utf8Length(name);
     require(bytes >= 1 && bytes <= MAX_NAME_BYTES, "an actor's name takes 1 to 255 bytes in UTF-8");
+  }
+
+  /// The index of this actor among ascending ones, at or after `from`, or the complement of where
+  /// it would stand. Cheapest for who walks through two such rows side by side: mostly the very
+  /// same object comes soon, and no name has to be read.
+  public int search(ActorId[] ascending, int from) {
+    int end = Math.min(ascending.length, from + NEAR);
+    for (int i = from; i < end; i++) {
+      if (ascending[i] == this) {
+        return i;
+      }
+    }
+    int order = from < end ? compareTo(ascending[from]) : -1;
+    if (order <= 0) {
+      return order == 0 ? from : ~from;
+    }
+    boolean isNear = end == ascending.length || compareTo(ascending[end]) < 0;
+    return isNear
+        ? Arrays.binarySearch(ascending, from + 1, end, this)
+        : Arrays.binarySearch(ascending, end, ascending.length, this);
   }
 
   @Override

@@ -3,10 +3,13 @@ package hearsay.crdt;
 import static hearsay.contract.Contract.require;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
+import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// A positive-negative counter (Shapiro, Preguiça, Baquero, Zawirski: "A comprehensive study of
@@ -23,6 +26,9 @@ public final class PnCounter implements CounterState {
   /// A state with so many entries takes over the fingerprint of the one before, if that was asked
   /// for, with what has changed. A smaller one is soon read anew, and mostly nobody asks.
   private static final int MANY_ENTRIES = 64;
+
+  /// A search for one actor costs about as much as a look at so many entries.
+  private static final int SEARCH_COST = 16;
 
   private final ActorId[] actors;
   private final long[] increments;
@@ -121,7 +127,7 @@ public final class PnCounter implements CounterState {
     int next = 0;
     for (int i = 0; i < size(); i++) {
       int found = known.indexOf(actors[i], next);
-      next = found < 0 ? ~found : found;
+      next = found < 0 ? ~found : found + 1;
       boolean isKnown = found >= 0 && known.coversAt(found, this, i);
       if (isKnown && news == null) {
         news = new PnCounterBuilder(i).addAll(this, 0, i);
@@ -133,7 +139,16 @@ public final class PnCounter implements CounterState {
   }
 
   /// The entries of these actors, as far as they have one.
-  public PnCounter only(Collection<ActorId> some) {
+  public PnCounter only(Set<ActorId> some) {
+    if (some.size() > size() / SEARCH_COST) {
+      var entries = new PnCounterBuilder(some.size());
+      for (int i = 0; i < size(); i++) {
+        if (some.contains(actors[i])) {
+          entries.add(actors[i], increments[i], decrements[i]);
+        }
+      }
+      return entries.build();
+    }
     var found = new int[some.size()];
     int count = 0;
     for (var actor : some) {
@@ -148,6 +163,34 @@ public final class PnCounter implements CounterState {
       entries.addAll(this, found[i], found[i] + 1);
     }
     return entries.build();
+  }
+
+  /// The actors of this state, in order, whose tally here and whose tally in `other` pass a test.
+  public List<ActorId> actorsWhere(PnCounter other, BiPredicate<Tally, Tally> test) {
+    var passed = new ArrayList<ActorId>();
+    int next = 0;
+    for (int i = 0; i < size(); i++) {
+      int found = other.indexOf(actors[i], next);
+      next = found < 0 ? ~found : found + 1;
+      if (test.test(tallyAt(i), found < 0 ? Tally.ZERO : other.tallyAt(found))) {
+        passed.add(actors[i]);
+      }
+    }
+    return passed;
+  }
+
+  /// Those of some ascending actors that have an entry.
+  public List<ActorId> known(List<ActorId> ascending) {
+    var known = new ArrayList<ActorId>(ascending.size());
+    int next = 0;
+    for (var actor : ascending) {
+      int found = indexOf(actor, next);
+      next = found < 0 ? ~found : found + 1;
+      if (found >= 0) {
+        known.add(actor);
+      }
+    }
+    return known;
   }
 
   /// Whether merging `other` would change nothing.
@@ -288,7 +331,7 @@ public final class PnCounter implements CounterState {
     int position = found < 0 ? ~found : found;
     var before = found < 0 ? Tally.ZERO : tallyAt(found);
     var known = followedHash();
-    return new PnCounterBuilder(size() + 1)
+    return new PnCounterBuilder(found < 0 ? size() + 1 : size())
         .addAll(this, 0, position)
         .add(actor, tally.increments(), tally.decrements())
         .addAll(this, found < 0 ? position : position + 1, size())
@@ -322,13 +365,8 @@ public final class PnCounter implements CounterState {
     return missing;
   }
 
-  /// The index of an actor at or after `from`, or the complement of where it would stand. Looks at
-  /// `from` first: states that meet mostly know the same actors.
   private int indexOf(ActorId actor, int from) {
-    if (from < actors.length && actors[from].equals(actor)) {
-      return from;
-    }
-    return Arrays.binarySearch(actors, from, actors.length, actor);
+    return actor.search(actors, from);
   }
 
   /// The index behind the last actor that is not above `actor`.

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// To whom the news of an actor goes: one tree per actor, which finds its shape by itself
@@ -27,18 +28,56 @@ final class BroadcastTree {
   /// So long a request to stop may be on its way, and what was pushed before it came.
   static final long STOP_NANOS = 1_000_000_000L;
 
-  /// One actor's links at this node: those it pushes to, and the one that brings the news.
+  /// One actor's links at this node: those it pushes to, and the one that brings the news. A
+  /// thousand nodes that all count have a million of these, so that they share their lists and
+  /// differ by bits.
   private static final class Branch {
-    final List<Peer> eager;
+    /// Never changed, only replaced; at most [Long#SIZE].
+    List<Peer> links;
+
+    /// A bit for each of the links.
+    long pruned;
+
     @Nullable Peer parent;
 
-    /// Who was asked to stop, and may not have heard it yet.
-    final List<Peer> stopping = new ArrayList<>(0);
+    /// Who was asked to stop, and may not have heard it yet: see [BroadcastTree#bitOf].
+    long stopping;
 
     long stoppedNanos;
 
-    Branch(List<Peer> eager) {
-      this.eager = eager;
+    Branch(List<Peer> links) {
+      this.links = links;
+    }
+
+    List<Peer> eager() {
+      if (pruned == 0) {
+        return links;
+      }
+      var eager = new ArrayList<Peer>(links.size() - Long.bitCount(pruned));
+      for (int i = 0; i < links.size(); i++) {
+        if ((pruned & 1L << i) == 0) {
+          eager.add(links.get(i));
+        }
+      }
+      return eager;
+    }
+
+    /// Whether the peer is a new one, for whom there was room among so many.
+    boolean graft(Peer peer, int most) {
+      var eager = eager();
+      if (eager.size() >= Math.min(most, Long.SIZE) || eager.contains(peer)) {
+        return false;
+      }
+      links = Stream.concat(eager.stream(), Stream.of(peer)).toList();
+      pruned = 0;
+      return true;
+    }
+
+    /// Whether it was eager.
+    boolean prune(Peer peer) {
+      long before = pruned;
+      pruned |= bit(links.indexOf(peer));
+      return pruned != before;
     }
   }
 
@@ -46,15 +85,21 @@ final class BroadcastTree {
   private final int fanout;
   private final Map<ActorId, Branch> branches = new LinkedHashMap<>();
 
+  /// Who was asked to stop with the news of any actor; at most [Long#SIZE].
+  private final List<Peer> asked = new ArrayList<>(0);
+
+  /// The links with which the latest branch began.
+  private List<Peer> firstLinks = List.of();
+
   /// @param fanout to how many peers a branch begins where the view is not whole
   BroadcastTree(PeerView view, int fanout) {
     this.view = view;
     this.fanout = fanout;
   }
 
-  /// The peers to which news of this actor goes. Not a copy: valid until the tree changes.
+  /// The peers to which news of this actor goes.
   List<Peer> eager(ActorId actor) {
-    return branch(actor).eager;
+    return branch(actor).eager();
   }
 
   /// The peer was the first with news of this actor. It is the parent now, unless it was just asked
@@ -62,9 +107,9 @@ final class BroadcastTree {
   void taughtBy(ActorId actor, Peer peer, long nowNanos) {
     var branch = branch(actor);
     if (nowNanos - branch.stoppedNanos >= STOP_NANOS) {
-      branch.stopping.clear();
+      branch.stopping = 0;
     }
-    if (!branch.stopping.contains(peer)) {
+    if ((branch.stopping & bitOf(peer)) == 0) {
       branch.parent = peer;
     }
   }
@@ -81,41 +126,59 @@ final class BroadcastTree {
       return false;
     }
     branch.stoppedNanos = nowNanos;
-    if (!branch.stopping.contains(peer)) {
-      branch.stopping.add(peer);
-    }
+    remember(peer);
+    branch.stopping |= bitOf(peer);
     return true;
+  }
+
+  /// Beyond the bound all are forgotten: at worst a link too many is pruned, which repair grafts
+  /// back.
+  private void remember(Peer peer) {
+    if (asked.contains(peer)) {
+      return;
+    }
+    if (asked.size() == Long.SIZE) {
+      asked.clear();
+      branches.values().forEach(branch -> branch.stopping = 0);
+    }
+    asked.add(peer);
+  }
+
+  /// 0 for who was never asked to stop.
+  private long bitOf(Peer peer) {
+    return bit(asked.indexOf(peer));
+  }
+
+  private static long bit(int index) {
+    return index < 0 ? 0 : 1L << index;
   }
 
   /// The peer is asked for this actor's news again.
   void resume(ActorId actor, Peer peer) {
-    branch(actor).stopping.remove(peer);
+    branch(actor).stopping &= ~bitOf(peer);
   }
 
   /// News of this actor goes to the peer from now on. Returns whether it did not before.
   boolean graft(ActorId actor, Peer peer) {
-    var eager = branch(actor).eager;
-    return eager.size() < MAX_EAGER && !eager.contains(peer) && eager.add(peer);
+    return branch(actor).graft(peer, MAX_EAGER);
   }
 
   /// News of this actor goes to the peer no more. Returns whether it did before.
   boolean prune(ActorId actor, Peer peer) {
-    return branch(actor).eager.remove(peer);
+    return branch(actor).prune(peer);
   }
 
   /// A peer came (NeighborUp in the paper): it is pushed everything until it prunes; a node with
   /// many peers takes it only where links are lacking. Returns the actors it is now pushed.
   List<ActorId> join(Peer peer) {
     int enough = view.isWhole(peer) ? Integer.MAX_VALUE : fanout;
-    return actorsWhere(
-        branch ->
-            branch.eager.size() < enough && !branch.eager.contains(peer) && branch.eager.add(peer));
+    return actorsWhere(branch -> branch.graft(peer, enough));
   }
 
   /// Nothing can be pushed to this peer (NeighborDown in the paper). Returns the actors it was
   /// pushed.
   List<ActorId> leave(Peer peer) {
-    return actorsWhere(branch -> branch.eager.remove(peer));
+    return actorsWhere(branch -> branch.prune(peer));
   }
 
   /// Nothing is heard from this peer. Returns the actors whose news it brought; they have no parent
@@ -145,7 +208,11 @@ final class BroadcastTree {
     if (branches.size() >= MAX_ACTORS) {
       branches.remove(branches.keySet().iterator().next());
     }
-    var created = new Branch(new ArrayList<>(view.first(fanout)));
+    var first = view.first(fanout);
+    if (!first.equals(firstLinks)) {
+      firstLinks = first.stream().limit(Long.SIZE).toList();
+    }
+    var created = new Branch(firstLinks);
     branches.put(actor, created);
     return created;
   }

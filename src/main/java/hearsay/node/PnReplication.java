@@ -266,13 +266,7 @@ final class PnReplication implements Replication {
     var learned = merge(entries, from, nowNanos);
     broadcast.taught(actorsOf(learned.entries()), from, nowNanos);
     if (learned.entries().size() < entries.size()) {
-      var repeated = new ArrayList<ActorId>();
-      entries.forEach(
-          (actor, tally) -> {
-            if (before.tally(actor).covers(tally)) {
-              repeated.add(actor);
-            }
-          });
+      var repeated = entries.actorsWhere(before, (sent, had) -> had.covers(sent));
       broadcast.repeated(repeated, actor(), from, nowNanos);
     }
     return learned.handling();
@@ -280,7 +274,7 @@ final class PnReplication implements Replication {
 
   /// Only these have a tree; a stranger must not fill it with names.
   private List<ActorId> known(List<ActorId> actors) {
-    return actors.stream().filter(actor -> !state.tally(actor).equals(Tally.ZERO)).toList();
+    return state.known(actors);
   }
 
   /// Takes over what is new in what a peer sent, as far as there is room, pushes it on, and returns
@@ -321,12 +315,7 @@ final class PnReplication implements Replication {
       }
     }
     learned.forEach((actor, _) -> broadcast.spread(actor, from, nowNanos));
-    entries.forEach(
-        (actor, tally) -> {
-          if (tally.covers(state.tally(actor))) {
-            broadcast.settled(actor, from);
-          }
-        });
+    entries.actorsWhere(state, Tally::covers).forEach(actor -> broadcast.settled(actor, from));
     broadcast.flush(state, nowNanos);
     return learned;
   }

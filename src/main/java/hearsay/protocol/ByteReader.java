@@ -74,6 +74,9 @@ final class ByteReader {
     int at = advance(length);
     var text = new String(bytes, at, length, StandardCharsets.UTF_8);
     // Decoding puts U+FFFD for what it can't read, so only well-formed bytes come back.
+    if (text.indexOf('\uFFFD') < 0) {
+      return text;
+    }
     var again = text.getBytes(StandardCharsets.UTF_8);
     if (!Arrays.equals(again, 0, again.length, bytes, at, at + length)) {
       throw new MalformedFrameException(Rule.ACTOR_NAME, "an actor's name is not UTF-8");

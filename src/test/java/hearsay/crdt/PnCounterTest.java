@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import hearsay.contract.ContractViolation;
 import java.math.BigInteger;
+import java.util.List;
+import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PnCounterTest {
@@ -99,5 +102,44 @@ class PnCounterTest {
     assertThatExceptionOfType(ContractViolation.class).isThrownBy(() -> builder.add(N3, 0, 0));
     assertThatExceptionOfType(ContractViolation.class)
         .isThrownBy(() -> builder.add(N3, 0, Tally.MAX + 1));
+  }
+
+  @Test
+  void largeStatesThatAreReadSideBySideSayWhatSingleLooksDo() {
+    for (int seed = 0; seed < 200; seed++) {
+      var random = new Random(seed);
+      var actors = IntStream.range(0, 300).mapToObj(i -> new ActorId("n" + i, 1)).sorted().toList();
+      var ours = someOf(actors, random);
+      var theirs = someOf(actors, random);
+      var one = PnCounter.of(ours);
+      var other = PnCounter.of(theirs);
+      var shared = new TreeMap<>(ours);
+      shared.keySet().retainAll(theirs.keySet());
+
+      assertThat(one.only(theirs.keySet())).as("seed %d", seed).isEqualTo(PnCounter.of(shared));
+      assertThat(one.known(List.copyOf(theirs.keySet())))
+          .as("seed %d", seed)
+          .isEqualTo(List.copyOf(shared.keySet()));
+      assertThat(one.actorsWhere(other, Tally::covers))
+          .as("seed %d", seed)
+          .isEqualTo(
+              ours.keySet().stream()
+                  .filter(actor -> ours.get(actor).covers(theirs.getOrDefault(actor, Tally.ZERO)))
+                  .toList());
+    }
+  }
+
+  /// Nearly all or hardly any; some as the very same object, some as an equal one.
+  private static TreeMap<ActorId, Tally> someOf(List<ActorId> actors, Random random) {
+    var share = Math.pow(random.nextDouble(), 3);
+    var entries = new TreeMap<ActorId, Tally>();
+    for (var actor : actors) {
+      if (random.nextDouble() < share) {
+        entries.put(
+            random.nextBoolean() ? actor : new ActorId(actor.name(), 1),
+            new Tally(1 + random.nextInt(2), random.nextInt(2)));
+      }
+    }
+    return entries;
   }
 }

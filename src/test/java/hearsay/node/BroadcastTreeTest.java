@@ -162,4 +162,19 @@ class BroadcastTreeTest {
   private Peer peer(int i) {
     return Objects.requireNonNull(peers.find(address(i)));
   }
+
+  @Test
+  void whoWasJustAskedToStopBecomesNoParentHoweverManyWereAskedBefore() {
+    addPeers(200);
+    tree.taughtBy(actor(1), peer(2), 0);
+
+    for (int asked = 3; asked <= 200; asked++) {
+      tree.stop(actor(1), peer(asked), 0);
+      tree.taughtBy(actor(1), peer(asked), 0);
+
+      assertThat(tree.orphan(peer(asked))).isEmpty();
+    }
+    tree.taughtBy(actor(1), peer(201), 0);
+    assertThat(tree.orphan(peer(201))).containsExactly(actor(1));
+  }
 }

@@ -1,11 +1,9 @@
 package hearsay.journal.snapshot;
 
-import hearsay.crdt.ActorId;
 import hearsay.crdt.PnCounter;
 import hearsay.fault.LinkFaults;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
@@ -83,12 +81,7 @@ final class LinkFold {
     if (sender == null) {
       return;
     }
-    var fresh = new ArrayList<ActorId>();
-    for (var i = 0; i < news.size(); i++) {
-      if (!sender.pushes().containsKey(news.actorAt(i))) {
-        fresh.add(news.actorAt(i));
-      }
-    }
+    var fresh = Pushes.of(sender.pushes()).lacking(news);
     if (!fresh.isEmpty()) {
       links.put(link, sender.pushing(fresh, true));
     }

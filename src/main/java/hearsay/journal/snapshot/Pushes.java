@@ -1,10 +1,13 @@
 package hearsay.journal.snapshot;
 
 import hearsay.crdt.ActorId;
+import hearsay.crdt.PnCounter;
 import java.util.AbstractMap;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +30,20 @@ final class Pushes extends AbstractMap<ActorId, Boolean> implements PMap<ActorId
 
   static Pushes of(Map<ActorId, Boolean> entries) {
     return entries instanceof Pushes pushes ? pushes : NONE.plusAll(entries);
+  }
+
+  /// The actors of some news of whom nothing is said here.
+  List<ActorId> lacking(PnCounter news) {
+    var lacking = new ArrayList<ActorId>();
+    int next = 0;
+    for (int i = 0; i < news.size(); i++) {
+      int found = news.actorAt(i).search(actors, next);
+      next = found < 0 ? ~found : found + 1;
+      if (found < 0) {
+        lacking.add(news.actorAt(i));
+      }
+    }
+    return lacking;
   }
 
   /// The same answer for some actors; cheapest if they come in order.
@@ -60,7 +77,7 @@ final class Pushes extends AbstractMap<ActorId, Boolean> implements PMap<ActorId
       if (i > 0 && changed[i].equals(changed[i - 1])) {
         continue; // a file may name one twice
       }
-      int found = Arrays.binarySearch(actors, next, actors.length, changed[i]);
+      int found = changed[i].search(actors, next);
       int position = found < 0 ? ~found : found;
       System.arraycopy(actors, next, newActors, size, position - next);
       System.arraycopy(areEager, next, newEager, size, position - next);
@@ -77,7 +94,9 @@ final class Pushes extends AbstractMap<ActorId, Boolean> implements PMap<ActorId
     System.arraycopy(actors, next, newActors, size, actors.length - next);
     System.arraycopy(areEager, next, newEager, size, actors.length - next);
     size += actors.length - next;
-    return new Pushes(Arrays.copyOf(newActors, size), Arrays.copyOf(newEager, size));
+    return new Pushes(
+        size == actors.length ? actors : Arrays.copyOf(newActors, size),
+        Arrays.copyOf(newEager, size));
   }
 
   @Override
