@@ -9,6 +9,7 @@ import hearsay.wal.LogContent;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,7 +52,7 @@ final class LogWriter {
   private final @Nullable Log log;
   private final Clock clock;
   private final Owner owner;
-  private final SerialLoop loop = new SerialLoop(this::writeOne, Thread::startVirtualThread);
+  private final SerialLoop loop;
   private final AtomicReference<@Nullable Task> next = new AtomicReference<>();
   private final AtomicReference<@Nullable Runnable> last = new AtomicReference<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -72,7 +73,15 @@ final class LogWriter {
   /// @param actor as whom the node starts
   /// @param state what the log holds at the start
   /// @param clock real time, however fast the node's own time runs
-  LogWriter(@Nullable Log log, ActorId actor, CounterState state, Clock clock, Owner owner) {
+  /// @param starter runs the writing on a thread that may wait for the disk
+  LogWriter(
+      @Nullable Log log,
+      ActorId actor,
+      CounterState state,
+      Clock clock,
+      Owner owner,
+      Consumer<Runnable> starter) {
+    this.loop = new SerialLoop(this::writeOne, starter);
     this.log = log;
     this.clock = clock;
     this.owner = owner;

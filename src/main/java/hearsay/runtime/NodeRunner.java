@@ -71,7 +71,12 @@ public final class NodeRunner implements AutoCloseable {
     var core = new NodeCore(settings, new SplittableRandom(seed), clock.nowNanos());
     this.log =
         new LogWriter(
-            log, settings.actor(), remembered.state(), SystemClock.shared(), new LogOwner());
+            log,
+            settings.actor(),
+            remembered.state(),
+            SystemClock.shared(),
+            new LogOwner(),
+            Thread::startVirtualThread);
     this.steps = new Steps(core, transport, clock, observer, this.log);
     this.operations = new Operations(settings.rule(), steps);
     this.timer = new WakeTimer(clock, this::wake);

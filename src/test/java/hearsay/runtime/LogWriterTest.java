@@ -52,7 +52,8 @@ class LogWriterTest {
             public void heardDue() {
               due.incrementAndGet();
             }
-          });
+          },
+          Thread::startVirtualThread);
 
   @Test
   void whatWasHeardIsDueAfterAWhileAndOnlyOnce() {
