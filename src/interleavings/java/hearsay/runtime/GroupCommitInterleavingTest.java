@@ -23,18 +23,19 @@ class GroupCommitInterleavingTest {
 
   @Test
   void whatComesJustAsTheDiskAnswersIsWrittenTooAndAcknowledgedOnlyThen() {
-    Lincheck.runConcurrentTest(
-        INTERLEAVINGS,
-        () -> {
-          var node = new Committing();
-          node.count();
+    countWhileWriting(); // to load all its classes under watch would be taken for a hang
+    Lincheck.runConcurrentTest(INTERLEAVINGS, GroupCommitInterleavingTest::countWhileWriting);
+  }
 
-          Together.run(node::write, node::count);
-          node.write();
+  private static void countWhileWriting() {
+    var node = new Committing();
+    node.count();
 
-          Together.require(node.durablyAcknowledged.get() == 2, node.durablyAcknowledged);
-          Together.require(node.operations.isResting(), "nothing waits");
-        });
+    Together.run(node::write, node::count);
+    node.write();
+
+    Together.require(node.durablyAcknowledged.get() == 2, node.durablyAcknowledged);
+    Together.require(node.operations.isResting(), "nothing waits");
   }
 
   /// The parts of a node that commit, with a disk that works when it is told to.
