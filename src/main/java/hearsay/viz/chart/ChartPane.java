@@ -1,5 +1,6 @@
 package hearsay.viz.chart;
 
+import hearsay.journal.trace.StepSize;
 import hearsay.lab.Appearance;
 import hearsay.lab.Insight;
 import hearsay.lab.PulseListeners;
@@ -12,12 +13,14 @@ import hearsay.viz.draw.PixelLayer;
 import hearsay.viz.draw.TextSize;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Cursor;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
 /// Shows one drawing of the whole history, at most ten times a second and only while it is seen. A
-/// click goes to the moment under the mouse. Application thread only.
+/// click goes to the moment under the mouse. Arrows go from one change of state to the next, and
+/// from node to node. Application thread only.
 final class ChartPane extends Pane {
   /// What an eye follows in a chart; more would take time from the graph.
   private static final long INTERVAL_NANOS = 95_000_000L;
@@ -56,6 +59,9 @@ final class ChartPane extends Pane {
           mouseY = Double.NaN;
         });
     setOnMouseClicked(this::goTo);
+    setOnKeyPressed(this::walk);
+    setFocusTraversable(true);
+    getStyleClass().add("walked");
     pulses.add(this::pulsed);
     Said.again(this, this::requestLayout);
   }
@@ -65,7 +71,30 @@ final class ChartPane extends Pane {
     mouseY = event.getY();
   }
 
+  private void walk(KeyEvent event) {
+    switch (event.getCode()) {
+      case LEFT -> timeline.stepBack(StepSize.STATE);
+      case RIGHT -> timeline.stepForward(StepSize.STATE);
+      case UP -> selectNode(-1);
+      case DOWN -> selectNode(1);
+      default -> {
+        return;
+      }
+    }
+    event.consume();
+  }
+
+  private void selectNode(int step) {
+    var nodes = history.series().nodes();
+    if (!nodes.isEmpty()) {
+      insight
+          .selectedNodeProperty()
+          .set(nodes.get(Math.clamp(nodes.indexOf(selectedNode()) + step, 0, nodes.size() - 1)));
+    }
+  }
+
   private void goTo(MouseEvent event) {
+    requestFocus();
     var series = history.series();
     if (axis != null && series.size() > 0) {
       timeline.seek(series.positionAfter(series.bucketAt(axis.millis(event.getX()))));
@@ -157,6 +186,7 @@ final class ChartPane extends Pane {
                     new ChartSurface(surface, getWidth(), getHeight(), viewing.em()),
                     series,
                     viewing));
-    setAccessibleText(drawing.spoken(series, viewing));
+    var words = drawing.spoken(series, viewing);
+    setAccessibleText(viewing.isLive() ? words : words + " · " + timeline.timeText());
   }
 }

@@ -27,6 +27,11 @@ final class ValuesDrawing implements Drawing {
   @Override
   public String spoken(Series series, ChartMoment moment) {
     int bucket = series.bucketAt(moment.cursorMillis());
+    double selected =
+        series.nodes().contains(moment.node()) ? series.value(moment.node(), bucket) : Double.NaN;
+    if (!Double.isNaN(selected)) {
+      return TEXTS.say("values.shows", moment.node(), ValueAxis.words(selected));
+    }
     var values =
         series.nodes().stream()
             .map(node -> series.value(node, bucket))

@@ -4,8 +4,11 @@ import hearsay.text.Texts;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
 
 /// The window by ear, where no screen reader knows it: what happens, and what has the keyboard.
@@ -23,11 +26,30 @@ public final class HeardWindow {
         .getScene()
         .focusOwnerProperty()
         .subscribe(owner -> Stream.of(words(owner)).filter(text -> !text.isEmpty()).forEach(voice));
+    followArrows(window.stage().getScene(), voice);
     window
         .viewModel()
         .announcer()
         .lineProperty()
         .subscribe(line -> Stream.of(line).filter(text -> !text.isEmpty()).forEach(voice));
+  }
+
+  /// Within a picture arrows move no focus: what it says next is their answer.
+  private static void followArrows(Scene scene, Consumer<String> voice) {
+    var walked = new SimpleObjectProperty<@Nullable Node>();
+    scene.addEventFilter(
+        KeyEvent.KEY_PRESSED,
+        key -> walked.set(key.getCode().isArrowKey() ? scene.getFocusOwner() : null));
+    scene
+        .focusOwnerProperty()
+        .flatMap(Node::accessibleTextProperty)
+        .subscribe(
+            (before, text) -> {
+              if (text != null && walked.get() == scene.getFocusOwner()) {
+                voice.accept(text);
+              }
+              walked.set(null);
+            });
   }
 
   /// What a screen reader would say of it: name, state, and what it is for.

@@ -3,6 +3,7 @@ package hearsay.viz.spacetime;
 import hearsay.lab.Appearance;
 import hearsay.lab.Insight;
 import hearsay.lab.PulseListeners;
+import hearsay.lab.Selection;
 import hearsay.lab.ShownMoment;
 import hearsay.lab.Timeline;
 import hearsay.text.Texts;
@@ -42,8 +43,8 @@ public final class SpaceTimeView extends StackPane {
   private final DiagramControls controls;
   private final DiagramTip tip = new DiagramTip();
 
-  /// What the bracket says; empty if there is none.
-  private final StringProperty measured = new SimpleStringProperty("");
+  /// What is measured, or else selected; empty if nothing is.
+  private final StringProperty spoken = new SimpleStringProperty("");
 
   private long shownAtNanos;
 
@@ -57,12 +58,13 @@ public final class SpaceTimeView extends StackPane {
     diagram.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
     Said.by(
         diagram.accessibleTextProperty(),
-        () -> measured.get().isEmpty() ? TEXTS.say("diagram") : measured.get(),
-        measured);
+        () -> spoken.get().isEmpty() ? TEXTS.say("diagram") : spoken.get(),
+        spoken);
     Said.again(this, viewModel::ask);
     var ruler = new DiagramRuler(timeline, insight, viewModel);
     controls = new DiagramControls(viewModel, insight, ruler::zoomIn);
     diagram.setId("diagram");
+    diagram.getStyleClass().add("walked");
     diagram.setFocusTraversable(true);
     VBox.setVgrow(diagram, Priority.ALWAYS);
     getChildren().addAll(new VBox(controls, diagram), tip);
@@ -117,8 +119,18 @@ public final class SpaceTimeView extends StackPane {
         viewModel.frame(index, moment, diagram.getWidth(), diagram.getHeight(), em(), scale);
     var isDark = appearance.darkProperty().get();
     diagram.show(frame, DiagramColors.of(isDark), scale);
-    measured.set(frame.bracket() == null ? "" : frame.bracket().words().getFirst());
+    spoken.set(frame.bracket() == null ? selected() : frame.bracket().words().getFirst());
     controls.refresh(insight.lightProperty().get());
+  }
+
+  private String selected() {
+    var selection = insight.selectionProperty().get();
+    return switch (selection) {
+      case Selection.Event(var position) ->
+          DiagramTip.words(timeline, new DiagramHits.Hit(selection, position));
+      case Selection.Node(var name) -> name;
+      case Selection.None _, Selection.Frame _, Selection.Direction _ -> "";
+    };
   }
 
   /// A picture that has much room is looked at from farther away.

@@ -64,6 +64,26 @@ class HeardWindowTest {
     lab.until(() -> heard.stream().anyMatch(line -> line.contains("n1 counts +1, now 1")));
   }
 
+  @Test
+  void chartAndDiagramAreWalkedByArrowsAndSayWhereOneIs() {
+    var heard = new CopyOnWriteArrayList<String>();
+    lab.click("#plus-n1");
+    lab.untilWords("Converged on 1");
+    lab.run(() -> HeardWindow.follow(lab.window(), heard::add));
+
+    lab.run(() -> lab.node("#diagram").requestFocus());
+    lab.robot().type(KeyCode.LEFT);
+    lab.until(() -> heard.stream().anyMatch(line -> line.matches(".*n\\d.* · \\d:.*")));
+
+    lab.click("#tab-values");
+    lab.until(() -> lab.node("#valuesChart .walked").getAccessibleText() != null);
+    lab.run(() -> lab.node("#valuesChart .walked").requestFocus());
+    lab.robot().type(KeyCode.DOWN);
+    lab.until(() -> heard.stream().anyMatch(line -> line.matches("n\\d shows 1")));
+    lab.robot().type(KeyCode.LEFT);
+    lab.until(() -> !lab.viewModel().timeline().isLive());
+  }
+
   private static void look(Node node, String where, TreeSet<String> nameless) {
     if (!node.isVisible()) {
       return;
