@@ -37,6 +37,7 @@ public final class Appearance {
   private final ObjectProperty<Set<String>> hidden = new SimpleObjectProperty<>(Set.of());
   private final DoubleProperty scale = new SimpleDoubleProperty();
   private final ObjectProperty<Sight> sight = new SimpleObjectProperty<>(Sight.ALL);
+  private final StringProperty accent = new SimpleStringProperty("");
   private final StringProperty language = new SimpleStringProperty("");
   private final ReadOnlyObjectWrapper<KeyChoice> keys =
       new ReadOnlyObjectWrapper<>(KeyChoice.USUAL);
@@ -91,6 +92,11 @@ public final class Appearance {
   /// The same for whether it spares its user motion.
   public void followMotion(boolean isReduced) {
     reducedMotion.follow(isReduced);
+  }
+
+  /// The accent colour of the user's system as `#rrggbb`; empty if none is known.
+  public StringProperty accentProperty() {
+    return accent;
   }
 
   /// Whether it looks as the system does, because nobody chose otherwise.

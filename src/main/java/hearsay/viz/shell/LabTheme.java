@@ -6,6 +6,7 @@ import hearsay.lab.Appearance;
 import hearsay.lab.LabViewModel;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import javafx.application.Application;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
@@ -39,21 +40,30 @@ record LabTheme(Appearance appearance, Parent root) {
   static void dress(Scene scene, Appearance appearance) {
     var theme = new LabTheme(appearance, scene.getRoot());
     SHEETS.stream().map(LabTheme::sheet).forEach(scene.getStylesheets()::add);
-    appearance.darkProperty().subscribe(isDark -> theme.mark("dark", isDark));
-    appearance.projectorProperty().subscribe(isProjector -> theme.sizeText());
-    appearance.levelProperty().subscribe(level -> theme.sizeText());
-    appearance.scaleProperty().subscribe(scale -> theme.sizeText());
+    Stream.of(
+            appearance.darkProperty(),
+            appearance.accentProperty(),
+            appearance.projectorProperty(),
+            appearance.levelProperty(),
+            appearance.textSize())
+        .forEach(cause -> cause.subscribe(any -> theme.dress()));
   }
 
-  private void sizeText() {
+  private void dress() {
+    mark("dark", appearance.darkProperty().get());
     mark("projector", appearance.projectorProperty().get());
     mark("lecture", appearance.levelProperty().get() == LabViewModel.Level.LECTURE);
-    root.setStyle("-fx-font-size: " + appearance.textSize().get() + "px;");
+    root.setStyle(
+        "-fx-font-size: "
+            + appearance.textSize().get()
+            + "px;"
+            + Accent.style(appearance.accentProperty().get(), appearance.darkProperty().get()));
   }
 
   private void mark(String styleClass, boolean isSet) {
-    root.getStyleClass().remove(styleClass);
-    if (isSet) {
+    if (!isSet) {
+      root.getStyleClass().remove(styleClass);
+    } else if (!root.getStyleClass().contains(styleClass)) {
       root.getStyleClass().add(styleClass);
     }
   }

@@ -5,7 +5,7 @@ import javafx.application.ColorScheme;
 import javafx.application.Platform;
 
 /// Lets the lab look as the user's system does, and change with it: dark or light, with or without
-/// motion. How large text is, the toolkit takes from the system itself.
+/// motion, in its accent colour. How large text is, the toolkit takes from the system itself.
 final class SystemLooks {
   private SystemLooks() {}
 
@@ -16,5 +16,6 @@ final class SystemLooks {
         .colorSchemeProperty()
         .subscribe(scheme -> appearance.followDark(scheme == ColorScheme.DARK));
     system.reducedMotionProperty().subscribe(appearance::followMotion);
+    appearance.accentProperty().bind(system.accentColorProperty().map(Accent::web));
   }
 }
