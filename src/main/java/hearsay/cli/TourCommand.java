@@ -35,6 +35,9 @@ final class TourCommand implements Callable<Integer> {
   @Option(names = "--lessons")
   private boolean isOfLessons;
 
+  @Option(names = "--looks")
+  private boolean isOfLooks;
+
   @Override
   public Integer call() throws IOException {
     if (nodes < Tour.MIN_NODES || nodes > Tour.MAX_NODES) {
@@ -44,6 +47,13 @@ final class TourCommand implements Callable<Integer> {
     }
     if (out.toString().isEmpty()) {
       throw new ParameterException(spec.commandLine(), CommandTexts.say("out.directory"));
+    }
+    if (isOfLooks) {
+      if (isOfLessons || rule != null) {
+        throw new ParameterException(spec.commandLine(), CommandTexts.say("looks.alone"));
+      }
+      Display.beHeadless();
+      return new Tour(nodes, out, save, spec.commandLine().getOut()::println).playLooks() ? 0 : 1;
     }
     if (isOfLessons) {
       Display.beHeadless();

@@ -61,14 +61,15 @@ public final class LabWindow {
     files.acceptDrops(scene, panels.dropHoveredProperty());
     FocusHome.keep(scene, graph);
     scene.addEventFilter(InputEvent.ANY, event -> clock.touched());
+    var root = (Region) scene.getRoot();
     viewModel.partitions().seenAt(graph::fromLeft);
     viewModel
         .appearance()
         .roomProperty()
         .bind(
             Bindings.min(
-                scene.widthProperty().divide(ROOM_WIDTH),
-                scene.heightProperty().divide(ROOM_HEIGHT)));
+                root.widthProperty().divide(ROOM_WIDTH),
+                root.heightProperty().divide(ROOM_HEIGHT)));
     stage.setScene(scene);
     var mistake = viewModel.choice().mistakeProperty();
     Said.by(stage.titleProperty(), () -> title(viewModel, mistake.get()), mistake);

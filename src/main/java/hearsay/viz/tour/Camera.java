@@ -11,7 +11,10 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import javafx.geometry.Rectangle2D;
+import javafx.scene.Parent;
 import javafx.scene.Scene;
+import javafx.scene.SnapshotParameters;
 import javafx.scene.image.Image;
 
 /// Takes pictures of the window.
@@ -63,7 +66,15 @@ final class Camera {
   /// Another window as it is now.
   String take(String name, Scene scene) {
     FxThread.nextPulses();
-    return keep(name, FxThread.get(() -> scene.snapshot(null)));
+    return keep(name, FxThread.get(() -> whole(scene.getRoot())));
+  }
+
+  /// Also where it is larger than its window.
+  private static Image whole(Parent root) {
+    var size = root.getLayoutBounds();
+    var part = new SnapshotParameters();
+    part.setViewport(new Rectangle2D(0, 0, size.getWidth(), size.getHeight()));
+    return root.snapshot(part, null);
   }
 
   /// What moves in the window, as six pictures in one.

@@ -56,16 +56,43 @@ public final class Tour {
   /// @return whether everything that had to happen did
   /// @throws IOException if the nodes can't listen or the pictures not be written
   public boolean play(List<CounterRule> rules) throws IOException {
+    return play(rules.getFirst(), (guide, window) -> playAll(rules, guide, window.viewModel()));
+  }
+
+  /// The same for one moment in all sizes, languages and looks.
+  public boolean playLooks() throws IOException {
+    return play(
+        CounterRule.PN,
+        (guide, window) -> {
+          new LooksChapter(
+                  guide,
+                  window.viewModel().appearance(),
+                  FxThread.get(() -> window.stage().getScene().getRoot()))
+              .play();
+          record(window.viewModel());
+        });
+  }
+
+  private interface Chapters {
+    void play(Guide guide, LabWindow window) throws IOException;
+  }
+
+  private boolean play(CounterRule first, Chapters chapters) throws IOException {
     Camera.prepare(directory);
     if (recording != null) {
       WholeFile.checkPlace(recording);
     }
     Platform.startup(() -> Platform.setImplicitExit(false));
-    try (var viewModel =
-        new LabViewModel(Cluster.start(cluster(rules.getFirst())), LabSettings.FIRST)) {
+    try (var viewModel = new LabViewModel(Cluster.start(cluster(first)), LabSettings.FIRST)) {
       var window = FxThread.get(() -> open(viewModel));
+      var guide = new Guide(window, new Camera(window, directory), out);
+      out.accept(Step.HEAD);
       try {
-        return play(rules, window, viewModel);
+        chapters.play(guide, window);
+        return guide.isAllAsExpected();
+      } catch (TourFailure e) {
+        out.accept("The tour broke off: " + e.getMessage());
+        return false;
       } finally {
         FxThread.run(window::close);
       }
@@ -74,33 +101,31 @@ public final class Tour {
     }
   }
 
-  private boolean play(List<CounterRule> rules, LabWindow window, LabViewModel viewModel)
+  private void playAll(List<CounterRule> rules, Guide guide, LabViewModel viewModel)
       throws IOException {
-    var guide = new Guide(window, new Camera(window, directory), out);
-    out.accept(Step.HEAD);
-    try {
-      for (var rule : rules) {
-        switch (rule) {
-          case PN -> new PnChapter(guide).play();
-          case PART0 -> new PartZeroChapter(guide).play();
-        }
-        if (recording != null && rule == rules.getFirst()) {
-          var session = FxThread.get(() -> viewModel.sessions().present());
-          SessionFile.write(recording, session, progress -> {});
-        }
+    for (var rule : rules) {
+      switch (rule) {
+        case PN -> new PnChapter(guide).play();
+        case PART0 -> new PartZeroChapter(guide).play();
       }
-      if (rules.contains(CounterRule.PN)) {
-        new MemoryChapter(guide).play();
-        new HistoryChapter(guide).play();
-        new TwinChapter(guide, viewModel).play();
-        new FilmChapter(guide).play();
-        new ScaleChapter(guide).play();
+      if (rule == rules.getFirst()) {
+        record(viewModel);
       }
-    } catch (TourFailure e) {
-      out.accept("The tour broke off: " + e.getMessage());
-      return false;
     }
-    return guide.isAllAsExpected();
+    if (rules.contains(CounterRule.PN)) {
+      new MemoryChapter(guide).play();
+      new HistoryChapter(guide).play();
+      new TwinChapter(guide, viewModel).play();
+      new FilmChapter(guide).play();
+      new ScaleChapter(guide).play();
+    }
+  }
+
+  private void record(LabViewModel viewModel) throws IOException {
+    if (recording != null) {
+      var session = FxThread.get(() -> viewModel.sessions().present());
+      SessionFile.write(recording, session, progress -> {});
+    }
   }
 
   private static LabWindow open(LabViewModel viewModel) {
