@@ -34,6 +34,7 @@ final class FaultRow extends VBox {
     slider.valueProperty().bindBidirectional(field.sliderProperty());
     Said.by(slider.accessibleTextProperty(), field::name);
     HBox.setHgrow(slider, Priority.ALWAYS);
+    slider.setPrefWidth(0); // it gets what the words leave
     // Large text in a narrow pane leaves it no room: then the number is typed.
     slider.visibleProperty().bind(slider.widthProperty().greaterThan(LEAST_SLIDER));
     var name = new Label();

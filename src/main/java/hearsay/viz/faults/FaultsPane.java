@@ -31,7 +31,6 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -76,7 +75,7 @@ public final class FaultsPane extends StackPane {
   private Node scopes() {
     var group = new ToggleGroup();
     Map<Scope, ToggleButton> buttons = new EnumMap<>(Scope.class);
-    var row = new HBox();
+    var row = new FlowPane();
     row.getStyleClass().add("scopes");
     for (var scope : Scope.values()) {
       var button = new ToggleButton();
@@ -86,8 +85,6 @@ public final class FaultsPane extends StackPane {
           () -> scope.words(model.linkProperty().get()),
           model.linkProperty());
       button.setToggleGroup(group);
-      button.setMaxWidth(Double.MAX_VALUE);
-      HBox.setHgrow(button, Priority.ALWAYS);
       if (scope != Scope.ALL) {
         button.disableProperty().bind(model.linkProperty().isNull());
       }

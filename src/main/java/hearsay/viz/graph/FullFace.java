@@ -29,6 +29,11 @@ final class FullFace implements CardFace {
 
   private static final double CHARACTER_EM = 0.6;
 
+  /// About what the line below the value takes; one that would be cut short is set smaller.
+  private static final double LINE_CHARACTER_EM = 0.5;
+
+  private static final double LINE_MARGINS_EM = 1.4;
+
   private final VBox box = new VBox();
   private final Label letter = new Label();
   private final Label name = new Label();
@@ -142,6 +147,11 @@ final class FullFace implements CardFace {
     value.show(model.value());
     disk.setText(model.disk());
     line.setText(model.line());
+    Styles.toggle(
+        line,
+        "long",
+        model.line().length() * LINE_CHARACTER_EM + LINE_MARGINS_EM
+            > metrics.width() / metrics.em());
     line.setVisible(!model.isDown());
     restart.setVisible(model.isDown());
     restart.setDisable(model.isPast());

@@ -44,6 +44,7 @@ record ChoiceList(Lessons lessons, Runnable openFile) {
     }
     var open = new Button(TEXTS.say("choice.open"));
     open.setId("openLesson");
+    open.setWrapText(true);
     open.getStyleClass().addAll("flat", "link");
     open.setOnAction(event -> openFile.run());
     column.getChildren().add(open);

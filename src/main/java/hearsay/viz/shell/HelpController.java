@@ -151,7 +151,11 @@ public final class HelpController {
     for (var line : group.lines()) {
       var parts = new HBox();
       line.parts().stream().map(this::key).forEach(parts.getChildren()::add);
-      rows.addRow(rows.getRowCount(), parts, new Label(KeyChoice.name(line.meaning())));
+      parts.setMinWidth(HBox.USE_PREF_SIZE);
+      var meaning = new Label(KeyChoice.name(line.meaning()));
+      meaning.setWrapText(true);
+      meaning.setMinHeight(Label.USE_PREF_SIZE);
+      rows.addRow(rows.getRowCount(), parts, meaning);
     }
     return rows;
   }

@@ -25,6 +25,7 @@ import javafx.beans.value.ObservableValue;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -178,8 +179,11 @@ record Panes(LabViewModel model, FileMenu files) {
                             model.appearance()),
                     isExpert)),
             new SimpleIntegerProperty(0));
-    Presence.bind(tabs.header(), isExpert);
-    var pane = new VBox(tabs.header(), tabs.content());
+    // Where the pane is too narrow for them in one line, they take two.
+    var header = new FlowPane(tabs.header().getChildren().toArray(Node[]::new));
+    header.getStyleClass().setAll(tabs.header().getStyleClass());
+    Presence.bind(header, isExpert);
+    var pane = new VBox(header, tabs.content());
     VBox.setVgrow(tabs.content(), Priority.ALWAYS);
     pane.setId("rightPane");
     pane.getStyleClass().add("right-pane");

@@ -69,7 +69,7 @@ public final class PartitionController {
   /// Below its button, but within the window.
   private void place() {
     var corner = panels.partitionCornerProperty().get();
-    var room = root.getScene().getWidth() - root.getWidth() - MARGIN;
+    var room = root.getScene().getRoot().getLayoutBounds().getWidth() - root.getWidth() - MARGIN;
     root.setTranslateX(Math.max(MARGIN, Math.min(corner.getX(), room)));
     root.setTranslateY(corner.getY() + MARGIN / 2);
   }

@@ -12,6 +12,7 @@ import hearsay.viz.control.Tips;
 import hearsay.viz.timeline.MomentNote;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
 import javafx.css.PseudoClass;
@@ -39,6 +40,11 @@ public final class VerdictController {
 
   /// Pixels; shorter lines are not read.
   private static final double MIN_LINE = 120;
+
+  /// About what a character of the story takes, by the size of the verdict's words.
+  private static final double CHARACTER_EM = 0.55;
+
+  private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
 
   private final LabViewModel viewModel;
 
@@ -134,6 +140,15 @@ public final class VerdictController {
   private void bindStory() {
     var text = viewModel.story().textProperty();
     storyWords.textProperty().bind(text.map(StoryText::words));
+    // Two smaller lines take the room of one: the graph stays where it is.
+    Runnable fit =
+        () ->
+            story.pseudoClassStateChanged(
+                LONG,
+                text.get().words().length() * CHARACTER_EM * words.getFont().getSize()
+                    > root.getWidth());
+    Stream.of(text, root.widthProperty(), words.fontProperty())
+        .forEach(cause -> cause.subscribe(fit));
     storyMore.textProperty().bind(text.map(StoryText::more));
     Presence.bind(
         storyMore,
@@ -196,8 +211,11 @@ public final class VerdictController {
                 () ->
                     Math.max(
                         MIN_LINE,
-                        root.getWidth() - (isRoomy.get() ? 9 : 6.5) * words.getFont().getSize()),
+                        root.getWidth()
+                            - why.getWidth()
+                            - (isRoomy.get() ? 6 : 3.5) * words.getFont().getSize()),
                 isRoomy,
+                why.widthProperty(),
                 root.widthProperty(),
                 words.fontProperty()));
   }

@@ -41,7 +41,7 @@ public final class PastBanner extends HBox {
     // How much of it fits is not asked again otherwise.
     parentProperty()
         .flatMap(around -> ((Region) around).widthProperty())
-        .subscribe(width -> requestLayout());
+        .subscribe(width -> nameLeave());
     pulses.add(this::pulsed);
   }
 
@@ -61,8 +61,20 @@ public final class PastBanner extends HBox {
     var text = text(showing);
     if (!text.equals(words.getText())) {
       words.setText(text);
-      leave.setText(TEXTS.say(timeline.isRecording() ? "past.close" : "live.back"));
+      nameLeave();
     }
+  }
+
+  /// Where both don't fit, which moment it is matters more: the button is a cross then.
+  private void nameLeave() {
+    var name = TEXTS.say(timeline.isRecording() ? "past.close" : "live.back");
+    leave.setAccessibleText(name);
+    leave.setText(name);
+    applyCss();
+    if (computePrefWidth(-1) < super.computePrefWidth(-1)) {
+      leave.setText("×");
+    }
+    requestLayout();
   }
 
   private String text(ShownMoment showing) {

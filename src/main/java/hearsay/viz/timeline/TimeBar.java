@@ -114,7 +114,7 @@ final class TimeBar extends FoldingBar {
     Tips.describe(fork, () -> TEXTS.say("fork.tip"));
     pill.setId("livePill");
     pill.getStyleClass().add("live-pill");
-    pill.setMinWidth(USE_PREF_SIZE);
+
     var dot = new Region();
     dot.getStyleClass().add("live-dot");
     pill.setGraphic(dot);
