@@ -738,12 +738,14 @@
                          symbols: that needs objcopy, which a plain Debian lacks. -->
                     <jLinkOption>--no-header-files</jLinkOption>
                     <jLinkOption>--no-man-pages</jLinkOption>
+                    <!-- Only what is hardly ever read: compressed, a module takes half as much on disk, and twice as
+                         much in a package. -->
+                    <jLinkOption>--compress=zip-9:filter=/java.desktop/**,/java.xml/**</jLinkOption>
                     <!-- Numbers, and what a language calls itself. -->
                     <jLinkOption>--include-locales=en,de,tr</jLinkOption>
                     <!-- The toolkit's libraries lie beside the modules (see below). Java's own for sound, splash screens
-                         and text are never asked for. Not compressed: that halves the modules on disk, and doubles
-                         them in a package. -->
-                    <jLinkOption>--exclude-resources=/javafx.graphics/*.so</jLinkOption>
+                         and text are never asked for. -->
+                    <jLinkOption>--exclude-resources=/javafx.graphics/*.so,/atlantafx.base/**/nord-*,/atlantafx.base/**/cupertino-*,/atlantafx.base/**/dracula.*</jLinkOption>
                     <jLinkOption>--exclude-files=/java.desktop/lib/libjsound.so,/java.desktop/lib/libsplashscreen.so,/java.desktop/lib/libfontmanager.so,/java.desktop/lib/libfreetype.so</jLinkOption>
                   </jLinkOptions>
                   <winConsole>true</winConsole>
@@ -803,6 +805,7 @@
                       <arg value="
                         rm lib/libapplauncher.so lib/hearsay.png lib/app/hearsay.cfg lib/app/.jpackage.xml;
                         install -m 755 ${project.basedir}/src/main/launcher/hearsay bin/hearsay;
+                        if command -v strip; then strip lib/runtime/lib/*.so lib/runtime/lib/server/*.so; fi;
                         train() {
                           cache=$1; shift;
                           lib/runtime/bin/java -Xlog:disable -XX:AOTCacheOutput=lib/app/$cache.aot
