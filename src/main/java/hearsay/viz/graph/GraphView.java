@@ -170,9 +170,6 @@ public final class GraphView extends Region {
     }
     marks.add(showing.before(), fresh);
     var isServerChanged = server.pulsed(showing);
-    if (getWidth() == 0) {
-      return; // the first layout plans all, and knows for how much room
-    }
     var isStale =
         // Who heard whom at the server's may have changed as well.
         (showing.isJump() && (server.isVisible() || PlanChanges.areBetween(before, next)))

@@ -33,7 +33,8 @@ public final class LinkPainter {
   /// @param em the text size of the cards, which the thickness of links follows
   public LinkPainter(Palette palette, double em) {
     this.palette = palette;
-    this.thickness = Math.max(1, Math.min(3.2, em * 0.18));
+    // Only beside the cards of a very large screen does it grow again.
+    this.thickness = Math.clamp(em * 0.18, 1, Math.max(3.2, em * 0.1));
   }
 
   public void paint(Surface surface, LinkFrame frame) {

@@ -157,6 +157,13 @@ final class Guide {
         () -> viewModel().pauseMillis(System.nanoTime()) > 0);
   }
 
+  /// Waits until the caption has left, which stays in the language it was said in.
+  void untilUncaptioned() {
+    FxThread.until(
+        () -> "the caption never leaves",
+        () -> !viewModel().captions().currentProperty().get().isShown());
+  }
+
   void lively() {
     hand.slide("pace", PaceScale.position(PaceScale.LIVELY_NANOS));
   }

@@ -24,6 +24,7 @@ record LooksChapter(Guide guide, Appearance appearance, Parent root) {
     guide.until("two sides", now -> now.groups().size() == 2);
     guide.hand().click("plus-n1");
     guide.untilFaded();
+    guide.untilUncaptioned();
     for (var screen : SCREENS) {
       FxThread.run(
           () -> {
