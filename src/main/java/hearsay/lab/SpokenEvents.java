@@ -90,7 +90,8 @@ final class SpokenEvents {
                     "event.heard",
                     NodeNames.few(nodes, say("event.nodes")),
                     news.from(),
-                    news.value())));
+                    news.value(),
+                    nodes.size())));
     taught.clear();
     changed.forEach(this::tellLinks);
     changed.clear();

@@ -1,5 +1,6 @@
 package hearsay.viz.chart;
 
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.trace.StepSize;
 import hearsay.lab.Appearance;
 import hearsay.lab.Insight;
@@ -7,6 +8,7 @@ import hearsay.lab.PulseListeners;
 import hearsay.lab.Selection;
 import hearsay.lab.ShownMoment;
 import hearsay.lab.Timeline;
+import hearsay.viz.control.FocusRing;
 import hearsay.viz.control.Presence;
 import hearsay.viz.control.Said;
 import hearsay.viz.draw.PixelLayer;
@@ -48,7 +50,7 @@ final class ChartPane extends Pane {
     this.appearance = appearance;
     this.insight = insight;
     this.drawing = drawing;
-    getChildren().add(pixels);
+    getChildren().addAll(pixels, new FocusRing(this));
     setMinSize(0, 0);
     setCursor(Cursor.HAND);
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
@@ -61,7 +63,7 @@ final class ChartPane extends Pane {
     setOnMouseClicked(this::goTo);
     setOnKeyPressed(this::walk);
     setFocusTraversable(true);
-    getStyleClass().add("walked");
+
     pulses.add(this::pulsed);
     Said.again(this, this::requestLayout);
   }
@@ -81,6 +83,7 @@ final class ChartPane extends Pane {
         return;
       }
     }
+    drawn = null; // a step may be shorter than a pixel, and is told all the same
     event.consume();
   }
 
@@ -128,7 +131,7 @@ final class ChartPane extends Pane {
     var viewing = viewing(now);
     if (isNew || drawn == null || isOther(viewing, drawn)) {
       drawn = viewing;
-      draw(viewing);
+      draw(viewing, now.snapshot());
     }
   }
 
@@ -175,7 +178,7 @@ final class ChartPane extends Pane {
         old.em());
   }
 
-  private void draw(ChartMoment viewing) {
+  private void draw(ChartMoment viewing, ClusterSnapshot shown) {
     var series = history.series();
     double scale = getScene().getWindow() == null ? 1 : getScene().getWindow().getOutputScaleX();
     pixels.fit(getWidth(), getHeight(), scale);
@@ -186,7 +189,8 @@ final class ChartPane extends Pane {
                     new ChartSurface(surface, getWidth(), getHeight(), viewing.em()),
                     series,
                     viewing));
-    var words = drawing.spoken(series, viewing);
-    setAccessibleText(viewing.isLive() ? words : words + " · " + timeline.timeText());
+    var words = drawing.spoken(series, viewing, shown);
+    setAccessibleText(
+        viewing.isLive() ? words : words + " · " + timeline.timeText() + " · #" + shown.position());
   }
 }

@@ -1,5 +1,6 @@
 package hearsay.viz.chart;
 
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.trace.Series;
 
 /// Draws one kind of chart. Pure: the same figures and the same viewing give the same picture.
@@ -10,5 +11,7 @@ interface Drawing {
   TimeAxis draw(ChartSurface surface, Series series, ChartMoment moment);
 
   /// What the picture says, for who does not see it.
-  String spoken(Series series, ChartMoment moment);
+  ///
+  /// @param shown the very moment, of which the series knows only a stretch
+  String spoken(Series series, ChartMoment moment, ClusterSnapshot shown);
 }

@@ -1,5 +1,6 @@
 package hearsay.viz.chart;
 
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.trace.Series;
 import hearsay.text.Texts;
 import hearsay.viz.draw.Argb;
@@ -21,7 +22,7 @@ final class TrafficDrawing implements Drawing {
   }
 
   @Override
-  public String spoken(Series series, ChartMoment moment) {
+  public String spoken(Series series, ChartMoment moment, ClusterSnapshot shown) {
     var rates = Rates.of(series, moment.endMillis(), 0);
     return rates.cells() == 0
         ? TEXTS.say("traffic.none")

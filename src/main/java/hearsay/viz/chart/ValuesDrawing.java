@@ -1,5 +1,7 @@
 package hearsay.viz.chart;
 
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.trace.Series;
 import hearsay.text.Texts;
 import hearsay.viz.draw.Argb;
@@ -25,29 +27,26 @@ final class ValuesDrawing implements Drawing {
   }
 
   @Override
-  public String spoken(Series series, ChartMoment moment) {
-    int bucket = series.bucketAt(moment.cursorMillis());
-    double selected =
-        series.nodes().contains(moment.node()) ? series.value(moment.node(), bucket) : Double.NaN;
-    if (!Double.isNaN(selected)) {
-      return TEXTS.say("values.shows", moment.node(), ValueAxis.words(selected));
-    }
-    var values =
-        series.nodes().stream()
-            .map(node -> series.value(node, bucket))
-            .filter(value -> !value.isNaN())
-            .toList();
-    if (values.isEmpty()) {
+  public String spoken(Series series, ChartMoment moment, ClusterSnapshot shown) {
+    var nodes =
+        shown.nodes().values().stream().filter(node -> !node.isDown() && node.hasSpoken()).toList();
+    if (nodes.isEmpty()) {
       return TEXTS.say("values.none");
     }
-    double least = values.stream().min(Double::compare).orElseThrow();
-    double most = values.stream().max(Double::compare).orElseThrow();
+    for (var node : nodes) {
+      if (node.name().equals(moment.node())) {
+        return TEXTS.say(
+            "values.shows", node.name(), ValueAxis.words(node.shownValue().doubleValue()));
+      }
+    }
+    var values =
+        nodes.stream().mapToDouble(node -> node.shownValue().doubleValue()).summaryStatistics();
     return TEXTS.say(
         "values.spoken",
-        values.size(),
-        ValueAxis.words(least),
-        ValueAxis.words(most),
-        states(series.states(bucket)));
+        nodes.size(),
+        ValueAxis.words(values.getMin()),
+        ValueAxis.words(values.getMax()),
+        states((int) nodes.stream().map(NodeSnapshot::shownHash).distinct().count()));
   }
 
   static String states(int states) {

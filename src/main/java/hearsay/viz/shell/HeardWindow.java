@@ -1,5 +1,6 @@
 package hearsay.viz.shell;
 
+import hearsay.lab.VerdictText;
 import hearsay.text.Texts;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -27,6 +28,13 @@ public final class HeardWindow {
         .focusOwnerProperty()
         .subscribe(owner -> Stream.of(words(owner)).filter(text -> !text.isEmpty()).forEach(voice));
     followArrows(window.stage().getScene(), voice);
+    var model = window.viewModel();
+    model
+        .judgement()
+        .verdictProperty()
+        .map(verdict -> verdict.tone() == VerdictText.Tone.SPREADING ? "" : verdict.words())
+        .subscribe(
+            (before, words) -> Stream.of(words).filter(text -> !text.isEmpty()).forEach(voice));
     window
         .viewModel()
         .announcer()

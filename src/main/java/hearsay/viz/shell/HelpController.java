@@ -17,6 +17,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
@@ -48,6 +49,7 @@ public final class HelpController {
   @FXML private VBox content;
   @FXML private TilePane signs;
   @FXML private HBox keys;
+  @FXML private ScrollPane sheet;
 
   HelpController(Panels panels, ObservableValue<Boolean> dark) {
     this.panels = panels;
@@ -69,6 +71,14 @@ public final class HelpController {
         words);
     Said.by(reset.textProperty(), () -> TEXTS.say("change.reset"));
     Said.again(root, this::sayAgain);
+    sheet.accessibleTextProperty().bind(title.textProperty());
+    root.visibleProperty()
+        .subscribe(
+            (before, isShown) -> {
+              if (isShown) {
+                sheet.requestFocus();
+              }
+            });
   }
 
   /// Whoever has just changed a key stays there.

@@ -305,6 +305,7 @@ final class LabKeys {
     var owner = scene.getFocusOwner();
     if (owner instanceof Slider
         || panels.partitionShownProperty().get()
+        || panels.helpShownProperty().get()
         || FocusHome.isWithin(owner, graph)
         || isInPane(owner)
         // It comes by here again on its way to the graph.

@@ -1,5 +1,6 @@
 package hearsay.viz.spacetime;
 
+import hearsay.viz.control.FocusRing;
 import hearsay.viz.draw.PixelLayer;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ final class DiagramPane extends Region {
 
   DiagramPane() {
     getChildren().add(pixels);
+    getChildren().add(new FocusRing(this));
   }
 
   /// The picture shown; null before the first.

@@ -64,7 +64,7 @@ public final class SpaceTimeView extends StackPane {
     var ruler = new DiagramRuler(timeline, insight, viewModel);
     controls = new DiagramControls(viewModel, insight, ruler::zoomIn);
     diagram.setId("diagram");
-    diagram.getStyleClass().add("walked");
+
     diagram.setFocusTraversable(true);
     VBox.setVgrow(diagram, Priority.ALWAYS);
     getChildren().addAll(new VBox(controls, diagram), tip);

@@ -21,6 +21,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -87,7 +88,7 @@ final class TimeBar extends FoldingBar {
             fork,
             more,
             pill);
-    letFold();
+    letFold(tabs);
   }
 
   private void bindButtons() {
@@ -153,7 +154,7 @@ final class TimeBar extends FoldingBar {
     return items;
   }
 
-  private void letFold() {
+  private void letFold(HBox tabs) {
     foldable(speed, () -> true, () -> menu(TEXTS.say("speed"), speedChoices()));
     foldable(fork, () -> true, () -> item(TEXTS.say("fork.here"), this::fork));
     foldable(bookmarks.button(), () -> true, bookmarks::asMenu);
@@ -165,7 +166,19 @@ final class TimeBar extends FoldingBar {
     foldable(forward, () -> true, () -> item(TEXTS.say("forward"), timeline::stepForward));
     foldable(play, () -> true, () -> item(TEXTS.say("play"), timeline::togglePlaying));
     foldable(back, () -> true, () -> item(TEXTS.say("back"), timeline::stepBack));
+    foldable(pill, () -> true, () -> item(pill.getText(), timeline::backToLive));
+    foldable(tabs, () -> true, () -> menu(TEXTS.say("more"), tabChoices(tabs)));
     pill.textProperty().addListener(changed -> refold());
+  }
+
+  private static List<MenuItem> tabChoices(HBox tabs) {
+    return tabs.getChildren().stream()
+        .filter(ToggleButton.class::isInstance)
+        .map(ToggleButton.class::cast)
+        .map(
+            tab ->
+                item(tab.getText().isEmpty() ? tab.getAccessibleText() : tab.getText(), tab::fire))
+        .toList();
   }
 
   private void fork() {

@@ -6,6 +6,7 @@ import hearsay.cluster.ClusterSettings;
 import hearsay.crdt.CounterRule;
 import hearsay.journal.event.Topology;
 import hearsay.lab.LabViewModel.Level;
+import hearsay.lab.Selection;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -76,12 +77,30 @@ class HeardWindowTest {
     lab.until(() -> heard.stream().anyMatch(line -> line.matches(".*n\\d.* · \\d:.*")));
 
     lab.click("#tab-values");
-    lab.until(() -> lab.node("#valuesChart .walked").getAccessibleText() != null);
-    lab.run(() -> lab.node("#valuesChart .walked").requestFocus());
+    lab.until(() -> lab.node("#valuesChart > ChartPane").getAccessibleText() != null);
+    lab.run(() -> lab.node("#valuesChart > ChartPane").requestFocus());
     lab.robot().type(KeyCode.DOWN);
     lab.until(() -> heard.stream().anyMatch(line -> line.matches("n\\d shows 1")));
     lab.robot().type(KeyCode.LEFT);
     lab.until(() -> !lab.viewModel().timeline().isLive());
+    lab.robot().type(KeyCode.LEFT);
+    lab.run(() -> lab.viewModel().insight().selectionProperty().set(Selection.NONE));
+    lab.run(() -> lab.viewModel().insight().selectedNodeProperty().set(""));
+    lab.until(
+        () ->
+            lab.node("#valuesChart > ChartPane")
+                .getAccessibleText()
+                .startsWith("5 nodes at 0 to 1"));
+  }
+
+  @Test
+  void thatAllAgreeIsHeard() {
+    var heard = new CopyOnWriteArrayList<String>();
+    lab.run(() -> HeardWindow.follow(lab.window(), heard::add));
+
+    lab.click("#plus-n1");
+
+    lab.until(() -> heard.contains("Converged on 1"));
   }
 
   private static void look(Node node, String where, TreeSet<String> nameless) {

@@ -99,6 +99,7 @@ class LanguageOnScreenTest {
     lab.run(model.lessons()::choose);
     lab.until(() -> lab.isShown("#lesson-one-click"));
     see("lessons", () -> {});
+    see("lessons beside panes", () -> looks.levelProperty().set(Level.EXPLORE));
     lab.run(() -> press("#lesson-one-click"));
     lab.until(() -> lab.isShown("#lessonNext"));
     see("a lesson", () -> {});
