@@ -15,6 +15,13 @@ public final class SpokenLanguage {
       super(Language.spoken());
     }
 
+    /// A property that nobody reads tells of its first change only, and those who listen here ask
+    /// [Language] instead.
+    @Override
+    protected void invalidated() {
+      var _ = get();
+    }
+
     void sayAgain() {
       fireValueChangedEvent();
     }

@@ -61,6 +61,17 @@ class LanguageOnScreenTest {
     lab.until(() -> plain().isEmpty());
   }
 
+  @Test
+  void theBarFollowsEachChangeOfLanguageNotOnlyTheFirst() {
+    for (var language : List.of("de", "tr", "en", "de", "en")) {
+      var before = lab.onFx(() -> lab.text("#healAll"));
+
+      lab.run(() -> lab.viewModel().appearance().speak(language));
+
+      assertThat(lab.onFx(() -> lab.text("#healAll"))).as(language).isNotEqualTo(before);
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({"en-XA, 800, 600, 1", "en-XA, 1920, 1080, 2", "de, 800, 600, 1", "tr, 800, 600, 1"})
   void longerWordsAreWholeInEveryViewOfASmallWindowAndWithTextTwiceAsLarge(
