@@ -193,10 +193,15 @@ public final class FlightTable {
 
   /// The dot nearest to a point, in reach of it.
   ///
+  /// @param isNewsOnly whether those that teach nothing are passed over, however near they are
   /// @param reach by kind of dot, in pixels
   /// @param sinceNanos where it was from then on counts as well: a hand is slower than a dot
   OptionalInt near(
-      Point point, ToDoubleFunction<DotKind> reach, long sinceNanos, long clusterNanos) {
+      Point point,
+      boolean isNewsOnly,
+      ToDoubleFunction<DotKind> reach,
+      long sinceNanos,
+      long clusterNanos) {
     var nearest = OptionalInt.empty();
     var least = Double.MAX_VALUE;
     for (var dot = 0; dot < size(); dot++) {
@@ -204,6 +209,7 @@ public final class FlightTable {
       var way = new Segment(place(dot, sinceNanos), place(dot, clusterNanos));
       var distance = way.distance(point);
       if (!isGone(dot, fraction)
+          && (news[dot] || !isNewsOnly)
           && distance <= reach.applyAsDouble(kinds[dot])
           && distance < least) {
         nearest = OptionalInt.of(dot);

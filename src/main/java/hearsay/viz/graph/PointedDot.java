@@ -1,6 +1,5 @@
 package hearsay.viz.graph;
 
-import hearsay.journal.event.FrameKey;
 import hearsay.lab.Selection;
 import hearsay.lab.ShownMoment;
 import java.util.Optional;
@@ -21,8 +20,7 @@ record PointedDot(Selection.Frame frame, Point at, double radius) {
       Point point, FlightTable flights, GraphPainter painter, ShownMoment now, boolean isNewsOnly) {
     var nanos = now.clusterNanos();
     var since = nanos - (long) (REACTION_NANOS * now.snapshot().clockRate());
-    return flights.near(point, painter::reach, since, nanos).stream()
-        .filter(dot -> !isNewsOnly || isNews(now, flights.frame(dot)))
+    return flights.near(point, isNewsOnly, painter::reach, since, nanos).stream()
         .mapToObj(
             dot ->
                 new PointedDot(
@@ -31,10 +29,5 @@ record PointedDot(Selection.Frame frame, Point at, double radius) {
                     flights.place(dot, nanos),
                     painter.dotRadius() + RING))
         .findFirst();
-  }
-
-  private static boolean isNews(ShownMoment now, FrameKey frame) {
-    var flight = now.snapshot().flights().get(frame);
-    return flight != null && now.snapshot().isNews(flight);
   }
 }

@@ -72,10 +72,28 @@ class FlightTableTest {
     var half = GraphWorld.HOP_NANOS / 2;
     var end = GraphWorld.HOP_NANOS;
 
-    assertThat(flights.near(way.at(0.5), any -> 7, half, half)).hasValue(0);
+    assertThat(flights.near(way.at(0.5), false, any -> 7, half, half)).hasValue(0);
     assertThat(flights.frame(0)).isEqualTo(frame);
-    assertThat(flights.near(way.at(0.5), any -> 7, end, end)).isEmpty();
-    assertThat(flights.near(way.at(0.75), any -> 7, half, end)).hasValue(0);
+    assertThat(flights.near(way.at(0.5), false, any -> 7, end, end)).isEmpty();
+    assertThat(flights.near(way.at(0.75), false, any -> 7, half, end)).hasValue(0);
+  }
+
+  @Test
+  void dotThatTeachesNothingDoesNotHideTheNewsThatPassesIt() {
+    var news = world.click("n1").send("n1", "n2", GraphWorld.HOP_NANOS);
+    var stale = world.send("n2", "n1", GraphWorld.HOP_NANOS);
+    var flights = FlightTable.of(world.snapshot(), world.plan());
+    var passing = GraphWorld.HOP_NANOS * 52 / 100;
+    var onStale = flights.place(1, passing);
+
+    assertThat(
+            flights.near(onStale, false, any -> 40, passing, passing).stream()
+                .mapToObj(flights::frame))
+        .containsExactly(stale);
+    assertThat(
+            flights.near(onStale, true, any -> 40, passing, passing).stream()
+                .mapToObj(flights::frame))
+        .containsExactly(news);
   }
 
   private void sendMany(int count) {

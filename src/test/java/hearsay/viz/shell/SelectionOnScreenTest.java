@@ -9,6 +9,7 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.Flight;
 import hearsay.lab.LabViewModel.Level;
 import hearsay.lab.Selection;
+import hearsay.transport.Clock.TimerKind;
 import hearsay.viz.graph.Box;
 import hearsay.viz.graph.Segment;
 import java.util.Comparator;
@@ -39,11 +40,7 @@ class SelectionOnScreenTest {
   @Test
   void aClickOnADotSelectsItsFrameAndTheInspectorShowsItsBytes() {
     lab.until(() -> lab.isShown("#inspectorPane"));
-    lab.click("#plus-n1");
-    lab.until(() -> onTheWay().isPresent());
-    lab.run(() -> lab.viewModel().pace().togglePause());
-    lab.untilSnapshot(now -> now.isPaused());
-    var flight = lab.onFx(() -> onTheWay().orElseThrow());
+    var flight = clickedNewsHalfway();
 
     lab.click(place(flight));
 
@@ -95,12 +92,8 @@ class SelectionOnScreenTest {
   @Test
   void aClickBesideAMovingDotMeansTheDot() {
     lab.run(() -> lab.viewModel().appearance().levelProperty().set(Level.LECTURE));
-    lab.click("#plus-n1");
     // Beside a dot that teaches nothing, the click would mean the link.
-    lab.until(() -> newsOnTheWay().isPresent());
-    lab.run(() -> lab.viewModel().pace().togglePause());
-    lab.untilSnapshot(now -> now.isPaused());
-    var flight = lab.onFx(() -> newsOnTheWay().orElseThrow());
+    var flight = clickedNewsHalfway();
     var dot = place(flight);
     var other = lab.center(flight.link().from());
 
@@ -115,10 +108,7 @@ class SelectionOnScreenTest {
   void aDotThatTeachesNothingLeavesAClickInALectureToTheLinkBelowIt() {
     lab.run(() -> lab.viewModel().appearance().levelProperty().set(Level.LECTURE));
     // Nobody has counted, so nobody has news.
-    lab.until(() -> onTheWay().isPresent());
-    lab.run(() -> lab.viewModel().pace().togglePause());
-    lab.untilSnapshot(now -> now.isPaused());
-    var flight = lab.onFx(() -> onTheWay().orElseThrow());
+    var flight = pauseHalfway(any -> true);
 
     lab.click(place(flight));
 
@@ -168,20 +158,42 @@ class SelectionOnScreenTest {
     return lab.viewModel().insight().selectionProperty().get();
   }
 
+  private Flight clickedNewsHalfway() {
+    lab.viewModel().cluster().time().pause();
+    lab.click("#plus-n1");
+    lab.until(() -> lab.text("#value-n1").equals("1"));
+    return pauseHalfway(flight -> lab.now().isNews(flight));
+  }
+
+  /// Lets time pass in small steps, which the clock itself ends: no frame slips by while the window
+  /// or the test is slow.
+  private Flight pauseHalfway(Predicate<Flight> isMeant) {
+    var time = lab.viewModel().cluster().time();
+    var clock = lab.viewModel().cluster().clock();
+    time.pause();
+    lab.until(
+        () -> {
+          if (!clock.isStopped()) {
+            return false;
+          }
+          var isThere = onTheWay(isMeant).isPresent();
+          if (!isThere) {
+            clock.at(clock.nowNanos() + clock.hopClusterNanos() / 10, TimerKind.NODE, time::pause);
+            time.resume();
+          }
+          return isThere;
+        });
+    var paused = lab.viewModel().cluster().journal().end();
+    lab.untilSnapshot(now -> now.isPaused() && now.position() >= paused);
+    return lab.onFx(() -> onTheWay(isMeant).orElseThrow());
+  }
+
   /// One about halfway between two cards that are neighbours on the ring: none hides another there.
-  private Optional<Flight> onTheWay() {
-    return onTheWay(any -> true);
-  }
-
-  private Optional<Flight> newsOnTheWay() {
-    return onTheWay(lab.now()::isNews);
-  }
-
   private Optional<Flight> onTheWay(Predicate<Flight> isMeant) {
     return lab.now().flights().values().stream()
         .filter(isMeant)
         .filter(flight -> flight.link().undirected().equals(LINK))
-        .filter(flight -> Math.abs(fraction(flight) - 0.5) < 0.3)
+        .filter(flight -> fraction(flight) > 0.4 && fraction(flight) < 0.8)
         .min(Comparator.comparingLong(Flight::position));
   }
 
@@ -196,8 +208,9 @@ class SelectionOnScreenTest {
     return new Point2D(point.x(), point.y());
   }
 
-  /// On the screen.
+  /// On the screen, once it stands still.
   private Box card(String node) {
+    lab.center(node);
     return lab.onFx(
         () -> {
           var card = lab.node("#node-" + node);
