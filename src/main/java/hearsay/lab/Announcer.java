@@ -5,6 +5,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.lab.Lessons.View;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 
@@ -13,6 +14,8 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 public final class Announcer {
   /// What a listener can follow in one pulse; of more events, the last ones are spoken.
   private static final int MAX_EVENTS = 3;
+
+  private static final Pattern ENDED = Pattern.compile("(?s).*[.?!…]");
 
   private final ReadOnlyStringWrapper line = new ReadOnlyStringWrapper("");
 
@@ -41,6 +44,9 @@ public final class Announcer {
 
   /// @param isHunt whether somebody looks for what is wrong with the links: then nobody says it
   void pulsed(List<JournalEntry> fresh, boolean isHunt) {
+    if (fresh.isEmpty() && waiting.isEmpty()) {
+      return;
+    }
     var events =
         SpokenEvents.of(
             fresh.stream()
@@ -57,6 +63,6 @@ public final class Announcer {
 
   /// With an end that a voice can hear.
   private static String sentence(String words) {
-    return words.matches("(?s).*[.?!…]") ? words : words + ".";
+    return ENDED.matcher(words).matches() ? words : words + ".";
   }
 }

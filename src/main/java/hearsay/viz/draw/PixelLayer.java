@@ -2,6 +2,8 @@ package hearsay.viz.draw;
 
 import java.util.List;
 import java.util.function.Consumer;
+import javafx.scene.Group;
+import javafx.scene.Node;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +40,10 @@ public final class PixelLayer extends Region {
     base = new PixelSurface(width, height, scale, sprites);
     surface = new PixelSurface(width, height, scale, sprites);
     tiles = PixelTile.over(surface);
-    getChildren().setAll(tiles.stream().map(PixelTile::view).toList());
+    // Where many children change, all of their parent is drawn anew: a group ends where they do.
+    var group = new Group(tiles.stream().<Node>map(PixelTile::view).toList());
+    group.setManaged(false);
+    getChildren().setAll(group);
     isBaseNew = true;
     painted = null;
   }
@@ -65,12 +70,13 @@ public final class PixelLayer extends Region {
   /// Paints what moves and shows it where it differs; costs nothing while nothing moves.
   public void draw(Consumer<Surface> painter) {
     this.painter = painter;
-    var wasTouched = surface.isTouched();
-    if (wasTouched || isBaseNew) {
+    if (isBaseNew) {
       surface.copy(base);
+    } else {
+      surface.restore(base);
     }
     painter.accept(surface);
-    if (wasTouched || isBaseNew || surface.isTouched()) {
+    if (!surface.traces().isEmpty()) {
       tiles.forEach(tile -> tile.show(surface));
     }
     isBaseNew = false;

@@ -14,7 +14,7 @@ public final class PixelSurface implements Surface {
   private final double scale;
   private final int[] pixels;
   private final TextSprites sprites;
-  private boolean isTouched;
+  private final Traces traces;
 
   /// @param width in logical pixels, @param height likewise
   /// @param scale physical pixels in one logical pixel
@@ -29,6 +29,7 @@ public final class PixelSurface implements Surface {
     this.height = Math.max(1, (int) Math.ceil(height * scale));
     this.scale = scale;
     this.pixels = new int[this.width * this.height];
+    this.traces = new Traces(pixels.length);
   }
 
   /// Physical width.
@@ -50,20 +51,25 @@ public final class PixelSurface implements Surface {
     return pixels;
   }
 
-  /// Whether anything was painted since it was cleared or copied.
-  boolean isTouched() {
-    return isTouched;
+  /// Where pixels may have changed since the last picture was begun.
+  Traces traces() {
+    return traces;
   }
 
   public void clear() {
     Arrays.fill(pixels, 0);
-    isTouched = false;
+    traces.replaced();
   }
 
   /// Becomes equal to another surface of the same size.
   void copy(PixelSurface other) {
     System.arraycopy(other.pixels, 0, pixels, 0, pixels.length);
-    isTouched = false;
+    traces.replaced();
+  }
+
+  /// The same, if it was equal before it was last painted on: costs by what was painted.
+  void restore(PixelSurface other) {
+    traces.wipe(other.pixels, pixels);
   }
 
   /// The commonest shape by far, so that it takes roots only at its edge.
@@ -75,13 +81,15 @@ public final class PixelSurface implements Surface {
     var reach = r + 1;
     var inner = square(Math.max(0, r - 0.5));
     var outer = square(r + 0.5);
-    for (var py = top(cy - reach); py < bottom(cy + reach); py++) {
+    int whole = scaled(argb | 0xFF000000, argb >>> 24);
+    for (int py = top(cy - reach), endY = bottom(cy + reach); py < endY; py++) {
       var dySquared = square(py + 0.5 - cy);
-      for (var px = left(cx - reach); px < right(cx + reach); px++) {
+      for (int px = left(cx - reach), endX = right(cx + reach); px < endX; px++) {
         var squared = square(px + 0.5 - cx) + dySquared;
-        if (squared < outer) {
-          var coverage = squared <= inner ? 1 : 0.5 - (Math.sqrt(squared) - r);
-          blend(py * width + px, argb, coverage);
+        if (squared <= inner) {
+          cover(py * width + px, whole);
+        } else if (squared < outer) {
+          blend(py * width + px, argb, 0.5 - (Math.sqrt(squared) - r));
         }
       }
     }
@@ -94,9 +102,9 @@ public final class PixelSurface implements Surface {
     var r = radius * scale;
     var half = thickness * scale / 2;
     var reach = r + half + 1;
-    for (var py = top(cy - reach); py < bottom(cy + reach); py++) {
+    for (int py = top(cy - reach), endY = bottom(cy + reach); py < endY; py++) {
       var dy = py + 0.5 - cy;
-      for (var px = left(cx - reach); px < right(cx + reach); px++) {
+      for (int px = left(cx - reach), endX = right(cx + reach); px < endX; px++) {
         var dx = px + 0.5 - cx;
         var distance = Math.abs(Math.sqrt(dx * dx + dy * dy) - r) - half;
         blend(py * width + px, argb, 0.5 - distance);
@@ -109,9 +117,9 @@ public final class PixelSurface implements Surface {
     var cx = x * scale;
     var cy = y * scale;
     var r = radius * scale;
-    for (var py = top(cy - r - 1); py < bottom(cy + r + 1); py++) {
+    for (int py = top(cy - r - 1), endY = bottom(cy + r + 1); py < endY; py++) {
       var dy = Math.abs(py + 0.5 - cy);
-      for (var px = left(cx - r - 1); px < right(cx + r + 1); px++) {
+      for (int px = left(cx - r - 1), endX = right(cx + r + 1); px < endX; px++) {
         var dx = Math.abs(px + 0.5 - cx);
         blend(py * width + px, argb, 0.5 - (dx + dy - r) * 0.7071);
       }
@@ -137,21 +145,20 @@ public final class PixelSurface implements Surface {
     var reachX = halfWidth * scale + half + 1;
     var reachY = halfHeight * scale + half + 1;
     var clear = r - half - 1;
-    for (var py = top(cy - reachY); py < bottom(cy + reachY); py++) {
+    for (int py = top(cy - reachY), endY = bottom(cy + reachY); py < endY; py++) {
       var dy = Math.abs(py + 0.5 - cy) - innerY;
       // Half of what the outline leaves free in this row.
       var free =
           thickness > 0 && dy < clear
               ? innerX + (dy > 0 ? Math.sqrt(square(clear) - square(dy)) : clear)
               : 0;
-      for (var px = left(cx - reachX); px < right(cx + reachX); px++) {
+      for (int px = left(cx - reachX), endX = right(cx + reachX); px < endX; px++) {
         if (Math.abs(px + 0.5 - cx) < free) {
           px = Math.max(px, (int) (cx + free - 0.5));
           continue;
         }
         var dx = Math.abs(px + 0.5 - cx) - innerX;
-        var outside = Math.sqrt(square(Math.max(dx, 0)) + square(Math.max(dy, 0)));
-        var distance = outside + Math.min(Math.max(dx, dy), 0) - r;
+        var distance = (dx > 0 && dy > 0 ? Math.sqrt(dx * dx + dy * dy) : larger(dx, dy)) - r;
         var covered = thickness > 0 ? Math.abs(distance) - half : distance;
         blend(py * width + px, argb, 0.5 - covered);
       }
@@ -200,9 +207,9 @@ public final class PixelSurface implements Surface {
         var pb = b + 0.5 - b0;
         var along = pa * ua + pb * ub;
         var aside = Math.abs(pa * ub - pb * ua) - half;
-        var beyond = Math.max(-along, along - length);
+        var beyond = larger(-along, along - length);
         var index = isSteep ? a * width + b : b * width + a;
-        blend(index, argb, 0.5 - Math.max(aside, beyond));
+        blend(index, argb, 0.5 - larger(aside, beyond));
       }
     }
   }
@@ -258,7 +265,7 @@ public final class PixelSurface implements Surface {
   }
 
   private void cover(int index, int premultiplied) {
-    isTouched = true;
+    traces.painted(index);
     pixels[index] = premultiplied + scaled(pixels[index], 255 - (premultiplied >>> 24));
   }
 
@@ -276,6 +283,11 @@ public final class PixelSurface implements Surface {
     int odd = (argb >>> 8 & 0xFF00FF) * part + 0x800080;
     return (even + (even >>> 8 & 0xFF00FF)) >>> 8 & 0xFF00FF
         | (odd + (odd >>> 8 & 0xFF00FF)) & 0xFF00FF00;
+  }
+
+  /// [Math#max] minds NaN and the sign of zero, for each pixel.
+  private static double larger(double one, double other) {
+    return one > other ? one : other;
   }
 
   private static double square(double value) {

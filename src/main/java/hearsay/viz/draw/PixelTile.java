@@ -4,6 +4,7 @@ import java.nio.IntBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import javafx.geometry.Rectangle2D;
 import javafx.scene.image.ImageView;
 import javafx.scene.image.PixelBuffer;
 import javafx.scene.image.PixelFormat;
@@ -11,16 +12,26 @@ import javafx.scene.image.WritableImage;
 
 /// A part of a painted surface, as it is on the screen: the toolkit draws a picture anew as a
 /// whole, with all that lies behind and before it, so that a small one for each place costs less
-/// than a large one.
+/// than a large one. Empty pixels cost it as much as others, so empty margins are not shown.
 final class PixelTile {
   /// Physical pixels of its longer side.
   private static final int SIZE = 128;
+
+  /// Margins are left out in steps of so many pixels.
+  private static final int STEP = 16;
+
+  private static final int[] EMPTY = new int[STEP];
 
   private final int left;
   private final int top;
   private final int width;
   private final int height;
+  private final double scale;
   private final int[] shown;
+
+  /// For each row, a bit for each step that is not empty.
+  private final int[] inked;
+
   private final PixelBuffer<IntBuffer> buffer;
   private final ImageView view = new ImageView();
 
@@ -29,15 +40,16 @@ final class PixelTile {
     this.top = top;
     this.width = width;
     this.height = height;
+    this.scale = scale;
     shown = new int[width * height];
+    inked = new int[height];
     buffer =
         new PixelBuffer<>(
             width, height, IntBuffer.wrap(shown), PixelFormat.getIntArgbPreInstance());
     view.setSmooth(false);
     view.setImage(new WritableImage(buffer));
-    view.setFitWidth(width / scale);
-    view.setFitHeight(height / scale);
-    view.relocate(left / scale, top / scale);
+    view.setManaged(false);
+    view.setVisible(false);
   }
 
   /// Tiles for all of a surface, with nothing on them.
@@ -69,14 +81,60 @@ final class PixelTile {
     for (var row = 0; row < height; row++) {
       var from = (top + row) * surface.width() + left;
       var to = row * width;
-      if (!Arrays.equals(surface.pixels(), from, from + width, shown, to, to + width)) {
+      if (surface.traces().reach(from, from + width)
+          && !Arrays.equals(surface.pixels(), from, from + width, shown, to, to + width)) {
         System.arraycopy(surface.pixels(), from, shown, to, width);
+        inked[row] = inked(to);
         isOther = true;
       }
     }
     if (isOther) {
       buffer.updateBuffer(any -> null);
+      crop();
     }
     return isOther;
+  }
+
+  private int inked(int rowStart) {
+    var steps = 0;
+    for (var x = 0; x < width; x += STEP) {
+      var length = Math.min(STEP, width - x);
+      if (!Arrays.equals(shown, rowStart + x, rowStart + x + length, EMPTY, 0, length)) {
+        steps |= 1 << (x / STEP);
+      }
+    }
+    return steps;
+  }
+
+  private void crop() {
+    var columns = 0;
+    var rows = 0;
+    for (var row = 0; row < height; row++) {
+      columns |= inked[row];
+      rows |= inked[row] == 0 ? 0 : 1 << (row / STEP);
+    }
+    view.setVisible(rows != 0);
+    if (rows == 0) {
+      return;
+    }
+    var x = start(columns);
+    var y = start(rows);
+    var part =
+        new Rectangle2D(x, y, Math.min(width, end(columns)) - x, Math.min(height, end(rows)) - y);
+    if (!part.equals(view.getViewport())) {
+      view.setViewport(part);
+      view.setX((left + x) / scale);
+      view.setY((top + y) / scale);
+      view.setFitWidth(part.getWidth() / scale);
+      view.setFitHeight(part.getHeight() / scale);
+    }
+  }
+
+  private static int start(int steps) {
+    return STEP * Integer.numberOfTrailingZeros(steps);
+  }
+
+  private static int end(int steps) {
+    return STEP * (Integer.SIZE - Integer.numberOfLeadingZeros(steps));
   }
 }

@@ -3,10 +3,8 @@ package hearsay.viz.graph;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Flight;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.ToDoubleFunction;
@@ -23,11 +21,6 @@ public final class FlightTable {
   static final long SHORTEST_SHOWN_NANOS = 50_000_000;
 
   public static final FlightTable EMPTY = new FlightTable(List.of());
-
-  /// In which dots lie on each other, news above all: the same whatever way the snapshot came
-  /// about.
-  private static final Comparator<Flight> LATEST_FIRST =
-      Comparator.comparingLong(Flight::position).thenComparingLong(Flight::dueNanos).reversed();
 
   /// One dot.
   ///
@@ -90,58 +83,64 @@ public final class FlightTable {
   /// The flights of a snapshot, on the ways between the cards of a plan.
   public static FlightTable of(ClusterSnapshot snapshot, CardPlan plan) {
     var shortest = (long) (SHORTEST_SHOWN_NANOS * snapshot.clockRate());
-    var ways = new HashMap<Link, Segment>();
-    var dots =
-        snapshot.flights().values().stream()
-            .filter(flight -> flight.dueNanos() - flight.sentAtNanos() >= shortest)
-            .filter(flight -> isPlaced(flight.link(), plan))
-            .sorted(LATEST_FIRST)
-            .map(
-                flight ->
-                    new Dot(
-                        flight.link(),
-                        DotKind.of(flight.message().kind()),
-                        1,
-                        snapshot.isNews(flight),
-                        flight.isForeign(),
-                        ways.computeIfAbsent(flight.link(), link -> way(link, plan)),
-                        flight.sentAtNanos(),
-                        flight.dueNanos(),
-                        flight.frame(),
-                        flight.position()))
-            .sorted(Comparator.comparing(Dot::isNews).reversed())
-            .toList();
-    return new FlightTable(
-        dots.size() > MAX_SINGLE ? merged(dots) : dots,
-        snapshot.operations().acknowledged().isEmpty());
+    var dots = new ArrayList<Dot>();
+    for (var flight : snapshot.flights().values()) {
+      var from = plan.find(flight.link().from());
+      var to = plan.find(flight.link().to());
+      if (from != null && to != null && flight.dueNanos() - flight.sentAtNanos() >= shortest) {
+        dots.add(
+            new Dot(
+                flight.link(),
+                DotKind.of(flight.message().kind()),
+                1,
+                snapshot.isNews(flight),
+                flight.isForeign(),
+                Segment.between(from, to),
+                flight.sentAtNanos(),
+                flight.dueNanos(),
+                flight.frame(),
+                flight.position()));
+      }
+    }
+    var shown = dots.size() > MAX_SINGLE ? merged(dots) : dots;
+    shown.sort(FlightTable::topFirst);
+    return new FlightTable(shown, snapshot.operations().acknowledged().isEmpty());
   }
 
-  private static boolean isPlaced(Link link, CardPlan plan) {
-    return plan.find(link.from()) != null && plan.find(link.to()) != null;
-  }
-
-  private static Segment way(Link link, CardPlan plan) {
-    return Segment.between(plan.box(link.from()), plan.box(link.to()));
+  /// In which dots lie on each other, news above all and then the latest: the same whatever way the
+  /// snapshot came about.
+  private static int topFirst(Dot one, Dot other) {
+    if (one.isNews() != other.isNews()) {
+      return one.isNews() ? -1 : 1;
+    }
+    return one.position() == other.position()
+        ? Long.compare(other.dueNanos(), one.dueNanos())
+        : Long.compare(other.position(), one.position());
   }
 
   /// One dot for each direction of a link: where its foremost frame is, of the weightiest kind
   /// among them; news weighs most.
   private static List<Dot> merged(List<Dot> dots) {
-    var byLink = new LinkedHashMap<Link, Dot>();
+    var byLink = HashMap.<Link, Dot>newHashMap(dots.size());
     dots.forEach(dot -> byLink.merge(dot.link(), dot, FlightTable::merge));
-    return List.copyOf(byLink.values());
+    return new ArrayList<>(byLink.values());
   }
 
+  /// The same in whatever order they come.
   private static Dot merge(Dot one, Dot other) {
     var isFirst =
         one.isNews() == other.isNews() ? one.kind().compareTo(other.kind()) <= 0 : one.isNews();
-    var foremost = one.dueNanos() <= other.dueNanos() ? one : other;
+    var isAhead =
+        one.dueNanos() == other.dueNanos()
+            ? one.position() < other.position()
+            : one.dueNanos() < other.dueNanos();
+    var foremost = isAhead ? one : other;
     return new Dot(
         one.link(),
         isFirst ? one.kind() : other.kind(),
         one.count() + other.count(),
         one.isNews() || other.isNews(),
-        one.isForeign(),
+        foremost.isForeign(),
         one.way(),
         foremost.sentAtNanos(),
         foremost.dueNanos(),

@@ -9,7 +9,6 @@ import hearsay.journal.snapshot.Flight;
 import hearsay.lab.Timeline;
 import hearsay.node.Reception;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,24 +40,76 @@ final class MarkLog {
 
   /// @param before the snapshot just before the first of the entries
   void add(ClusterSnapshot before, List<JournalEntry> fresh) {
-    var from = Math.max(0, fresh.size() - MAX_ENTRIES);
-    var at = before.with(fresh.subList(0, from));
-    var told = new ArrayList<JournalEntry>();
-    for (var entry : fresh.subList(from, fresh.size())) {
-      if (endsFrame(entry.event())) {
+    var first = fresh.size() - MAX_ENTRIES;
+    var at = before;
+    var folded = 0;
+    var mayAgree = mayAgree(before, fresh);
+    // Folding is costly, and most frames that end are as they were before.
+    var changed = new HashSet<FrameKey>();
+    var isAllChanged = false;
+    for (var i = 0; i < fresh.size(); i++) {
+      var entry = fresh.get(i);
+      var frame = frame(entry.event());
+      var isChanged = (frame != null && !changed.add(frame.original())) || isAllChanged;
+      isAllChanged |= changesAll(entry.event());
+      if (i < first) {
+        continue;
+      }
+      if (isChanged && endsFrame(entry.event())) {
         // As the frame was just before its end: the journal tells step by step when it is due.
-        at = at.with(told);
-        told.clear();
+        at = at.with(fresh.subList(folded, i));
+        folded = i;
       }
       add(at, entry);
-      told.add(entry);
-      if (entry.event() instanceof JournalEvent.FrameDelivered delivered
+      if (mayAgree
+          && entry.event() instanceof JournalEvent.FrameDelivered delivered
           && delivered.reception() == Reception.TAUGHT) {
-        at = at.with(told);
-        told.clear();
+        at = at.with(fresh.subList(folded, i + 1));
+        folded = i + 1;
         agree(at, entry);
       }
     }
+  }
+
+  /// Not while two nodes differ to which nothing happens.
+  private static boolean mayAgree(ClusterSnapshot before, List<JournalEntry> fresh) {
+    var changing = new HashSet<String>();
+    for (var entry : fresh) {
+      if (changesAll(entry.event())) {
+        return true;
+      } else if (entry.event() instanceof JournalEvent.OperationsApplied applied) {
+        changing.add(applied.node());
+      } else if (entry.event() instanceof JournalEvent.FrameDelivered frame
+          && frame.reception() == Reception.TAUGHT) {
+        changing.add(frame.link().to());
+      }
+    }
+    return !changing.isEmpty()
+        && before.nodes().values().stream()
+                .filter(node -> node.isRunning() && !changing.contains(node.name()))
+                .map(node -> node.state().hash())
+                .distinct()
+                .limit(2)
+                .count()
+            < 2;
+  }
+
+  /// Whether pace, nodes and frames may be others afterwards.
+  private static boolean changesAll(JournalEvent event) {
+    return event instanceof JournalEvent.ClusterEvent || event instanceof JournalEvent.NodeEvent;
+  }
+
+  private static @Nullable FrameKey frame(JournalEvent event) {
+    if (!(event instanceof JournalEvent.FrameEvent told)) {
+      return null;
+    }
+    return switch (told) {
+      case JournalEvent.FrameSent sent -> sent.frame();
+      case JournalEvent.FrameHeld held -> held.frame();
+      case JournalEvent.FrameDelivered delivered -> delivered.frame();
+      case JournalEvent.FrameLost lost -> lost.frame();
+      case JournalEvent.FrameUnsent _ -> null;
+    };
   }
 
   /// If all agree now, the ways by which the latest news came light up.

@@ -48,16 +48,21 @@ final class WordsPane extends Pane {
       getChildren().subList(0, used).forEach(wall -> occupied.add(box(wall)));
       ReasonLayout.worthSaying(marks, plan, realNanos)
           .forEach(reason -> reason(reason, occupied, 1.6 * dotRadius));
+      counts(flights, dotRadius, clusterNanos);
     }
+    for (var i = used; i < getChildren().size(); i++) {
+      getChildren().get(i).setVisible(false);
+    }
+  }
+
+  /// Not among discs: a count would cover several nodes there.
+  private void counts(FlightTable flights, double dotRadius, long clusterNanos) {
     for (var dot = 0; dot < flights.size() && used < MAX_WORDS; dot++) {
       if (flights.count(dot) > 1 && flights.isNews(dot)) {
         var fraction = flights.fraction(dot, clusterNanos);
         var at = new Point(flights.x(dot, fraction), flights.y(dot, fraction) - dotRadius - 9);
         put("×" + flights.count(dot), "count-words", at, 1);
       }
-    }
-    for (var i = used; i < getChildren().size(); i++) {
-      getChildren().get(i).setVisible(false);
     }
   }
 
@@ -95,7 +100,9 @@ final class WordsPane extends Pane {
     label.setVisible(true);
     if (isNew) {
       label.setText(text);
-      label.getStyleClass().setAll("words", styleClass);
+      if (!label.getStyleClass().contains(styleClass)) {
+        label.getStyleClass().setAll("words", styleClass);
+      }
       label.applyCss();
       label.autosize();
     }

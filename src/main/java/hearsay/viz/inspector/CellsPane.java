@@ -19,6 +19,12 @@ final class CellsPane extends Region {
 
   private List<Cell> shown;
 
+  /// The toolkit remembers no height that depends on a width, and asks all rows several times when
+  /// one changes. NaN while none is known.
+  private double measuredWidth = Double.NaN;
+
+  private double measuredHeight;
+
   CellsPane(List<Cell> cells, List<SectionColumn> columns, double[] ems) {
     shown = cells;
     this.columns = columns;
@@ -82,7 +88,17 @@ final class CellsPane extends Region {
 
   @Override
   protected double computePrefHeight(double width) {
-    return place(width, false);
+    if (width != measuredWidth) {
+      measuredHeight = place(width, false);
+      measuredWidth = width;
+    }
+    return measuredHeight;
+  }
+
+  @Override
+  public void requestLayout() {
+    measuredWidth = Double.NaN;
+    super.requestLayout();
   }
 
   @Override

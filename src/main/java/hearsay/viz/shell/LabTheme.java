@@ -1,5 +1,7 @@
 package hearsay.viz.shell;
 
+import hearsay.viz.draw.Argb;
+import hearsay.viz.graph.Palette;
 import atlantafx.base.theme.PrimerDark;
 import atlantafx.base.theme.PrimerLight;
 import hearsay.lab.Appearance;
@@ -50,6 +52,7 @@ record LabTheme(Appearance appearance, Parent root) {
   }
 
   private void dress() {
+root.getScene().setFill(Argb.color(Palette.of(appearance.darkProperty().get()).background()));
     mark("dark", appearance.darkProperty().get());
     mark("projector", appearance.projectorProperty().get());
     mark("lecture", appearance.levelProperty().get() == LabViewModel.Level.LECTURE);

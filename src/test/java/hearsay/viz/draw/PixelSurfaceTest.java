@@ -35,8 +35,6 @@ class PixelSurfaceTest {
     surface.disc(-5, 10, 8, RED);
     surface.line(-50, 5, 70, 40, 4, RED);
     surface.box(20, 20, 30, 30, 5, 2, RED);
-
-    assertThat(surface.isTouched()).isTrue();
   }
 
   @Test
@@ -57,7 +55,6 @@ class PixelSurfaceTest {
     copy.copy(original);
 
     assertThat(copy.pixels()).containsExactly(original.pixels());
-    assertThat(copy.isTouched()).isFalse();
   }
 
   private static void assertArea(
