@@ -10,7 +10,10 @@ import java.util.concurrent.TimeUnit;
 /// shows the exact total.
 final class Burst implements Benchmark {
   private static final int ROUNDS_PER_BURST = 25;
-  private static final int WARM_UP_BURSTS = 10;
+  
+/// For each burst that counts. Until then the compiler takes one of two processors.
+private static final int WARM_UP_BURSTS = 8;
+
   private static final int REST_MILLIS = 30;
   private static final double BUDGET_MILLIS = 8;
 
@@ -20,12 +23,13 @@ final class Burst implements Benchmark {
   @Override
   public List<Figure> run(Effort effort) throws IOException, InterruptedException {
     var bursts = effort.rounds() / ROUNDS_PER_BURST;
-    try (var race = Race.start(effort.nodes())) {
+    var warmUp = WARM_UP_BURSTS * bursts;
+try (var race = Race.start(effort.nodes())) {
       var samples = new long[race.contestants().size()][bursts];
-      for (var burst = -WARM_UP_BURSTS; burst < bursts; burst++) {
+      for (var burst = -warmUp; burst < bursts; burst++) {
         for (var i = 0; i < samples.length; i++) {
           TimeUnit.MILLISECONDS.sleep(REST_MILLIS);
-          var before = (burst + WARM_UP_BURSTS) * (long) effort.nodes() * effort.burstPerCaller();
+          var before = (burst + warmUp) * (long) effort.nodes() * effort.burstPerCaller();
           var nanos = one(race.contestants().get(i), before, effort.burstPerCaller());
           if (burst >= 0) {
             samples[i][burst] = nanos;

@@ -1,11 +1,15 @@
 package hearsay.bench;
 
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.TimeUnit;
 
 /// Nodes linked each with each: what the benchmarks race against each other. Any thread.
 interface Mesh extends AutoCloseable {
   /// Longer than any honest run takes; what is not visible by then never will be.
   long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+/// Who waits longer than this rests between two looks, or would take a processor from the nodes.
+long EAGER_NANOS = 200_000_000L;
 
   int size();
 
@@ -31,15 +35,19 @@ interface Mesh extends AutoCloseable {
   ///
   /// @throws IllegalStateException if it takes longer than [#PATIENCE_NANOS]
   default long awaitAll(long value) {
-    var deadline = System.nanoTime() + PATIENCE_NANOS;
+    var began = System.nanoTime();
     for (var node = 0; node < size(); node++) {
       while (value(node) != value) {
-        if (System.nanoTime() - deadline > 0) {
+        if (System.nanoTime() - began > PATIENCE_NANOS) {
           throw new IllegalStateException(
               "node %d of %d shows %d, not %d, after %d s"
                   .formatted(node + 1, size(), value(node), value, PATIENCE_NANOS / 1_000_000_000));
         }
-        Thread.yield();
+        if (System.nanoTime() - began < EAGER_NANOS) {
+Thread.yield();
+} else {
+LockSupport.parkNanos(EAGER_NANOS / 100);
+}
       }
     }
     return System.nanoTime();

@@ -152,7 +152,10 @@ final class Coalescer {
   /// Hands on what waits for peers whose window has passed, in the order in which they began to
   /// wait.
   void flush(long nowNanos, BiConsumer<Peer, Set<ActorId>> sender) {
-    boolean isAnyDue = loaded.stream().anyMatch(lane -> lane.isDue(nowNanos));
+    boolean isAnyDue = false;
+for (var lane : loaded) {
+isAnyDue |= lane.isDue(nowNanos);
+}
     for (int i = 0; isAnyDue && i < loaded.size(); ) {
       var lane = loaded.get(i);
       if (!lane.isNearlyDue(nowNanos) && !lane.isDue(nowNanos)) {

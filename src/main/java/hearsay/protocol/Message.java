@@ -130,6 +130,12 @@ public sealed interface Message {
   }
 
   private static List<ActorId> inOrder(List<ActorId> actors) {
-    return actors.size() < 2 ? List.copyOf(actors) : actors.stream().sorted().distinct().toList();
+    var copy = List.copyOf(actors);
+for (int i = 1; i < copy.size(); i++) {
+if (copy.get(i - 1).compareTo(copy.get(i)) >= 0) {
+return copy.stream().sorted().distinct().toList();
+}
+}
+return copy;
   }
 }
