@@ -28,6 +28,8 @@
     <fx.test.platform>Headless</fx.test.platform>
     <!-- What follows the program name: mvn javafx:run -Dhearsay.args="discovery -h" -->
     <hearsay.args/>
+    <!-- What Java is told there; for a large simulation: -Dhearsay.java=-Xmx16g -->
+    <hearsay.java>@src/main/launcher/window.options</hearsay.java>
 
     <javafx.version>26.0.2</javafx.version>
     <atlantafx.version>2.1.0</atlantafx.version>
@@ -295,7 +297,10 @@
         <version>0.0.8</version>
         <configuration>
           <mainClass>hearsay/hearsay.cli.Main</mainClass>
-          <options><option>--enable-native-access=javafx.graphics</option></options>
+          <options>
+            <option>--enable-native-access=javafx.graphics</option>
+            <option>${hearsay.java}</option>
+          </options>
           <commandlineArgs>${hearsay.args}</commandlineArgs>
         </configuration>
         <dependencies>
@@ -805,15 +810,16 @@
                       <arg value="
                         rm lib/libapplauncher.so lib/hearsay.png lib/app/hearsay.cfg lib/app/.jpackage.xml;
                         install -m 755 ${project.basedir}/src/main/launcher/hearsay bin/hearsay;
+                        install -m 644 ${project.basedir}/src/main/launcher/window.options lib/app;
                         if command -v strip; then strip lib/runtime/lib/*.so lib/runtime/lib/server/*.so; fi;
                         train() {
-                          cache=$1; shift;
-                          lib/runtime/bin/java -Xlog:disable -XX:AOTCacheOutput=lib/app/$cache.aot
+                          cache=$1; options=$2; shift 2;
+                          lib/runtime/bin/java $options -Xlog:disable -XX:AOTCacheOutput=lib/app/$cache.aot
                             -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining
                             --enable-native-access=javafx.graphics -m hearsay/hearsay.cli.Main train $@;
                         };
-                        train server;
-                        train window --window"/>
+                        train server '';
+                        train window @lib/app/window.options --window"/>
                     </exec>
                   </target>
                 </configuration>

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 /// shows the exact total.
 final class Burst implements Benchmark {
   private static final int ROUNDS_PER_BURST = 25;
-  
-/// For each burst that counts. Until then the compiler takes one of two processors.
-private static final int WARM_UP_BURSTS = 8;
+
+  /// For each burst that counts. Until then the compiler takes one of two processors.
+  private static final int WARM_UP_BURSTS = 8;
 
   private static final int REST_MILLIS = 30;
   private static final double BUDGET_MILLIS = 8;
@@ -24,7 +24,7 @@ private static final int WARM_UP_BURSTS = 8;
   public List<Figure> run(Effort effort) throws IOException, InterruptedException {
     var bursts = effort.rounds() / ROUNDS_PER_BURST;
     var warmUp = WARM_UP_BURSTS * bursts;
-try (var race = Race.start(effort.nodes())) {
+    try (var race = Race.start(effort.nodes())) {
       var samples = new long[race.contestants().size()][bursts];
       for (var burst = -warmUp; burst < bursts; burst++) {
         for (var i = 0; i < samples.length; i++) {
@@ -48,6 +48,7 @@ try (var race = Race.start(effort.nodes())) {
   private static long one(Mesh mesh, long before, int perCaller) throws InterruptedException {
     var ready = new CountDownLatch(mesh.size());
     var go = new CountDownLatch(1);
+    var done = new CountDownLatch(mesh.size());
     for (var node = 0; node < mesh.size(); node++) {
       var own = node;
       Thread.ofPlatform()
@@ -57,12 +58,17 @@ try (var race = Race.start(effort.nodes())) {
               () -> {
                 ready.countDown();
                 awaitQuietly(go);
-                mesh.burst(own, perCaller);
+                try {
+                  mesh.burst(own, perCaller);
+                } finally {
+                  done.countDown();
+                }
               });
     }
     ready.await();
     var started = System.nanoTime();
     go.countDown();
+    done.await(); // looking meanwhile would take a processor from the callers
     return mesh.awaitAll(before + (long) mesh.size() * perCaller) - started;
   }
 

@@ -10,8 +10,10 @@ final class Crowd implements Benchmark {
 
   @Override
   public List<Figure> run(Effort effort) throws IOException, InterruptedException {
+
     // As much heap as the launcher gives the window.
-    var run = ProbeRun.of(new CrowdProbe().name(), effort, List.of("-Xmx1g"));
+    var run =
+        ProbeRun.of(new CrowdProbe().name(), effort, List.of(ProbeRun.AS_THE_WINDOW, "-Xmx1g"));
     var name =
         String.format(
             Locale.ROOT, "%,d nodes, %.0f links each, ", effort.crowd(), run.value("links"));

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 /// One run of a probe in a fresh process, as seen from outside: what it reported, and when, counted
 /// from just before the process was started.
 final class ProbeRun {
+  /// Java's options for the window, as it is shipped.
+  static final String AS_THE_WINDOW = "@src/main/launcher/window.options";
+
   /// A probe that takes longer hangs, and is ended.
   private static final Duration LIMIT = Duration.ofSeconds(75);
 

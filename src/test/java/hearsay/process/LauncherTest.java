@@ -83,7 +83,10 @@ class LauncherTest {
 
     assertThat(node).contains("arenas 2").containsSubsequence("-Xmx96m", "-Xmx1g", "-Xlog:gc");
     assertThat(discovery).contains("arenas 2", "-Xmx96m", "-XX:+UseSerialGC");
-    assertThat(window).contains("arenas 2", "-Xmx1g").doesNotContain("-Xmx96m");
+    assertThat(window)
+        .contains("arenas 2", "-Xmx1g")
+        .anyMatch(word -> word.matches("@.*/lib/app/window.options"))
+        .doesNotContain("-Xmx96m");
     assertThat(node).anyMatch(word -> word.endsWith("lib/app/server.aot"));
     assertThat(window).anyMatch(word -> word.endsWith("lib/app/window.aot"));
   }
@@ -93,7 +96,7 @@ class LauncherTest {
     var compileLate = "-XX:Tier4InvocationThreshold=100000";
 
     assertThat(call(launcher, Map.of(), "node")).contains(compileLate);
-    assertThat(call(launcher, Map.of(), "lab")).contains(compileLate);
+    assertThat(Path.of("src/main/launcher/window.options")).content().contains(compileLate);
     assertThat(call(launcher, Map.of(), "simulate")).doesNotContain(compileLate);
   }
 
