@@ -1,8 +1,11 @@
 package hearsay.cli;
 
+import hearsay.text.NearestWord;
 import hearsay.text.Printable;
 import java.io.PrintWriter;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -21,8 +24,33 @@ final class Failures {
     var command = failure.getCommandLine();
     var name = nameOf(command);
     var reason = firstLine(failure).replaceFirst("^Error: ", ""); // as some of them begin
-    say(name, CommandTexts.say("see", CommandTexts.translated(reason), name), command.getErr());
+    var said = CommandTexts.translated(reason);
+    var hinted =
+        meant(command, args).map(word -> CommandTexts.say("meant", said, word)).orElse(said);
+    say(name, CommandTexts.say("see", hinted, name), command.getErr());
     return ExitCode.USAGE;
+  }
+
+  /// The command or option that is a slip of the hand away from one that there is not.
+  private static Optional<String> meant(CommandLine command, String[] args) {
+    var options = command.getCommandSpec().optionsMap().keySet();
+    var commands =
+        command.getSubcommands().values().stream()
+            .filter(sub -> !sub.getCommandSpec().usageMessage().hidden())
+            .map(CommandLine::getCommandName)
+            .toList();
+    var own = Stream.of(args).skip(nameOf(command).split(" ").length - 1L).toList();
+    return Stream.concat(
+            own.stream()
+                .limit(1)
+                .filter(word -> !word.startsWith("-") && !commands.contains(word))
+                .map(word -> NearestWord.of(word, commands)),
+            own.stream()
+                .map(word -> word.split("=", 2)[0])
+                .filter(word -> word.matches("--.+") && !options.contains(word))
+                .map(word -> NearestWord.of(word, options)))
+        .flatMap(Optional::stream)
+        .findFirst();
   }
 
   static int failed(Exception failure, CommandLine command, ParseResult parsed) {

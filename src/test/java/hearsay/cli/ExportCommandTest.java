@@ -204,4 +204,18 @@ class ExportCommandTest {
         .singleElement(STRING)
         .contains("'tuor' is neither a command nor a file");
   }
+
+  @ParameterizedTest
+  @CsvSource({"tuor, tour", "lesson lsit, list", "node --lisen=x, --listen", "--ndoes 3, --nodes"})
+  void aSlipOfTheHandIsAnsweredWithWhatWasMeant(String line, String meant) {
+    assertThat(run(line.split(" "))).isEqualTo(2);
+    assertThat(err.toString()).contains("did you mean " + meant + "?");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"trian", "nothing-like-it", "--nodes 0"})
+  void whatIsNearNothingThatIsOfferedGetsNoGuess(String line) {
+    assertThat(run(line.split(" "))).isEqualTo(2);
+    assertThat(err.toString()).doesNotContain("did you mean");
+  }
 }
