@@ -40,7 +40,11 @@ final class Backdrop {
   TimeAxis axis(Area plot, Series series) {
     double start = series.size() == 0 ? moment.endMillis() : series.startMillis();
     return new TimeAxis(
-        plot.left(), plot.width(), start, Math.max(1_000, moment.endMillis() - start));
+        plot.left(),
+        plot.width(),
+        start,
+        Math.max(1_000, moment.endMillis() - start),
+        moment.originMillis());
   }
 
   /// Times below, and shades where links were cut.

@@ -2,6 +2,7 @@ package hearsay.viz.chart;
 
 /// Which moment is shown, and how.
 ///
+/// @param originMillis real time that the window calls 0:00, milliseconds since the epoch
 /// @param endMillis real time at the right edge, milliseconds since the epoch
 /// @param cursorMillis real time of the moment shown
 /// @param isLive whether that is now
@@ -10,6 +11,7 @@ package hearsay.viz.chart;
 /// @param mouseY likewise
 /// @param em the size of text in pixels
 record ChartMoment(
+    long originMillis,
     double endMillis,
     double cursorMillis,
     boolean isLive,

@@ -11,6 +11,7 @@ import hearsay.lab.Timeline;
 import hearsay.viz.control.FocusRing;
 import hearsay.viz.control.Presence;
 import hearsay.viz.control.Said;
+import hearsay.viz.control.TimeScaleEvent;
 import hearsay.viz.draw.PixelLayer;
 import hearsay.viz.draw.TextSize;
 import javafx.scene.AccessibleRole;
@@ -65,6 +66,7 @@ final class ChartPane extends Pane {
     setFocusTraversable(true);
 
     pulses.add(this::pulsed);
+    sceneProperty().addListener(changed -> drawn = null);
     Said.again(this, this::requestLayout);
   }
 
@@ -141,6 +143,7 @@ final class ChartPane extends Pane {
     double end = Math.max((double) series.endMillis(), now.isLive() ? moment : 0);
     var text = TextSize.of(appearance);
     return new ChartMoment(
+        timeline.originMillis(),
         end,
         moment,
         now.isLive(),
@@ -168,6 +171,7 @@ final class ChartPane extends Pane {
 
   private static ChartMoment at(ChartMoment old, ChartMoment now) {
     return new ChartMoment(
+        old.originMillis(),
         now.endMillis(),
         now.cursorMillis(),
         old.isLive(),
@@ -189,6 +193,14 @@ final class ChartPane extends Pane {
                     new ChartSurface(surface, getWidth(), getHeight(), viewing.em()),
                     series,
                     viewing));
+    if (axis != null) {
+      var from = Math.round(axis.startMillis());
+      var left = localToScene(axis.left(), 0).getX();
+      fireEvent(
+          new TimeScaleEvent(
+              new TimeScaleEvent.Scale(
+                  from, from + Math.round(axis.spanMillis()), left, axis.width())));
+    }
     var words = drawing.spoken(series, viewing, shown);
     setAccessibleText(
         viewing.isLive() ? words : words + " · " + timeline.timeText() + " · #" + shown.position());

@@ -9,7 +9,9 @@ import java.util.List;
 /// @param left in pixels, @param width likewise
 /// @param startMillis at the left end, milliseconds since the epoch
 /// @param spanMillis from there to the right end, above 0
-record TimeAxis(double left, double width, double startMillis, double spanMillis) {
+/// @param originMillis of that entry, which may be forgotten and lie before the left end
+record TimeAxis(
+    double left, double width, double startMillis, double spanMillis, long originMillis) {
   private static final double MILLI_NANOS = 1e6;
 
   /// A mark at a round time.
@@ -27,14 +29,17 @@ record TimeAxis(double left, double width, double startMillis, double spanMillis
   List<Tick> ticks(double distance) {
     double step = Ticks.step(spanMillis * distance / width * MILLI_NANOS) / MILLI_NANOS;
     var ticks = new ArrayList<Tick>();
-    for (double at = 0; at <= spanMillis; at += step) {
-      ticks.add(new Tick(x(startMillis + at), Ticks.since(Math.round(at), step)));
+    double first = startMillis - originMillis;
+    for (double at = Math.max(0, Math.ceil(first / step)) * step;
+        at <= first + spanMillis;
+        at += step) {
+      ticks.add(new Tick(x(originMillis + at), Ticks.since(Math.round(at), step)));
     }
     return ticks;
   }
 
   /// Since the start, to the tenth of a second: "0:42.1".
   String words(double millis) {
-    return Ticks.since(Math.round(Math.max(0, millis - startMillis)), 100);
+    return Ticks.since(Math.round(Math.max(0, millis - originMillis)), 100);
   }
 }

@@ -30,6 +30,11 @@ public final class HeardWindow {
     followArrows(window.stage().getScene(), voice);
     var model = window.viewModel();
     model
+        .timeline()
+        .liveProperty()
+        .subscribe(
+            (before, isLive) -> voice.accept(TEXTS.say(isLive ? "heard.live" : "heard.past")));
+    model
         .judgement()
         .verdictProperty()
         .map(verdict -> verdict.tone() == VerdictText.Tone.SPREADING ? "" : verdict.words())

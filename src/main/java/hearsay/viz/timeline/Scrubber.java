@@ -9,6 +9,7 @@ import hearsay.lab.ShownMoment;
 import hearsay.lab.Timeline;
 import hearsay.text.Texts;
 import hearsay.viz.control.Said;
+import hearsay.viz.control.TimeScaleEvent;
 import hearsay.viz.timeline.ScrubberPainter.Colors;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
 
 /// The kept history as a line in real time: what happened on it as marks, the moment shown as a
 /// playhead to be dragged. Painted only when something moved by a pixel. Application thread only.
@@ -49,6 +51,7 @@ final class Scrubber extends Region {
   private final ScrubberMarks marks = new ScrubberMarks();
   private final ContextMenu menu = new ContextMenu();
   private ScrubberAxis axis = ScrubberAxis.of(0, 1, 1, 0, 1);
+  private TimeScaleEvent.@Nullable Scale followed;
   private long beginMillis;
   private long endMillis;
   private long shownMillis;
@@ -127,6 +130,16 @@ final class Scrubber extends Region {
     paint();
   }
 
+  /// Puts each time above the same one in a chart; null for a scale of its own.
+  void follow(TimeScaleEvent.@Nullable Scale scale) {
+    followed = scale;
+    if (scale != null && timeline.isLive()) {
+      endMillis = scale.toMillis();
+      shownMillis = endMillis;
+    }
+    repaint();
+  }
+
   private long millis(long position) {
     var entries = timeline.journal().read(position, 1);
     return entries.isEmpty() ? endMillis : entries.getFirst().wallMillis();
@@ -140,12 +153,18 @@ final class Scrubber extends Region {
 
   private void paint() {
     axis =
-        ScrubberAxis.of(
-            beginMillis,
-            endMillis,
-            timeline.isRecording() ? 1 : ScrubberAxis.LEAST_MILLIS,
-            SIDE,
-            getWidth() - 2 * SIDE);
+        followed != null
+            ? new ScrubberAxis(
+                followed.fromMillis(),
+                followed.toMillis(),
+                sceneToLocal(followed.left(), 0).getX(),
+                followed.width())
+            : ScrubberAxis.of(
+                beginMillis,
+                endMillis,
+                timeline.isRecording() ? 1 : ScrubberAxis.LEAST_MILLIS,
+                SIDE,
+                getWidth() - 2 * SIDE);
     var now =
         "%d %d %.0f %.0f %s"
             .formatted(

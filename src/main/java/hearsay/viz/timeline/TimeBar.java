@@ -25,6 +25,7 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.text.Text;
 
 /// The row of buttons that move through time, which themselves don't move: words that tell the time
 /// grow towards the tabs. What finds no room folds into a menu; the pill that tells now from then
@@ -48,6 +49,9 @@ final class TimeBar extends FoldingBar {
   private final BookmarkMenu bookmarks;
   private final Button fork;
   private final Button pill = new Button();
+  private final Text ruler = new Text();
+  private String time = "";
+  private String timeAndEvent = "";
 
   TimeBar(
       Timeline timeline,
@@ -66,10 +70,14 @@ final class TimeBar extends FoldingBar {
     clock.setId("clock");
     clock.getStyleClass().add("quiet");
     clock.setMinWidth(USE_PREF_SIZE);
+    clock.setMaxWidth(Double.MAX_VALUE);
+    clock.widthProperty().addListener(changed -> sayTime());
+    clock.fontProperty().addListener(changed -> sayTime());
+    HBox.setHgrow(clock, Priority.ALWAYS);
     bindButtons();
     chooseStrideAndSpeed();
     var gap = new Region();
-    HBox.setHgrow(gap, Priority.ALWAYS);
+    HBox.setHgrow(gap, Priority.SOMETIMES);
     var more = new MenuButton("⋯");
     more.getStyleClass().addAll("flat", "no-arrow");
     Said.by(more.accessibleTextProperty(), () -> TEXTS.say("more"));
@@ -158,7 +166,7 @@ final class TimeBar extends FoldingBar {
     foldable(speed, () -> true, () -> menu(TEXTS.say("speed"), speedChoices()));
     foldable(fork, () -> true, () -> item(TEXTS.say("fork.here"), this::fork));
     foldable(bookmarks.button(), () -> true, bookmarks::asMenu);
-    foldable(clock, () -> true, () -> item(clock.getText(), () -> {}));
+    foldable(clock, () -> true, () -> item(timeAndEvent, () -> {}));
     foldable(
         stepSize,
         () -> true,
@@ -188,16 +196,23 @@ final class TimeBar extends FoldingBar {
 
   void pulsed(ShownMoment showing) {
     var isLive = showing.isLive();
-    var time = timeline.timeText(showing.wallNanos() / 1_000_000);
+    time = timeline.timeText(showing.wallNanos() / 1_000_000);
     var position = showing.snapshot().position();
-    var text =
+    timeAndEvent =
         isLive || position == timeline.endProperty().get()
             ? TEXTS.say("clock.live", time, position)
             : TEXTS.say("clock.past", time, position, timeline.endProperty().get());
-    if (!text.equals(clock.getText())) {
-      clock.setText(text);
-    }
+    clock.setAccessibleText(timeAndEvent);
+    sayTime();
     sayWhen();
+  }
+
+  /// As much as there is room for: a clock that asked for more would fold buttons away.
+  private void sayTime() {
+    ruler.setFont(clock.getFont());
+    ruler.setText(timeAndEvent);
+    var room = clock.getWidth() - clock.snappedLeftInset() - clock.snappedRightInset();
+    clock.setText(Math.ceil(ruler.getLayoutBounds().getWidth()) < room ? timeAndEvent : time);
   }
 
   private void sayWhen() {

@@ -8,6 +8,7 @@ import hearsay.lab.ShownMoment;
 import hearsay.lab.Timeline;
 import hearsay.viz.control.PaneTabs;
 import hearsay.viz.control.Presence;
+import hearsay.viz.control.TimeScaleEvent;
 import java.util.List;
 import java.util.function.Function;
 import javafx.application.Platform;
@@ -46,6 +47,8 @@ public final class TimelinePane extends VBox {
     setVgrow(tabs.content(), Priority.ALWAYS);
     scrubber.setViewOrder(-1);
     getChildren().addAll(bar, scrubber, tabs.content());
+    addEventHandler(TimeScaleEvent.DRAWN, drawn -> scrubber.follow(drawn.scale()));
+    tabs.content().getChildren().subscribe(() -> scrubber.follow(null));
     pulses.add(this::isVisible, this::pulsed);
     heightProperty().addListener(changed -> showTab());
     visibleProperty().addListener(changed -> showTab());

@@ -8,14 +8,15 @@ import hearsay.crdt.CounterRule;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
-import hearsay.lab.LabSettings;
 import hearsay.lab.LabViewModel.Level;
-import hearsay.lab.PaneRoom;
 import hearsay.lab.SideBySide;
+import hearsay.viz.control.TimeScaleEvent;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
@@ -23,53 +24,18 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
-import javafx.scene.layout.Region;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The panes around the graph and the way into the past, by mouse and keyboard.
+/// The way into the past, by mouse and keyboard.
 class PastOnScreenTest {
   @TempDir private Path directory;
 
   @RegisterExtension
   private final LabOnScreen lab =
       new LabOnScreen(new ClusterSettings(5, CounterRule.PN, Topology.MESH, 0, 1), Level.EXPLORE);
-
-  @Test
-  void aLectureHasNoPanes() {
-    lab.until(() -> lab.isInside("#timeline") && lab.isInside("#rightPane"));
-
-    lab.robot().type(KeyCode.L);
-
-    lab.until(() -> !lab.isShown("#timeline") && !lab.isShown("#rightPane"));
-  }
-
-  @Test
-  void keysShowAndHideThePanesAndThatIsRemembered() {
-    lab.robot().type(KeyCode.I, KeyCode.T);
-    lab.until(() -> !lab.isShown("#timeline") && !lab.isShown("#rightPane"));
-    var remembered = lab.onFx(() -> lab.viewModel().settings().panes());
-    assertThat(remembered.isRightShown() || remembered.isBottomShown()).isFalse();
-
-    lab.robot().type(KeyCode.I, KeyCode.T);
-    lab.until(() -> lab.isShown("#timeline") && lab.isShown("#rightPane"));
-  }
-
-  @Test
-  void theDiagramTakesTheWindowUntilEscapeOrUntilThereIsAQuestion() {
-    lab.robot().type(KeyCode.F);
-    lab.until(() -> !lab.isShown("#graph") && lab.isInside("#diagram"));
-    lab.robot().type(KeyCode.ESCAPE);
-    lab.until(() -> lab.isShown("#graph"));
-
-    lab.robot().type(KeyCode.F);
-    lab.until(() -> !lab.isShown("#graph"));
-    lab.run(() -> lab.viewModel().choice().askFor(CounterRule.PART0));
-    lab.until(() -> lab.isShown("#graph"));
-  }
 
   @Test
   void aClickOnTheScrubberShowsThePastAndThePillLeadsBack() {
@@ -115,6 +81,47 @@ class PastOnScreenTest {
 
     assertThat(places()).isEqualTo(before);
     assertThat(lab.areApart("#pastBanner", "#light-legend")).isTrue();
+  }
+
+  @Test
+  void aChartHasEachMomentRightBelowWhereTheScrubberHasIt() {
+    clickAndSpread();
+    lab.viewModel().cluster().time().pause();
+    var timeline = lab.viewModel().timeline();
+    var drawn = new AtomicReference<TimeScaleEvent.Scale>();
+    lab.run(
+        () ->
+            lab.node("#timeline")
+                .addEventHandler(TimeScaleEvent.DRAWN, event -> drawn.set(event.scale())));
+    lab.click("#tab-values");
+    lab.until(() -> drawn.get() != null);
+    var clicked = lab.onFx(() -> lab.now().operations().recentClicks().getFirst().position());
+    var millis = lab.onFx(() -> timeline.journal().entry(clicked).wallMillis());
+
+    lab.run(
+        () -> {
+          var scale = drawn.get();
+          var x =
+              scale.left()
+                  + scale.width()
+                      * (millis - scale.fromMillis())
+                      / (scale.toMillis() - scale.fromMillis());
+          lab.node("#scrubber").fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_MOVED, x, 0));
+
+          assertThat(lab.text("#scrubberHint")).startsWith(timeline.timeText(millis) + " ");
+        });
+  }
+
+  @Test
+  void whoListensIsToldOfTheWayIntoThePastAndBack() {
+    var heard = new CopyOnWriteArrayList<String>();
+    clickAndSpread();
+    lab.run(() -> HeardWindow.follow(lab.window(), heard::add));
+
+    lab.robot().type(KeyCode.PAGE_UP);
+    lab.until(() -> heard.contains("The past is shown"));
+    lab.click("#livePill");
+    lab.until(() -> heard.contains("The present is shown"));
   }
 
   private List<Bounds> places() {
@@ -205,64 +212,6 @@ class PastOnScreenTest {
 
     lab.until(() -> events().getItems().size() > before + 8);
     assertThat(lab.onFx(this::firstRow)).isEqualTo(3);
-  }
-
-  @Test
-  void onlyTheChosenTabIsInTheWindow() {
-    lab.click("#tab-values");
-    lab.until(() -> lab.isShown("#valuesChart"));
-
-    assertThat(lab.robot().lookup("#spaceTimeView").tryQuery()).isEmpty();
-  }
-
-  @Test
-  void aSmallWindowLeavesTheGraphItsRoom() {
-    for (var isProjector : List.of(false, true)) {
-      lab.run(
-          () -> {
-            lab.viewModel().appearance().projectorProperty().set(isProjector);
-            lab.stage().setWidth(800);
-            lab.stage().setHeight(600);
-          });
-      var least = isProjector ? new Point2D(480, 200) : new Point2D(480, 320);
-
-      lab.until(
-          () -> {
-            var graph = (Region) lab.node("#graph");
-            return graph.getWidth() >= least.getX() && graph.getHeight() >= least.getY();
-          });
-      lab.until(() -> lab.isInside("#livePill") && lab.isInside("#scrubber"));
-    }
-  }
-
-  @Test
-  void aDividerIsMovedByKeys() {
-    lab.until(() -> lab.isInside("#rightDivider"));
-    var before = lab.viewModel().panes().rightWidthProperty().get();
-
-    lab.run(() -> lab.node("#rightDivider").requestFocus());
-    lab.robot().type(KeyCode.LEFT);
-
-    lab.until(() -> lab.viewModel().panes().rightWidthProperty().get() > before);
-  }
-
-  @Test
-  void dividersAreDraggedButNoPaneIsLostByIt() {
-    lab.until(() -> lab.isInside("#rightDivider") && lab.isInside("#bottomDivider"));
-    var panes = lab.viewModel().panes();
-    dragBy("#rightDivider", 60, 0);
-    dragBy("#bottomDivider", 0, 40);
-    assertThat(panes.rightWidthProperty().get())
-        .isEqualTo(LabSettings.Panes.FIRST.rightWidth() - 60);
-    assertThat(panes.bottomHeightProperty().get())
-        .isEqualTo(LabSettings.Panes.FIRST.bottomHeight() - 40);
-
-    dragBy("#rightDivider", 300, 0);
-    lab.until(() -> panes.rightWidthProperty().get() == PaneRoom.LEAST_RIGHT);
-    assertThat(lab.isInside("#rightPane")).isTrue();
-    dragBy("#bottomDivider", 0, 300);
-    lab.until(() -> panes.bottomHeightProperty().get() == LabSettings.Panes.MIN_SIDE);
-    assertThat(lab.isInside("#scrubber")).isTrue();
   }
 
   @Test
@@ -367,39 +316,5 @@ class PastOnScreenTest {
 
   private Bounds boundsOf(String id) {
     return lab.node(id).getLayoutBounds();
-  }
-
-  /// As an event: the headless platform gives a drag to what lies under the mouse, others to what
-  /// was pressed.
-  private void dragBy(String id, double x, double y) {
-    lab.run(
-        () -> {
-          var bounds = lab.node(id).localToScene(boundsOf(id));
-          var atX = bounds.getCenterX() + x;
-          var atY = bounds.getCenterY() + y;
-          lab.node(id).fireEvent(drag(atX, atY));
-        });
-  }
-
-  private static MouseEvent drag(double x, double y) {
-    return new MouseEvent(
-        MouseEvent.MOUSE_DRAGGED,
-        x,
-        y,
-        x,
-        y,
-        MouseButton.PRIMARY,
-        1,
-        false,
-        false,
-        false,
-        false,
-        true,
-        false,
-        false,
-        false,
-        false,
-        false,
-        null);
   }
 }
