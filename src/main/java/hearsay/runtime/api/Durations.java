@@ -1,6 +1,5 @@
 package hearsay.runtime.api;
 
-import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -9,10 +8,11 @@ import java.util.stream.Stream;
 /// How long something took, each time, counted in classes. Any thread.
 final class Durations {
   /// In seconds: from a disk with a memory of its own to one that is ill.
-  static final List<BigDecimal> BOUNDS =
-      Stream.of("0.0005 0.001 0.0025 0.005 0.01 0.025 0.05 0.1 0.25 1".split(" "))
-          .map(BigDecimal::new)
-          .toList();
+  static final List<String> BOUNDS =
+      List.of("0.0005 0.001 0.0025 0.005 0.01 0.025 0.05 0.1 0.25 1".split(" "));
+
+  private static final double[] SECONDS =
+      BOUNDS.stream().mapToDouble(Double::parseDouble).toArray();
 
   private static final double NANOS_PER_SECOND = 1e9;
 
@@ -24,7 +24,7 @@ final class Durations {
 
   void add(long tookNanos) {
     var took = tookNanos / NANOS_PER_SECOND;
-    var longer = BOUNDS.stream().filter(bound -> bound.doubleValue() < took).count();
+    var longer = Arrays.stream(SECONDS).filter(bound -> bound < took).count();
     counts.get((int) longer).increment();
     nanos.add(tookNanos);
   }

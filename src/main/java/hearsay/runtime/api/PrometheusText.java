@@ -22,7 +22,7 @@ final class PrometheusText {
     head(name, "histogram", help);
     var upTo = durations.upTo();
     for (var i = 0; i < upTo.size(); i++) {
-      var bound = i < Durations.BOUNDS.size() ? Durations.BOUNDS.get(i).toPlainString() : "+Inf";
+      var bound = i < Durations.BOUNDS.size() ? Durations.BOUNDS.get(i) : "+Inf";
       line("%s_bucket{le=\"%s\"}".formatted(name, bound), upTo.get(i).toString());
     }
     line(name + "_sum", Double.toString(durations.seconds()));

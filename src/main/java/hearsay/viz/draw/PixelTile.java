@@ -9,6 +9,7 @@ import javafx.scene.image.ImageView;
 import javafx.scene.image.PixelBuffer;
 import javafx.scene.image.PixelFormat;
 import javafx.scene.image.WritableImage;
+import org.jspecify.annotations.Nullable;
 
 /// A part of a painted surface, as it is on the screen: the toolkit draws a picture anew as a
 /// whole, with all that lies behind and before it, so that a small one for each place costs less
@@ -20,19 +21,21 @@ final class PixelTile {
   /// Margins are left out in steps of so many pixels.
   private static final int STEP = 16;
 
-  private static final int[] EMPTY = new int[STEP];
+  private static final int[] EMPTY = new int[SIZE];
 
   private final int left;
   private final int top;
   private final int width;
   private final int height;
   private final double scale;
-  private final int[] shown;
+
+  /// Has no pixels until there is something to show: many tiles stay empty for good.
+  private int[] shown = {};
 
   /// For each row, a bit for each step that is not empty.
   private final int[] inked;
 
-  private final PixelBuffer<IntBuffer> buffer;
+  private @Nullable PixelBuffer<IntBuffer> buffer;
   private final ImageView view = new ImageView();
 
   private PixelTile(int left, int top, int width, int height, double scale) {
@@ -41,13 +44,10 @@ final class PixelTile {
     this.width = width;
     this.height = height;
     this.scale = scale;
-    shown = new int[width * height];
+
     inked = new int[height];
-    buffer =
-        new PixelBuffer<>(
-            width, height, IntBuffer.wrap(shown), PixelFormat.getIntArgbPreInstance());
     view.setSmooth(false);
-    view.setImage(new WritableImage(buffer));
+
     view.setManaged(false);
     view.setVisible(false);
   }
@@ -81,18 +81,30 @@ final class PixelTile {
     for (var row = 0; row < height; row++) {
       var from = (top + row) * surface.width() + left;
       var to = row * width;
-      if (surface.traces().reach(from, from + width)
-          && !Arrays.equals(surface.pixels(), from, from + width, shown, to, to + width)) {
+      if (surface.traces().reach(from, from + width) && !shows(row, surface.pixels(), from)) {
+        if (buffer == null) {
+          shown = new int[width * height];
+          buffer =
+              new PixelBuffer<>(
+                  width, height, IntBuffer.wrap(shown), PixelFormat.getIntArgbPreInstance());
+          view.setImage(new WritableImage(buffer));
+        }
         System.arraycopy(surface.pixels(), from, shown, to, width);
         inked[row] = inked(to);
         isOther = true;
       }
     }
-    if (isOther) {
+    if (isOther && buffer != null) {
       buffer.updateBuffer(any -> null);
       crop();
     }
     return isOther;
+  }
+
+  private boolean shows(int row, int[] pixels, int from) {
+    return inked[row] == 0
+        ? Arrays.equals(pixels, from, from + width, EMPTY, 0, width)
+        : Arrays.equals(pixels, from, from + width, shown, row * width, (row + 1) * width);
   }
 
   private int inked(int rowStart) {

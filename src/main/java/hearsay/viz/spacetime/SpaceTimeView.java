@@ -27,7 +27,7 @@ public final class SpaceTimeView extends StackPane {
 
   /// Between two pictures of what goes on by itself: arrows grow by a few pixels a second. Whoever
   /// points at the diagram, or jumps, sees each.
-  private static final long CALM_NANOS = 50_000_000;
+  private static final long CALM_NANOS = 95_000_000;
 
   /// A high picture has room for so many lines of text.
   private static final double LINES_OF_TEXT = 38;
