@@ -107,7 +107,8 @@ class CommandTextsTest {
             + " hearsay lab --help)",
         "tr | node --listen x | hearsay node: '--listen' seçeneği için yanlış değer: 'x' bir adres"
             + " değil: portu yok; host:port yazın (bkz. hearsay node --help)",
-        "tr | LAB | hearsay: 'LAB' ne bir komut ne de bir dosya (bkz. hearsay --help)",
+        "tr | LAB | hearsay: 'LAB' ne bir komut ne de bir dosya; kastedilen lab olabilir mi?"
+            + " (bkz. hearsay --help)",
         "ar-EG-u-nu-arab | lab --nodes 2000 | hearsay lab: --nodes must be 1 to 1000, not 2000 (see"
             + " hearsay lab --help)",
       })
