@@ -59,12 +59,19 @@ class PnClusterTest {
     assertThat(cluster.sent(MessageKind.DELTA)).isEqualTo(9);
   }
 
+  /// Each link in turn: one that the tree does not use needs no graft.
   @Test
   void aLinkCutOneWayUnnoticedIsRepairedByARoundAndGrafted() {
+    for (int deaf = 2; deaf <= 10; deaf++) {
+      assertRepairedAndGrafted(deaf);
+    }
+  }
+
+  private static void assertRepairedAndGrafted(int deaf) {
     var cluster = new SimulatedCluster(CounterRule.PN, 10, 4);
     warmUp(cluster);
 
-    cluster.cut(1, 4);
+    cluster.cut(1, deaf);
     cluster.operate(1, 1, 0);
     boolean isRepaired = cluster.runUntil(cluster::isConverged, 10 * INTERVAL);
     cluster.run(SECOND);

@@ -14,12 +14,12 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.awaitility.Awaitility;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -178,7 +178,7 @@ class HostileBytesTest {
   }
 
   @Test
-  void readsOnWhenANodeFailsInTheWorstWay() throws IOException {
+  void readsOnWhenANodeFailsInTheWorstWay() throws Exception {
     var poor = TcpTransport.listen("127.0.0.1", 0, recorder);
     poor.start(
         new Transport.Receiver() {
@@ -194,12 +194,18 @@ class HostileBytesTest {
           public void linkOpened(PeerAddress address) {}
         });
 
-    peer.send(poor.address(), message(1));
+    // Left to whoever listens in this process, it would fail the next test that waits.
+    var reported = new CompletableFuture<Throwable>();
+    var usual = Thread.getDefaultUncaughtExceptionHandler();
+    Thread.setDefaultUncaughtExceptionHandler((thread, error) -> reported.complete(error));
+    try {
+      peer.send(poor.address(), message(1));
 
-    Awaitility.await()
-        .atMost(Duration.ofSeconds(60))
-        .dontCatchUncaughtExceptions()
-        .until(() -> recorder.count(IncomingEnded.class) > 0);
+      assertThat(reported.get(1, TimeUnit.MINUTES)).hasMessage("thrown by this test");
+    } finally {
+      Thread.setDefaultUncaughtExceptionHandler(usual);
+    }
+    eventually(() -> assertThat(recorder.count(IncomingEnded.class)).isPositive());
     assertThatTheyTalk();
     poor.abort();
   }

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.CounterRule;
 import hearsay.journal.Story;
+import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.node.Reception;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Gatherers;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 
@@ -114,5 +117,35 @@ class MarkLogTest {
     world.deliver(frame, "n1", "n2", reception);
     log.add(before, world.entriesSince(from));
     return visible().stream().map(Mark::kind).toList();
+  }
+
+  @Test
+  void marksAreTheSameHoweverManyEntriesAPulseBrings() {
+    var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4");
+    var random = new Random(1);
+    for (var deed = 0; deed < 150; deed++) {
+      var from = random.nextInt(4);
+      if (deed % 25 == 0) {
+        story.click("n" + (from + 1), 1);
+      }
+      story.tell("n" + (from + 1), "n" + ((from + random.nextInt(1, 4)) % 4 + 1));
+    }
+    var entries = story.entries();
+    var atOnce = marks(entries, entries.size());
+
+    assertThat(atOnce).anyMatch(mark -> mark.kind() == Mark.Kind.AGREED);
+    for (var pulse = 1; pulse < 20; pulse++) {
+      assertThat(marks(entries, pulse)).as("%d entries a pulse", pulse).isEqualTo(atOnce);
+    }
+  }
+
+  private static List<Mark> marks(List<JournalEntry> entries, int pulse) {
+    var marks = new MarkLog();
+    var before = ClusterSnapshot.EMPTY;
+    for (var fresh : entries.stream().gather(Gatherers.windowFixed(pulse)).toList()) {
+      marks.add(before, fresh);
+      before = before.with(fresh);
+    }
+    return marks.visible(entries.size(), 0);
   }
 }
