@@ -42,6 +42,8 @@ class FaultsPaneTest {
             lab.links(), lab.gate(), lab.insight(), lab.snapshotProperty(), lab.pulses());
     pulsed.pulse();
     stage.setScene(new Scene(pane, 340, 700));
+    stage.setX(0);
+    stage.setY(0);
     stage.show();
   }
 

@@ -48,6 +48,8 @@ class GraphLanguageTest {
     model.discovery().shownProperty().set(true);
     view = new GraphView(model);
     stage.setScene(new Scene(view, 1000, 700));
+    stage.setX(0);
+    stage.setY(0);
     stage.show();
   }
 

@@ -65,6 +65,8 @@ class InspectorPaneTest {
             model.twin(),
             model.pulses());
     stage.setScene(new Scene(pane, 340, 560));
+    stage.setX(0);
+    stage.setY(0);
     stage.show();
   }
 

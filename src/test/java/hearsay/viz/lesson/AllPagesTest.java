@@ -51,6 +51,8 @@ class AllPagesTest {
     window =
         new LabWindow(
             stage, new LabViewModel(Cluster.start(ClusterSettings.of(6)), LabSettings.FIRST));
+    stage.setX(0);
+    stage.setY(0);
     window.show(800, 600);
   }
 

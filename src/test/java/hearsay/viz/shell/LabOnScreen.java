@@ -19,7 +19,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -78,8 +77,12 @@ final class LabOnScreen implements BeforeEachCallback, AfterEachCallback {
   public void beforeEach(ExtensionContext test) throws Exception {
     var model = start.call();
     FxToolkit.registerPrimaryStage();
+    // A stage that others had keeps their place and size, which may reach beyond the screen.
+    FxToolkit.registerStage(Stage::new);
     FxToolkit.setupStage(
         stage -> {
+          stage.setX(0);
+          stage.setY(0);
           window = new LabWindow(stage, model);
           window.show(1000, 800);
           viewModel().appearance().levelProperty().set(level);
@@ -118,22 +121,10 @@ final class LabOnScreen implements BeforeEachCallback, AfterEachCallback {
     return window.stage();
   }
 
-  /// Makes the window as large as the screen. It moves first, and grows once it has moved: the
-  /// headless platform can't paint a window that reaches beyond its screen, not for a moment.
+  /// Makes the window as large as the screen.
   void fillScreen() {
-    var moved = new AtomicBoolean();
-    Runnable listener = () -> moved.set(true);
     run(
         () -> {
-          stage().setX(0);
-          stage().setY(0);
-          stage().getScene().addPostLayoutPulseListener(listener);
-          Platform.requestNextPulse();
-        });
-    until(moved::get);
-    run(
-        () -> {
-          stage().getScene().removePostLayoutPulseListener(listener);
           stage().setWidth(Screen.getPrimary().getBounds().getWidth());
           stage().setHeight(Screen.getPrimary().getBounds().getHeight());
         });
