@@ -21,10 +21,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
-import javafx.collections.FXCollections;
-import javafx.collections.ObservableSet;
 
 /// Cutting and healing links, with undo; every command leaves a caption. Application thread only.
 public final class LinkCommands {
@@ -43,7 +43,7 @@ public final class LinkCommands {
   private final ReadOnlyBooleanWrapper somethingToHeal = new ReadOnlyBooleanWrapper();
   private final ReadOnlyStringWrapper undoable = new ReadOnlyStringWrapper("");
   private final ReadOnlyStringWrapper redoable = new ReadOnlyStringWrapper("");
-  private final ObservableSet<Link> preview = FXCollections.observableSet();
+  private final ReadOnlyObjectWrapper<Set<Link>> preview = new ReadOnlyObjectWrapper<>(Set.of());
   private int linksSeen;
 
   LinkCommands(CommandGate gate, Captions captions) {
@@ -81,18 +81,18 @@ public final class LinkCommands {
     return redoable.getReadOnlyProperty();
   }
 
-  /// Directed links that a partition would cut, while it is only looked at.
-  public ObservableSet<Link> preview() {
-    return preview;
+  /// Directed links that a partition would cut, while it is only looked at. They change all at
+  /// once: there may be ten thousand.
+  public ReadOnlyObjectProperty<Set<Link>> previewProperty() {
+    return preview.getReadOnlyProperty();
   }
 
   public void showPreview(Cut cut) {
-    preview.retainAll(cut.links());
-    preview.addAll(cut.links());
+    preview.set(Set.copyOf(cut.links()));
   }
 
   public void clearPreview() {
-    preview.clear();
+    preview.set(Set.of());
   }
 
   public void apply(Cut cut) {

@@ -81,7 +81,7 @@ final class GesturePane extends Pane {
     place(knife, stroke);
     for (var line : frame.lines()) {
       if (pairs.contains(line.pair())) {
-        cross(line.segment());
+        cross(line.segment(), frame);
       }
     }
     var count = pairs.size();
@@ -100,7 +100,8 @@ final class GesturePane extends Pane {
         var way = line.segment();
         cross(
             new Segment(
-                isForward ? way.start() : way.at(0.5), isBackward ? way.end() : way.at(0.5)));
+                isForward ? way.start() : way.at(0.5), isBackward ? way.end() : way.at(0.5)),
+            frame);
       }
     }
   }
@@ -111,9 +112,10 @@ final class GesturePane extends Pane {
     say(words, mouse);
   }
 
-  private void cross(Segment way) {
+  private void cross(Segment way, LinkFrame among) {
     var shape = new Line();
     shape.getStyleClass().add("crossed-link");
+    Styles.toggle(shape, "thin", among.isThinned());
     place(shape, way);
     crossed.getChildren().add(shape);
   }

@@ -7,7 +7,6 @@ import hearsay.lab.Selection;
 import hearsay.lesson.Page.Form;
 import java.util.Optional;
 import java.util.Set;
-import javafx.beans.InvalidationListener;
 import javafx.scene.Cursor;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
@@ -102,8 +101,7 @@ final class LinkGestures {
     surface.addEventHandler(MouseEvent.MOUSE_DRAGGED, this::drag);
     surface.addEventHandler(MouseEvent.MOUSE_RELEASED, this::release);
     surface.addEventHandler(ContextMenuEvent.CONTEXT_MENU_REQUESTED, this::openMenu);
-    var preview = model.links().preview();
-    preview.addListener((InvalidationListener) any -> shown.preview(scenery.links(), preview));
+    model.links().previewProperty().subscribe((before, cut) -> shown.preview(scenery.links(), cut));
   }
 
   private static Point at(MouseEvent event) {

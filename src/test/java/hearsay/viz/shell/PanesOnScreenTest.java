@@ -9,6 +9,7 @@ import hearsay.lab.LabSettings;
 import hearsay.lab.LabViewModel.Level;
 import hearsay.lab.PaneRoom;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.geometry.Point2D;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseEvent;
@@ -112,6 +113,22 @@ class PanesOnScreenTest {
     dragBy("#bottomDivider", 0, 300);
     lab.until(() -> panes.bottomHeightProperty().get() == LabSettings.Panes.MIN_SIDE);
     assertThat(lab.isInside("#scrubber")).isTrue();
+  }
+
+  @Test
+  void whatAPartitionWouldCutIsDrawnOnceAndNotOnceForEachLink() {
+    var drawn = new CopyOnWriteArrayList<Integer>();
+    lab.run(
+        () ->
+            lab.viewModel()
+                .links()
+                .previewProperty()
+                .subscribe((before, cut) -> drawn.add(cut.size())));
+
+    lab.robot().clickOn("#partition");
+
+    lab.until(() -> lab.node("#graph").lookupAll(".crossed-link").size() == 6);
+    assertThat(drawn).containsOnly(12);
   }
 
   /// As an event: the headless platform gives a drag to what lies under the mouse, others to what
