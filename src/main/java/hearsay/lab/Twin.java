@@ -51,9 +51,6 @@ public final class Twin implements AutoCloseable {
   /// Whether it shows the same time since the beginning as the first.
   private boolean isFollowing;
 
-  /// Whether it was seen already: before, it has no cards that could be marked.
-  private boolean isDrawn;
-
   /// Started together with the first one's successor, and not shown yet.
   private final AtomicReference<@Nullable Engine> arriving = new AtomicReference<>();
 
@@ -226,7 +223,7 @@ public final class Twin implements AutoCloseable {
       LabViewModel model,
       Supplier<String> hereWords,
       Supplier<String> name) {
-    isDrawn = false;
+    model.twin().differing.bind(differing);
     other = beside;
     here = hereWords;
     there = name;
@@ -270,10 +267,9 @@ public final class Twin implements AutoCloseable {
       }
       model.pulse(realNanos);
       differing.set(
-          isDrawn && (timeline.isLive() || kept.get())
+          timeline.isLive() || kept.get()
               ? differing(timeline.shown(), model.snapshotProperty().get())
               : Set.of());
-      isDrawn = true;
     }
   }
 
@@ -308,9 +304,13 @@ public final class Twin implements AutoCloseable {
     return differing;
   }
 
+  /// Tells no view, so that a process that is stopped can do it on any thread.
   @Override
   public void close() {
-    end();
+    var second = other;
+    if (second != null) {
+      second.close();
+    }
     var beside = arriving.getAndSet(null);
     if (beside != null) {
       beside.close();

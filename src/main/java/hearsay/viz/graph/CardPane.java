@@ -7,11 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.layout.Pane;
 
 /// The cards: one for each node that was ever in view, kept as long as the node is there.
 final class CardPane extends Pane {
+  private static final PseudoClass DIFFERS = PseudoClass.getPseudoClass("differs");
+
   private final LabViewModel model;
   private final Consumer<String> open;
   private final Supplier<Box> ground;
@@ -25,6 +28,7 @@ final class CardPane extends Pane {
     this.ground = ground;
     setManaged(false);
     setPickOnBounds(false);
+    model.twin().differingProperty().subscribe(any -> cards.values().forEach(this::mark));
   }
 
   /// @param view the part of the pane that is seen
@@ -57,10 +61,17 @@ final class CardPane extends Pane {
   private NodeCard card(String name) {
     var card = new NodeCard(model, name, () -> open.accept(name));
     new CardGestures(model, card, ground);
+    mark(card);
     return card;
   }
 
   Optional<NodeCard> find(String node) {
     return Optional.ofNullable(cards.get(node));
+  }
+
+  /// Shows whether its node says something else in the cluster beside this one.
+  private void mark(NodeCard card) {
+    card.pseudoClassStateChanged(
+        DIFFERS, model.twin().differingProperty().get().contains(card.name()));
   }
 }

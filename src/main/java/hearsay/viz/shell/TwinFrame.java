@@ -9,8 +9,6 @@ import hearsay.viz.control.Presence;
 import hearsay.viz.control.Said;
 import hearsay.viz.graph.GraphView;
 import java.util.Map;
-import java.util.Set;
-import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -20,10 +18,8 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /// The cluster and, if there is one, its twin beside it: each with its graph and its verdict, and
-/// above them the one setting in which they differ. Nodes that say different things are marked on
-/// both sides. Application thread only.
+/// above them the one setting in which they differ. Application thread only.
 final class TwinFrame extends HBox {
-  private static final PseudoClass DIFFERS = PseudoClass.getPseudoClass("differs");
 
   private static final Texts TEXTS = Texts.of(TwinFrame.class);
 
@@ -50,7 +46,6 @@ final class TwinFrame extends HBox {
     add(side);
     getStyleClass().add("twins");
     twin.shownProperty().subscribe(this::show);
-    twin.differingProperty().addListener((property, before, now) -> mark(before, now));
   }
 
   private void add(Region side) {
@@ -107,14 +102,5 @@ final class TwinFrame extends HBox {
     // What was is told of the first cluster alone, unless somebody compares it.
     Presence.bind(column, timeline.liveProperty().or(twin.keptProperty()));
     return column;
-  }
-
-  private void mark(Set<String> before, Set<String> now) {
-    before.forEach(node -> mark(node, now.contains(node)));
-    now.forEach(node -> mark(node, true));
-  }
-
-  private void mark(String node, boolean isDifferent) {
-    lookupAll("#node-" + node).forEach(card -> card.pseudoClassStateChanged(DIFFERS, isDifferent));
   }
 }

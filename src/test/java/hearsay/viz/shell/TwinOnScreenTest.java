@@ -11,6 +11,7 @@ import hearsay.lab.Difference;
 import hearsay.lab.LabSettings;
 import hearsay.lab.LabViewModel;
 import hearsay.lab.LabViewModel.Level;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,8 +61,8 @@ class TwinOnScreenTest {
     lab.untilSnapshot(now -> say(now, 2));
     lab.until(() -> say(there(), 1));
     lab.until(() -> lab.viewModel().twin().differingProperty().get().size() == 5);
-    assertThat(lab.onFx(() -> lab.node("#node-n3").getPseudoClassStates().toString()))
-        .contains("differs");
+    assertThat(lab.onFx(() -> lab.stage().getScene().getRoot().lookupAll(".card:differs")))
+        .hasSize(10);
   }
 
   @Test
@@ -90,5 +91,18 @@ class TwinOnScreenTest {
     lab.until(() -> !lab.isShown("#twinHere"));
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
     lab.untilSnapshot(now -> say(now, 1));
+  }
+
+  @Test
+  void aProcessThatIsStoppedEndsBothClustersWithoutTheWindowsThread() {
+    var link = new Link("n1", "n2");
+    var clusters = lab.onFx(() -> List.of(lab.viewModel().cluster(), twin().cluster()));
+    lab.run(() -> lab.viewModel().operations().operate("n1", 1));
+    lab.until(() -> clusters.stream().allMatch(cluster -> cluster.openSockets(link) > 0));
+
+    lab.viewModel().close();
+
+    assertThat(twin()).isNotNull();
+    lab.until(() -> clusters.stream().allMatch(cluster -> cluster.openSockets(link) == 0));
   }
 }
