@@ -34,7 +34,7 @@ public record PaneRoom(double rightWidth, double bottomHeight) {
         wantedRight == 0 ? 0 : right(width - LEAST_GRAPH_WIDTH * zoom, wantedRight * zoom, zoom),
         wantedBottom == 0
             ? 0
-            : bottom(height - LEAST_GRAPH_HEIGHT * zoom, wantedBottom * zoom, scrubber));
+            : bottom(height - leastHeight(zoom), wantedBottom * zoom, scrubber, zoom));
   }
 
   private static double right(double room, double wanted, double zoom) {
@@ -42,8 +42,13 @@ public record PaneRoom(double rightWidth, double bottomHeight) {
     return given < LEAST_RIGHT * zoom ? 0 : Math.floor(given);
   }
 
-  private static double bottom(double room, double wanted, double scrubber) {
+  /// Cards make do with less than their text would like; charts can't.
+  private static double leastHeight(double zoom) {
+    return LEAST_GRAPH_HEIGHT * Math.min(zoom, (1 + zoom) / 2);
+  }
+
+  private static double bottom(double room, double wanted, double scrubber, double zoom) {
     var given = Math.min(wanted, room);
-    return given < scrubber + LEAST_TAB ? scrubber : Math.floor(given);
+    return given < scrubber + LEAST_TAB * zoom ? scrubber : Math.floor(given);
   }
 }

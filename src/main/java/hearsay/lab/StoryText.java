@@ -35,11 +35,14 @@ public record StoryText(String words, String more) {
 
   /// How it ended is what matters: all count, or one is lost.
   private static StoryText concurrent(List<Spread> news, ClusterSnapshot now) {
-    var who = names(news.stream().map(Spread::origin).toList());
+    var who = names(news.stream().map(Spread::origin).toList(), now);
     var lost =
         news.stream()
             .filter(spread -> isLost(spread, now))
-            .map(spread -> TEXTS.say("whose", spread.origin(), NodeNames.signed(spread.amount())))
+            .map(
+                spread ->
+                    TEXTS.say(
+                        "whose", now.title(spread.origin()), NodeNames.signed(spread.amount())))
             .toList();
     if (!lost.isEmpty()) {
       return new StoryText(TEXTS.say("story.lost", who, NodeNames.sentence(lost), lost.size()), "");
@@ -76,8 +79,8 @@ public record StoryText(String words, String more) {
         .collect(Collectors.toSet());
   }
 
-  private static String names(Collection<String> nodes) {
-    return NodeNames.few(nodes, TEXTS.say("nodes"));
+  private static String names(Collection<String> nodes, ClusterSnapshot now) {
+    return NodeNames.few(nodes.stream().map(now::title).toList(), TEXTS.say("nodes"));
   }
 
   /// Tells of one operation.
@@ -130,7 +133,9 @@ public record StoryText(String words, String more) {
         return NONE;
       }
       if (deaf.equals(others)) {
-        return new StoryText(TEXTS.say("story.alone", origin), TEXTS.say("story.alone.more"));
+        return new StoryText(
+            TEXTS.say("story.alone", now.title(origin)),
+            present(now).contains(origin) ? TEXTS.say("story.alone.more") : "");
       }
       var isDone = heard.size() + deaf.size() == others.size();
       return isDone ? done() : isOnlyFromOrigin() ? beginning() : underWay();
@@ -147,34 +152,35 @@ public record StoryText(String words, String more) {
       var told = new HashSet<>(spread.told());
       told.retainAll(others);
       if (told.isEmpty()) {
-        return new StoryText(TEXTS.say("story.counted", origin), "");
+        return new StoryText(TEXTS.say("story.counted", now.title(origin)), "");
       }
       if (told.size() + deaf.size() >= others.size()) {
-        return new StoryText(TEXTS.say("story.tells", origin, names(told), all(told)), cutOff());
+        return new StoryText(
+            TEXTS.say("story.tells", now.title(origin), names(told), all(told)), cutOff());
       }
       return told.size() == 1
-          ? new StoryText(TEXTS.say("story.tells.one", origin, names(told)), "")
-          : new StoryText(TEXTS.say("story.tells.some", origin, names(told)), cutOff());
+          ? new StoryText(TEXTS.say("story.tells.one", now.title(origin), names(told)), "")
+          : new StoryText(TEXTS.say("story.tells.some", now.title(origin), names(told)), cutOff());
     }
 
     private StoryText done() {
       var direct = heardFrom(Set.of(origin));
       if (direct.size() == heard.size()) {
         return new StoryText(
-            TEXTS.say("story.told", origin, names(heard), all(heard)),
+            TEXTS.say("story.told", now.title(origin), names(heard), all(heard)),
             deaf.isEmpty() ? again() : cutOff());
       }
       var hops = heard.stream().mapToInt(node -> hearing(node).hop()).max().orElse(0);
       if (hops > 2 || direct.isEmpty()) {
         var told = names(direct.isEmpty() ? spread.told() : direct);
         return new StoryText(
-            TEXTS.say("story.reached", origin, told, names(heard), all(heard)),
+            TEXTS.say("story.reached", now.title(origin), told, names(heard), all(heard)),
             TEXTS.say("story.reached.more", hops));
       }
       var later = new HashSet<>(heard);
       later.removeAll(direct);
       return new StoryText(
-          TEXTS.say("story.passed", origin, names(direct), direct.size(), names(later)),
+          TEXTS.say("story.passed", now.title(origin), names(direct), direct.size(), names(later)),
           deaf.isEmpty() ? again() : cutOff());
     }
 
@@ -183,7 +189,8 @@ public record StoryText(String words, String more) {
       return direct.isEmpty()
           ? beginning()
           : new StoryText(
-              TEXTS.say("story.passing", origin, names(direct), direct.size()), cutOff());
+              TEXTS.say("story.passing", now.title(origin), names(direct), direct.size()),
+              cutOff());
     }
 
     private Set<String> heardFrom(Set<String> senders) {
@@ -199,6 +206,10 @@ public record StoryText(String words, String more) {
     /// How many they are if it is nicer to say "all 4 others"; 0 if they are to be named.
     private int all(Set<String> nodes) {
       return nodes.size() == others.size() && nodes.size() > 2 ? nodes.size() : 0;
+    }
+
+    private String names(Collection<String> nodes) {
+      return StoryText.names(nodes, now);
     }
 
     private String cutOff() {

@@ -179,4 +179,10 @@ class StoryTextTest {
 
     assertThat(CostText.of(news(story), story.snapshot())).isEqualTo(cost).contains("1 frame,");
   }
+
+  @Test
+  void whoHasCrashedIsNotSaidToCountAlone() {
+    assertThat(told(five(CounterRule.PN).click("n1", 1).crash("n1")))
+        .isEqualTo("Nobody can hear n1");
+  }
 }

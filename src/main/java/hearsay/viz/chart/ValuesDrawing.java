@@ -238,6 +238,7 @@ final class ValuesDrawing implements Drawing {
           ValuesDrawing.states(now), strip.right() + 0.6 * em, middle, Anchor.START, colors.ink());
     }
 
+    /// What the nodes show at the cursor, as the number of states below does.
     private void ends(ValueAxis values, Area plot, String strong) {
       if (series.size() == 0) {
         return;
@@ -245,7 +246,7 @@ final class ValuesDrawing implements Drawing {
       var running = new ArrayList<String>();
       var last = new ArrayList<Double>();
       for (int i = 0; i < nodes.size(); i++) {
-        double value = lines.get(i).applyAsDouble(series.size() - 1);
+        double value = lines.get(i).applyAsDouble(series.bucketAt(moment.cursorMillis()));
         if (!Double.isNaN(value)) {
           running.add(nodes.get(i));
           last.add(value);

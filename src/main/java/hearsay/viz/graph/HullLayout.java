@@ -29,6 +29,7 @@ final class HullLayout {
   private static final double OUTSIDE = 60;
   private static final double ON_OUTLINE = 120;
   private static final double COVERS_LINK = 150;
+  private static final double UNDER_BANNER = 200;
 
   /// Rather none than one that covers a card or stands in another group's hull.
   private static final double FORBIDDEN = 10_000;
@@ -79,10 +80,17 @@ final class HullLayout {
       var isTooSmall = group.members().size() == 1 && groups.size() > MAX_GROUPS_WITH_SINGLES;
       var own = boxes(plan, group, true);
       var margin = Math.max(10, Math.min(30, 1.5 * plan.metrics().em()));
-      var outline = ConvexHull.around(own, margin);
+
       var foreign = boxes(plan, group, false);
       if (!isTooSmall && !own.isEmpty()) {
-        outlines.put(group, foreign.stream().anyMatch(outline::touches) ? NO_OUTLINE : outline);
+        // Where cards stand close, a tight outline is better than none.
+        outlines.put(
+            group,
+            Stream.of(margin, margin / 2, margin / 4)
+                .map(room -> ConvexHull.around(own, room))
+                .filter(outline -> foreign.stream().noneMatch(outline::touches))
+                .findFirst()
+                .orElse(NO_OUTLINE));
       }
     }
     return outlines;
@@ -163,7 +171,12 @@ final class HullLayout {
       if (isOnCard || others.stream().anyMatch(other -> other.touches(box))) {
         return FORBIDDEN;
       }
-      return place(box) + covered(box) * COVERS_LINK;
+      return place(box) + covered(box) * COVERS_LINK + (isUnderBanner(box) ? UNDER_BANNER : 0);
+    }
+
+    /// In the past one lies along the top, on the left. Words don't move when it comes.
+    private boolean isUnderBanner(Box box) {
+      return box.y() < 0.75 * box.height() && box.x() < around.area().center().x();
     }
 
     /// How much a label outside its hull could be taken for that of another group.

@@ -49,7 +49,7 @@ final class VectorSection {
         TEXTS.say("vector"), section.copy.toString(), SectionColumn.VECTOR, section.rows);
   }
 
-  /// "value 9 = 9 − 0 · version 9 operations heard": the version counts them.
+  /// "value 9 = 9 − 0 · version 9 (operations heard)": the version counts them.
   private static Row sum(PnCounter state) {
     var decrements = state.version().subtract(state.value()).shiftRight(1);
     var increments = state.version().subtract(decrements);

@@ -110,16 +110,19 @@ final class CoachMarks extends Pane {
             .orElseThrow();
     place(bar, rule.getMinX(), rule.getMaxY() + GAP, GAP);
     beside(inspector, "#rightPane", 0);
-    beside(timeline, "#scrubber", 0.25);
+    beside(
+        timeline,
+        "#scrubber",
+        getScene().lookup("#timeline .pane-tabs").getBoundsInParent().getMaxX());
   }
 
   /// At the lower edge of a pane or above a lower one, if there is room for it in the window.
-  private void beside(Label mark, String id, double part) {
+  private void beside(Label mark, String id, double indent) {
     var pane = getScene().lookup(id);
     mark.setVisible(Presence.isSeen(pane));
     if (mark.isVisible()) {
       var place = bounds(pane);
-      var x = place.getMinX() + GAP + part * place.getWidth();
+      var x = place.getMinX() + GAP + indent;
       place(mark, x, place.getMaxY() - mark.getHeight() - GAP, -GAP);
     }
   }

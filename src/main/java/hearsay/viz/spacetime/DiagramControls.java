@@ -130,7 +130,10 @@ final class DiagramControls extends HBox {
 
   private void explain(Insight.Light light) {
     switch (light) {
-      case Insight.Light.None _ -> legend.getChildren().setAll(signs());
+      case Insight.Light.None _ -> {
+        legend.getChildren().setAll(signs());
+        legend.getChildren().forEach(sign -> showWholeOrNot((Region) sign));
+      }
       case Insight.Light.Cone _ ->
           legend
               .getChildren()
@@ -179,5 +182,14 @@ final class DiagramControls extends HBox {
     Said.by(button.textProperty(), words);
     Tips.put(button, tip);
     button.setMinWidth(Region.USE_PREF_SIZE);
+  }
+
+  private void showWholeOrNot(Region sign) {
+    sign.setMinWidth(USE_PREF_SIZE);
+    sign.visibleProperty()
+        .bind(
+            sign.layoutXProperty()
+                .add(sign.widthProperty())
+                .lessThanOrEqualTo(legend.widthProperty()));
   }
 }

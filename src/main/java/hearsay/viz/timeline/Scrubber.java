@@ -165,6 +165,9 @@ final class Scrubber extends Region {
                 timeline.isRecording() ? 1 : ScrubberAxis.LEAST_MILLIS,
                 SIDE,
                 getWidth() - 2 * SIDE);
+    // A chart may be a moment behind.
+    endMillis = Math.min(endMillis, axis.toMillis());
+    shownMillis = Math.min(shownMillis, endMillis);
     var now =
         "%d %d %.0f %.0f %s"
             .formatted(

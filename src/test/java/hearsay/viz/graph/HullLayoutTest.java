@@ -44,6 +44,17 @@ class HullLayoutTest {
     assertThat(picture.hulls()).hasSize(3).noneMatch(hull -> hull.label() == null);
   }
 
+  @Test
+  void bothHalvesOfFiveHaveAHullWherePanesLeaveLittleRoom() {
+    var sides = Map.of("n1", 0, "n2", 0, "n3", 0, "n4", 1, "n5", 1);
+    // Lower than this, cards stand in rows, where the halves lie among each other.
+    for (var height = 380; height <= 500; height += 10) {
+      assertThat(new Picture(sides, 935, height, false).hulls())
+          .as("%d high", height)
+          .noneMatch(hull -> hull.outline().isEmpty());
+    }
+  }
+
   /// Mostly neighbours, as a class cuts them; sometimes anybody.
   private static Map<String, Integer> split(int count, int sides, Random random) {
     var first = random.nextInt(count);

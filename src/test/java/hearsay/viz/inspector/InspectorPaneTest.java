@@ -94,7 +94,7 @@ class InspectorPaneTest {
 
     until(model, () -> texts().contains("new, own click"));
 
-    assertThat(texts()).contains("n1", "+1", "value 1 = 1 − 0 · version 1 operations heard");
+    assertThat(texts()).contains("n1", "+1", "value 1 = 1 − 0 · version 1 (operations heard)");
   }
 
   @Test

@@ -19,7 +19,7 @@ class NodeInspectionTest {
 
     assertThat(rows(story.inspect("n1"), "State vector"))
         .containsExactly(
-            "n1|+2|−0|was 1, own click", "value 2 = 2 − 0 · version 2 operations heard");
+            "n1|+2|−0|was 1, own click", "value 2 = 2 − 0 · version 2 (operations heard)");
   }
 
   @Test
