@@ -27,9 +27,6 @@ record WindowProbe(int nodes) implements Probe {
   /// So long that every click of a second a click is counted whole.
   private static final int CLICKS = 10;
 
-  /// More nodes have eight links each.
-  private static final int LARGEST_MESH = 150;
-
   @Override
   public String name() {
     return "window-" + nodes;
@@ -41,11 +38,7 @@ record WindowProbe(int nodes) implements Probe {
     var size = isQuick ? Math.min(nodes, effort.nodes()) : nodes;
     var settings =
         new ClusterSettings(
-            size,
-            CounterRule.PN,
-            nodes > LARGEST_MESH ? Topology.RANDOM : Topology.MESH,
-            PaceScale.LECTURE_NANOS,
-            1);
+            size, CounterRule.PN, Topology.MESH.grownTo(nodes), PaceScale.LECTURE_NANOS, 1);
     // The nodes start while the toolkit does, as in the program.
     var started = new CompletableFuture<Void>();
     Platform.startup(() -> started.complete(null));

@@ -157,7 +157,9 @@ public record LabOptions(
         new ClusterSettings(
             nodes != null ? nodes : discovery == null ? usual.count() : 1,
             rule == null ? usual.rule() : rule,
-            topology == null ? usual.topology() : topology,
+            topology != null
+                ? topology
+                : nodes == null ? usual.topology() : usual.topology().grownTo(nodes),
             usual.hopNanos(),
             seed == null ? USUAL_SEED : seed,
             usual.isLogged(),

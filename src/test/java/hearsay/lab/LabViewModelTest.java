@@ -36,6 +36,19 @@ class LabViewModelTest {
   }
 
   @Test
+  void aThousandNodesAreAMeshOnlyForWhoAsksForIt() {
+    assertThat(started(150, null)).isEqualTo(Topology.MESH);
+    assertThat(started(1_000, null)).isEqualTo(Topology.RANDOM);
+    assertThat(started(1_000, Topology.MESH)).isEqualTo(Topology.MESH);
+  }
+
+  private static Topology started(int nodes, Topology asked) {
+    return new LabOptions(nodes, null, asked, null, null, null, null, null, false, null, null)
+        .cluster(LabSettings.FIRST.start())
+        .topology();
+  }
+
+  @Test
   void aClickSpreadsToAllAndTheVerdictSaysSo() {
     viewModel.operations().operate("n1", 1);
 

@@ -89,6 +89,9 @@ public enum Topology {
   /// Up to so many nodes a random graph is there to be looked at, beyond to be measured.
   static final int SMALL_RANDOM_NODES = 100;
 
+  /// Some 40,000 links; a mesh of a thousand nodes has a million, and takes half a minute to show.
+  private static final int LARGEST_USUAL_MESH = 200;
+
   /// Links per node: few enough to see, enough to survive cuts.
   static final int SMALL_RANDOM_DEGREE = 4;
 
@@ -103,6 +106,11 @@ public enum Topology {
       draw(nodes, seed, wires);
     }
     return wires.directed();
+  }
+
+  /// What becomes of it where somebody asks for so many nodes, and says nothing of their links.
+  public Topology grownTo(int nodes) {
+    return this == MESH && nodes > LARGEST_USUAL_MESH ? RANDOM : this;
   }
 
   /// Draws among at least two nodes.

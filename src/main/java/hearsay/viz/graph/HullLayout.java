@@ -22,6 +22,9 @@ final class HullLayout {
   /// How far outside it ends, unseen, where the group goes on there.
   private static final double BEYOND = 20;
 
+  /// Of the height of a card.
+  private static final double CORNER = 0.15;
+
   private static final double LABEL_STEP = 12;
   private static final double CLEARANCE = 6;
 
@@ -81,7 +84,11 @@ final class HullLayout {
       var own = boxes(plan, group, true);
       var margin = Math.max(10, Math.min(30, 1.5 * plan.metrics().em()));
 
-      var foreign = boxes(plan, group, false);
+      // An outline may pass below the corner of a card, which is round.
+      var foreign =
+          boxes(plan, group, false).stream()
+              .map(card -> card.grown(-CORNER * card.height()))
+              .toList();
       if (!isTooSmall && !own.isEmpty()) {
         // Where cards stand close, a tight outline is better than none.
         outlines.put(
