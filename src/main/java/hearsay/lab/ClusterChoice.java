@@ -333,9 +333,7 @@ public final class ClusterChoice {
   /// @param wanted 1 to [ClusterSettings#MAX_NODES]
   public void setNodes(int wanted) {
     require(wanted >= 1 && wanted <= ClusterSettings.MAX_NODES, "a cluster has 1 to 1000 nodes");
-    if (running.abilities().isOurs() && wanted > nodes.get()) {
-      setTopology(topology.get().grownTo(wanted));
-    }
+    setTopology(running.abilities().isOurs() ? topology.get().grownTo(wanted) : topology.get());
     resize(TEXTS.say("nodes.changing", wanted), present -> wanted);
   }
 

@@ -35,6 +35,9 @@ public final class Printable {
   /// A JSON text on one line that means the same and holds each character that steers as its
   /// escape: outside of its strings it can have none.
   public static String json(String json) {
+    if (isVisibleAscii(json)) {
+      return json;
+    }
     return STEERING
         .matcher(json)
         .replaceAll(
@@ -44,5 +47,15 @@ public final class Printable {
                     .chars()
                     .mapToObj("\\\\u%04x"::formatted)
                     .reduce("", String::concat));
+  }
+
+  /// Many times faster than the pattern: a thousand nodes each fetch a list of a thousand.
+  private static boolean isVisibleAscii(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+        return false;
+      }
+    }
+    return true;
   }
 }

@@ -84,23 +84,25 @@ final class HullLayout {
       var own = boxes(plan, group, true);
       var margin = Math.max(10, Math.min(30, 1.5 * plan.metrics().em()));
 
-      // An outline may pass below the corner of a card, which is round.
-      var foreign =
-          boxes(plan, group, false).stream()
-              .map(card -> card.grown(-CORNER * card.height()))
-              .toList();
       if (!isTooSmall && !own.isEmpty()) {
-        // Where cards stand close, a tight outline is better than none.
-        outlines.put(
-            group,
-            Stream.of(margin, margin / 2, margin / 4)
-                .map(room -> ConvexHull.around(own, room))
-                .filter(outline -> foreign.stream().noneMatch(outline::touches))
-                .findFirst()
-                .orElse(NO_OUTLINE));
+        outlines.put(group, outline(own, boxes(plan, group, false), margin));
       }
     }
     return outlines;
+  }
+
+  /// Where cards stand close, a tight one that passes below a foreign corner is better than none.
+  private static ConvexHull outline(List<Box> own, List<Box> foreign, double margin) {
+    var roomy = ConvexHull.around(own, margin);
+    if (foreign.stream().noneMatch(roomy::touches)) {
+      return roomy;
+    }
+    var tight = ConvexHull.around(own, 0.4 * margin);
+    return foreign.stream()
+            .map(card -> card.grown(-CORNER * card.height()))
+            .anyMatch(tight::touches)
+        ? NO_OUTLINE
+        : tight;
   }
 
   private static List<Box> boxes(CardPlan plan, Group group, boolean isMember) {
