@@ -1,15 +1,15 @@
 package hearsay.bench;
 
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /// Nodes linked each with each: what the benchmarks race against each other. Any thread.
 interface Mesh extends AutoCloseable {
   /// Longer than any honest run takes; what is not visible by then never will be.
   long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-/// Who waits longer than this rests between two looks, or would take a processor from the nodes.
-long EAGER_NANOS = 200_000_000L;
+  /// Who waits longer than this rests between two looks, or would take a processor from the nodes.
+  long EAGER_NANOS = 200_000_000L;
 
   int size();
 
@@ -44,10 +44,10 @@ long EAGER_NANOS = 200_000_000L;
                   .formatted(node + 1, size(), value(node), value, PATIENCE_NANOS / 1_000_000_000));
         }
         if (System.nanoTime() - began < EAGER_NANOS) {
-Thread.yield();
-} else {
-LockSupport.parkNanos(EAGER_NANOS / 100);
-}
+          Thread.yield();
+        } else {
+          LockSupport.parkNanos(EAGER_NANOS / 100);
+        }
       }
     }
     return System.nanoTime();

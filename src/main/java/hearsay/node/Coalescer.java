@@ -153,9 +153,9 @@ final class Coalescer {
   /// wait.
   void flush(long nowNanos, BiConsumer<Peer, Set<ActorId>> sender) {
     boolean isAnyDue = false;
-for (var lane : loaded) {
-isAnyDue |= lane.isDue(nowNanos);
-}
+    for (var lane : loaded) {
+      isAnyDue |= lane.isDue(nowNanos);
+    }
     for (int i = 0; isAnyDue && i < loaded.size(); ) {
       var lane = loaded.get(i);
       if (!lane.isNearlyDue(nowNanos) && !lane.isDue(nowNanos)) {

@@ -131,11 +131,11 @@ public sealed interface Message {
 
   private static List<ActorId> inOrder(List<ActorId> actors) {
     var copy = List.copyOf(actors);
-for (int i = 1; i < copy.size(); i++) {
-if (copy.get(i - 1).compareTo(copy.get(i)) >= 0) {
-return copy.stream().sorted().distinct().toList();
-}
-}
-return copy;
+    for (int i = 1; i < copy.size(); i++) {
+      if (copy.get(i - 1).compareTo(copy.get(i)) >= 0) {
+        return copy.stream().sorted().distinct().toList();
+      }
+    }
+    return copy;
   }
 }

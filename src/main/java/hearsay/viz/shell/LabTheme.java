@@ -1,11 +1,11 @@
 package hearsay.viz.shell;
 
-import hearsay.viz.draw.Argb;
-import hearsay.viz.graph.Palette;
 import atlantafx.base.theme.PrimerDark;
 import atlantafx.base.theme.PrimerLight;
 import hearsay.lab.Appearance;
 import hearsay.lab.LabViewModel;
+import hearsay.viz.draw.Argb;
+import hearsay.viz.graph.Palette;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -52,7 +52,7 @@ record LabTheme(Appearance appearance, Parent root) {
   }
 
   private void dress() {
-root.getScene().setFill(Argb.color(Palette.of(appearance.darkProperty().get()).background()));
+    root.getScene().setFill(Argb.color(Palette.of(appearance.darkProperty().get()).background()));
     mark("dark", appearance.darkProperty().get());
     mark("projector", appearance.projectorProperty().get());
     mark("lecture", appearance.levelProperty().get() == LabViewModel.Level.LECTURE);

@@ -73,7 +73,7 @@ final class Camera {
   private static Image whole(Parent root) {
     var size = root.getLayoutBounds();
     var part = new SnapshotParameters();
-part.setFill(root.getScene().getFill());
+    part.setFill(root.getScene().getFill());
     part.setViewport(new Rectangle2D(0, 0, size.getWidth(), size.getHeight()));
     return root.snapshot(part, null);
   }

@@ -44,7 +44,7 @@ final class FilmStrip {
     Node below = root.lookup("#middle");
     var shown = below.localToScene(below.getLayoutBounds());
     var parameters = new SnapshotParameters();
-parameters.setFill(scene.getFill());
+    parameters.setFill(scene.getFill());
     parameters.setTransform(new Scale(SCALE, SCALE));
     parameters.setViewport(
         new Rectangle2D(
