@@ -2,6 +2,8 @@ package hearsay.crdt;
 
 import static hearsay.contract.Contract.require;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -9,22 +11,41 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Ordered by name, then by incarnation (unsigned). Names are ordered by code point, which is also
 /// the order of their UTF-8 bytes, so that every language sorts actors alike.
-///
-/// @param name the node's name, 1 to 255 bytes in UTF-8, without unpaired surrogates
-/// @param incarnation random unsigned 64-bit number, new whenever a node starts without its history
-public record ActorId(String name, long incarnation) implements Comparable<ActorId> {
+public final class ActorId implements Comparable<ActorId> {
   public static final int MAX_NAME_BYTES = 255;
 
   /// So many characters are compared at once, much faster than one by one: names may be long and
   /// begin alike, and a state is searched by them.
   private static final int STRIDE = 16;
 
-  /// So far [#search] looks for the very object: a few lines of a processor's cache.
-  private static final int NEAR = 32;
+  /// So far [#search] goes step by step before it halves.
+  private static final int NEAR = 16;
 
-  public ActorId {
+  private final String name;
+  private final long incarnation;
+
+  /// The first eight bytes of the name as a number that is ordered as they are: most comparisons
+  /// end here, and a thousand nodes that all count make a hundred million.
+  private final long head;
+
+  /// @param name the node's name, 1 to 255 bytes in UTF-8, without unpaired surrogates
+  /// @param incarnation random unsigned 64-bit number, new whenever a node starts without its
+  ///   history
+  public ActorId(String name, long incarnation) {
     int bytes = utf8Length(name);
     require(bytes >= 1 && bytes <= MAX_NAME_BYTES, "an actor's name takes 1 to 255 bytes in UTF-8");
+    this.name = name;
+    this.incarnation = incarnation;
+    var first = Arrays.copyOf(name.getBytes(StandardCharsets.UTF_8), Long.BYTES);
+    this.head = ByteBuffer.wrap(first).getLong() + Long.MIN_VALUE;
+  }
+
+  public String name() {
+    return name;
+  }
+
+  public long incarnation() {
+    return incarnation;
   }
 
   /// The index of this actor among ascending ones, at or after `from`, or the complement of where
@@ -36,28 +57,29 @@ public record ActorId(String name, long incarnation) implements Comparable<Actor
       if (ascending[i] == this) {
         return i;
       }
+      if (ascending[i].head >= head) {
+        return compareTo(ascending[i]) < 0 ? ~i : among(ascending, i);
+      }
     }
-    int order = from < end ? compareTo(ascending[from]) : -1;
-    if (order <= 0) {
-      return order == 0 ? from : ~from;
-    }
-    boolean isNear = end == ascending.length || compareTo(ascending[end]) < 0;
-    return isNear
-        ? Arrays.binarySearch(ascending, from + 1, end, this)
-        : Arrays.binarySearch(ascending, end, ascending.length, this);
+    return Arrays.binarySearch(ascending, end, ascending.length, this);
+  }
+
+  /// Among names that begin alike, of which the first is not above this one.
+  private int among(ActorId[] ascending, int from) {
+    return equals(ascending[from])
+        ? from
+        : Arrays.binarySearch(ascending, from + 1, ascending.length, this);
   }
 
   @Override
   public int compareTo(ActorId other) {
-    if (this == other) {
-      return 0;
+    if (head != other.head || this == other) {
+      return Long.compare(head, other.head);
     }
     int byName = compareByCodePoint(name, other.name);
     return byName != 0 ? byName : Long.compareUnsigned(incarnation, other.incarnation);
   }
 
-  /// As the compiler would write it, but without its detour over method handles: maps ask all the
-  /// time.
   @Override
   public boolean equals(@Nullable Object other) {
     return this == other

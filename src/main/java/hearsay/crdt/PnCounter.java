@@ -6,7 +6,6 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
@@ -26,9 +25,6 @@ public final class PnCounter implements CounterState {
   /// A state with so many entries takes over the fingerprint of the one before, if that was asked
   /// for, with what has changed. A smaller one is soon read anew, and mostly nobody asks.
   private static final int MANY_ENTRIES = 64;
-
-  /// A search for one actor costs about as much as a look at so many entries.
-  private static final int SEARCH_COST = 16;
 
   private final ActorId[] actors;
   private final long[] increments;
@@ -132,35 +128,22 @@ public final class PnCounter implements CounterState {
       if (isKnown && news == null) {
         news = new PnCounterBuilder(i).addAll(this, 0, i);
       } else if (!isKnown && news != null) {
-        news.addAll(this, i, i + 1);
+        news.add(actors[i], increments[i], decrements[i]);
       }
     }
     return news == null ? this : news.build();
   }
 
-  /// The entries of these actors, as far as they have one.
-  public PnCounter only(Set<ActorId> some) {
-    if (some.size() > size() / SEARCH_COST) {
-      var entries = new PnCounterBuilder(some.size());
-      for (int i = 0; i < size(); i++) {
-        if (some.contains(actors[i])) {
-          entries.add(actors[i], increments[i], decrements[i]);
-        }
+  /// The entries of some ascending actors, as far as they have one.
+  public PnCounter only(List<ActorId> ascending) {
+    var entries = new PnCounterBuilder(ascending.size());
+    int next = 0;
+    for (var actor : ascending) {
+      int found = indexOf(actor, next);
+      next = found < 0 ? ~found : found + 1;
+      if (found >= 0) {
+        entries.add(actors[found], increments[found], decrements[found]);
       }
-      return entries.build();
-    }
-    var found = new int[some.size()];
-    int count = 0;
-    for (var actor : some) {
-      int index = indexOf(actor, 0);
-      if (index >= 0) {
-        found[count++] = index;
-      }
-    }
-    Arrays.sort(found, 0, count);
-    var entries = new PnCounterBuilder(count);
-    for (int i = 0; i < count; i++) {
-      entries.addAll(this, found[i], found[i] + 1);
     }
     return entries.build();
   }

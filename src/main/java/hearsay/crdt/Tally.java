@@ -30,7 +30,8 @@ public record Tally(long increments, long decrements) {
         Math.max(increments, other.increments), Math.max(decrements, other.decrements));
   }
 
-  /// Written out for the reason that [ActorId#equals] names.
+  /// As the compiler would write it, but without its detour over method handles: it is asked all
+  /// the time.
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof Tally that

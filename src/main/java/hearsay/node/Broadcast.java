@@ -4,7 +4,6 @@ import hearsay.crdt.ActorId;
 import hearsay.crdt.PnCounter;
 import hearsay.protocol.Message;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -126,9 +125,9 @@ final class Broadcast {
   }
 
   /// Builds deltas; peers in a row that get the same news share the message.
-  private final class DeltaSender implements BiConsumer<Peer, Set<ActorId>> {
+  private final class DeltaSender implements BiConsumer<Peer, List<ActorId>> {
     private final PnCounter state;
-    private Set<ActorId> lastActors = Set.of();
+    private List<ActorId> lastActors = List.of();
     private Message.Delta lastDelta = NOTHING;
 
     DeltaSender(PnCounter state) {
@@ -136,7 +135,7 @@ final class Broadcast {
     }
 
     @Override
-    public void accept(Peer peer, Set<ActorId> actors) {
+    public void accept(Peer peer, List<ActorId> actors) {
       if (!actors.equals(lastActors)) {
         lastActors = actors;
         lastDelta = new Message.Delta(state.only(actors));

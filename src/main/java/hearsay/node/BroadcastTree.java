@@ -2,10 +2,9 @@ package hearsay.node;
 
 import hearsay.crdt.ActorId;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A peer outside the tree learns by digests, later; nothing depends on the tree being whole.
 final class BroadcastTree {
-  /// Beyond this the oldest actor's branch is forgotten and, if there is news of it, begins anew.
+  /// Beyond this all branches are forgotten, and those of which there is news begin anew.
   static final int MAX_ACTORS = 4_096;
 
   /// Twice as many peers as speak to a node where each has a small view. Who asks for news beyond
@@ -28,62 +27,26 @@ final class BroadcastTree {
   /// So long a request to stop may be on its way, and what was pushed before it came.
   static final long STOP_NANOS = 1_000_000_000L;
 
-  /// One actor's links at this node: those it pushes to, and the one that brings the news. A
-  /// thousand nodes that all count have a million of these, so that they share their lists and
-  /// differ by bits.
-  private static final class Branch {
-    /// Never changed, only replaced; at most [Long#SIZE].
-    List<Peer> links;
-
-    /// A bit for each of the links.
-    long pruned;
-
-    @Nullable Peer parent;
-
-    /// Who was asked to stop, and may not have heard it yet: see [BroadcastTree#bitOf].
-    long stopping;
-
-    long stoppedNanos;
-
-    Branch(List<Peer> links) {
-      this.links = links;
-    }
-
-    List<Peer> eager() {
-      if (pruned == 0) {
-        return links;
-      }
-      var eager = new ArrayList<Peer>(links.size() - Long.bitCount(pruned));
-      for (int i = 0; i < links.size(); i++) {
-        if ((pruned & 1L << i) == 0) {
-          eager.add(links.get(i));
-        }
-      }
-      return eager;
-    }
-
-    /// Whether the peer is a new one, for whom there was room among so many.
-    boolean graft(Peer peer, int most) {
-      var eager = eager();
-      if (eager.size() >= Math.min(most, Long.SIZE) || eager.contains(peer)) {
-        return false;
-      }
-      links = Stream.concat(eager.stream(), Stream.of(peer)).toList();
-      pruned = 0;
-      return true;
-    }
-
-    /// Whether it was eager.
-    boolean prune(Peer peer) {
-      long before = pruned;
-      pruned |= bit(links.indexOf(peer));
-      return pruned != before;
-    }
-  }
-
   private final PeerView view;
   private final int fanout;
-  private final Map<ActorId, Branch> branches = new LinkedHashMap<>();
+
+  /// A branch is one actor's links at this node. A thousand nodes that all count have a million, so
+  /// that it is no object but a number: its row in the five columns below.
+  private final ActorNumbers branches = new ActorNumbers();
+
+  /// Whom it pushed to, at most [Long#SIZE]. Branches share these lists, which never change.
+  private final List<List<Peer>> links = new ArrayList<>(0);
+
+  /// A bit for each of these links that is pruned.
+  private long[] pruned = new long[1];
+
+  /// Who brings the news.
+  private final List<@Nullable Peer> parents = new ArrayList<>(0);
+
+  /// Who was asked to stop, and may not have heard it yet: see [#bitOf].
+  private long[] stopping = new long[1];
+
+  private long[] stoppedNanos = new long[1];
 
   /// Who was asked to stop with the news of any actor; at most [Long#SIZE].
   private final List<Peer> asked = new ArrayList<>(0);
@@ -99,18 +62,32 @@ final class BroadcastTree {
 
   /// The peers to which news of this actor goes.
   List<Peer> eager(ActorId actor) {
-    return branch(actor).eager();
+    return eager(branch(actor));
+  }
+
+  private List<Peer> eager(int branch) {
+    var all = links.get(branch);
+    if (pruned[branch] == 0) {
+      return all;
+    }
+    var eager = new ArrayList<Peer>(all.size() - Long.bitCount(pruned[branch]));
+    for (int i = 0; i < all.size(); i++) {
+      if ((pruned[branch] & bit(i)) == 0) {
+        eager.add(all.get(i));
+      }
+    }
+    return eager;
   }
 
   /// The peer was the first with news of this actor. It is the parent now, unless it was just asked
   /// to stop: it will, and if the link that was kept for it were pruned too, nobody would be left.
   void taughtBy(ActorId actor, Peer peer, long nowNanos) {
     var branch = branch(actor);
-    if (nowNanos - branch.stoppedNanos >= STOP_NANOS) {
-      branch.stopping = 0;
+    if (nowNanos - stoppedNanos[branch] >= STOP_NANOS) {
+      stopping[branch] = 0;
     }
-    if ((branch.stopping & bitOf(peer)) == 0) {
-      branch.parent = peer;
+    if ((stopping[branch] & bitOf(peer)) == 0) {
+      parents.set(branch, peer);
     }
   }
 
@@ -119,15 +96,15 @@ final class BroadcastTree {
   /// parent, because a repair was faster than the first push.
   boolean stop(ActorId actor, Peer peer, long nowNanos) {
     var branch = branch(actor);
-    if (branch.parent == null) {
-      branch.parent = peer;
+    if (parents.get(branch) == null) {
+      parents.set(branch, peer);
     }
-    if (branch.parent == peer) {
+    if (parents.get(branch) == peer) {
       return false;
     }
-    branch.stoppedNanos = nowNanos;
+    stoppedNanos[branch] = nowNanos;
     remember(peer);
-    branch.stopping |= bitOf(peer);
+    stopping[branch] |= bitOf(peer);
     return true;
   }
 
@@ -139,7 +116,7 @@ final class BroadcastTree {
     }
     if (asked.size() == Long.SIZE) {
       asked.clear();
-      branches.values().forEach(branch -> branch.stopping = 0);
+      Arrays.fill(stopping, 0);
     }
     asked.add(peer);
   }
@@ -155,65 +132,93 @@ final class BroadcastTree {
 
   /// The peer is asked for this actor's news again.
   void resume(ActorId actor, Peer peer) {
-    branch(actor).stopping &= ~bitOf(peer);
+    var branch = branch(actor);
+    stopping[branch] &= ~bitOf(peer);
   }
 
   /// News of this actor goes to the peer from now on. Returns whether it did not before.
   boolean graft(ActorId actor, Peer peer) {
-    return branch(actor).graft(peer, MAX_EAGER);
+    return graft(branch(actor), peer, MAX_EAGER);
+  }
+
+  /// Whether the peer is a new one, for whom there was room among so many.
+  private boolean graft(int branch, Peer peer, int most) {
+    var eager = eager(branch);
+    if (eager.size() >= Math.min(most, Long.SIZE) || eager.contains(peer)) {
+      return false;
+    }
+    links.set(branch, Stream.concat(eager.stream(), Stream.of(peer)).toList());
+    pruned[branch] = 0;
+    return true;
   }
 
   /// News of this actor goes to the peer no more. Returns whether it did before.
   boolean prune(ActorId actor, Peer peer) {
-    return branch(actor).prune(peer);
+    return prune(branch(actor), peer);
+  }
+
+  private boolean prune(int branch, Peer peer) {
+    long before = pruned[branch];
+    pruned[branch] |= bit(links.get(branch).indexOf(peer));
+    return pruned[branch] != before;
   }
 
   /// A peer came (NeighborUp in the paper): it is pushed everything until it prunes; a node with
   /// many peers takes it only where links are lacking. Returns the actors it is now pushed.
   List<ActorId> join(Peer peer) {
     int enough = view.isWhole(peer) ? Integer.MAX_VALUE : fanout;
-    return actorsWhere(branch -> branch.graft(peer, enough));
+    return actorsWhere(branch -> graft(branch, peer, enough));
   }
 
   /// Nothing can be pushed to this peer (NeighborDown in the paper). Returns the actors it was
   /// pushed.
   List<ActorId> leave(Peer peer) {
-    return actorsWhere(branch -> branch.prune(peer));
+    return actorsWhere(branch -> prune(branch, peer));
   }
 
   /// Nothing is heard from this peer. Returns the actors whose news it brought; they have no parent
   /// then.
   List<ActorId> orphan(Peer peer) {
-    var orphaned = actorsWhere(branch -> branch.parent == peer);
-    orphaned.forEach(actor -> branch(actor).parent = null);
+    var orphaned = actorsWhere(branch -> parents.get(branch) == peer);
+    orphaned.forEach(actor -> parents.set(branch(actor), null));
     return orphaned;
   }
 
-  private List<ActorId> actorsWhere(Predicate<Branch> holds) {
+  private List<ActorId> actorsWhere(IntPredicate holds) {
     var actors = new ArrayList<ActorId>();
-    branches.forEach(
-        (actor, branch) -> {
-          if (holds.test(branch)) {
-            actors.add(actor);
-          }
-        });
+    for (int branch = 0; branch < branches.size(); branch++) {
+      if (holds.test(branch)) {
+        actors.add(branches.actor(branch));
+      }
+    }
     return actors;
   }
 
-  private Branch branch(ActorId actor) {
-    var branch = branches.get(actor);
-    if (branch != null) {
-      return branch;
-    }
+  private int branch(ActorId actor) {
+    int branch = branches.find(actor);
+    return branch < 0 ? begin(actor) : branch;
+  }
+
+  private int begin(ActorId actor) {
     if (branches.size() >= MAX_ACTORS) {
-      branches.remove(branches.keySet().iterator().next());
+      branches.clear();
+      links.clear();
+      parents.clear();
     }
     var first = view.first(fanout);
     if (!first.equals(firstLinks)) {
       firstLinks = first.stream().limit(Long.SIZE).toList();
     }
-    var created = new Branch(firstLinks);
-    branches.put(actor, created);
-    return created;
+    int branch = branches.of(actor);
+    if (branch == pruned.length) {
+      pruned = Arrays.copyOf(pruned, 2 * branch);
+      stopping = Arrays.copyOf(stopping, 2 * branch);
+      stoppedNanos = Arrays.copyOf(stoppedNanos, 2 * branch);
+    }
+    links.add(firstLinks);
+    parents.add(null);
+    pruned[branch] = 0;
+    stopping[branch] = 0;
+    return branch;
   }
 }

@@ -2,11 +2,10 @@ package hearsay.node;
 
 import hearsay.crdt.ActorId;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiConsumer;
 
 /// When news goes to a peer. A change goes at once, unless waiting saves something: changes that
@@ -46,7 +45,9 @@ final class Coalescer {
     final Peer peer;
     long sentNanos;
     long windowNanos;
-    Set<ActorId> waiting = Set.of();
+
+    /// The numbers of the actors whose news waits.
+    final BitSet waiting = new BitSet(0);
 
     /// Whether what waits is more than one change.
     boolean isShared;
@@ -76,7 +77,9 @@ final class Coalescer {
     }
 
     boolean isDue(long nowNanos) {
-      return windowNanos == 0 || nowNanos >= dueNanos() || waiting.size() >= MAX_WAITING_ACTORS;
+      return windowNanos == 0
+          || nowNanos >= dueNanos()
+          || waiting.cardinality() >= MAX_WAITING_ACTORS;
     }
 
     /// The first change that waits has come.
@@ -90,7 +93,7 @@ final class Coalescer {
         // If changes come by themselves, there is one more after as long again.
         windowNanos = Math.clamp(5 * restedNanos / 2, windowNanos, MAX_WINDOW_NANOS);
       }
-      waiting = new HashSet<>();
+
       isShared = false;
       isHeld = !isDue(nowNanos);
     }
@@ -112,6 +115,9 @@ final class Coalescer {
     }
   }
 
+  /// Of all actors that have waited since nothing did: at most those of a state.
+  private final ActorNumbers numbers = new ActorNumbers();
+
   private final Map<Peer, Lane> lanes = new HashMap<>();
 
   /// The lanes in which something waits, in the order it came; a map's order would differ from run
@@ -120,21 +126,26 @@ final class Coalescer {
 
   /// The actor has news for this peer; the next [#flush] after its window takes it.
   void add(Peer peer, ActorId actor, long nowNanos) {
-    var lane = lanes.computeIfAbsent(peer, _ -> new Lane(peer, nowNanos));
+    var lane = lanes.get(peer);
+    if (lane == null) {
+      lane = new Lane(peer, nowNanos);
+      lanes.put(peer, lane);
+    }
     if (lane.waiting.isEmpty()) {
       lane.begin(nowNanos);
       loaded.add(lane);
     } else {
       lane.isShared = true;
     }
-    lane.waiting.add(actor);
+    lane.waiting.set(numbers.of(actor));
   }
 
   /// The peer turned out to know this actor's present total.
   void drop(Peer peer, ActorId actor) {
     var lane = lanes.get(peer);
-    if (lane != null && !lane.waiting.isEmpty()) {
-      lane.waiting.remove(actor);
+    int number = lane == null || lane.waiting.isEmpty() ? -1 : numbers.find(actor);
+    if (lane != null && number >= 0) {
+      lane.waiting.clear(number);
       if (lane.waiting.isEmpty()) {
         unload(lane);
       }
@@ -150,8 +161,8 @@ final class Coalescer {
   }
 
   /// Hands on what waits for peers whose window has passed, in the order in which they began to
-  /// wait.
-  void flush(long nowNanos, BiConsumer<Peer, Set<ActorId>> sender) {
+  /// wait. The actors of each ascend.
+  void flush(long nowNanos, BiConsumer<Peer, List<ActorId>> sender) {
     boolean isAnyDue = false;
     for (var lane : loaded) {
       isAnyDue |= lane.isDue(nowNanos);
@@ -162,7 +173,7 @@ final class Coalescer {
         i++;
         continue;
       }
-      var actors = lane.waiting;
+      var actors = numbers.actors(lane.waiting);
       unload(lane);
       lane.sent(nowNanos);
       sender.accept(lane.peer, actors);
@@ -179,7 +190,10 @@ final class Coalescer {
   }
 
   private void unload(Lane lane) {
-    lane.waiting = Set.of();
+    lane.waiting.clear();
     loaded.remove(lane);
+    if (loaded.isEmpty()) {
+      numbers.clear();
+    }
   }
 }

@@ -7,7 +7,7 @@ import hearsay.crdt.PnCounterBuilder;
 import hearsay.crdt.Tally;
 import hearsay.protocol.Message;
 import hearsay.protocol.Summary;
-import java.util.Set;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The PN rule with a [Mistake], apart from the right one so that neither makes the other harder to
@@ -157,7 +157,7 @@ final class MistakenReplication implements Replication {
   /// Right is all of the state.
   private PnCounter told() {
     return switch (mistake) {
-      case SILENCE -> state.only(Set.of(actor));
+      case SILENCE -> state.only(List.of(actor));
       case CLOCK -> writtenNanos > 0 ? state.plus(CLOCK, writtenNanos, writtenNanos) : state;
       case ADDITION, SUMS, NONE, HASTE, AMNESIA -> state;
     };

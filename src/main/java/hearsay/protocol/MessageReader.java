@@ -99,7 +99,7 @@ record MessageReader(ByteReader in) {
     int length = in.u8();
     check(length > 0, Rule.ACTOR_NAME, "an actor's name is empty");
     var name = in.utf8(length);
-    return SharedActors.of(new ActorId(name, in.u64()));
+    return SharedActors.of(name, in.u64());
   }
 
   private long total() {

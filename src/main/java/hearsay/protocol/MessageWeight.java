@@ -46,7 +46,11 @@ public final class MessageWeight {
   }
 
   private static int of(List<ActorId> actors) {
-    return actors.stream().mapToInt(MessageWeight::of).sum();
+    int weight = 0;
+    for (var actor : actors) {
+      weight += of(actor);
+    }
+    return weight;
   }
 
   private static int of(ActorId actor) {

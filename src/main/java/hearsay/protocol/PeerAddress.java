@@ -66,7 +66,7 @@ public record PeerAddress(String host, int port) implements Comparable<PeerAddre
     return byHost != 0 ? byHost : Integer.compare(port, other.port);
   }
 
-  /// Written out for the reason that [hearsay.crdt.ActorId#equals] names.
+  /// Written out for the reason that [hearsay.crdt.Tally#equals] names.
   @Override
   public boolean equals(@Nullable Object other) {
     return this == other

@@ -19,16 +19,17 @@ final class SharedActors {
 
   private SharedActors() {}
 
-  /// An equal actor that was read before, or this one.
-  static ActorId of(ActorId read) {
-    int hash = read.hashCode();
+  /// The actor that was read before, or a new one.
+  static ActorId of(String name, long incarnation) {
+    int hash = 31 * name.hashCode() + Long.hashCode(incarnation);
     for (int probe = 1; ; probe++) {
       int place = ((hash ^ hash >>> 16) + probe) & (PLACES - 1);
       var known = RECENT[place];
-      if (known != null && known.equals(read)) {
+      if (known != null && known.incarnation() == incarnation && known.name().equals(name)) {
         return known;
       }
       if (known == null || probe == PROBES) {
+        var read = new ActorId(name, incarnation);
         RECENT[place] = read;
         return read;
       }

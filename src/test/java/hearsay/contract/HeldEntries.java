@@ -3,12 +3,14 @@ package hearsay.contract;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /// What an object holds on to, whatever its parts are: looks at every collection that it and those
@@ -50,6 +52,7 @@ public final class HeldEntries {
           switch (value) {
             case Collection<?> some -> some;
             case Map<?, ?> map -> map.values();
+            case Object[] some -> Arrays.stream(some).filter(Objects::nonNull).toList();
             case null -> List.of();
             default -> Collections.singleton(value);
           };
@@ -61,7 +64,7 @@ public final class HeldEntries {
   }
 
   private void visit(Object object) {
-    if (object.getClass().getPackage() == room && seen.add(object)) {
+    if (object != null && object.getClass().getPackage() == room && seen.add(object)) {
       left.add(object);
     }
   }

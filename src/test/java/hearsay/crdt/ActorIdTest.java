@@ -6,7 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import hearsay.contract.ContractViolation;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,5 +62,32 @@ class ActorIdTest {
 
   private static byte[] utf8(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void actorsAreOrderedAndFoundAsTheBytesOfTheirNamesAreHoweverTheyBegin() {
+    var parts = List.of("a", "\0", "é", "\uFFFF", "😀", "1234567");
+    var byBytes =
+        Comparator.<ActorId, byte[]>comparing(
+                actor -> actor.name().getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned)
+            .thenComparing(ActorId::incarnation, Long::compareUnsigned);
+    var random = new SplittableRandom(1);
+    Supplier<ActorId> any =
+        () ->
+            new ActorId(
+                random
+                    .ints(random.nextInt(1, 5), 0, parts.size())
+                    .mapToObj(parts::get)
+                    .reduce("", String::concat),
+                random.nextInt(-1, 2));
+    for (int size = 0; size < 300; size++) {
+      var row = Stream.generate(any).limit(size).distinct().sorted().toArray(ActorId[]::new);
+      assertThat(row).isSortedAccordingTo(byBytes);
+      for (int from = 0; from <= row.length; from++) {
+        var wanted = any.get();
+        assertThat(wanted.search(row, from))
+            .isEqualTo(Arrays.binarySearch(row, from, row.length, wanted, byBytes));
+      }
+    }
   }
 }

@@ -116,7 +116,9 @@ class PnCounterTest {
       var shared = new TreeMap<>(ours);
       shared.keySet().retainAll(theirs.keySet());
 
-      assertThat(one.only(theirs.keySet())).as("seed %d", seed).isEqualTo(PnCounter.of(shared));
+      assertThat(one.only(theirs.keySet().stream().sorted().toList()))
+          .as("seed %d", seed)
+          .isEqualTo(PnCounter.of(shared));
       assertThat(one.known(List.copyOf(theirs.keySet())))
           .as("seed %d", seed)
           .isEqualTo(List.copyOf(shared.keySet()));

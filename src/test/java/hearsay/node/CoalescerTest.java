@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class CoalescerTest {
@@ -160,7 +159,7 @@ class CoalescerTest {
 
   private List<String> flush(long nowNanos) {
     var sent = new ArrayList<String>();
-    coalescer.flush(nowNanos, (to, actors) -> sent.add(to.address() + " " + new TreeSet<>(actors)));
+    coalescer.flush(nowNanos, (to, actors) -> sent.add(to.address() + " " + actors));
     return sent;
   }
 }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /// Names a frame in the journal (see the transport's frame id): connection, ordinal on it, copy (0,
 /// or 1 and up for an injected duplicate).
 public record FrameKey(long connection, long ordinal, int copy) {
-  /// Written out for the reason that [hearsay.crdt.ActorId#equals] names.
+  /// Written out for the reason that [hearsay.crdt.Tally#equals] names.
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof FrameKey that

@@ -16,7 +16,7 @@ public record Link(String from, String to) {
     return from.compareTo(to) <= 0 ? this : reversed();
   }
 
-  /// Written out for the reason that [hearsay.crdt.ActorId#equals] names.
+  /// Written out for the reason that [hearsay.crdt.Tally#equals] names.
   @Override
   public boolean equals(@Nullable Object other) {
     return this == other

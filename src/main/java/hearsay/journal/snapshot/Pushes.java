@@ -68,9 +68,22 @@ final class Pushes extends AbstractMap<ActorId, Boolean> implements PMap<ActorId
 
   /// Returns this if nothing changes.
   private Pushes merged(ActorId[] changed, boolean[] answers) {
+    var eager = areEager.clone();
+    int next = 0;
+    for (int i = 0; i < changed.length; i++) {
+      next = changed[i].search(actors, next);
+      if (next < 0) {
+        return grown(changed, answers);
+      }
+      eager[next] = answers[i];
+    }
+    return Arrays.equals(eager, areEager) ? this : new Pushes(actors, eager);
+  }
+
+  /// Some of the changed actors are new.
+  private Pushes grown(ActorId[] changed, boolean[] answers) {
     var newActors = new ActorId[actors.length + changed.length];
     var newEager = new boolean[newActors.length];
-    boolean isNew = false;
     int size = 0;
     int next = 0;
     for (int i = 0; i < changed.length; i++) {
@@ -79,23 +92,23 @@ final class Pushes extends AbstractMap<ActorId, Boolean> implements PMap<ActorId
       }
       int found = changed[i].search(actors, next);
       int position = found < 0 ? ~found : found;
-      System.arraycopy(actors, next, newActors, size, position - next);
-      System.arraycopy(areEager, next, newEager, size, position - next);
-      size += position - next;
+      if (position > next) {
+        System.arraycopy(actors, next, newActors, size, position - next);
+        System.arraycopy(areEager, next, newEager, size, position - next);
+        size += position - next;
+      }
       newActors[size] = changed[i];
       newEager[size] = answers[i];
       size++;
-      isNew |= found < 0 || areEager[found] != answers[i];
+
       next = found < 0 ? position : position + 1;
     }
-    if (!isNew) {
-      return this;
-    }
+
     System.arraycopy(actors, next, newActors, size, actors.length - next);
     System.arraycopy(areEager, next, newEager, size, actors.length - next);
     size += actors.length - next;
     return new Pushes(
-        size == actors.length ? actors : Arrays.copyOf(newActors, size),
+        size == newActors.length ? newActors : Arrays.copyOf(newActors, size),
         Arrays.copyOf(newEager, size));
   }
 
