@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +32,14 @@ final class Discovery {
   /// Twice the usual: heartbeats are most of what the nodes of a window do while nothing happens.
   private static final Duration TTL = DiscoveryServer.DEFAULT_TTL.multipliedBy(2);
 
+  /// A crowd is given longer, so that all together send some fifty heartbeats a second.
+  private static final Duration TTL_PER_NODE = Duration.ofMillis(60);
+
   /// Ports of which a stopped server is sure to get its own back; after so many any will do.
   private static final int MAX_PORT_TRIES = 20;
 
   private final DiscoveryChoice choice;
+  private final Duration ttl;
   private final Place place;
   private final Journal journal;
   private final ForeignNodes foreign;
@@ -48,6 +53,7 @@ final class Discovery {
   Discovery(
       ClusterSettings settings, Journal journal, ForeignNodes foreign, BooleanSupplier isCrowd) {
     this.choice = settings.discovery();
+    this.ttl = Collections.max(List.of(TTL, TTL_PER_NODE.multipliedBy(settings.nodes())));
     this.place = settings.place();
     this.journal = journal;
     this.foreign = foreign;
@@ -139,7 +145,7 @@ final class Discovery {
   private DiscoveryServer listenAt(int port) throws IOException {
     return DiscoveryServer.start(
         new InetSocketAddress(place.host(), port),
-        TTL,
+        ttl,
         HttpSettings.DEFAULT.withAccess(new Access(place.identity(), null)));
   }
 

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /// What the discovery server answers.
@@ -19,6 +20,12 @@ final class DiscoveryRoutes {
   private static final String TOKEN_FIELD = "token";
   private static final int MAX_TOKEN_CHARS = 100;
 
+  /// For so long a list is written once: when it changes, all that are on it ask for it.
+  private static final long WRITTEN_NANOS = 1_000_000_000L;
+
+  private record WrittenList(long version, long atNanos, Response response) {}
+
+  private volatile @Nullable WrittenList written;
   private final Registry registry;
   private final LongSupplier nanoClock;
   private final String run;
@@ -116,7 +123,18 @@ final class DiscoveryRoutes {
           .with("Etag", tag(registry.version(nowNanos)))
           .with("Cache-Control", "no-cache");
     }
-    var listing = registry.listing(nowNanos);
+    var list = written;
+    if (list == null
+        || list.version() != registry.version(nowNanos)
+        || nowNanos - list.atNanos() >= WRITTEN_NANOS) {
+      var listing = registry.listing(nowNanos);
+      list = new WrittenList(listing.version(), nowNanos, write(listing, nowNanos));
+      written = list;
+    }
+    return list.response();
+  }
+
+  private Response write(Registry.Listing listing, long nowNanos) {
     var now = Instant.now();
     var peers = Json.array();
     for (var registration : listing.registrations()) {
