@@ -39,13 +39,6 @@ final class RunningCluster implements AutoCloseable {
   /// What one pulse reads at most, so that a flood delays the picture, not the window.
   private static final int MAX_ENTRIES_PER_PULSE = 20_000;
 
-  /// All views look at all nodes and frames after a reading. From so many nodes on, some pulses
-  /// only move the dots that are known.
-  private static final int MANY_NODES = 100;
-
-  /// For so long, for each node: a tenth of a second with a thousand.
-  private static final long REST_NANOS_PER_NODE = 100_000;
-
   /// What takes longer is said to be under way. Most commands take a few milliseconds.
   static final long PATIENCE_NANOS = 300_000_000L;
 
@@ -66,7 +59,7 @@ final class RunningCluster implements AutoCloseable {
   private final News news = new News();
   private final JournalCursor cursor = new JournalCursor(MAX_ENTRIES_PER_PULSE, news);
   private ClusterSnapshot lastRead = ClusterSnapshot.EMPTY;
-  private long restsUntilNanos;
+  private final ReadingRate rate = new ReadingRate();
   private @Nullable Engine cluster;
 
   /// The cluster before this one; null if there was none.
@@ -315,7 +308,7 @@ final class RunningCluster implements AutoCloseable {
     }
     successor = null;
     cluster = next;
-    lastRead = ClusterSnapshot.EMPTY;
+    rate.hurry();
   }
 
   /// On a thread of its own: nothing shall wait for what is over.
@@ -353,12 +346,12 @@ final class RunningCluster implements AutoCloseable {
     if (cluster == null) {
       return news.leadingTo(ClusterSnapshot.EMPTY);
     }
-    if (lastRead.nodes().size() < MANY_NODES || System.nanoTime() - restsUntilNanos >= 0) {
+    if (rate.isDue(System.nanoTime())) {
       cursor.readOn(cluster.journal());
       lastRead = cluster.journal().snapshotAt(cursor.position());
-      var isBehind = news.fresh.size() == MAX_ENTRIES_PER_PULSE;
-      restsUntilNanos =
-          System.nanoTime() + (isBehind ? 0 : REST_NANOS_PER_NODE * lastRead.nodes().size());
+      if (news.fresh.size() < MAX_ENTRIES_PER_PULSE) {
+        rate.read(lastRead.nodes().size());
+      }
     }
     return news.leadingTo(lastRead);
   }

@@ -54,6 +54,30 @@ record CardModel(
     REFUSAL
   }
 
+  /// For a disc, which shows no countdown and would be laid out anew for each step of it.
+  CardModel withoutRounds() {
+    var isRound = lineKind == LineKind.ROUND;
+    return new CardModel(
+        name,
+        title,
+        value,
+        version,
+        mark,
+        isFront,
+        isRound ? "" : line,
+        isRound ? LineKind.HAPPENING : lineKind,
+        -1,
+        disk,
+        group,
+        lifecycle,
+        isPaused,
+        armed,
+        lost,
+        isSelected,
+        isPast,
+        light);
+  }
+
   boolean isDown() {
     return lifecycle == NodeSnapshot.Lifecycle.CRASHED
         || lifecycle == NodeSnapshot.Lifecycle.FAILED;

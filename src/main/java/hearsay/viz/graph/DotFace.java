@@ -26,7 +26,6 @@ final class DotFace implements CardFace {
   private final Label name = new Label();
   private final Label value = new Label();
   private final VBox words;
-  private final Tooltip tooltip = new Tooltip();
 
   DotFace(String node, Runnable open) {
     name.getStyleClass().add("disc-name");
@@ -38,8 +37,7 @@ final class DotFace implements CardFace {
     disc.getStyleClass().setAll("disc");
     disc.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
     disc.setOnAction(any -> open.run());
-    disc.setTooltip(tooltip);
-    tooltip.setShowDelay(TOOLTIP_DELAY);
+    disc.setOnMouseEntered(any -> explain());
     disc.setMinSize(0, 0);
     disc.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
   }
@@ -63,8 +61,15 @@ final class DotFace implements CardFace {
     if (disc.getGraphic() != graphic) {
       disc.setGraphic(graphic);
     }
-    var spoken = model.spoken();
-    disc.setAccessibleText(spoken);
-    tooltip.setText(spoken);
+    disc.setAccessibleText(model.spoken());
+  }
+
+  /// Not before the mouse comes by: each tip is a window with a scene of its own.
+  private void explain() {
+    var tooltip = new Tooltip();
+    tooltip.textProperty().bind(disc.accessibleTextProperty());
+    tooltip.setShowDelay(TOOLTIP_DELAY);
+    disc.setTooltip(tooltip);
+    disc.setOnMouseEntered(null);
   }
 }

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class GesturePane extends Pane {
   private static final Texts TEXTS = Texts.of(GesturePane.class);
 
+  /// More links than this that would be cut are paler by as much, or they would hide all nodes.
+  private static final double CROSSED_IN_ALL = 300;
+
   private final Line hovered = new Line();
   private final Circle dot = new Circle();
   private final LinkHandle handle = new LinkHandle();
@@ -84,6 +87,7 @@ final class GesturePane extends Pane {
         cross(line.segment(), frame);
       }
     }
+    fadeCrossed();
     var count = pairs.size();
     var words = count == 0 ? TEXTS.say("knife") : TEXTS.say("knife.cut", count);
     say(words, stroke.end());
@@ -104,6 +108,12 @@ final class GesturePane extends Pane {
             frame);
       }
     }
+    fadeCrossed();
+  }
+
+  private void fadeCrossed() {
+    crossed.setOpacity(
+        Math.clamp(CROSSED_IN_ALL / Math.max(1, crossed.getChildren().size()), 0.3, 1));
   }
 
   /// Says what a click on something will do, beside the mouse.

@@ -167,6 +167,7 @@ public final class GraphView extends Region {
             .anyMatch(entry -> entry.event() instanceof JournalEvent.OperationClicked)) {
       isFirst = false;
       notes.hideHint();
+      notes.count(linkFrame);
     }
     marks.add(showing.before(), fresh);
     var isServerChanged = server.pulsed(showing);

@@ -104,7 +104,7 @@ final class LinkFrames {
     var isSelected =
         pair.from().equals(interest.selected()) || pair.to().equals(interest.selected());
     if (isSelected) {
-      return LinkWeight.EAGER;
+      return LinkWeight.SELECTED;
     }
     return interest.ways().isWay(pair)
         ? interest.ways().weight(pair, interest.isAsked())

@@ -21,6 +21,9 @@ public final class LinkPainter {
 
   private static final double STRONGER = 3;
 
+  /// A tree of more long links than this is drawn paler by as much, or it would be one grey area.
+  private static final double EAGER_IN_ALL = 200;
+
   /// How much of a link is left over which no news is pushed.
   private static final double LAZY_STRENGTH = 0.5;
 
@@ -46,10 +49,13 @@ public final class LinkPainter {
     frame.lines().stream()
         .filter(line -> line.weight() == LinkWeight.FAINT)
         .forEach(line -> line.segment().draw(surface, 1, faint));
+    var strong =
+        frame.lines().stream().filter(LinkLine::isStrong).filter(line -> !line.isCut()).count();
+    var eager = Argb.faded(palette.link(), Math.min(1, clear * EAGER_IN_ALL / Math.max(1, strong)));
     frame.lines().stream()
         .filter(LinkLine::isStrong)
         .filter(line -> !frame.walled().contains(line.pair()))
-        .forEach(line -> surface.named(() -> name(line), () -> line(surface, line)));
+        .forEach(line -> surface.named(() -> name(line), () -> line(surface, line, eager)));
     frame.walls().forEach(wall -> wall(surface, wall));
   }
 
@@ -62,7 +68,7 @@ public final class LinkPainter {
         .collect(Collectors.joining(", "));
   }
 
-  private void line(Surface surface, LinkLine line) {
+  private void line(Surface surface, LinkLine line, int eager) {
     if (line.segment().length() == 0) {
       return;
     }
@@ -74,11 +80,11 @@ public final class LinkPainter {
     } else if (line.isDown()) {
       line.segment().dashes(surface, thickness * 0.6, 1.5, 5, palette.down());
     } else {
-      open(surface, line);
+      open(surface, line, eager);
     }
   }
 
-  private void open(Surface surface, LinkLine line) {
+  private void open(Surface surface, LinkLine line, int eager) {
     var strokes = new LinkStrokes(surface, line.wear(), thickness);
     if (line.isOpening()) {
       line.segment().dashes(surface, thickness * 0.6, 1.5, 5, palette.link());
@@ -92,7 +98,8 @@ public final class LinkPainter {
     switch (line.weight()) {
       case FAINT -> {}
       case LAZY -> strokes.draw(line.segment(), 0.7, Argb.faded(palette.link(), LAZY_STRENGTH));
-      case EAGER -> strokes.draw(line.segment(), 1, palette.link());
+      case EAGER -> strokes.draw(line.segment(), 1, eager);
+      case SELECTED -> strokes.draw(line.segment(), 1, palette.link());
       case NEXT -> strokes.draw(line.segment(), 1.25, palette.accent());
     }
     strokes.tellDelay(line.segment(), palette);

@@ -8,6 +8,9 @@ public enum LinkWeight {
   LAZY,
   /// News is pushed over it.
   EAGER,
+
+  /// One of many, of the node that is selected.
+  SELECTED,
   /// The first hop of the news that a click would make.
   NEXT
 }

@@ -66,7 +66,8 @@ public final class NodeCard extends Region {
     return name;
   }
 
-  void show(CardModel next, CardMetrics size) {
+  void show(CardModel said, CardMetrics size) {
+    var next = size.size() == CardSize.DOT ? said.withoutRounds() : said;
     var language = Language.spoken();
     var isSaidAlready = language.equals(spoken);
     if (isSaidAlready && next.equals(shown) && size.equals(metrics)) {

@@ -47,7 +47,7 @@ public record StateMark(int cells) {
     for (var row = 0; row < SIDE; row++) {
       for (var column = 0; column < SIDE; column++) {
         if (isInked(row, column)) {
-          path.append("M%d %dh1v1h-1z".formatted(column, row));
+          path.append('M').append(column).append(' ').append(row).append("h1v1h-1z");
         }
       }
     }

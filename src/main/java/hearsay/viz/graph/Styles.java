@@ -26,10 +26,13 @@ final class Styles {
 
   static void toggle(Node node, String styleClass, boolean isOn) {
     var classes = node.getStyleClass();
-    if (!isOn) {
-      classes.remove(styleClass);
-    } else if (!classes.contains(styleClass)) {
+    if (classes.contains(styleClass) == isOn) {
+      return;
+    }
+    if (isOn) {
       classes.add(styleClass);
+    } else {
+      classes.remove(styleClass);
     }
   }
 
