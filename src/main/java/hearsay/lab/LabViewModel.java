@@ -324,7 +324,7 @@ public final class LabViewModel implements AutoCloseable {
     judgement.pulsed(showing, timeline.times());
     story.pulsed(showing);
     pulses.tell(showing);
-    twin.pulsed(realNanos);
+    twin.pulsed(showing, realNanos);
     var isAsked = isBusy() || timeline.playingProperty().get();
     rate.pulsed(showing, isAsked, discovery.shownProperty().get(), realNanos);
   }

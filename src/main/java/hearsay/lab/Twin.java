@@ -48,6 +48,8 @@ public final class Twin implements AutoCloseable {
   /// Whether the other one is a recording that is compared with any moment of the first.
   private final ReadOnlyBooleanWrapper kept = new ReadOnlyBooleanWrapper();
 
+  private final ReadOnlyBooleanWrapper seen = new ReadOnlyBooleanWrapper(true);
+
   /// Whether it shows the same time since the beginning as the first.
   private boolean isFollowing;
 
@@ -82,9 +84,15 @@ public final class Twin implements AutoCloseable {
 
   /// What is seen of it; nothing if there is none, or the first is seen alone.
   public Optional<ClusterSnapshot> snapshot() {
-    return timeline.isLive() || kept.get()
+    return seen.get()
         ? Optional.ofNullable(shown.get()).map(model -> model.snapshotProperty().get())
         : Optional.empty();
+  }
+
+  /// Whether it belongs beside the moment that is shown: not beside a recording, unless somebody
+  /// compares them.
+  public ReadOnlyBooleanProperty seenProperty() {
+    return seen.getReadOnlyProperty();
   }
 
   /// The nodes that say something else here than there.
@@ -259,17 +267,41 @@ public final class Twin implements AutoCloseable {
     }
   }
 
-  void pulsed(long realNanos) {
+  /// @param showing the moment of the first cluster
+  void pulsed(ShownMoment showing, long realNanos) {
     var model = shown.get();
     if (model != null) {
-      if (isFollowing && timeline.isRecording()) {
+      var areBothRunning = !timeline.isRecording() && !model.timeline().isRecording();
+      seen.set(areBothRunning || timeline.isLive() || kept.get());
+      if (areBothRunning) {
+        accompany(model.timeline(), showing);
+      } else if (isFollowing && timeline.isRecording()) {
         follow(model.timeline());
       }
       model.pulse(realNanos);
       differing.set(
-          timeline.isLive() || kept.get()
-              ? differing(timeline.shown(), model.snapshotProperty().get())
-              : Set.of());
+          seen.get() ? differing(timeline.shown(), model.snapshotProperty().get()) : Set.of());
+    }
+  }
+
+  /// Two that run together have one past.
+  private void accompany(Timeline beside, ShownMoment showing) {
+    if (showing.isLive()) {
+      beside.backToLive();
+      return;
+    }
+    var to = beside.positionAt(showing.wallNanos() / 1_000_000);
+    var at = beside.positionProperty().get();
+    var isPlaying = timeline.playingProperty().get();
+    // While both play it may be a picture ahead.
+    if (beside.isLive() || to > at || (to < at && (showing.isJump() || !isPlaying))) {
+      beside.seek(to);
+    }
+    beside.speedProperty().set(timeline.speedProperty().get());
+    if (isPlaying && beside.positionProperty().get() < beside.journal().end()) {
+      beside.play();
+    } else {
+      beside.stopPlaying();
     }
   }
 

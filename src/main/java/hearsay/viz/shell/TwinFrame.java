@@ -99,8 +99,7 @@ final class TwinFrame extends HBox {
     column.setId("twin");
     column.getStyleClass().add("twin");
     VBox.setVgrow(side, Priority.ALWAYS);
-    // What was is told of the first cluster alone, unless somebody compares it.
-    Presence.bind(column, timeline.liveProperty().or(twin.keptProperty()));
+    Presence.bind(column, twin.seenProperty());
     return column;
   }
 }

@@ -105,4 +105,19 @@ class TwinOnScreenTest {
     assertThat(twin()).isNotNull();
     lab.until(() -> clusters.stream().allMatch(cluster -> cluster.openSockets(link) == 0));
   }
+
+  @Test
+  void bothGoBackInTimeTogetherAndStayWhereTheyAre() {
+    lab.run(() -> lab.viewModel().operations().operate("n1", 1));
+    lab.until(() -> say(twin().snapshotProperty().get(), 1));
+
+    lab.run(() -> lab.viewModel().timeline().toStart());
+
+    lab.until(() -> say(twin().snapshotProperty().get(), 0));
+    assertThat(lab.isShown("#twin")).isTrue();
+
+    lab.run(() -> lab.viewModel().timeline().backToLive());
+
+    lab.until(() -> twin().timeline().isLive() && say(twin().snapshotProperty().get(), 1));
+  }
 }
