@@ -26,6 +26,7 @@ final class DiagramSet {
         new DiagramPicture(
             session.journal(),
             session.lines(),
+            session.bookmarks(),
             options.from(),
             options.to(),
             options.look(),

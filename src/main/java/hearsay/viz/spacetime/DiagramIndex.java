@@ -168,6 +168,7 @@ final class DiagramIndex {
   }
 
   private void sent(JournalEntry entry, JournalEvent.FrameSent event) {
+    lives.spoke(event.link().from(), event.message());
     var arrow =
         new Arrow(
             event.frame(),
@@ -208,7 +209,7 @@ final class DiagramIndex {
       return;
     }
     judgedAt = snapshot.position();
-    titles = snapshot::title;
+    titles = node -> lives.title(node, snapshot);
     for (var flight : snapshot.flights().values()) {
       var arrow = open.flying(flight.frame());
       if (arrow != null) {

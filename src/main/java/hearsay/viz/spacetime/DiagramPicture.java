@@ -1,5 +1,6 @@
 package hearsay.viz.spacetime;
 
+import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.LineOrder;
 import hearsay.lab.Insight;
@@ -24,6 +25,7 @@ public final class DiagramPicture {
   private final Journal journal;
   private final DiagramIndex index;
   private final LineOrder lines;
+  private final List<Bookmark> notes;
   private final Look look;
   private final Viewport viewport;
   private final long from;
@@ -40,6 +42,7 @@ public final class DiagramPicture {
   public DiagramPicture(
       Journal journal,
       LineOrder lines,
+      List<Bookmark> notes,
       long from,
       long to,
       Look look,
@@ -48,6 +51,7 @@ public final class DiagramPicture {
       double height) {
     this.journal = journal;
     this.lines = lines;
+    this.notes = List.copyOf(notes);
     this.look = look;
     this.from = from;
     this.width = width;
@@ -88,7 +92,7 @@ public final class DiagramPicture {
             Selection.NONE,
             Insight.Light.NONE,
             look.measure(),
-            List.of()));
+            notes));
   }
 
   /// Text grows with the picture: it is looked at from farther away.

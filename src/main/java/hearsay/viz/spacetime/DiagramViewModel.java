@@ -10,12 +10,6 @@ import org.jspecify.annotations.Nullable;
 /// What the person before the diagram has made of it: which stretch is seen, which frames, how far
 /// apart the lines are. Knows no control.
 final class DiagramViewModel {
-  /// In the even order: some steps, so that each arrow stands alone.
-  private static final double FIRST_STEPS = 60;
-
-  /// The more nodes, the more steps an operation takes to reach all.
-  private static final double FIRST_STEPS_OF_A_NODE = 12;
-
   /// For how many pulses a picture may stand while something flies; thousands of frames take longer
   /// to draw, and hardly change from one pulse to the next.
   private static final int REST = 2;
@@ -31,7 +25,7 @@ final class DiagramViewModel {
   /// Lines so many times as far apart as would fit.
   private static final double MOST_APART = 40;
 
-  private Viewport viewport = new Viewport(Axis.ORDER, 0, FIRST_STEPS, true);
+  private Viewport viewport = new Viewport(Axis.ORDER, 0, FirstSpan.STEPS, true);
   private FrameFilter shown = FrameFilter.NEWS;
   private double apart = 1;
 
@@ -107,8 +101,11 @@ final class DiagramViewModel {
       index = newIndex;
       viewport = viewport.following(true);
     }
-    if (!isChosen) {
-      var span = firstSpan(Axis.ORDER, newIndex);
+    if (!isChosen && !isHeld) {
+      var span =
+          moment.isLive() && viewport.isFollowing()
+              ? FirstSpan.ofLastBurst(newIndex, shown)
+              : Math.max(viewport.span(), FirstSpan.of(Axis.ORDER, newIndex));
       viewport = new Viewport(Axis.ORDER, viewport.from(), span, viewport.isFollowing());
     }
     var plot = DiagramLayout.plot(newIndex.lives().nodes(), width, height, em);
@@ -181,17 +178,10 @@ final class DiagramViewModel {
       return;
     }
     if (old.isFollowing()) {
-      viewport = new Viewport(axis, 0, firstSpan(axis, index), true);
+      viewport = new Viewport(axis, 0, FirstSpan.of(axis, index), true);
     } else {
       recount(old, shown, axis, shown);
     }
-  }
-
-  private static double firstSpan(Axis axis, DiagramIndex index) {
-    return switch (axis) {
-      case ORDER -> Math.max(FIRST_STEPS, FIRST_STEPS_OF_A_NODE * index.lives().size());
-      case TIME, BUSY_TIME -> index.pictureNanos();
-    };
   }
 
   /// Shows these frames; in the even order, others leave no gaps.

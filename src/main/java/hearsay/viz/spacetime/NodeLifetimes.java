@@ -4,8 +4,12 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.protocol.Message;
+import hearsay.protocol.Summary;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /// When each node ran, lay crashed, or was there without being ours.
@@ -14,6 +18,10 @@ final class NodeLifetimes {
   private static final int MAX_LIVES = 1_000;
 
   private final TreeMap<String, List<Stretch>> lives = new TreeMap<>(NodeNames.ORDER);
+
+  /// What foreign nodes called themselves: snapshots forget it when they leave, and their lines
+  /// stay.
+  private final Map<String, String> told = new HashMap<>();
 
   /// @param base what was before the first entry
   NodeLifetimes(ClusterSnapshot base) {
@@ -41,6 +49,29 @@ final class NodeLifetimes {
   /// Every node that was there at some time, n2 before n10.
   List<String> nodes() {
     return List.copyOf(lives.keySet());
+  }
+
+  /// A node has sent a frame.
+  void spoke(String node, Message message) {
+    if (message instanceof Message.Digest(var summary)) {
+      spoke(node, summary);
+    } else if (message instanceof Message.DigestAck(var summary)) {
+      spoke(node, summary);
+    }
+  }
+
+  private void spoke(String node, Summary summary) {
+    if (isForeign(node) && lives.containsKey(node)) {
+      told.put(node, summary.actor().name());
+    }
+  }
+
+  /// What people call a node at a moment, whether it is there then or not.
+  String title(String node, ClusterSnapshot moment) {
+    var name = told.get(node);
+    return name == null || lives.containsKey(name) || moment.nodes().containsKey(node)
+        ? moment.title(node)
+        : name;
   }
 
   int size() {
@@ -94,5 +125,6 @@ final class NodeLifetimes {
   void forgetBefore(long position) {
     lives.values().forEach(all -> all.removeIf(life -> life.toPosition() < position));
     lives.values().removeIf(List::isEmpty);
+    told.keySet().retainAll(lives.keySet());
   }
 }

@@ -2,6 +2,8 @@ package hearsay.viz.spacetime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.crdt.ActorId;
+import hearsay.crdt.PnCounter;
 import hearsay.crdt.VersionedCounter;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -9,6 +11,8 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.protocol.Message;
+import hearsay.protocol.PeerAddress;
+import hearsay.protocol.Summary;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -164,6 +168,49 @@ class DiagramIndexTest {
 
     assertThat(ways)
         .containsExactly(new Way(key, 0, 2), new Way(new FrameKey(1, 1, 1), 0, Arrow.OPEN));
+  }
+
+  @Test
+  void aForeignNodeThatLeftKeepsTheNameItTold() {
+    var node = "127.0.0.1:7001";
+    var digest = new Message.Digest(Summary.of(new ActorId("ada", 1), PnCounter.empty()));
+    var entries =
+        List.of(
+            at(
+                0,
+                new JournalEvent.NodeStarted(
+                    node, PeerAddress.parse(node), new ActorId(node, 0), PnCounter.empty(), true)),
+            at(
+                1,
+                new JournalEvent.FrameSent(
+                    new FrameKey(1, 1, 0), new Link(node, "n1"), digest, 90)),
+            at(2, new JournalEvent.NodeRemoved(node)));
+    var index = index(entries);
+
+    index.judge(ClusterSnapshot.EMPTY.with(entries));
+
+    assertThat(index.title(node)).isEqualTo("ada");
+  }
+
+  @Test
+  void operationsThatWereFiredTogetherStayInViewWithAllThatCameOfThem() {
+    var zero = VersionedCounter.ZERO;
+    var index = index(List.of());
+    for (var node : List.of("n1", "n2")) {
+      index.add(at(index.end(), new JournalEvent.OperationsApplied(node, 1, 0, zero, zero)));
+      for (var i = 0; i < 50; i++) {
+        index.add(
+            at(
+                index.end(),
+                new JournalEvent.FrameSent(
+                    new FrameKey(1, index.end(), 0),
+                    new Link(node, "n3"),
+                    new Message.Push(zero),
+                    30)));
+      }
+    }
+
+    assertThat(FirstSpan.ofLastBurst(index, FrameFilter.ALL)).isBetween(102.0, 120.0);
   }
 
   private static JournalEntry at(long position, JournalEvent event) {

@@ -2,10 +2,12 @@ package hearsay.viz.spacetime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.Bookmark;
 import hearsay.journal.LineOrder;
 import hearsay.lab.Measure;
 import hearsay.viz.draw.SvgSurface;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +29,16 @@ class DiagramSvgTest {
     var svg = new SvgSurface(1_280, 250, "");
     DiagramPainter.paint(
         svg,
-        new DiagramPicture(load.journal(), LineOrder.FIRST, 0, end, look, false, 1_280, 250)
+        new DiagramPicture(
+                load.journal(),
+                LineOrder.FIRST,
+                List.of(new Bookmark(end / 2, "look here")),
+                0,
+                end,
+                look,
+                false,
+                1_280,
+                250)
             .frame(end),
         DiagramColors.of(false));
     return svg.file();
@@ -64,5 +75,10 @@ class DiagramSvgTest {
   @Test
   void everyNodeIsNamed() {
     assertThat(svg(5, 300)).contains(">n1<", ">n5<", "+1");
+  }
+
+  @Test
+  void whatSomebodyNotedIsInThePicture() {
+    assertThat(svg(5, 300)).contains("look here");
   }
 }

@@ -1,0 +1,51 @@
+package hearsay.viz.spacetime;
+
+import java.util.ArrayList;
+
+/// How much of an axis is seen until somebody chooses.
+final class FirstSpan {
+  /// In the even order: some steps, so that each arrow stands alone.
+  static final double STEPS = 60;
+
+  /// The more nodes, the more steps an operation takes to reach all.
+  private static final double STEPS_OF_A_NODE = 12;
+
+  /// Beyond so many times the usual span arrows can't be told apart.
+  private static final double WIDEST = 3;
+
+  /// Operations that follow each other within a quarter of a slow hop are one burst. Cluster time.
+  private static final long BURST_NANOS = 10_000_000;
+
+  private FirstSpan() {}
+
+  static double of(Axis axis, DiagramIndex index) {
+    return switch (axis) {
+      case ORDER -> Math.max(STEPS, STEPS_OF_A_NODE * index.lives().size());
+      case TIME, BUSY_TIME -> index.pictureNanos();
+    };
+  }
+
+  /// In the even order: as many steps as show the last operations with all that came of them.
+  static double ofLastBurst(DiagramIndex index, FrameFilter shown) {
+    var usual = of(Axis.ORDER, index);
+    var now = index.at(Axis.ORDER, shown, index.end() - 1);
+    var operations = new ArrayList<Long>();
+    index.marks(
+        index.firstAt(Axis.ORDER, shown, now - WIDEST * usual),
+        index.end(),
+        mark -> {
+          if (mark.kind() == NodeMark.Kind.OPERATION) {
+            operations.add(mark.position());
+          }
+        });
+    if (operations.isEmpty()) {
+      return usual;
+    }
+    long first = operations.removeLast();
+    while (!operations.isEmpty()
+        && index.nanos(first) - index.nanos(operations.getLast()) < BURST_NANOS) {
+      first = operations.removeLast();
+    }
+    return Math.max(usual, (now - index.at(Axis.ORDER, shown, first)) / (1 - 3 * Viewport.LEAD));
+  }
+}
