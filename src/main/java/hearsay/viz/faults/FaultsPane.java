@@ -59,11 +59,11 @@ public final class FaultsPane extends StackPane {
     // What comes and goes with what is typed stands last, so that nothing moves under the mouse.
     var change =
         section(scopes(), hint(), presets(), cut(), fields(), buttons(), preview(), time());
-    var body = column("sections", frame(), change);
+    var body = column("sections", change);
     body.disableProperty().bind(model.obstacleProperty().isNotEmpty());
     var scroll = sections(body, list());
     VBox.setVgrow(scroll, Priority.ALWAYS);
-    getChildren().add(new VBox(obstacle(), scroll));
+    getChildren().add(new VBox(obstacle(), scroll, frame()));
   }
 
   private Node obstacle() {
@@ -180,6 +180,8 @@ public final class FaultsPane extends StackPane {
             label(() -> TEXTS.say("frame"), "heading"),
             text(frame.wordsProperty(), "words"),
             row(drop, duplicate));
+    section.getStyleClass().add("picked-frame");
+    section.disableProperty().bind(model.obstacleProperty().isNotEmpty());
     Presence.bind(section, Bindings.isNotEmpty(frame.wordsProperty()));
     return section;
   }

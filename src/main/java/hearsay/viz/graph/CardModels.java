@@ -95,7 +95,7 @@ final class CardModels {
               node.name(),
               snapshot.title(node.name()),
               node.hasSpoken() ? NumberText.of(node.shownValue()) : UNKNOWN,
-              isStateKnown ? "v" + node.shownVersion() : "",
+              isStateKnown ? "v" + NumberText.of(node.shownVersion()) : "",
               isStateKnown ? StateMark.of(node.shownHash()) : null,
               front.contains(node.name()),
               line.text(),

@@ -166,6 +166,7 @@ final class GraphNotes extends Pane {
                 new Point(area.x() + EDGE, bottom),
                 new Point(right, area.y() + EDGE))
             .map(at -> new Box(at.x(), at.y(), legend.getWidth(), legend.getHeight()))
+            .filter(box -> box.x() >= area.x() && box.right() <= area.right())
             .toList();
     // Rather where no hull around the cards would cross it.
     var spot =

@@ -1,5 +1,6 @@
 package hearsay.viz.graph;
 
+import hearsay.viz.draw.Argb;
 import hearsay.viz.draw.Surface;
 
 /// Draws what is lit up: the links under the dots, as arrows, and a ring around the selected dot.
@@ -23,19 +24,23 @@ final class LightPainter {
       var from = plan.find(lit.link().from());
       var to = plan.find(lit.link().to());
       if (from != null && to != null) {
-        var color = lit.hop() == LitLink.SELECTED ? palette.accent() : palette.hop(lit.hop());
-        arrow(surface, Segment.between(from, to), color);
+        var color = lit.hop() < 0 ? palette.accent() : palette.hop(lit.hop());
+        arrow(surface, Segment.between(from, to), color, lit.hop() == LitLink.SELECTED_CUT);
       }
     }
   }
 
-  private void arrow(Surface surface, Segment way, int color) {
+  private void arrow(Surface surface, Segment way, int color, boolean isCut) {
     var length = way.length();
     if (length < 1) {
       return;
     }
-    way.draw(surface, thickness + 2.5, palette.background());
-    way.draw(surface, thickness, color);
+    if (isCut) {
+      way.draw(surface, 2.5 * thickness, Argb.faded(color, 0.22));
+    } else {
+      way.draw(surface, thickness + 2.5, palette.background());
+      way.draw(surface, thickness, color);
+    }
     var ux = (way.end().x() - way.start().x()) / length;
     var uy = (way.end().y() - way.start().y()) / length;
     var tip = way.at(Math.max(0.5, 1 - 3 / length));

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What is lit up in the picture at one moment, because of the selection and of the light that is
@@ -124,16 +125,21 @@ record Lighting(
       ClusterSnapshot snapshot, Selection selection, Collection<String> eventNodes) {
     return switch (selection) {
       case Selection.None _, Selection.Node _ -> this;
-      case Selection.Direction(var link) -> withLink(link, null, false);
+      case Selection.Direction(var link) -> withLink(snapshot, link, null, false);
       case Selection.Frame(var key, var link, _) ->
-          withLink(link, key, !snapshot.flights().containsKey(key));
+          withLink(snapshot, link, key, !snapshot.flights().containsKey(key));
       case Selection.Event _ -> withEnds(eventNodes, links, null);
     };
   }
 
-  private Lighting withLink(Link link, @Nullable FrameKey key, boolean areEndsLit) {
+  private Lighting withLink(
+      ClusterSnapshot snapshot, Link link, @Nullable FrameKey key, boolean areEndsLit) {
     var more = new ArrayList<>(links);
-    more.add(new LitLink(link, LitLink.SELECTED));
+    var isCut =
+        Stream.of(link, link.reversed())
+            .flatMap(way -> snapshot.link(way).stream())
+            .anyMatch(way -> way.faults().isSevered());
+    more.add(new LitLink(link, isCut ? LitLink.SELECTED_CUT : LitLink.SELECTED));
     return withEnds(areEndsLit ? List.of(link.from(), link.to()) : List.of(), more, key);
   }
 

@@ -8,4 +8,7 @@ import hearsay.journal.event.Link;
 ///   frame of it, is selected
 record LitLink(Link link, int hop) {
   static final int SELECTED = -1;
+
+  /// Selected, and severed in one direction at least: that must still be seen.
+  static final int SELECTED_CUT = -2;
 }

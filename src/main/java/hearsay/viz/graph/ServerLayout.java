@@ -98,13 +98,13 @@ final class ServerLayout {
         place.isUpright()
             ? ports(seen, server.y(), server.height(), Point::y)
             : ports(seen, server.x(), server.width(), Point::x);
-    var ways = new LinkedHashMap<String, Segment>();
+    var ways = new LinkedHashMap<String, List<Segment>>();
     for (var i = 0; i < seen.size(); i++) {
       var port =
           place.isUpright()
               ? new Point(server.right(), ports[i])
               : new Point(ports[i], server.bottom());
-      ways.put(seen.get(i).getKey(), new Segment(seen.get(i).getValue().exitToward(port), port));
+      ways.put(seen.get(i).getKey(), Detour.legs(seen.get(i).getValue(), port, cards.values()));
     }
     return new ServerPlan(server, ways);
   }

@@ -3,6 +3,7 @@ package hearsay.viz.graph;
 import hearsay.journal.event.JournalEvent.Errand;
 import hearsay.viz.draw.Argb;
 import hearsay.viz.draw.Surface;
+import java.util.List;
 
 /// Draws who is registered with the discovery server, and what was just said between the two: open
 /// chevrons, which no frame looks like.
@@ -43,7 +44,9 @@ final class ServerPainter {
         .forEach(
             (node, way) -> {
               if (model.registered().contains(node)) {
-                dotted(surface, way, color);
+                way.forEach(leg -> dotted(surface, leg, color));
+                var port = way.getLast().end();
+                surface.square(port.x(), port.y(), 2.5, palette.muted());
               }
             });
   }
@@ -54,8 +57,6 @@ final class ServerPainter {
       var dot = way.at(at / length);
       surface.disc(dot.x(), dot.y(), 1.05, color);
     }
-    var port = way.end();
-    surface.square(port.x(), port.y(), 2.5, palette.muted());
   }
 
   /// @param exchanges oldest first; those of nodes without a way are left out
@@ -70,14 +71,14 @@ final class ServerPainter {
   }
 
   private void paint(
-      Surface surface, ServerPlan plan, DiscoveryExchange exchange, Segment way, double age) {
+      Surface surface, ServerPlan plan, DiscoveryExchange exchange, List<Segment> way, double age) {
     if (!exchange.isOk()) {
-      way.draw(surface, 1.4, Argb.faded(palette.cut(), 0.45 * (1 - age)));
+      way.forEach(leg -> leg.draw(surface, 1.4, Argb.faded(palette.cut(), 0.45 * (1 - age))));
       // Beside the server, which would cover it.
-      var before = Math.min(1, (dotRadius + 3) / Math.max(1, way.length()));
-      LossSign.paint(surface, palette, way.at(1 - before), dotRadius, age);
+      var before = Math.min(1, (dotRadius + 3) / Math.max(1, way.getLast().length()));
+      LossSign.paint(surface, palette, way.getLast().at(1 - before), dotRadius, age);
     } else if (exchange.isLoud()) {
-      way.draw(surface, 2.6, Argb.faded(palette.accent(), 0.8 * (1 - age)));
+      way.forEach(leg -> leg.draw(surface, 2.6, Argb.faded(palette.accent(), 0.8 * (1 - age))));
       talk(surface, way, palette.accent(), 1.5, age);
       if (exchange.errand() == Errand.REGISTER) {
         ring(surface, plan.box(), age);
@@ -88,11 +89,11 @@ final class ServerPainter {
   }
 
   /// The question near the server, and, a moment later, the answer near the node.
-  private void talk(Surface surface, Segment way, int color, double factor, double age) {
+  private void talk(Surface surface, List<Segment> way, int color, double factor, double age) {
     var asked = isMotionReduced ? 1 - age : Math.min(1, 2 * (1 - age));
-    chevron(surface, way, QUESTION_AT, 1, factor * size, Argb.faded(color, asked));
+    chevron(surface, way.getLast(), QUESTION_AT, 1, factor * size, Argb.faded(color, asked));
     if (age > 0.3 || isMotionReduced) {
-      chevron(surface, way, ANSWER_AT, -1, factor * size, Argb.faded(color, 1 - age));
+      chevron(surface, way.getFirst(), ANSWER_AT, -1, factor * size, Argb.faded(color, 1 - age));
     }
   }
 

@@ -72,10 +72,10 @@ class ServerLayoutTest {
       assertThat(ways).hasSize(count);
       ways.forEach(
           (node, way) -> {
-            assertThat(cards.get(node).grown(1).contains(way.start())).isTrue();
-            assertThat(place.server().grown(1).contains(way.end())).isTrue();
+            assertThat(cards.get(node).grown(1).contains(way.getFirst().start())).isTrue();
+            assertThat(place.server().grown(1).contains(way.getLast().end())).isTrue();
           });
-      var ports = ways.values().stream().map(Segment::end).distinct().toList();
+      var ports = ways.values().stream().map(way -> way.getLast().end()).distinct().toList();
       assertThat(ports).as("%d nodes, %s", count, area).hasSize(count);
     }
   }
@@ -91,15 +91,35 @@ class ServerLayoutTest {
         (node, way) -> {
           cards.forEach(
               (other, card) ->
-                  assertThat(!other.equals(node) && passes(way, card))
+                  assertThat(!other.equals(node) && way.stream().anyMatch(leg -> passes(leg, card)))
                       .as("way of %s behind %s", node, other)
                       .isFalse());
           ways.forEach(
               (other, second) ->
-                  assertThat(!other.equals(node) && way.crosses(second))
+                  assertThat(
+                          !other.equals(node)
+                              && way.stream()
+                                  .anyMatch(leg -> second.stream().anyMatch(leg::crosses)))
                       .as("ways of %s and %s cross", node, other)
                       .isFalse());
         });
+  }
+
+  @Test
+  void waysFromTheSideGoAroundTheCardsThatStandBeforeTheirOwn() {
+    var place = ServerLayout.place(new Box(0, 0, 936, 350), names(5), "mesh", DESK);
+    var cards = plan(place, names(5), "mesh", DESK).boxes();
+
+    var ways = ServerLayout.connect(place, cards).ways();
+
+    assertThat(place.isUpright()).isTrue();
+    ways.forEach(
+        (node, way) ->
+            cards.forEach(
+                (other, card) ->
+                    assertThat(way)
+                        .as("%s behind %s", node, other)
+                        .noneMatch(leg -> !other.equals(node) && passes(leg, card))));
   }
 
   @Test
