@@ -21,7 +21,7 @@ import javafx.scene.layout.VBox;
 public final class LabController {
   private static final Texts TEXTS = Texts.of(LabController.class);
 
-  private static final PseudoClass PAST = PseudoClass.getPseudoClass("past");
+  static final PseudoClass PAST = PseudoClass.getPseudoClass("past");
 
   private final LabViewModel viewModel;
   private final Region graph;

@@ -74,6 +74,11 @@ final class TwinFrame extends HBox {
     name.getStyleClass().addAll("twin-name", "other");
     var side = new BorderPane(new GraphView(model));
     side.getStyleClass().add("middle");
+    var time = model.timeline();
+    time.liveProperty()
+        .subscribe(
+            isLive ->
+                side.pseudoClassStateChanged(LabController.PAST, !isLive && !time.isRecording()));
     side.setMinSize(0, 0);
     side.setTop(new EngineLine(model.engine(), menus));
     side.setBottom(

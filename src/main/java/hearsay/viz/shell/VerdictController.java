@@ -44,6 +44,10 @@ public final class VerdictController {
   /// About what a character of the story takes, by the size of the verdict's words.
   private static final double CHARACTER_EM = 0.55;
 
+  /// Pixels; narrower, a word of the verdict would be broken unless it is written smaller.
+  private static final double MIN_WIDTH = 260;
+
+  private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
   private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
 
   private final LabViewModel viewModel;
@@ -182,6 +186,8 @@ public final class VerdictController {
             () -> root.getWidth() >= MIN_DETAIL_EM * words.getFont().getSize(),
             root.widthProperty(),
             words.fontProperty());
+    root.widthProperty()
+        .addListener(any -> pill.pseudoClassStateChanged(NARROW, root.getWidth() < MIN_WIDTH));
     Presence.bind(shape, isRoomy);
     Presence.bind(detail, isRoomy);
     text.prefWrapLengthProperty()
