@@ -32,7 +32,7 @@ final class PixelTile {
   /// Has no pixels until there is something to show: many tiles stay empty for good.
   private int[] shown = {};
 
-  /// For each row, a bit for each step that is not empty.
+  /// For each row, a bit for the first step that is not empty and one for the last.
   private final int[] inked;
 
   private @Nullable PixelBuffer<IntBuffer> buffer;
@@ -108,14 +108,15 @@ final class PixelTile {
   }
 
   private int inked(int rowStart) {
-    var steps = 0;
-    for (var x = 0; x < width; x += STEP) {
-      var length = Math.min(STEP, width - x);
-      if (!Arrays.equals(shown, rowStart + x, rowStart + x + length, EMPTY, 0, length)) {
-        steps |= 1 << (x / STEP);
-      }
+    var first = Arrays.mismatch(shown, rowStart, rowStart + width, EMPTY, 0, width);
+    if (first < 0) {
+      return 0;
     }
-    return steps;
+    var last = width - 1;
+    while (shown[rowStart + last] == 0) {
+      last--;
+    }
+    return 1 << (first / STEP) | 1 << (last / STEP);
   }
 
   private void crop() {
