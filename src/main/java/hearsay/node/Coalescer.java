@@ -40,6 +40,9 @@ final class Coalescer {
 
   private static final int TRUST_GROWTH = 4;
 
+  /// Of all lanes in which nothing waits, and never changed: a million nodes have eight million.
+  private static final BitSet NONE = new BitSet(0);
+
   /// What is on its way to one peer.
   private static final class Lane {
     final Peer peer;
@@ -47,7 +50,7 @@ final class Coalescer {
     long windowNanos;
 
     /// The numbers of the actors whose news waits.
-    final BitSet waiting = new BitSet(0);
+    BitSet waiting = NONE;
 
     /// Whether what waits is more than one change.
     boolean isShared;
@@ -94,6 +97,7 @@ final class Coalescer {
         windowNanos = Math.clamp(5 * restedNanos / 2, windowNanos, MAX_WINDOW_NANOS);
       }
 
+      waiting = new BitSet();
       isShared = false;
       isHeld = !isDue(nowNanos);
     }
@@ -190,7 +194,7 @@ final class Coalescer {
   }
 
   private void unload(Lane lane) {
-    lane.waiting.clear();
+    lane.waiting = NONE;
     loaded.remove(lane);
     if (loaded.isEmpty()) {
       numbers.clear();
