@@ -31,6 +31,10 @@ final class Coalescer {
   /// So many waiting actors are sent before their time: they fill a frame, and bound the memory.
   static final int MAX_WAITING_ACTORS = 1_000;
 
+  /// Lanes that take turns are never all empty, and each flush walks through all actors that have
+  /// waited since they were. At so many, all that waits goes at once.
+  static final int MAX_NUMBERED_ACTORS = 2 * MAX_WAITING_ACTORS;
+
   /// So many changes may go one by one before the next is held back to see whether it has company.
   /// Each time it has none, the next such trial comes after [#TRUST_GROWTH] times as many.
   static final int FIRST_TRUST = 4;
@@ -119,7 +123,7 @@ final class Coalescer {
     }
   }
 
-  /// Of all actors that have waited since nothing did: at most those of a state.
+  /// Of all actors that have waited since nothing did.
   private final ActorNumbers numbers = new ActorNumbers();
 
   private final Map<Peer, Lane> lanes = new HashMap<>();
@@ -167,13 +171,14 @@ final class Coalescer {
   /// Hands on what waits for peers whose window has passed, in the order in which they began to
   /// wait. The actors of each ascend.
   void flush(long nowNanos, BiConsumer<Peer, List<ActorId>> sender) {
-    boolean isAnyDue = false;
+    boolean isFull = numbers.size() >= MAX_NUMBERED_ACTORS;
+    boolean isAnyDue = isFull;
     for (var lane : loaded) {
       isAnyDue |= lane.isDue(nowNanos);
     }
     for (int i = 0; isAnyDue && i < loaded.size(); ) {
       var lane = loaded.get(i);
-      if (!lane.isNearlyDue(nowNanos) && !lane.isDue(nowNanos)) {
+      if (!isFull && !lane.isNearlyDue(nowNanos) && !lane.isDue(nowNanos)) {
         i++;
         continue;
       }

@@ -5,6 +5,7 @@ import static hearsay.node.Nodes.actor;
 import static hearsay.node.Nodes.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.contract.HeldEntries;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -155,6 +156,18 @@ class CoalescerTest {
     }
 
     assertThat(flush(0)).hasSize(1);
+  }
+
+  @Test
+  void peersThatTakeTurnsLeaveNoMoreActorsBehindThanTheBound() {
+    for (int i = 0; i < 5 * Coalescer.MAX_NUMBERED_ACTORS; i++) {
+      coalescer.add(i % 3 == 0 ? other : peer, actor(1 + i), 0);
+      flush(0);
+
+      if (i % 100 == 0) {
+        assertThat(HeldEntries.overgrown(coalescer, Coalescer.MAX_NUMBERED_ACTORS)).isEmpty();
+      }
+    }
   }
 
   private List<String> flush(long nowNanos) {
