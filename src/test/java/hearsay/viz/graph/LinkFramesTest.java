@@ -68,7 +68,7 @@ class LinkFramesTest {
     assertThat(frame.count()).isEqualTo(190);
     assertThat(frame.lines())
         .extracting(line -> line.pair() + " " + line.weight())
-        .containsExactlyInAnyOrder("n2→n3 EAGER", "n1→n4 EAGER", "n5→n6 FAINT");
+        .containsExactlyInAnyOrder("n2→n3 EAGER", "n1→n4 SELECTED", "n5→n6 FAINT");
   }
 
   @Test

@@ -200,12 +200,15 @@ final class LabOnScreen implements BeforeEachCallback, AfterEachCallback {
     return robot.lookup(id).tryQuery().filter(LabOnScreen::isVisible).isPresent();
   }
 
+  /// What is not wanted yet may be no part of the scene at all.
   boolean isInside(String id) {
+    if (!isShown(id)) {
+      return false;
+    }
     var node = node(id);
     var bounds = node.localToScene(node.getLayoutBounds());
     var scene = stage().getScene();
-    return isVisible(node)
-        && bounds.getMinX() >= 0
+    return bounds.getMinX() >= 0
         && bounds.getMinY() >= 0
         && bounds.getMaxX() <= scene.getWidth()
         && bounds.getMaxY() <= scene.getHeight();
