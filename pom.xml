@@ -22,7 +22,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- The profile "quick" builds elsewhere, so that classes it did not check never pass for checked ones. -->
     <hearsay.target>${project.basedir}/target</hearsay.target>
-    <!-- JaCoCo fills this in; it must exist when JaCoCo is skipped. -->
+    <!-- JaCoCo fills this in; it must exist without JaCoCo, too. -->
     <argLine/>
     <!-- Headless needs no display; -Dfx.test.platform=gtk runs the window tests on a real or virtual one. -->
     <fx.test.platform>Headless</fx.test.platform>
@@ -168,21 +168,6 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.jacoco</groupId>
-        <artifactId>jacoco-maven-plugin</artifactId>
-        <version>0.8.15</version>
-        <executions>
-          <execution>
-            <!-- Only what the report tells of is counted: the loops of JavaFX that draw each pixel, too, would cost
-                 more than all our own. -->
-            <id>agent</id>
-            <goals><goal>prepare-agent</goal></goals>
-            <configuration><includes><include>hearsay.*</include></includes></configuration>
-          </execution>
-          <execution><id>report</id><phase>verify</phase><goals><goal>report</goal></goals></execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
@@ -229,9 +214,12 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <!-- Many tests wait: for windows, processes, real time. Two at once take little more than half as long. -->
-          <forkCount>2</forkCount>
+          <!-- Many tests wait: for windows, processes, real time. Three at once keep two cores busy.
+               Most code runs for one test only, and is not worth being optimized as soon as Java would. -->
+          <forkCount>3</forkCount>
           <argLine>@{argLine} -XX:+UseSerialGC -Duser.language=en -Duser.country= -Dglass.platform=${fx.test.platform} -Dprism.order=sw -Djava.awt.headless=true
+            -XX:Tier4InvocationThreshold=25000 -XX:Tier4MinInvocationThreshold=3000
+            -XX:Tier4CompileThreshold=75000 -XX:Tier4BackEdgeThreshold=200000
             --enable-native-access=javafx.graphics
             --add-opens=javafx.graphics/com.sun.javafx.application=ALL-UNNAMED</argLine>
         </configuration>
@@ -313,6 +301,29 @@
 
   <profiles>
     <profile>
+      <!-- mvn -Pcoverage verify : which lines the tests reach, in target/site/jacoco. Counting slows them down. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.15</version>
+            <executions>
+              <execution>
+                <!-- Only what the report tells of is counted: the loops of JavaFX that draw each pixel, too, would cost
+                     more than all our own. -->
+                <id>agent</id>
+                <goals><goal>prepare-agent</goal></goals>
+                <configuration><includes><include>hearsay.*</include></includes></configuration>
+              </execution>
+              <execution><id>report</id><phase>verify</phase><goals><goal>report</goal></goals></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- mvn -q -Pformat : formats every source file in place -->
       <id>format</id>
       <build>
@@ -350,7 +361,6 @@
       <properties>
         <hearsay.target>${project.basedir}/target/quick</hearsay.target>
         <format.skip>true</format.skip>
-        <jacoco.skip>true</jacoco.skip>
       </properties>
       <build>
         <plugins>

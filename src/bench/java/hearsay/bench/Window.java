@@ -36,7 +36,8 @@ final class Window implements Benchmark {
             few.value("resident")));
     figures.add(cpu("Explore, nothing happens", 50, few.value("idle-cpu")));
     figures.add(cpu("Explore, a click a second", 300, few.value("clicked-cpu")));
-    for (var nodes : MANY) {
+    // In a small size all of them are the same few nodes.
+    for (var nodes : effort.equals(Effort.QUICK) ? MANY.subList(0, 1) : MANY) {
       var run = ProbeRun.of(new WindowProbe(nodes).name(), effort, Graph.HEADLESS);
       figures.add(
           Figure.of(

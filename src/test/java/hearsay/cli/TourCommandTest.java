@@ -22,10 +22,9 @@ class TourCommandTest {
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void everythingThatHasToHappenDoesAndIsInThePictures() throws Exception {
-    var tour =
-        SelfStart.with(List.of("tour", "--out", directory.toString()))
-            .redirectErrorStream(true)
-            .start();
+    var command = SelfStart.with(List.of("tour", "--out", directory.toString()));
+    command.command().add(1, "@src/main/launcher/window.options");
+    var tour = command.redirectErrorStream(true).start();
 
     var said = new String(tour.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 

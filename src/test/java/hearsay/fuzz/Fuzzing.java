@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 
 /// `mvn -Pfuzz verify -Dfuzz=…`: lets Jazzer feed each reader for some seconds, from what it is
@@ -35,11 +37,17 @@ final class Fuzzing {
     var options = Arrays.stream(args).filter(arg -> arg.startsWith("-")).toList();
     var named = Arrays.stream(args).filter(arg -> !arg.startsWith("-")).toList();
     var fuzzing = new Fuzzing(Files.createTempDirectory(Path.of("target"), "fuzz-"), options);
-    var isSound = true;
-    for (var reader : Readers.values()) {
-      if (named.isEmpty() || named.contains(reader.name().toLowerCase(Locale.ROOT))) {
-        isSound &= fuzzing.isSound(reader);
+    var trials = new ArrayList<Future<Boolean>>();
+    try (var threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
+      for (var reader : Readers.values()) {
+        if (named.isEmpty() || named.contains(reader.name().toLowerCase(Locale.ROOT))) {
+          trials.add(threads.submit(() -> fuzzing.isSound(reader)));
+        }
       }
+    }
+    var isSound = true;
+    for (var trial : trials) {
+      isSound &= trial.get();
     }
     System.exit(isSound ? 0 : 1);
   }
@@ -90,6 +98,9 @@ final class Fuzzing {
   private List<String> command(Readers reader, Path corpus) throws IOException {
     var command = new ArrayList<String>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    if (options.stream().noneMatch(option -> option.startsWith("-max_total_time"))) {
+      command.add("-XX:TieredStopAtLevel=1"); // a short run is mostly its start
+    }
     command.addAll(
         List.of(
             "-XX:+UseSerialGC",

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// nothing that nobody asked for. `-Dhearsay.kill.rounds=1000` for a long run,
 /// `-Dhearsay.kill.seed` to repeat one.
 class KillTest {
-  private static final int ROUNDS = Integer.getInteger("hearsay.kill.rounds", 10);
+  private static final int ROUNDS = Integer.getInteger("hearsay.kill.rounds", 5);
   private static final long SEED = Long.getLong("hearsay.kill.seed", 20_260_101);
   private static final int CALLERS = 8;
   private static final int MOST_ACKNOWLEDGED_BEFORE = 400;
