@@ -7,8 +7,6 @@ import hearsay.journal.WallClock;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.text.Texts;
-import java.nio.file.Path;
-import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.FXCollections;
@@ -62,7 +60,7 @@ public final class LabViewModel implements AutoCloseable {
   private final ReadOnlyObjectWrapper<ClusterSnapshot> snapshot;
   private final PulseListeners pulses = new PulseListeners();
   private final PulseRate rate = new PulseRate(System.nanoTime());
-  private Consumer<Path> fileOpener = file -> {};
+  private final CaptionOffers offers = new CaptionOffers(this);
 
   /// Shows a cluster that runs, and owns it from now on.
   public LabViewModel(Engine cluster, LabSettings settings) {
@@ -259,24 +257,9 @@ public final class LabViewModel implements AutoCloseable {
 
   // What it can do.
 
-  /// What a caption offers, but for copying, which takes the toolkit's clipboard.
-  public void act(Caption.Action action) {
-    switch (action) {
-      case Caption.Nothing _, Caption.Copy _ -> {}
-      case Caption.Undo _ -> links.undo();
-      case Caption.Restart(var node) -> nodes.restart(node);
-      case Caption.StartDiscovery _ -> discovery.startDiscovery();
-      case Caption.BringBack _ -> sessions.bringBack();
-      case Caption.Arrange _ -> positions.clear();
-      case Caption.Show(var file) -> fileOpener.accept(file);
-      case Caption.PutBack(var mark) -> timeline.names().put(mark);
-      case Caption.DoAgain _ -> sessions.doAgain();
-    }
-  }
-
-  /// How a file is shown to people; without it nothing happens.
-  public void showFilesBy(Consumer<Path> opener) {
-    fileOpener = opener;
+  /// What captions offer to do.
+  public CaptionOffers offers() {
+    return offers;
   }
 
   /// The running cluster of this process, for the tour and for checks on real sockets; there must
@@ -295,6 +278,15 @@ public final class LabViewModel implements AutoCloseable {
   /// Milliseconds until another pulse is worth its cost; 0 for the screen's next frame.
   public int pauseMillis(long realNanos) {
     return Math.min(rate.pauseMillis(realNanos), twin.pauseMillis(realNanos));
+  }
+
+  /// Whether a pulse now could show anything new; at rest most would not.
+  public boolean isPulseDue(long realNanos) {
+    return isBusy()
+        || lessons.isPlaying()
+        || twin.shownProperty().get() != null
+        || !sessions.progressProperty().get().isEmpty()
+        || rate.isDue(realNanos, running.unread(PulseRate.MAX_UNREAD));
   }
 
   /// Somebody uses mouse or keyboard: what comes of it is to be seen at once.

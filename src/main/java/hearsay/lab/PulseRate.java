@@ -1,7 +1,9 @@
 package hearsay.lab;
 
+import hearsay.journal.WallClock;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import java.util.List;
 
 /// How often a picture is worth making: with each frame of the screen while news flies or somebody
 /// acts, less often while nodes only compare what they have, and now and then while nothing moves.
@@ -17,11 +19,22 @@ final class PulseRate {
   /// What an event leaves in the picture has faded by then.
   static final long AFTERGLOW_NANOS = 2_500_000_000L;
 
+  /// So many entries that show nothing may wait; whoever looks at them looks at no more.
+  static final int MAX_UNREAD = 64;
+
+  private static final long SECOND_NANOS = 1_000_000_000L;
+
+  /// Of the wall clock, when the last picture was made.
+  private long shownSecond;
+
+  private boolean isServerSeen;
   private long livelyUntilNanos;
   private long quietUntilNanos;
+  private long fadedAtNanos;
 
   PulseRate(long realNanos) {
     quietUntilNanos = realNanos;
+    fadedAtNanos = realNanos;
     touched(realNanos);
   }
 
@@ -38,11 +51,35 @@ final class PulseRate {
     return realNanos - quietUntilNanos < 0 ? QUIET_MILLIS : REST_MILLIS;
   }
 
+  /// Whether a picture would differ from the last one. At rest it does once a second, for what
+  /// counts time, and from when anything happens but heartbeats that nobody sees until that has
+  /// faded.
+  ///
+  /// @param unread the entries since the last picture, [#MAX_UNREAD] at most
+  boolean isDue(long realNanos, List<JournalEntry> unread) {
+    return pauseMillis(realNanos) < REST_MILLIS
+        || realNanos - fadedAtNanos < 0
+        || WallClock.nanosAt(realNanos) / SECOND_NANOS != shownSecond
+        || unread.size() == MAX_UNREAD
+        || !unread.stream().allMatch(this::isUnseen);
+  }
+
+  private boolean isUnseen(JournalEntry entry) {
+    return !isServerSeen
+        && entry.event() instanceof JournalEvent.DiscoveryContacted contact
+        && contact.isOk();
+  }
+
   /// One was made.
   ///
   /// @param isAsked whether it goes on without an event: something is under way, or played
   /// @param isServerSeen whether the picture shows who speaks to the discovery server
   void pulsed(ShownMoment showing, boolean isAsked, boolean isServerSeen, long realNanos) {
+    this.isServerSeen = isServerSeen;
+    shownSecond = WallClock.nanosAt(realNanos) / SECOND_NANOS;
+    if (!showing.fresh().stream().allMatch(this::isUnseen)) {
+      fadedAtNanos = realNanos + AFTERGLOW_NANOS;
+    }
     var snapshot = showing.snapshot();
     var isFlying = !snapshot.isPaused() && !snapshot.flights().isEmpty();
     if (isAsked

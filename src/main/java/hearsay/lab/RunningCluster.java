@@ -342,6 +342,11 @@ final class RunningCluster implements AutoCloseable {
     progress.set(isLong ? first.words() : "");
   }
 
+  /// What the next reading will begin with, `max` entries at most.
+  List<JournalEntry> unread(int max) {
+    return cluster == null ? List.of() : cluster.journal().read(cursor.position(), max);
+  }
+
   Reading read() {
     if (cluster == null) {
       return news.leadingTo(ClusterSnapshot.EMPTY);

@@ -24,7 +24,7 @@ class DemonstrationTest {
       lab.pulse();
       assertThat(lab.caption().action()).as("is still offered").isInstanceOf(Caption.DoAgain.class);
 
-      lab.model().act(lab.caption().action());
+      lab.model().offers().act(lab.caption().action());
       lab.until(
           () -> lab.model().sessions().recordingProperty().get().startsWith("On real sockets"));
 

@@ -57,7 +57,7 @@ class DiscoveryInTheLabTest {
     lab.model().operations().operate("n1", 1);
     lab.until(() -> lab.value("n3") == 1);
 
-    lab.model().act(lab.caption().action());
+    lab.model().offers().act(lab.caption().action());
     lab.until(
         () -> lab.caption().text().equals("Discovery is back, empty; heartbeats fill it again"));
     lab.until(() -> registered() == 3);

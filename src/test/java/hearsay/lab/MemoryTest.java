@@ -48,7 +48,7 @@ class MemoryTest {
     lab.model().nodes().crash("n2");
     lab.until(() -> lab.lifecycle("n2") == Lifecycle.CRASHED);
 
-    lab.model().act(new Caption.Restart("n2"));
+    lab.model().offers().act(new Caption.Restart("n2"));
 
     lab.until(() -> lab.caption().text().equals("n2 is back with 1 operation from its log"));
     assertThat(lab.value("n2")).isEqualTo(1);

@@ -6,6 +6,7 @@ import hearsay.crdt.CounterRule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +67,53 @@ class PulseRateTest {
         LATER);
 
     assertThat(rate.pauseMillis(LATER + 1)).isEqualTo(PulseRate.QUIET_MILLIS);
+  }
+
+  @Test
+  void atRestAPictureIsDueOnceASecondWhateverHeartbeatsThereAre() {
+    var heartbeats = List.of(contact(true), contact(true));
+    pulse(LATER);
+
+    assertThat(rate.isDue(LATER, heartbeats)).isFalse();
+    assertThat(rate.isDue(LATER + 1_000_000_000L, List.of())).isTrue();
+  }
+
+  @Test
+  void atRestAnythingElseIsDueAtOnceAlsoBehindManyHeartbeats() {
+    pulse(LATER);
+    story.send("n1", "n2");
+    var sent = story.entries().getLast();
+
+    assertThat(rate.isDue(LATER, List.of(contact(true), sent))).isTrue();
+    assertThat(rate.isDue(LATER, List.of(contact(false)))).isTrue();
+    assertThat(rate.isDue(LATER, Collections.nCopies(PulseRate.MAX_UNREAD, contact(true))))
+        .isTrue();
+  }
+
+  @Test
+  void whatAFrameLeavesInThePictureFadesStepByStep() {
+    story.send("n1", "n2");
+    var sent = List.of(story.entries().getLast());
+    var landed = Story.of(CounterRule.PN, "n1", "n2").snapshot();
+
+    rate.pulsed(new ShownMoment(landed, landed, sent, false, true, 0, LATER), false, false, LATER);
+
+    assertThat(rate.pauseMillis(LATER)).isEqualTo(PulseRate.REST_MILLIS);
+    assertThat(rate.isDue(LATER, List.of())).isTrue();
+  }
+
+  @Test
+  void aHeartbeatIsDueAtOnceWhereItsServerIsSeen() {
+    var now = story.snapshot();
+    rate.pulsed(new ShownMoment(now, now, List.of(), false, true, 0, LATER), false, true, LATER);
+
+    assertThat(rate.isDue(LATER, List.of(contact(true)))).isTrue();
+  }
+
+  private JournalEntry contact(boolean isOk) {
+    story.happens(
+        new JournalEvent.DiscoveryContacted("n1", JournalEvent.Errand.HEARTBEAT, isOk, ""));
+    return story.entries().getLast();
   }
 
   @Test

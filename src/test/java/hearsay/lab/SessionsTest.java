@@ -82,7 +82,7 @@ class SessionsTest {
     lab.model().choice().startOver();
     lab.until(() -> lab.value("n3") == 0);
     assertThat(lab.caption().action()).isEqualTo(new Caption.BringBack());
-    lab.model().act(lab.caption().action());
+    lab.model().offers().act(lab.caption().action());
     lab.until(() -> lab.model().timeline().isRecording());
     assertThat(lab.model().sessions().recordingProperty().get()).isEqualTo("The last run");
 

@@ -112,7 +112,7 @@ public final class LabApplication extends Application {
     if (!loaded.trouble().isEmpty()) {
       model.notices().add(Notice.advising(loaded.trouble(), TEXTS.say("settings.lost")));
     }
-    model.showFilesBy(shown -> getHostServices().showDocument(folder(shown)));
+    model.offers().showFilesBy(shown -> getHostServices().showDocument(folder(shown)));
     SystemLooks.follow(model.appearance());
     var window = new LabWindow(stage, model);
     window.explainPanes();

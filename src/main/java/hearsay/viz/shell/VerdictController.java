@@ -248,7 +248,7 @@ public final class VerdictController {
     if (action instanceof Caption.Copy(var text)) {
       Copied.put(text);
     } else {
-      viewModel.act(action);
+      viewModel.offers().act(action);
     }
   }
 

@@ -48,8 +48,8 @@ final class WindowClock {
   }
 
   private void lookAfter(int millis) {
-    CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS)
-        .execute(() -> Platform.runLater(this::look));
+    CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Platform::runLater)
+        .execute(this::look);
   }
 
   private void look() {
@@ -57,7 +57,9 @@ final class WindowClock {
       return;
     }
     var nowNanos = System.nanoTime();
-    viewModel.pulse(nowNanos);
+    if (viewModel.isPulseDue(nowNanos)) {
+      viewModel.pulse(nowNanos);
+    }
     var pause = viewModel.pauseMillis(nowNanos);
     if (pause > 0) {
       lookAfter(pause);

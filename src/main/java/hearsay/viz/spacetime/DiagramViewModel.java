@@ -120,7 +120,9 @@ final class DiagramViewModel {
 
   /// In the even order nothing moves unless something is entered or on its way.
   private boolean canRest(DiagramIndex of, DiagramFrame last, DiagramMoment moment) {
-    if (isAsked || !moment.isJustLater(shownMoment)) {
+    // A window at rest pulses once a second.
+    var isOld = moment.wallMillis() / 1_000 != shownMoment.wallMillis() / 1_000;
+    if (isAsked || !moment.isJustLater(shownMoment) || isOld && viewport.axis() == Axis.TIME) {
       return false;
     }
     var isStill = viewport.axis() == Axis.ORDER && madeAt == of.end() && !last.isFlying();
