@@ -5,26 +5,64 @@ import hearsay.text.Printable;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Every event as one JSON object on a line, which needs no other: where and when it was, what it
-/// was, and its fields, with the states that it names written out.
+/// was, and its fields, with the states that it names written out. `seconds` is the clock of the
+/// window; `clusterNanos` that of the nodes, which a slow pace slows and a pause stops.
 final class EventObjects {
-  private static final int NANO_DIGITS = 9;
-
   private EventObjects() {}
 
   static void write(ExportRange range, Appendable out) throws IOException {
-    range.forEach(entry -> out.append(text(entry)).append('\n'));
+    range.forEach(entry -> out.append(text(entry, range.seconds(entry))).append('\n'));
   }
 
-  private static String text(JournalEntry entry) {
+  /// Whether this is such an object.
+  static boolean isOne(JsonNode object) {
+    return object.has("position") && object.has("seconds") && object.has("event");
+  }
+
+  /// What a line of a [JsonTrace] says of the same event; empty if a trace has no word for it.
+  static Optional<ObjectNode> asTraced(JsonNode object) {
+    var line = SessionJson.MAPPER.createObjectNode();
+    var link = object.path("link");
+    line.set("node", object.path("node"));
+    line.set("id", object.path("frame"));
+    var state = object.path(object.has("state") ? "state" : "after");
+    line.set("value", state.path(state.has("counter") ? "counter" : "value"));
+    switch (object.path("event").asString("")) {
+      case "NodeStarted" -> line.put("event", "start");
+      case "NodeCrashed", "NodeFailed", "NodeRemoved" -> line.put("event", "crash");
+      case "OperationsApplied" -> {
+        var sum = object.path("increments").asLong(0) - object.path("decrements").asLong(0);
+        line.put("event", (sum < 0 ? "" : "+") + sum);
+      }
+      case "FrameSent" ->
+          line.put("event", "send")
+              .set("node", link.path("from"))
+              .set("to", link.path("to"))
+              .set("text", object.path("message").path("type"));
+      case "FrameLost" ->
+          line.put("event", "lose").set("node", link.path("from")).set("to", link.path("to"));
+      case "FrameDelivered" ->
+          line.put("event", "receive").set("node", link.path("to")).set("from", link.path("from"));
+      default -> {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(line);
+  }
+
+  private static String text(JournalEntry entry, BigDecimal seconds) {
     var object =
         SessionJson.MAPPER
             .createObjectNode()
             .put("position", entry.position())
-            .put("seconds", BigDecimal.valueOf(entry.atNanos(), NANO_DIGITS))
+            .put("seconds", seconds)
             .put("time", Instant.ofEpochMilli(entry.wallMillis()).toString())
+            .put("clusterNanos", entry.atNanos())
             .put("event", entry.event().getClass().getSimpleName());
     ObjectNode parts = SessionJson.MAPPER.valueToTree(entry.event());
     parts.remove("type");

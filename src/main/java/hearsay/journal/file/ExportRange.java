@@ -5,6 +5,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.math.BigDecimal;
 import java.util.function.DoubleConsumer;
 
 /// The part of a journal that is written.
@@ -15,6 +16,7 @@ import java.util.function.DoubleConsumer;
 /// @param progress told 0 to 1
 record ExportRange(Journal journal, long from, long to, DoubleConsumer progress) {
   private static final int CHUNK = 1_024;
+  private static final int MILLI_DIGITS = 3;
 
   /// Cut to what the journal holds; empty if the bounds are the wrong way round.
   static ExportRange of(Journal journal, long from, long to, DoubleConsumer progress) {
@@ -30,6 +32,20 @@ record ExportRange(Journal journal, long from, long to, DoubleConsumer progress)
   /// The cluster before the first entry.
   ClusterSnapshot start() {
     return journal.snapshotAt(from);
+  }
+
+  /// When an entry was written by the clock of the window: real seconds since the first entry that
+  /// is kept, to the millisecond.
+  BigDecimal seconds(JournalEntry entry) {
+    var originMillis = journal.entry(journal.begin()).wallMillis();
+    return BigDecimal.valueOf(Math.max(0, entry.wallMillis() - originMillis), MILLI_DIGITS);
+  }
+
+  /// The same of the moment that [#start] shows.
+  BigDecimal startSeconds() {
+    return from == journal.begin()
+        ? BigDecimal.valueOf(0, MILLI_DIGITS)
+        : seconds(journal.entry(from - 1));
   }
 
   /// Hands over all entries in their order.

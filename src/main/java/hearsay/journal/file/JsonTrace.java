@@ -22,7 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
 /// `event` is `send`, `receive`, `lose`, `crash` or `start`; any other word is something that the
 /// node did by itself. All but `node`, `event` and, of a sending, `to` may be left out. What else
 /// an object has is passed over. The messages of Maelstrom's nodes, with `src`, `dest` and `body`,
-/// are taken as sent; nobody says whether they arrived.
+/// are taken as sent; nobody says whether they arrived. Of our own [EventObjects] those are read
+/// that a trace has words for.
 final class JsonTrace {
   private static final Texts TEXTS = Texts.of(JsonTrace.class);
 
@@ -45,7 +46,9 @@ final class JsonTrace {
   static boolean isEvent(String line) {
     try {
       var object = object(line);
-      return (object.has("node") && object.has("event")) || isMessage(object);
+      return (object.has("node") && object.has("event"))
+          || isMessage(object)
+          || EventObjects.isOne(object);
     } catch (BadLineException e) {
       return false;
     }
@@ -56,12 +59,17 @@ final class JsonTrace {
   }
 
   static void read(List<String> lines, TraceFindings found) throws SessionException {
+    var hasDates = false;
+    var hasSeconds = false;
     for (int i = 0; i < lines.size(); i++) {
       if (!lines.get(i).isBlank()) {
         try {
           var object = object(lines.get(i));
-          var time = nanos(text(object.path("time")));
-          for (var event : isMessage(object) ? List.of(message(object)) : events(object)) {
+          var said = text(object.path("time"));
+          var time = nanos(said);
+          hasDates |= said.contains(":");
+          hasSeconds |= time != null && !said.contains(":");
+          for (var event : anyEvents(object)) {
             found.add(time, event);
           }
         } catch (BadLineException e) {
@@ -69,6 +77,17 @@ final class JsonTrace {
         }
       }
     }
+    if (hasDates && hasSeconds) {
+      found.remark(TEXTS.say("trace.mixed_times"));
+    }
+  }
+
+  private static List<TraceEvent> anyEvents(ObjectNode object) throws BadLineException {
+    if (EventObjects.isOne(object)) {
+      var traced = EventObjects.asTraced(object);
+      return traced.isPresent() ? events(traced.get()) : List.of();
+    }
+    return isMessage(object) ? List.of(message(object)) : events(object);
   }
 
   private static ObjectNode object(String line) throws BadLineException {

@@ -11,12 +11,10 @@ import java.util.List;
 import java.util.TreeSet;
 
 /// The value of each node over time as CSV (RFC 4180): a header, a row for the beginning and one
-/// for every position at which a value is another. Columns are cluster time in seconds, the
-/// position, and each node that is there at any time. A cell is empty while its node is not there,
-/// is crashed or has not spoken yet.
+/// for every position at which a value is another. Columns are the seconds that the window shows,
+/// the position, and each node that is there at any time. A cell is empty while its node is not
+/// there, is crashed or has not spoken yet.
 final class ValueTable {
-  private static final int NANO_DIGITS = 9;
-
   private final List<String> names;
   private final Appendable out;
   private List<String> shown = List.of();
@@ -32,13 +30,13 @@ final class ValueTable {
     var start = range.start();
     var table = new ValueTable(names(range, start), start, out);
     table.header();
-    table.row();
+    table.row(range.startSeconds());
     range.forEach(
         entry -> {
           var before = table.snapshot;
           table.snapshot = before.with(entry);
           if (table.snapshot.nodes() != before.nodes()) {
-            table.row();
+            table.row(range.seconds(entry));
           }
         });
   }
@@ -63,12 +61,12 @@ final class ValueTable {
   }
 
   /// A row, unless it says what the last one said.
-  private void row() throws IOException {
+  private void row(BigDecimal seconds) throws IOException {
     var values = names.stream().map(this::value).toList();
     if (!values.equals(shown)) {
       shown = values;
       var cells = new ArrayList<String>();
-      cells.add(BigDecimal.valueOf(snapshot.atNanos(), NANO_DIGITS).toPlainString());
+      cells.add(seconds.toPlainString());
       cells.add(Long.toString(snapshot.position()));
       cells.addAll(values);
       out.append(CsvLine.of(cells));

@@ -10,8 +10,10 @@ import hearsay.journal.Journal;
 import hearsay.journal.RandomStory;
 import hearsay.journal.Story;
 import hearsay.journal.event.EventKinds;
+import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.protocol.PeerAddress;
 import hearsay.text.Printable;
 import java.io.IOException;
@@ -32,11 +34,19 @@ class TextFormatTest {
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
+  /// An entry every 1.5 s, at a pace at which the nodes' own clock is thirty times as slow.
   static Journal journal(Story story) {
-    var clock = new AtomicLong();
-    var journal = new Journal(() -> clock.getAndAdd(1_500_000_000), 100_000);
-    story.entries().forEach(entry -> journal.append(entry.event()));
-    return journal;
+    return Journal.recorded(
+        ClusterSnapshot.EMPTY,
+        story.entries().stream()
+            .map(
+                entry ->
+                    new JournalEntry(
+                        entry.position(),
+                        entry.position() * 50_000_000,
+                        9_000 + entry.position() * 1_500,
+                        entry.event()))
+            .toList());
   }
 
   static String text(TextFormat format, Journal journal, long from, long to) throws IOException {
@@ -60,14 +70,14 @@ class TextFormatTest {
     assertThat(rows)
         .containsExactly(
             "seconds,position,n1,n2,n10",
-            "0.000000000,0,,,",
-            "1.500000000,2,0,,",
-            "3.000000000,3,0,0,",
-            "7.500000000,6,3,0,",
-            "10.500000000,8,3,3,",
-            "12.000000000,9,,3,",
-            "15.000000000,11,,3,0",
-            "18.000000000,13,,3,-1",
+            "0.000,0,,,",
+            "1.500,2,0,,",
+            "3.000,3,0,0,",
+            "7.500,6,3,0,",
+            "10.500,8,3,3,",
+            "12.000,9,,3,",
+            "15.000,11,,3,0",
+            "18.000,13,,3,-1",
             "");
   }
 
@@ -94,8 +104,7 @@ class TextFormatTest {
 
     var rows = text(TextFormat.CSV, journal(story), from, from + 2).split("\r\n", -1);
 
-    assertThat(rows)
-        .containsExactly("seconds,position,n1,n2", "7.500000000,6,3,0", "10.500000000,8,3,1", "");
+    assertThat(rows).containsExactly("seconds,position,n1,n2", "7.500,6,3,0", "10.500,8,3,1", "");
   }
 
   private static Journal journalOfANodeNamed(String name) {

@@ -240,6 +240,40 @@ class TraceReaderTest {
     assertThat(session.remark()).isEmpty();
   }
 
+  @ParameterizedTest(name = "{0}, seed {1}")
+  @CsvSource({"PN,1", "PN,2", "PART0,3"})
+  void ourOwnJsonLinesOpenAgainWithTheSameValuesAndFrames(CounterRule rule, long seed)
+      throws Exception {
+    var own = TextFormatTest.journal(RandomStory.of(rule, seed, 300));
+
+    var session = read(TextFormatTest.text(TextFormat.JSONL, own, 0, Long.MAX_VALUE));
+
+    assertThat(session.remark()).doesNotContain("left out");
+    assertThat(sent(session.journal())).isEqualTo(sent(own)).isPositive();
+    assertThat(own.latest().nodes().values())
+        .filteredOn(NodeSnapshot::isRunning)
+        .isNotEmpty()
+        .allSatisfy(
+            node ->
+                assertThat(session.journal().latest().node(node.name()).orElseThrow().shownValue())
+                    .isEqualTo(node.shownValue()));
+  }
+
+  private static long sent(Journal journal) {
+    return journal.read(0, (int) journal.end()).stream()
+        .filter(entry -> entry.event() instanceof JournalEvent.FrameSent)
+        .count();
+  }
+
+  @Test
+  void datesBesideSecondsAreRemarkedOn() throws Exception {
+    var event = "{\"node\":\"a\",\"event\":\"x\",\"time\":%s}";
+
+    var session = read(event.formatted(1), event.formatted("\"2026-05-04T10:15:30Z\""));
+
+    assertThat(session.remark()).contains("seconds since 1970");
+  }
+
   /// What a trace says may take up far more than its text.
   @Test
   void whatDoesNotFitInMemoryIsRefusedBeforeItIsFull() {
