@@ -28,15 +28,15 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// What happened in a session, as lists that a browser searches by time: who said what from when
-/// on, which links were cut, and the way of each frame. Times are milliseconds since the beginning,
-/// in which no silence is long. Frames fly by the cluster's clock, which stands still in a pause.
+/// on, which links were cut, and the way of each frame. Times are milliseconds as the window counts
+/// them. Frames fly by the cluster's clock, which stands still in a pause.
 final class Play {
   /// The area that cards are laid out in, in pixels.
   private static final double WIDTH = 1_000;
 
   private static final double HEIGHT = 560;
 
-  /// Nobody watches more of a silence.
+  /// Nobody watches more of a silence: who plays the page skips the rest.
   private static final long MAX_SILENCE_MILLIS = 2_000;
 
   /// So many entries are taken between two looks at what has changed, if none took longer.
@@ -61,6 +61,7 @@ final class Play {
   private final ArrayNode clock = page.putArray("clock");
   private final ArrayNode operations = page.putArray("operations");
   private final ArrayNode verdicts = page.putArray("verdicts");
+  private final ArrayNode silences = page.putArray("silences");
   private @Nullable VerdictText judged;
   private long millis;
 
@@ -80,9 +81,12 @@ final class Play {
     long first = Math.clamp(from, journal.begin(), journal.end());
     long last = Math.clamp(to, first, journal.end());
     var shown = journal.snapshotAt(first);
+    var oldest = journal.read(journal.begin(), 1);
+    long originMillis = oldest.isEmpty() ? 0 : oldest.getFirst().wallMillis();
+    millis = first == journal.begin() ? 0 : journal.entry(first - 1).wallMillis() - originMillis;
+    page.put("begin", millis);
     look(shown);
-    long wallMillis = 0;
-    long lookedMillis = 0;
+    long lookedMillis = millis;
     var marks = session.bookmarks().iterator();
     var bookmarks = page.putArray("bookmarks");
     var mark = marks.hasNext() ? marks.next() : null;
@@ -96,9 +100,10 @@ final class Play {
           bookmarks.addArray().add(millis).add(mark.text());
           mark = marks.hasNext() ? marks.next() : null;
         }
-        long gap = next == first && wallMillis == 0 ? 0 : entry.wallMillis() - wallMillis;
-        wallMillis = entry.wallMillis();
-        long now = millis + Math.clamp(gap, 0, MAX_SILENCE_MILLIS);
+        long now = Math.max(millis, entry.wallMillis() - originMillis);
+        if (now - millis > MAX_SILENCE_MILLIS) {
+          silences.add(millis + MAX_SILENCE_MILLIS / 2).add(now - MAX_SILENCE_MILLIS / 2);
+        }
         if (now - lookedMillis >= STEP_MILLIS) {
           look(shown); // what has changed did so when the last entry was taken
           lookedMillis = now;
@@ -109,7 +114,7 @@ final class Play {
       }
     }
     look(shown);
-    page.put("length", millis);
+    page.put("end", millis);
     finish(shown);
     return page;
   }
@@ -151,13 +156,14 @@ final class Play {
             .add(node.hasSpoken() ? NodeNames.number(node.shownValue()) : "?")
             .add(node.isTraced() ? "" : NodeNames.number(node.shownVersion()))
             .add(node.isTraced() ? "" : StateMark.of(node.shownHash()).path())
-            .add(node.lifecycle().name().toLowerCase(Locale.ROOT));
+            .add(node.lifecycle().name().toLowerCase(Locale.ROOT))
+            .add(node.hasSpoken() ? node.shownValue() : null);
       }
     }
     for (var gone : new TreeSet<>(seen.keySet())) {
       if (!shown.nodes().containsKey(gone)) {
         seen.remove(gone);
-        state(gone).add(millis).add(gone).add("").add("").add("").add("gone");
+        state(gone).add(millis).add(gone).add("").add("").add("").add("gone").addNull();
       }
     }
     lookAtLinks(shown);

@@ -28,7 +28,7 @@ function clusterTime(time) {
 
 // The graph.
 const graph = byId('graph'), lines = svg('g', graph), flying = svg('g', graph), cards = svg('g', graph);
-const em = data.em, STATES = 6, FRAME = 6, DISC = 0, SQUARE = 1, DIAMOND = 2;
+const em = data.em, STATES = 7, FRAME = 6, DISC = 0, SQUARE = 1, DIAMOND = 2;
 const middle = node => node.box ? [node.box[0] + node.box[2] / 2, node.box[1] + node.box[3] / 2] : [500, 280];
 // Where the way to another node leaves the card: dots are seen from edge to edge.
 function edge(node, other) {
@@ -38,7 +38,7 @@ function edge(node, other) {
 }
 const links = data.links.map(([from, to, states]) => {
   const [x1, y1] = middle(data.nodes[from]), [x2, y2] = middle(data.nodes[to]);
-  return { from, to, states, line: svg('line', lines, { x1, y1, x2, y2 }) };
+  return { from, to, states, line: svg('line', lines, { x1, y1, x2, y2 }), stop: svg('path', lines, { class: 'stop' }) };
 });
 const nodes = data.nodes.map(node => {
   if (!node.box) return { ...node, card: svg('g', null) };
@@ -53,7 +53,7 @@ const nodes = data.nodes.map(node => {
   const life = text('life', width / 2, height - 0.7 * em, em);
   const mark = svg('path', card, { class: 'mark', transform: `translate(${width - 1.8 * em} ${0.5 * em}) scale(${em / 4.4})` });
   const room = width - (isFull ? 5 : 2.6) * em;
-  return { ...node, card, value, label, version, mark, life, isDot, room, whole: svg('title', card) };
+  return { ...node, card, value, label, version, mark, life, isDot, room, size, whole: svg('title', card) };
 });
 
 function stateOf(node, time) {
@@ -74,10 +74,19 @@ function showNode(node, time) {
     node.label.textContent = state.title.slice(0, end) + '…';
   }
   node.value.textContent = state.value;
+  node.value.setAttribute('font-size', node.size);
+  node.value.setAttribute('font-size', node.size * Math.min(1, 0.88 * node.box[2] / node.value.getComputedTextLength()));
   node.version.textContent = state.version && 'v' + state.version;
   node.life.textContent = state.life === 'running' || data.card !== 'full' ? '' : say[state.life];
   node.mark.setAttribute('d', node.isDot ? '' : state.mark || '');
   return state;
+}
+
+// What one node sends the other gets halfway, and ends in a bar.
+function stopped(node, other) {
+  const [x, y] = edge(node, other), [toX, toY] = edge(other, node), [halfX, halfY] = [(toX - x) / 2, (toY - y) / 2];
+  const bar = 11 / Math.max(1, Math.hypot(halfX, halfY));
+  return `M${x} ${y}l${halfX} ${halfY}m${halfY * bar} ${-halfX * bar}l${-2 * halfY * bar} ${2 * halfX * bar}`;
 }
 
 // 1 and 2: there is a link this way and that; 4 and 8: it is cut.
@@ -85,13 +94,15 @@ function showLink(link, time, states) {
   const at = find(link.states, 2, time), way = at < 0 ? 0 : link.states[at + 1];
   link.isCut = (way & 12) !== 0;
   link.isThere = way !== 0 && states[link.from].life !== 'gone' && states[link.to].life !== 'gone';
-  link.line.setAttribute('class', link.isCut ? 'link cut' : 'link');
+  const isOneWay = link.isThere && link.isCut && (way & 3) !== way >> 2, ends = [data.nodes[link.from], data.nodes[link.to]];
+  link.line.setAttribute('class', link.isCut && !isOneWay ? 'link cut' : 'link');
+  link.stop.setAttribute('d', isOneWay ? stopped(...way & 4 ? ends : ends.reverse()) : '');
   link.line.style.display = link.isThere ? '' : 'none';
 }
 
 const longest = data.frames.reduce((most, value, at) => at % FRAME === 1 ? Math.max(most, value) : most, 0);
 // Ticks of the cluster's clock in a millisecond, on the whole.
-const pace = (data.clock[data.clock.length - 1] - data.clock[1]) / Math.max(1, data.length);
+const length = Math.max(1, data.end - data.begin), pace = (data.clock[data.clock.length - 1] - data.clock[1]) / length;
 const LOST = 700 * pace, SHOWN_FRAMES = 300;
 
 function showFrames(now) {
@@ -199,12 +210,12 @@ function drawDiagram(now) {
   pen.restore();
 }
 
-const numbers = nodes.flatMap(node => node.states.filter((_, at) => at % STATES === 2)).map(Number).filter(Number.isFinite);
-const lowest = Math.min(0, ...numbers), highest = Math.max(1, ...numbers);
+const NUMBER = 6, numbers = nodes.flatMap(node => node.states.filter((value, at) => at % STATES === NUMBER && value !== null));
+const lowest = numbers.reduce((one, other) => Math.min(one, other), 0), highest = numbers.reduce((one, other) => Math.max(one, other), 1);
 
 function drawValues(time) {
   const height = 110, [pen, width] = canvas('values', height);
-  const x = at => LEFT + at / Math.max(1, data.length) * (width - LEFT - RIGHT);
+  const x = at => LEFT + (at - data.begin) / length * (width - LEFT - RIGHT);
   const y = value => height - 14 - (value - lowest) / (highest - lowest) * (height - 28);
   pen.fillStyle = colour('muted');
   pen.fillText(highest, 4, y(highest), LEFT - 8);
@@ -216,12 +227,12 @@ function drawValues(time) {
     pen.beginPath();
     let last = null;
     for (let at = 0; at < node.states.length; at += STATES) {
-      const value = Number(node.states[at + 2]), isSaid = node.states[at + 2] !== '' && Number.isFinite(value);
+      const value = node.states[at + NUMBER];
       if (last !== null) pen.lineTo(x(node.states[at]), y(last));
-      if (isSaid) last === null ? pen.moveTo(x(node.states[at]), y(value)) : pen.lineTo(x(node.states[at]), y(value));
-      last = isSaid ? value : null;
+      if (value !== null) last === null ? pen.moveTo(x(node.states[at]), y(value)) : pen.lineTo(x(node.states[at]), y(value));
+      last = value;
     }
-    if (last !== null) pen.lineTo(x(data.length), y(last));
+    if (last !== null) pen.lineTo(x(data.end), y(last));
     pen.stroke();
   }
   pen.globalAlpha = 1;
@@ -234,7 +245,7 @@ let time = 0, isPlaying = false, before = 0;
 const two = number => String(number).padStart(2, '0');
 
 function show(moment) {
-  time = Math.min(data.length, Math.max(0, moment));
+  time = Math.min(data.end, Math.max(data.begin, moment));
   const now = clusterTime(time), states = nodes.map(node => showNode(node, time));
   links.forEach(link => showLink(link, time, states));
   showFrames(now);
@@ -249,15 +260,16 @@ function show(moment) {
 
 function tick(now) {
   if (!isPlaying) return;
-  const next = time + (now - before) * byId('speed').value;
+  const later = time + (now - before) * byId('speed').value, silence = find(data.silences, 2, later);
+  const next = silence < 0 ? later : Math.max(later, data.silences[silence + 1]);
   before = now;
-  if (next >= data.length) play(false);
+  if (next >= data.end) play(false);
   show(next);
   requestAnimationFrame(tick);
 }
 
 function play(isOn) {
-  if (isOn && time >= data.length) time = 0;
+  if (isOn && time >= data.end) time = data.begin;
   isPlaying = isOn;
   byId('play').textContent = isOn ? '❚❚ ' + say.pause : '▶ ' + say.play;
   if (isOn) { before = performance.now(); requestAnimationFrame(tick); } else show(time);
@@ -267,10 +279,10 @@ const steps = [...new Set(nodes.flatMap(node => node.states.filter((_, at) => at
 const jump = moment => { play(false); show(moment); };
 const keys = {
   ' ': () => play(!isPlaying),
-  ArrowRight: () => jump(steps.find(step => step > time) ?? data.length),
+  ArrowRight: () => jump(steps.find(step => step > time) ?? data.end),
   ArrowLeft: () => jump(steps.findLast(step => step < time) ?? 0),
   Home: () => jump(0),
-  End: () => jump(data.length),
+  End: () => jump(data.end),
   d: () => { document.documentElement.classList.toggle('dark'); show(time); },
 };
 
@@ -278,7 +290,8 @@ document.documentElement.lang = data.language;
 document.title = byId('title').textContent = data.title;
 byId('keys').textContent = say.keys;
 byId('made').textContent = say.made;
-byId('moment').max = data.length;
+byId('moment').min = data.begin;
+byId('moment').max = data.end;
 [['play', 'play'], ['moment', 'time'], ['speed', 'speed'], ['theme', 'theme'], ['diagram', 'diagram'], ['values', 'values']]
   .forEach(([id, key]) => byId(id).setAttribute(id === 'play' ? 'title' : 'aria-label', say[key]));
 [['frame', 'taught'], ['frame old', 'nothing'], ['frame lost', 'lost']].forEach(([style, key]) => {
@@ -291,7 +304,7 @@ byId('play').onclick = keys[' '];
 byId('theme').onclick = keys.d;
 byId('moment').oninput = event => jump(Number(event.target.value));
 byId('values').onclick = event =>
-  jump((event.offsetX - LEFT) / (event.target.clientWidth - LEFT - RIGHT) * data.length);
+  jump(data.begin + (event.offsetX - LEFT) / (event.target.clientWidth - LEFT - RIGHT) * length);
 document.addEventListener('keydown', event => {
   const key = keys[event.key.length === 1 ? event.key.toLowerCase() : event.key];
   if (!key || event.ctrlKey || event.altKey || event.metaKey || event.target.matches('select')

@@ -12,10 +12,12 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.file.Session;
+import hearsay.journal.file.SessionFile;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.lab.VerdictPanel;
 import hearsay.vote.Phone;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -52,6 +54,9 @@ class PageExportTest {
         assertThat(reader.says("flying.querySelectorAll('.frame:not(.lost)').length"))
             .as("frames on their way at bookmark %d", i)
             .isEqualTo("" + onTheirWay(journal, session.bookmarks().get(i).position()));
+        assertThat(reader.says("links.filter(link => link.stop.getAttribute('d')).length"))
+            .as("links that are cut one way at bookmark %d", i)
+            .isEqualTo("" + cutOneWay(then));
         for (var node : then.nodes().values()) {
           var value = "nodes.find(node => node.name === '%s').value.textContent";
           assertThat(reader.says(value.formatted(node.name())))
@@ -60,6 +65,40 @@ class PageExportTest {
         }
       }
     }
+  }
+
+  @Test
+  void thePageKeepsTheWindowsClockThroughSilencesAndShowsLargeAndNegativeValues() throws Exception {
+    var browser = Phone.browser();
+    assumeTrue(browser.isPresent(), "no Chromium here");
+    var trace =
+        Files.writeString(
+            directory.resolve("bank.log"),
+            """
+            {"time":0,"node":"shop","event":"send","to":"bank","value":-3}
+            {"time":1,"node":"bank","event":"receive","from":"shop","value":1250000000}
+            {"time":9,"node":"bank","event":"crash"}
+            """);
+    var page = page(SessionFile.read(trace, part -> {}), "bank");
+    var bank = "nodes.find(node => node.name === 'bank')";
+
+    try (var reader = new Phone(browser.get(), profile, URI.create(page.toUri() + "#0:05"))) {
+      reader.awaits("byId('clock').textContent", "0:05.00");
+
+      assertThat(reader.says("stateOf(%s, time).life".formatted(bank))).isNotEqualTo("crashed");
+      assertThat(reader.says("stateOf(%s, 9000).life".formatted(bank))).isEqualTo("crashed");
+      assertThat(reader.says("lowest + ' ' + highest")).isEqualTo("-3 1250000000");
+      assertThat(reader.says("%1$s.value.getBBox().width < %1$s.box[2]".formatted(bank)))
+          .isEqualTo("true");
+    }
+  }
+
+  private static long cutOneWay(ClusterSnapshot then) {
+    return then.links().values().stream()
+        .filter(link -> link.faults().isSevered())
+        .flatMap(link -> then.link(link.link().reversed()).stream())
+        .filter(back -> !back.faults().isSevered())
+        .count();
   }
 
   /// How many frames were sent before that position and ended after it.
