@@ -153,7 +153,8 @@ final class FullFace implements CardFace {
         model.line().length() * LINE_CHARACTER_EM + LINE_MARGINS_EM
             > metrics.width() / metrics.em());
     line.setVisible(!model.isDown());
-    restart.setVisible(model.isDown());
+    // A node without a version is one of a trace: nobody here can start it.
+    restart.setVisible(model.isDown() && !model.version().isEmpty());
     restart.setDisable(model.isPast());
     minus.setDisable(model.isPast());
     plus.setDisable(model.isPast());

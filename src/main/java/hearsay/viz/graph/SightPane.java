@@ -59,6 +59,14 @@ final class SightPane extends Pane {
     getChildren().addAll(search.ring(), map, tools);
     Presence.keepVisible(getChildren());
     Presence.bind(search, search.openProperty());
+    search.wordsProperty().subscribe(any -> fitTools());
+  }
+
+  /// They grow to the left.
+  private void fitTools() {
+    var right = tools.getLayoutX() + tools.getWidth();
+    tools.autosize();
+    tools.setLayoutX(right - tools.getWidth());
   }
 
   private static Button button(String name, String id, Runnable action) {

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleStringProperty;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -22,11 +23,15 @@ public final class HeardWindow {
   ///
   /// @param voice gets each text, for as long as the window is open
   public static void follow(LabWindow window, Consumer<String> voice) {
+    // The focus may leave and come back by itself, as when cards are made anew.
+    var focused = new SimpleStringProperty("");
+    focused.subscribe((before, words) -> voice.accept(words));
     window
         .stage()
         .getScene()
         .focusOwnerProperty()
-        .subscribe(owner -> Stream.of(words(owner)).filter(text -> !text.isEmpty()).forEach(voice));
+        .subscribe(
+            owner -> Stream.of(words(owner)).filter(text -> !text.isEmpty()).forEach(focused::set));
     followArrows(window.stage().getScene(), voice);
     var model = window.viewModel();
     model

@@ -85,8 +85,9 @@ final class KioskGuard {
 
   private void judge(KeyEvent key) {
     if (key.getEventType() == KeyEvent.KEY_PRESSED) {
-      typed = key.getCode() == LEAVING.get(typed) ? typed + 1 : 0;
+      typed = key.getCode() == LEAVING.get(typed) ? typed + 1 : key.getCode() == KeyCode.Q ? 1 : 0;
       if (typed == LEAVING.size()) {
+        key.consume(); // else its last letter would put the timeline away, and be remembered
         stage.removeEventFilter(InputEvent.ANY, judge);
         stage.close();
         return;

@@ -164,7 +164,8 @@ final class TimeBar extends FoldingBar {
 
   private void letFold(HBox tabs) {
     foldable(speed, () -> true, () -> menu(TEXTS.say("speed"), speedChoices()));
-    foldable(fork, () -> true, () -> item(TEXTS.say("fork.here"), this::fork));
+    foldable(
+        fork, () -> !snapshot.get().isTraced(), () -> item(TEXTS.say("fork.here"), this::fork));
     foldable(bookmarks.button(), () -> true, bookmarks::asMenu);
     foldable(clock, () -> true, () -> item(timeAndEvent, () -> {}));
     foldable(

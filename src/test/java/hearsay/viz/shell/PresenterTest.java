@@ -132,8 +132,10 @@ class PresenterTest {
     assertThat(lab.isShown("#rule")).isFalse();
     assertThat(lab.isShown("#file")).isFalse();
 
-    lab.robot().type(KeyCode.Q, KeyCode.U, KeyCode.I, KeyCode.T);
+    var panes = lab.onFx(() -> lab.viewModel().settings().panes());
+    lab.robot().type(KeyCode.Q, KeyCode.Q, KeyCode.U, KeyCode.I, KeyCode.T);
     lab.until(() -> !lab.stage().isShowing());
+    assertThat(lab.onFx(() -> lab.viewModel().settings().panes())).isEqualTo(panes);
   }
 
   @Test

@@ -58,6 +58,10 @@ class SightOnScreenTest {
 
     lab.until(() -> lab.isInside("#node-n4"));
     assertThat(lab.text("#nodesFound")).isEqualTo("n4: 1 of 1");
+    lab.until(
+        () ->
+            lab.node("#nodesFound").getLayoutBounds().getWidth()
+                >= lab.node("#nodesFound").prefWidth(-1));
     assertThat(lab.viewModel().insight().selectedNodeProperty().get()).isEqualTo("n4");
 
     lab.robot().type(KeyCode.ESCAPE);
