@@ -219,6 +219,12 @@ final class CampaignOptions {
         words()
             .println("Real nodes end " + (differences.isEmpty() ? "the same way" : "otherwise:"));
         differences.forEach(words()::println);
+        if (!differences.isEmpty()) {
+          words()
+              .println(
+                  "This compares, and checks no law: real nodes have their own timing and sound"
+                      + " disks, so that other operations may die with a crash, or be refused.");
+        }
       }
     }
     return failure.isPresent() ? ExitCode.SOFTWARE : ExitCode.OK;

@@ -31,7 +31,7 @@ record CampaignResult(long first, long count, long next, double seconds, Report 
     var speed =
         String.format(
             Locale.ROOT,
-            "%,d of %,d schedules in %.1f s, which were %,.0f minutes to them (%,.0f times as"
+            "%,d of %,d schedules in %.1f s, which were %,.1f minutes to them (%,.0f times as"
                 + " fast)",
             report.schedules(),
             count,
@@ -41,8 +41,8 @@ record CampaignResult(long first, long count, long next, double seconds, Report 
     var held =
         String.format(
             Locale.ROOT,
-            "All laws held. Once all was healed, %d rounds at most until all agreed;"
-                + " in %,d schedules an operation died with all who knew it",
+            "All laws held. Most rounds until all agreed, once all was healed: %d."
+                + " Schedules in which an operation died with all who knew it: %,d",
             report.intervals(),
             report.withLosses());
     return isHeld ? Stream.of(speed, held) : Stream.of(speed);

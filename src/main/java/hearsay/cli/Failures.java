@@ -26,7 +26,9 @@ final class Failures {
     var reason = firstLine(failure).replaceFirst("^Error: ", ""); // as some of them begin
     var said = CommandTexts.translated(reason);
     var hinted =
-        meant(command, args).map(word -> CommandTexts.say("meant", said, word)).orElse(said);
+        reason.contains("'" + SpokenArgument.NAME)
+            ? CommandTexts.say("lang.first", said)
+            : meant(command, args).map(word -> CommandTexts.say("meant", said, word)).orElse(said);
     say(name, CommandTexts.say("see", hinted, name), command.getErr());
     return ExitCode.USAGE;
   }

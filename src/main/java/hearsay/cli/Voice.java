@@ -84,6 +84,7 @@ final class Voice implements Consumer<String> {
               .redirectOutput(Redirect.DISCARD)
               .redirectError(Redirect.DISCARD)
               .start();
+      voice.getOutputStream().close(); // one that reads there would wait for ever
       if (!voice.waitFor(LONGEST_SECONDS, TimeUnit.SECONDS)) {
         voice.destroy();
       } else if (voice.exitValue() != 0) {

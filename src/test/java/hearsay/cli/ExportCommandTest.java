@@ -106,7 +106,8 @@ class ExportCommandTest {
     assertThat(out.toString().lines())
         .hasSize(3)
         .first(STRING)
-        .startsWith("{\"position\":10,\"seconds\":0.010000000,\"time\":\"");
+        .startsWith("{\"position\":10,\"seconds\":")
+        .contains("\"clusterNanos\":10000000,");
   }
 
   @ParameterizedTest
@@ -191,7 +192,7 @@ class ExportCommandTest {
 
     assertThat(exitCode).isZero();
     assertThat(out.toString()).isEmpty();
-    assertThat(err.toString()).contains("Only positions 0 to ");
+    assertThat(err.toString()).contains("The recording holds the events #0 to #");
   }
 
   @ParameterizedTest

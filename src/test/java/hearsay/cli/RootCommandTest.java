@@ -42,6 +42,14 @@ class RootCommandTest {
         .containsExactly("hearsay: Unknown option: '--no-such-option' (see hearsay --help)");
   }
 
+  @Test
+  void aLanguageThatIsNamedTooLateIsToldWhereItBelongs() {
+    var exitCode = run("simulate", "--lang", "de");
+
+    assertThat(exitCode).isEqualTo(2);
+    assertThat(err.toString()).contains("--lang stands before all else");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -198,7 +198,7 @@ public final class Reenactment {
 
   private static String words(NodeSnapshot node) {
     return node.isRunning()
-        ? "shows %s after %s".formatted(node.state().value(), node.state().version())
+        ? "shows %s at version %s".formatted(node.state().value(), node.state().version())
         : "is down";
   }
 }

@@ -275,7 +275,7 @@ class PictureExportTest {
             file,
             any -> {});
 
-    assertThat(note).startsWith("Only positions 0 to " + end);
+    assertThat(note).startsWith("The recording holds the events #0 to #" + end);
     assertThat(file).exists();
   }
 
