@@ -31,7 +31,9 @@ final class EventObjects {
     line.set("node", object.path("node"));
     line.set("id", object.path("frame"));
     var state = object.path(object.has("state") ? "state" : "after");
-    line.set("value", state.path(state.has("counter") ? "counter" : "value"));
+    if (!state.equals(object.path("before"))) {
+      line.set("value", state.path(state.has("counter") ? "counter" : "value"));
+    }
     switch (object.path("event").asString("")) {
       case "NodeStarted" -> line.put("event", "start");
       case "NodeCrashed", "NodeFailed", "NodeRemoved" -> line.put("event", "crash");
