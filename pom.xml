@@ -217,6 +217,8 @@
           <!-- Many tests wait: for windows, processes, real time. Three at once keep two cores busy.
                Most code runs for one test only, and is not worth being optimized as soon as Java would. -->
           <forkCount>3</forkCount>
+          <!-- The same on every machine, and the long bench does not come last, alone. -->
+          <runOrder>alphabetical</runOrder>
           <argLine>@{argLine} -XX:+UseSerialGC -Duser.language=en -Duser.country= -Dglass.platform=${fx.test.platform} -Dprism.order=sw -Djava.awt.headless=true
             -XX:Tier4InvocationThreshold=25000 -XX:Tier4MinInvocationThreshold=3000
             -XX:Tier4CompileThreshold=75000 -XX:Tier4BackEdgeThreshold=200000

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The whole tour, in a process of its own: JavaFX starts only once in one.
+/// The tour's first part, in a process of its own: JavaFX starts only once in one. The whole takes
+/// minutes, and is played by `.ci/run --whole`.
 class TourCommandTest {
   /// A picture of this size that shows nothing packs into a quarter of that.
   private static final long BLANK_BYTES = 20_000;
@@ -22,7 +23,7 @@ class TourCommandTest {
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void everythingThatHasToHappenDoesAndIsInThePictures() throws Exception {
-    var command = SelfStart.with(List.of("tour", "--out", directory.toString()));
+    var command = SelfStart.with(List.of("tour", "--rule", "pn", "--out", directory.toString()));
     command.command().add(1, "@src/main/launcher/window.options");
     var tour = command.redirectErrorStream(true).start();
 
@@ -33,16 +34,7 @@ class TourCommandTest {
     var pictures = pictures();
     assertThat(pictures)
         .extracting(picture -> picture.getFileName().toString())
-        .contains(
-            "01-healthy.png",
-            "02-in-flight.png",
-            "05-partitioned.png",
-            "08-reunited.png",
-            "10-part0-lost-update.png",
-            "11-part0-stuck.png",
-            "12-crashed.png",
-            "13-restarted.png",
-            "14-architecture.png");
+        .contains("01-healthy.png", "02-in-flight.png", "05-partitioned.png", "08-reunited.png");
     for (var picture : pictures) {
       assertThat(Files.size(picture)).as("bytes of %s", picture).isGreaterThan(BLANK_BYTES);
     }

@@ -98,9 +98,6 @@ final class Fuzzing {
   private List<String> command(Readers reader, Path corpus) throws IOException {
     var command = new ArrayList<String>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    if (options.stream().noneMatch(option -> option.startsWith("-max_total_time"))) {
-      command.add("-XX:TieredStopAtLevel=1"); // a short run is mostly its start
-    }
     command.addAll(
         List.of(
             "-XX:+UseSerialGC",

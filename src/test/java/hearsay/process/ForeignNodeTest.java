@@ -42,7 +42,7 @@ class ForeignNodeTest {
     PYTHON_PART0("part0_node.py", "python3 --version", "", "python3 SOURCE"),
     JAVASCRIPT("pn_node.js", "node --version", "", "node SOURCE"),
     C("pn_node.c", "cc --version", "cc -O2 -o PROGRAM SOURCE", "PROGRAM"),
-    RUST("pn_node.rs", "rustc --version", "rustc --edition 2021 -O -o PROGRAM SOURCE", "PROGRAM"),
+    RUST("pn_node.rs", "rustc --version", "rustc --edition 2021 -o PROGRAM SOURCE", "PROGRAM"),
     GO("pn_node.go", "go version", "go build -o PROGRAM SOURCE", "PROGRAM");
 
     private final String file;

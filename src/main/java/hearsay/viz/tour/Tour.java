@@ -50,8 +50,8 @@ public final class Tour {
     this.out = out;
   }
 
-  /// Plays the tour through these rules in turn and ends JavaFX. Not on the application thread;
-  /// once in a process.
+  /// Plays the tour through these rules in turn, after all of them what belongs to none, and ends
+  /// JavaFX. Not on the application thread; once in a process.
   ///
   /// @return whether everything that had to happen did
   /// @throws IOException if the nodes can't listen or the pictures not be written
@@ -112,7 +112,7 @@ public final class Tour {
         record(viewModel);
       }
     }
-    if (rules.contains(CounterRule.PN)) {
+    if (rules.size() == CounterRule.values().length) {
       new MemoryChapter(guide).play();
       new HistoryChapter(guide).play();
       new TwinChapter(guide, viewModel).play();

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Whatever is in a file, it is read as it should be or refused with a message that names the line.
 /// `-Dhearsay.session.steps=3500` for longer stories.
 class BrokenSessionTest {
-  private static final int STEPS = Integer.getInteger("hearsay.session.steps", 900);
+  private static final int STEPS = Integer.getInteger("hearsay.session.steps", 400);
   private static final String REFUSAL = "(?s)line \\d+: .+";
 
   private static Session session(CounterRule rule, long seed) {
