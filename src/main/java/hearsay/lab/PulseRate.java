@@ -3,6 +3,7 @@ package hearsay.lab;
 import hearsay.journal.WallClock;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.node.Reception;
 import java.util.List;
 
 /// How often a picture is worth making: with each frame of the screen while news flies or somebody
@@ -18,6 +19,9 @@ final class PulseRate {
 
   /// What an event leaves in the picture has faded by then.
   static final long AFTERGLOW_NANOS = 2_500_000_000L;
+
+  /// The same of a round in which nobody learns anything.
+  static final long SHORT_AFTERGLOW_NANOS = 750_000_000L;
 
   /// So many entries that show nothing may wait; whoever looks at them looks at no more.
   static final int MAX_UNREAD = 64;
@@ -70,6 +74,17 @@ final class PulseRate {
         && contact.isOk();
   }
 
+  private long afterglowNanos(JournalEntry entry) {
+    var event = entry.event();
+    var isRoutine =
+        event instanceof JournalEvent.RoundStarted
+            || event instanceof JournalEvent.FrameSent
+            || event instanceof JournalEvent.FrameHeld
+            || event instanceof JournalEvent.FrameDelivered frame
+                && frame.reception() == Reception.KNEW;
+    return isUnseen(entry) ? 0 : isRoutine ? SHORT_AFTERGLOW_NANOS : AFTERGLOW_NANOS;
+  }
+
   /// One was made.
   ///
   /// @param isAsked whether it goes on without an event: something is under way, or played
@@ -77,8 +92,8 @@ final class PulseRate {
   void pulsed(ShownMoment showing, boolean isAsked, boolean isServerSeen, long realNanos) {
     this.isServerSeen = isServerSeen;
     shownSecond = WallClock.nanosAt(realNanos) / SECOND_NANOS;
-    if (!showing.fresh().stream().allMatch(this::isUnseen)) {
-      fadedAtNanos = realNanos + AFTERGLOW_NANOS;
+    for (var entry : showing.fresh()) {
+      fadedAtNanos = Math.max(fadedAtNanos, realNanos + afterglowNanos(entry));
     }
     var snapshot = showing.snapshot();
     var isFlying = !snapshot.isPaused() && !snapshot.flights().isEmpty();
