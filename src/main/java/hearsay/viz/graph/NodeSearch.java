@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import javafx.animation.ScaleTransition;
 import javafx.beans.property.BooleanProperty;
-import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -85,11 +84,6 @@ final class NodeSearch extends HBox {
 
   BooleanProperty openProperty() {
     return open;
-  }
-
-  /// What is said of the nodes that were found.
-  ReadOnlyStringProperty wordsProperty() {
-    return words.textProperty();
   }
 
   void open() {

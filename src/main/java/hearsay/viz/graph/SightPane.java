@@ -39,7 +39,18 @@ final class SightPane extends Pane {
   private final Button farther;
   private final Button nearer;
   private final Button all;
-  private final HBox tools = new HBox();
+
+  /// Grows to the left with what the search says.
+  private final HBox tools =
+      new HBox() {
+        @Override
+        protected void layoutChildren() {
+          var right = getLayoutX() + getWidth();
+          autosize();
+          setLayoutX(right - getWidth());
+          super.layoutChildren();
+        }
+      };
 
   /// @param onward gives the keyboard to a node, or to the graph if that has no name
   SightPane(LabViewModel model, Lens lens, Consumer<String> onward) {
@@ -59,14 +70,6 @@ final class SightPane extends Pane {
     getChildren().addAll(search.ring(), map, tools);
     Presence.keepVisible(getChildren());
     Presence.bind(search, search.openProperty());
-    search.wordsProperty().subscribe(any -> fitTools());
-  }
-
-  /// They grow to the left.
-  private void fitTools() {
-    var right = tools.getLayoutX() + tools.getWidth();
-    tools.autosize();
-    tools.setLayoutX(right - tools.getWidth());
   }
 
   private static Button button(String name, String id, Runnable action) {

@@ -58,15 +58,26 @@ class SightOnScreenTest {
 
     lab.until(() -> lab.isInside("#node-n4"));
     assertThat(lab.text("#nodesFound")).isEqualTo("n4: 1 of 1");
-    lab.until(
-        () ->
-            lab.node("#nodesFound").getLayoutBounds().getWidth()
-                >= lab.node("#nodesFound").prefWidth(-1));
     assertThat(lab.viewModel().insight().selectedNodeProperty().get()).isEqualTo("n4");
 
     lab.robot().type(KeyCode.ESCAPE);
 
     lab.until(() -> sight().equals(before) && !lab.isShown("#nodeSearch"));
+  }
+
+  /// Nothing else in the picture changes then.
+  @Test
+  void thatNoNodeIsFoundIsSaidInWholeWords() {
+    lab.robot().press(KeyCode.SHORTCUT).press(KeyCode.F).release(KeyCode.F);
+    lab.robot().release(KeyCode.SHORTCUT);
+    lab.until(() -> lab.isShown("#nodeSearch"));
+
+    lab.robot().write("zz");
+
+    lab.until(() -> !lab.text("#nodesFound").isEmpty());
+    var words = lab.node("#nodesFound");
+    lab.until(() -> words.getLayoutBounds().getWidth() >= words.prefWidth(-1));
+    assertThat(lab.onFx(() -> lab.isInside("#nodeSearch"))).isTrue();
   }
 
   private Sight sight() {
