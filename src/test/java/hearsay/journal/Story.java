@@ -291,4 +291,19 @@ public final class Story {
         .forEach(one -> others.stream().sorted().forEach(other -> cut(one, other)));
     return this;
   }
+
+  /// The same events, `stepMillis` of real time apart.
+  public Journal spread(long stepMillis) {
+    return Journal.recorded(
+        ClusterSnapshot.EMPTY,
+        entries.stream()
+            .map(
+                entry ->
+                    new JournalEntry(
+                        entry.position(),
+                        entry.atNanos(),
+                        1_000_000 + entry.position() * stepMillis,
+                        entry.event()))
+            .toList());
+  }
 }

@@ -21,7 +21,7 @@ final class EventObjects {
 
   /// Whether this is such an object.
   static boolean isOne(JsonNode object) {
-    return object.has("position") && object.has("seconds") && object.has("event");
+    return object.has("position") && object.has("clusterNanos") && object.has("event");
   }
 
   /// What a line of a [JsonTrace] says of the same event; empty if a trace has no word for it.

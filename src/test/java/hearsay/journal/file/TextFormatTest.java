@@ -10,10 +10,8 @@ import hearsay.journal.Journal;
 import hearsay.journal.RandomStory;
 import hearsay.journal.Story;
 import hearsay.journal.event.EventKinds;
-import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
-import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.protocol.PeerAddress;
 import hearsay.text.Printable;
 import java.io.IOException;
@@ -34,19 +32,9 @@ class TextFormatTest {
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
-  /// An entry every 1.5 s, at a pace at which the nodes' own clock is thirty times as slow.
+  /// An entry every 1.5 s; the nodes' own clock is much slower.
   static Journal journal(Story story) {
-    return Journal.recorded(
-        ClusterSnapshot.EMPTY,
-        story.entries().stream()
-            .map(
-                entry ->
-                    new JournalEntry(
-                        entry.position(),
-                        entry.position() * 50_000_000,
-                        9_000 + entry.position() * 1_500,
-                        entry.event()))
-            .toList());
+    return story.spread(1_500);
   }
 
   static String text(TextFormat format, Journal journal, long from, long to) throws IOException {

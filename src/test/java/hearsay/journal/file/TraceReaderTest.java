@@ -266,6 +266,13 @@ class TraceReaderTest {
   }
 
   @Test
+  void fieldsThatOurOwnLinesHaveTooMakeNoLineOurs() throws Exception {
+    var session = read("{\"position\":1,\"seconds\":1,\"event\":\"ready\",\"node\":\"a\"}");
+
+    assertThat(words(session)).contains("a: ready");
+  }
+
+  @Test
   void datesBesideSecondsAreRemarkedOn() throws Exception {
     var event = "{\"node\":\"a\",\"event\":\"x\",\"time\":%s}";
 

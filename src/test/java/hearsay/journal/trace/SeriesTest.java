@@ -6,9 +6,7 @@ import hearsay.crdt.CounterRule;
 import hearsay.journal.Journal;
 import hearsay.journal.JournalCursor;
 import hearsay.journal.Story;
-import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.util.List;
 import java.util.Random;
@@ -19,20 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SeriesTest {
-  /// The same events, `stepMillis` of real time apart.
-  private static Journal spread(Story story, long stepMillis) {
-    return Journal.recorded(
-        ClusterSnapshot.EMPTY,
-        story.entries().stream()
-            .map(
-                entry ->
-                    new JournalEntry(
-                        entry.position(),
-                        entry.atNanos(),
-                        1_000_000 + entry.position() * stepMillis,
-                        entry.event()))
-            .toList());
-  }
 
   private static Series whole(Journal journal) {
     var series = new Series();
@@ -61,7 +45,7 @@ class SeriesTest {
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,1", "PN,2", "PART0,3"})
   void everyBucketEndsAsASnapshotShowsIt(CounterRule rule, long seed) {
-    var journal = spread(Journals.random(rule, seed, 1_500), 10);
+    var journal = Journals.random(rule, seed, 1_500).spread(10);
     var series = whole(journal);
 
     for (int bucket = 0; bucket < series.size(); bucket += 7) {
@@ -81,7 +65,7 @@ class SeriesTest {
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {4, 5, 6})
   void portionsDoNotMatter(long seed) {
-    var journal = spread(Journals.random(CounterRule.PN, seed, 4_000), 37);
+    var journal = Journals.random(CounterRule.PN, seed, 4_000).spread(37);
     var series = new Series();
     var cursor = new JournalCursor(Integer.MAX_VALUE, series);
     var random = new Random(seed);
@@ -95,7 +79,7 @@ class SeriesTest {
 
   @Test
   void nothingIsLostWhenBucketsMerge() {
-    var journal = spread(Journals.random(CounterRule.PN, 7, 4_000), 60_000);
+    var journal = Journals.random(CounterRule.PN, 7, 4_000).spread(60_000);
     var series = whole(journal);
     double messages = series.messages(0, series.size() - 1);
 
@@ -128,7 +112,7 @@ class SeriesTest {
   void disagreementAndTrafficAreCounted() {
     var story = Story.of(CounterRule.PN, "n1", "n2", "n3").click("n1", 1);
     story.tell("n1", "n2").tell("n1", "n2").cut("n1", "n3");
-    var series = whole(spread(story, 0));
+    var series = whole(story.spread(0));
 
     assertThat(series.size()).isEqualTo(1);
     assertThat(series.value("n2", 0)).isEqualTo(1);
@@ -146,7 +130,7 @@ class SeriesTest {
     var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
     long moment = story.entries().size();
     story.click("n1", 1);
-    var journal = spread(story, 10);
+    var journal = story.spread(10);
     var series = new Series();
 
     new JournalCursor(Integer.MAX_VALUE, series).readOn(journal, moment);
