@@ -39,13 +39,14 @@ public final class TinyEngine {
 
   /// Wherever the tests have their classes from.
   private static String classPath() {
-    var libraries =
-        Stream.of(JsonMapper.class, TokenStreamFactory.class, JacksonAnnotation.class, Logger.class)
-            .map(type -> type.getProtectionDomain().getCodeSource().getLocation().getPath());
-    return Stream.concat(
-            Stream.of("target/test-classes", "target/classes")
-                .map(classes -> Path.of(classes).toAbsolutePath().toString()),
-            libraries)
+    return Stream.of(
+            TinyEngineNode.class,
+            EngineHome.class,
+            JsonMapper.class,
+            TokenStreamFactory.class,
+            JacksonAnnotation.class,
+            Logger.class)
+        .map(type -> type.getProtectionDomain().getCodeSource().getLocation().getPath())
         .collect(Collectors.joining(File.pathSeparator));
   }
 }
