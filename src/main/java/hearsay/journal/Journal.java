@@ -6,6 +6,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -148,10 +149,16 @@ public final class Journal {
     }
   }
 
-  /// The entry at this position, which is kept.
+  /// The entry at this position, if it is kept. To ask [#begin] first would not do: entries are
+  /// forgotten on other threads, at any time.
+  public Optional<JournalEntry> find(long position) {
+    return read(position, 1).stream().filter(entry -> entry.position() == position).findAny();
+  }
+
+  /// The entry at this position, which is below [#end]; the oldest that is kept if it is forgotten.
   public JournalEntry entry(long position) {
     var found = read(position, 1);
-    require(!found.isEmpty() && found.getFirst().position() == position, "the entry is still kept");
+    require(!found.isEmpty(), "the entry was appended");
     return found.getFirst();
   }
 

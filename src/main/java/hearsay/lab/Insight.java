@@ -1,6 +1,7 @@
 package hearsay.lab;
 
 import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.trace.Causality;
@@ -175,8 +176,6 @@ public final class Insight {
   }
 
   private @Nullable JournalEvent event(long position) {
-    var source = journal.get();
-    var isKept = position >= source.begin() && position < source.end();
-    return isKept ? source.entry(position).event() : null;
+    return journal.get().find(position).map(JournalEntry::event).orElse(null);
   }
 }

@@ -66,6 +66,9 @@ final class Playback {
   List<JournalEntry> move(Journal journal, double elapsedNanos) {
     wallNanos += elapsedNanos;
     var ahead = journal.read(snapshot.position(), MAX_ENTRIES_PER_PULSE);
+    if (!ahead.isEmpty() && ahead.getFirst().position() != snapshot.position()) {
+      return List.of(); // what comes next was forgotten in this very moment
+    }
     skipSilence(ahead);
     var fresh = ahead.stream().takeWhile(entry -> entry.wallMillis() * 1e6 <= wallNanos).toList();
     var passed = snapshot.isPaused() ? 0 : elapsedNanos * snapshot.clockRate();

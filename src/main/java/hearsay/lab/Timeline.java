@@ -353,9 +353,11 @@ public final class Timeline {
   }
 
   private ShownMoment past(long elapsedNanos) {
-    stayWithinHistory();
-    if (isJumping) {
+    if (isJumping || position.get() < begin.get()) {
       playback.standAt(journal(), position.get());
+      if (playback.snapshot().position() > position.get()) {
+        giveWayTo(playback.snapshot().position());
+      }
       return jumped(playback.snapshot(), false, playback.clusterNanos(), playback.wallNanos());
     }
     var fresh =
@@ -373,12 +375,11 @@ public final class Timeline {
         playback.wallNanos());
   }
 
-  /// The kept history moves on under a moment that stands still.
-  private void stayWithinHistory() {
-    if (position.get() < begin.get()) {
-      captions.say(TEXTS.say("time.forgotten", timeTextAt(begin.get() + 1)));
-      seek(begin.get());
-    }
+  /// The kept history has moved on under the moment shown, maybe during this very pulse.
+  private void giveWayTo(long oldest) {
+    begin.set(oldest);
+    playing.set(false);
+    captions.say(TEXTS.say("time.forgotten", timeTextAt(oldest + 1)));
   }
 
   private ShownMoment jumped(ClusterSnapshot snapshot, boolean isNow, long cluster, long wall) {

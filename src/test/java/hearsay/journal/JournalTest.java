@@ -120,6 +120,9 @@ class JournalTest {
         .extracting(JournalEntry::position)
         .containsExactly(journal.begin());
     assertThat(journal.latest()).isEqualTo(fresh(story, journal.end()));
+    assertThat(journal.find(journal.begin())).contains(journal.entry(0));
+    assertThat(journal.find(journal.begin() - 1)).isEmpty();
+    assertThat(journal.find(journal.end())).isEmpty();
   }
 
   @Test

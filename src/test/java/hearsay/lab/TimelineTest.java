@@ -7,12 +7,15 @@ import hearsay.cluster.ClusterSettings;
 import hearsay.cluster.process.TinyEngine;
 import hearsay.crdt.CounterRule;
 import hearsay.journal.Bookmark;
+import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Topology;
 import hearsay.journal.trace.StepSize;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -163,7 +166,56 @@ class TimelineTest {
 
     assertThat(timeline.isLive()).isFalse();
     assertThat(lab.now().position()).isEqualTo(timeline.beginProperty().get()).isGreaterThan(5);
-    assertThat(lab.caption().text()).startsWith("That moment is forgotten: history begins at 0:");
+    assertThat(lab.caption().text()).startsWith("That moment is forgotten: history begins at ");
+  }
+
+  @Test
+  void aMomentThatIsForgottenInTheMiddleOfAPulseGivesWayToo() {
+    var journal = forgetful();
+    timeline.open(journal, List.of());
+    timeline.seek(5);
+    duringNextPulse(journal);
+
+    lab.pulse();
+
+    assertThat(lab.now().position()).isEqualTo(timeline.beginProperty().get()).isGreaterThan(5);
+    assertThat(lab.caption().text()).startsWith("That moment is forgotten");
+  }
+
+  @Test
+  void playingNeverFoldsAcrossWhatWasForgottenInTheMiddleOfAPulse() {
+    var journal = forgetful();
+    timeline.open(journal, List.of());
+    timeline.seek(5);
+    lab.pulse();
+    timeline.speedProperty().set(1e9);
+    timeline.play();
+    duringNextPulse(journal);
+
+    lab.pulse();
+    lab.pulse();
+
+    assertThat(lab.now()).isEqualTo(journal.base());
+    assertThat(timeline.playingProperty().get()).isFalse();
+  }
+
+  private static Journal forgetful() {
+    var journal = new Journal(() -> 0, 1);
+    IntStream.range(0, 10).forEach(_ -> journal.append(new JournalEvent.Resumed()));
+    return journal;
+  }
+
+  /// The journal forgets when the pulse has just asked where it begins.
+  private void duringNextPulse(Journal journal) {
+    journal.append(new JournalEvent.Resumed());
+    timeline
+        .endProperty()
+        .addListener(
+            (_, _, _) -> {
+              while (journal.begin() == 0) {
+                journal.append(new JournalEvent.Resumed());
+              }
+            });
   }
 
   @Test

@@ -26,8 +26,8 @@ final class EventInspection {
 
   /// @param zone in which real time is said
   static Inspection of(Context context, long position, ZoneId zone) {
-    var journal = context.journal();
-    if (position < journal.begin() || position >= journal.end()) {
+    var entry = context.journal().find(position).orElse(null);
+    if (entry == null) {
       return new Inspection(
           TEXTS.say("event", position + 1),
           "",
@@ -36,7 +36,6 @@ final class EventInspection {
           List.of(Section.of("", Row.words(TEXTS.say("forgotten")))),
           List.of());
     }
-    var entry = journal.entry(position);
     return new Inspection(
         context.when(entry),
         TEXTS.say("event.number", position + 1),

@@ -68,9 +68,8 @@ final class TraceSection {
     if (heard.from() == null) {
       return TEXTS.say("trace.unknown");
     }
-    var isKept = heard.position() >= journal.begin() && heard.position() < journal.end();
-    return isKept
-            && journal.entry(heard.position()).event() instanceof JournalEvent.FrameDelivered by
+    var entry = journal.find(heard.position());
+    return entry.isPresent() && entry.get().event() instanceof JournalEvent.FrameDelivered by
         ? TEXTS.say("trace.frame", by.kind(), heard.from())
         : TEXTS.say("cause.frame", heard.from());
   }

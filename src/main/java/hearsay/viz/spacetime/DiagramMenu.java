@@ -1,5 +1,6 @@
 package hearsay.viz.spacetime;
 
+import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.trace.CarriedOperation;
 import hearsay.lab.Insight;
@@ -46,9 +47,7 @@ final class DiagramMenu {
     return switch (hit.selection()) {
       case Selection.Frame frame -> CarriedOperation.of(source, frame.sentPosition());
       case Selection.Event(var position) ->
-          position >= source.begin()
-                  && position < source.end()
-                  && source.entry(position).event()
+          source.find(position).map(JournalEntry::event).orElse(null)
                       instanceof JournalEvent.OperationsApplied applied
                   && applied.isNews()
               ? OptionalLong.of(position)
@@ -59,10 +58,7 @@ final class DiagramMenu {
 
   /// Shows the entry at this position as it has just happened, if it is still kept.
   void goTo(long position) {
-    var source = timeline.journal();
-    if (position >= source.begin() && position < source.end()) {
-      timeline.seekTo(source.entry(position));
-    }
+    timeline.journal().find(position).ifPresent(timeline::seekTo);
   }
 
   private static MenuItem item(String words, boolean isPossible, Runnable action) {

@@ -41,11 +41,10 @@ final class DiagramTip extends Label {
     if (hit.selection() instanceof Selection.Node(var name)) {
       return name;
     }
-    var journal = timeline.journal();
-    if (hit.position() < journal.begin() || hit.position() >= journal.end()) {
+    var entry = timeline.journal().find(hit.position()).orElse(null);
+    if (entry == null) {
       return "";
     }
-    var entry = journal.entry(hit.position());
     var isOnItsWay =
         hit.selection() instanceof Selection.Frame
             && entry.event() instanceof JournalEvent.FrameSent;
