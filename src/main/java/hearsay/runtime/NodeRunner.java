@@ -48,6 +48,8 @@ public final class NodeRunner implements AutoCloseable {
   private final Operations operations;
   private final WakeTimer timer;
   private final PeerReadings peers = new PeerReadings();
+  private final Haste haste = new Haste();
+  private final Courier courier = new Courier();
   private volatile boolean isWakeDue;
   private volatile boolean isLogDue;
 
@@ -131,20 +133,31 @@ public final class NodeRunner implements AutoCloseable {
   ///
   /// Is complete when this returns, or completes on a thread of its own: what depends on the answer
   /// may do anything, wait included, while the loop may run on a socket's thread, the clock's, or
-  /// one that holds a caller's locks.
+  /// one that holds a caller's locks. Only the answers to a caller in [Haste] share a thread, so
+  /// that what depends on one of those must not wait for another.
   public CompletableFuture<Outcome> operate(long increments, long decrements) {
-    var answer = ask(increments, decrements);
+    boolean isHasty = haste.isHasty(System.nanoTime());
+    var answer = ask(increments, decrements, isHasty);
+    haste.returned(System.nanoTime());
     return answer.isDone()
         ? answer
-        : answer.whenCompleteAsync((outcome, broken) -> {}, Thread::startVirtualThread);
+        : answer.whenCompleteAsync((_, _) -> {}, isHasty ? courier : Thread::startVirtualThread);
   }
 
   /// Answers on the loop: for those who only wait.
   CompletableFuture<Outcome> ask(long increments, long decrements) {
+    return ask(increments, decrements, false);
+  }
+
+  private CompletableFuture<Outcome> ask(long increments, long decrements, boolean isHasty) {
     require(increments >= 0 && decrements >= 0, "counts of operations are not negative");
     var answer = new CompletableFuture<Outcome>();
     if (operations.put(new Operation(increments, decrements, answer))) {
-      loop.run();
+      if (isHasty) {
+        loop.runElsewhere();
+      } else {
+        loop.run();
+      }
     }
     return answer;
   }

@@ -23,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -140,6 +141,27 @@ class NodeRunnerTest {
 
     assertThat(runner.state().value()).isEqualTo(value(40_000));
     assertThat(appliedIncrements()).isEqualTo(40_000);
+  }
+
+  @Test
+  void aCallerInHasteIsAnsweredEveryTimeThoughOneStepCountsMany() {
+    var runner = start(CounterRule.PN);
+    var answers = new ArrayList<CompletableFuture<Outcome>>();
+
+    await()
+        .atMost(GENEROUS)
+        .pollInSameThread()
+        .until(
+            () -> {
+              watch.facts.clear();
+              IntStream.range(0, 1_000).forEach(_ -> answers.add(runner.operate(1, 0)));
+              answers.getLast().join();
+              return watch.facts.stream().filter(Fact.OperationsApplied.class::isInstance).count()
+                  < 500;
+            });
+
+    assertThat(answers).allMatch(answer -> answer.join() instanceof Outcome.Acknowledged);
+    assertThat(runner.state().value()).isEqualTo(value(answers.size()));
   }
 
   private long appliedIncrements() {
