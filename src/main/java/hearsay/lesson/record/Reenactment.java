@@ -15,11 +15,9 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Verdict;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /// Has what was done to a recorded cluster, simulated or not, done to real nodes on real sockets,
@@ -29,13 +27,20 @@ public final class Reenactment {
   /// by then.
   private static final long MAX_GAP_NANOS = 400_000_000L;
 
+  /// With longer hops a cluster's time runs slower than real time, for people to watch.
+  private static final long MAX_HOP_NANOS = 40_000_000L;
+
   /// What real nodes get to agree, after all is done.
-  private static final long SETTLE_NANOS = 3_000_000_000L;
+  private static final long SETTLE_NANOS = 5_000_000_000L;
 
   private static final long LOOK_MILLIS = 20;
 
   private final ClusterStarted start;
+  private final ClusterSnapshot beginning;
+
+  /// All that came after the beginning.
   private final List<JournalEntry> entries;
+
   private final ClusterSnapshot end;
 
   /// What came of it.
@@ -44,37 +49,51 @@ public final class Reenactment {
   /// @param differences of their ends from the recorded ones, in lines for people; empty if none
   public record Outcome(Journal journal, List<String> differences) {}
 
-  /// There from the beginning.
-  private final Set<String> nodes = new HashSet<>();
-
-  private Reenactment(ClusterStarted start, List<JournalEntry> entries, ClusterSnapshot end) {
+  private Reenactment(ClusterStarted start, Journal journal, List<JournalEntry> entries) {
+    int begun = begun(entries);
     this.start = start;
-    this.entries = entries;
-    this.end = end;
-    for (var entry : entries) {
-      if (entry.atNanos() > entries.getFirst().atNanos()) {
-        break;
-      }
-      if (entry.event() instanceof JournalEvent.NodeStarted started) {
-        nodes.add(started.node());
-      }
-    }
+    this.beginning = journal.snapshotAt(begun);
+    this.entries = entries.subList(begun, entries.size());
+    this.end = journal.snapshotAt(entries.size());
   }
 
-  /// @throws IOException if nobody knows how the cluster began; the message says so
+  /// The position at which the first nodes are there, and linked. Real ones are told of before
+  /// their links; simulated ones after them, but at the very first moment.
+  private static int begun(List<JournalEntry> entries) {
+    int begun = 0;
+    boolean isLinked = false;
+    for (int i = 0; i < entries.size(); i++) {
+      var entry = entries.get(i);
+      if (isLinked && entry.atNanos() > entries.getFirst().atNanos()) {
+        break;
+      }
+      boolean isLinking = entry.event() instanceof JournalEvent.TopologyChanged;
+      if (isLinking || entry.event() instanceof JournalEvent.NodeStarted) {
+        begun = i + 1;
+      }
+      isLinked |= isLinking;
+    }
+    return begun;
+  }
+
+  /// @throws IOException if nobody knows how the cluster began, or with whom; the message says so
   public static Reenactment of(Journal journal) throws IOException {
     var entries = LessonRecorder.entries(journal);
     if (entries.isEmpty() || !(entries.getFirst().event() instanceof ClusterStarted start)) {
       throw new IOException("how the recorded cluster began is forgotten");
     }
-    return new Reenactment(start, entries, journal.latest());
+    var reenactment = new Reenactment(start, journal, entries);
+    if (reenactment.beginning.running().isEmpty()) {
+      throw new IOException("the recorded cluster began without a node of ours");
+    }
+    return reenactment;
   }
 
   /// Of a cluster that begins as the recorded one did.
   private ClusterSettings settings() {
     var settings =
         new ClusterSettings(
-                nodes.size(),
+                beginning.running().size(),
                 start.rule(),
                 Topology.parse(start.topology()),
                 start.hopNanos(),
@@ -89,39 +108,55 @@ public final class Reenactment {
   /// @throws IOException if no ports or no logs can be had; the message says which
   /// @throws InterruptedException if the thread is told to stop
   public Outcome play() throws IOException, InterruptedException {
-    try (var cluster = Cluster.start(settings())) {
+    try (var cluster = begin()) {
       perform(cluster);
       var differences = compare(cluster);
       return new Outcome(cluster.journal().recordedUntil(cluster.journal().end()), differences);
     }
   }
 
+  /// Nodes begin with a past in a fork, from their logs, and in some simulations.
+  private Cluster begin() throws IOException {
+    boolean isBlank =
+        beginning.running().stream().allMatch(node -> node.state().version().signum() == 0);
+    return isBlank ? Cluster.start(settings()) : Cluster.fork(beginning, settings());
+  }
+
   private void perform(Cluster cluster) throws IOException, InterruptedException {
     var faults = new LinkedHashMap<Link, LinkFaults>();
-    long lastNanos = entries.getFirst().atNanos();
+    long lastNanos = beginning.atNanos();
+    double hopNanos = beginning.hopNanos() * beginning.clockRate();
+    var topology = start.topology();
     cluster.time().pause();
+    cluster.time().setHopNanos(Math.min(start.hopNanos(), MAX_HOP_NANOS));
     for (var entry : entries) {
-      if (entry.event() instanceof JournalEvent.LinkFaultsChanged(var link, var wrong)) {
+      var event = entry.event();
+      if (event instanceof JournalEvent.LinkFaultsChanged(var link, var wrong)) {
         faults.put(link, wrong);
-      } else if (isDeed(entry)) {
+      } else if (event instanceof JournalEvent.PaceChanged(long hop, double rate)) {
+        hopNanos = hop * rate;
+      } else if (isDeed(event, topology)) {
         change(cluster, faults);
-        pass(cluster, entry.atNanos() - lastNanos);
+        pass(cluster, entry.atNanos() - lastNanos, hopNanos);
         lastNanos = entry.atNanos();
-        perform(cluster, entry.event());
+        perform(cluster, event);
+        topology = event instanceof JournalEvent.TopologyChanged next ? next.topology() : topology;
       }
     }
     change(cluster, faults);
     cluster.time().resume();
   }
 
-  private boolean isDeed(JournalEntry entry) {
-    return switch (entry.event()) {
+  /// @param topology the present one: links also change when a node comes or goes
+  private static boolean isDeed(JournalEvent event, String topology) {
+    return switch (event) {
       case JournalEvent.OperationClicked _,
           JournalEvent.NodeCrashed _,
-          JournalEvent.NodeRemoved _ ->
+          JournalEvent.NodeRemoved _,
+          JournalEvent.AmnesiaChanged _ ->
           true;
-      case JournalEvent.NodeStarted started ->
-          !started.isForeign() && entry.atNanos() > entries.getFirst().atNanos();
+      case JournalEvent.NodeStarted started -> !started.isForeign();
+      case JournalEvent.TopologyChanged changed -> !changed.topology().equals(topology);
       default -> false;
     };
   }
@@ -136,21 +171,26 @@ public final class Reenactment {
   }
 
   /// What was done before any frame could arrive is done so again: meanwhile all frames wait.
-  private void pass(Cluster cluster, long nanos) throws InterruptedException {
-    if (nanos > start.hopNanos()) {
+  ///
+  /// @param hopNanos of the recording, in its cluster time as `nanos` are
+  private static void pass(Cluster cluster, long nanos, double hopNanos)
+      throws InterruptedException {
+    if (nanos > hopNanos) {
       cluster.time().resume();
       TimeUnit.NANOSECONDS.sleep(Math.min(nanos, MAX_GAP_NANOS));
       cluster.time().pause();
     }
   }
 
-  private void perform(Cluster cluster, JournalEvent event) throws IOException {
+  private static void perform(Cluster cluster, JournalEvent event) throws IOException {
     switch (event) {
       case JournalEvent.OperationClicked(var node, int amount, _) -> {
         if (cluster.isRunning(node)) {
           cluster.operate(node, amount).join();
         }
       }
+      case JournalEvent.AmnesiaChanged(boolean isOn) -> cluster.setAmnesia(isOn);
+      case JournalEvent.TopologyChanged(var words, _) -> cluster.setTopology(Topology.parse(words));
       case JournalEvent.NodeCrashed(var node) -> cluster.crash(node);
       case JournalEvent.NodeRemoved(var node) -> cluster.removeNode(node);
       case JournalEvent.NodeStarted started -> {

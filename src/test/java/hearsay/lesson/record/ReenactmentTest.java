@@ -1,0 +1,97 @@
+package hearsay.lesson.record;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import hearsay.cluster.Cluster;
+import hearsay.cluster.ClusterSettings;
+import hearsay.crdt.CounterRule;
+import hearsay.journal.Journal;
+import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Verdict;
+import hearsay.simulation.Schedule;
+import hearsay.simulation.Simulation;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ReenactmentTest {
+  private static final Duration GENEROUS = Duration.ofSeconds(60);
+
+  private static Cluster start(long hopNanos) throws IOException {
+    return Cluster.start(new ClusterSettings(3, CounterRule.PN, Topology.MESH, hopNanos, 1));
+  }
+
+  private static Journal agreed(Cluster cluster) {
+    await()
+        .atMost(GENEROUS)
+        .until(() -> Verdict.of(cluster.journal().latest()) instanceof Verdict.Converged);
+    return cluster.journal().recordedUntil(cluster.journal().end());
+  }
+
+  private static ClusterSnapshot sameEnd(Journal recording) throws Exception {
+    var outcome = Reenactment.of(recording).play();
+    assertThat(outcome.differences()).isEmpty();
+    return outcome.journal().latest();
+  }
+
+  private static List<Long> values(ClusterSnapshot end) {
+    return end.running().stream().map(node -> node.state().value().longValueExact()).toList();
+  }
+
+  @Test
+  void whatWasDoneToRealNodesEndsTheSameWayAgain() throws Exception {
+    try (var cluster = start(0)) {
+      cluster.operate("n1", 2).join();
+      cluster.setTopology(Topology.RING);
+      cluster.operate(cluster.addNode(), 3).join();
+
+      var end = sameEnd(agreed(cluster));
+
+      assertThat(values(end)).containsExactly(5L, 5L, 5L, 5L);
+      assertThat(end.links().keySet()).isEqualTo(cluster.links());
+    }
+  }
+
+  @Test
+  void aLectureIsDoneAgainWithoutItsSlowness() throws Exception {
+    try (var cluster = start(5_000_000_000L)) {
+      cluster.operate("n1", 1).join();
+      cluster.time().setHopNanos(0);
+
+      var end = sameEnd(agreed(cluster));
+
+      assertThat(end.clockRate()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void aForkBeginsAgainWithWhatItsNodesHeld() throws Exception {
+    try (var first = start(0)) {
+      first.operate("n1", 7).join();
+      agreed(first);
+      first.steps().partition(List.of(Set.of("n1"), Set.of("n2", "n3")), "apart");
+      try (var fork = Cluster.fork(first.journal().latest(), first.settings())) {
+        fork.operate("n1", 1).join();
+
+        var end = sameEnd(fork.journal().recordedUntil(fork.journal().end()));
+
+        assertThat(values(end)).containsExactly(8L, 7L, 7L);
+      }
+    }
+  }
+
+  @Test
+  void simulatedNodesThatBeganWithAPastBeginWithItOnRealSocketsToo() throws Exception {
+    var drawn = Schedule.draw(14);
+    assertThat(drawn.settings().ancestors()).isPositive();
+    var entries = Simulation.record(new Schedule(drawn.settings(), List.of())).entries();
+
+    var end = sameEnd(Journal.recorded(ClusterSnapshot.EMPTY, entries));
+
+    assertThat(values(end)).isNotEmpty().doesNotContain(0L);
+  }
+}
