@@ -22,8 +22,10 @@ final class ColdStart implements Benchmark {
 
   private List<Figure> fresh(Journalling journal, Effort effort)
       throws IOException, InterruptedException {
-    var run =
-        ProbeRun.of(new ColdStartProbe(journal).name(), effort, ProbeRun.withLibraries(LIBRARIES));
+    // Wherever the program runs several nodes in one process, it has the window's options.
+    var options = new ArrayList<>(ProbeRun.withLibraries(LIBRARIES));
+    options.add(ProbeRun.AS_THE_WINDOW);
+    var run = ProbeRun.of(new ColdStartProbe(journal).name(), effort, options);
     var nodes = effort.nodes() + " nodes ";
     return List.of(
         Figure.of(
