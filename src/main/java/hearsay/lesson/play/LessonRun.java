@@ -46,8 +46,9 @@ public final class LessonRun {
   /// For what the cluster did by itself; commands take as long at any pace.
   private long waitedNanos;
 
-  /// When anything was under way for the last time.
-  private long unsettledNanos = System.nanoTime();
+  /// For so long nothing was seen under way. Counted by looks, not by the clock: a thread that was
+  /// kept waiting has seen nothing, and what it saw last may be from before its own command.
+  private long stillNanos;
 
   private LessonRun(Lesson lesson, long hopNanos, ClusterStage stage) {
     this.lesson = lesson;
@@ -119,17 +120,24 @@ public final class LessonRun {
     var learntNanos = System.nanoTime();
     var end = learntNanos + Page.LONGEST_WAIT.toNanos();
     var known = known();
-    while (!(stage.isIdle() && SETTLED.holds(player.moments())) && System.nanoTime() < end) {
+    while (!isSettled() && System.nanoTime() < end) {
       if (System.nanoTime() - learntNanos > STANDSTILL_NANOS && isEachClaimHeld()) {
         return;
       }
       LockSupport.parkNanos(PULSE_NANOS);
-      player.pulse(System.nanoTime());
       if (!known().equals(known)) {
         known = known();
         learntNanos = System.nanoTime();
       }
     }
+  }
+
+  /// Looks at the cluster, but asks first whether commands are done: else the last one may end in
+  /// between, unseen.
+  private boolean isSettled() {
+    var isIdle = stage.isIdle();
+    player.pulse(System.nanoTime());
+    return isIdle && SETTLED.holds(player.moments());
   }
 
   /// What each running node holds.
@@ -155,7 +163,11 @@ public final class LessonRun {
 
   private void goOn() {
     var visit = player.progress().visits().getLast();
-    switch (player.progress().phase()) {
+    var phase = player.progress().phase();
+    if (phase != Phase.TURN && !phase.isWaiting()) {
+      stillNanos = 0;
+    }
+    switch (phase) {
       case READY -> {
         if (lesson.pages().get(pageNumber() - 1).task() instanceof Task.Turn && !visit.isShown()) {
           note("the goal held before anything was done for it");
@@ -180,7 +192,7 @@ public final class LessonRun {
 
   private void await() {
     var begin = System.nanoTime();
-    if (isHopeless(begin)) {
+    if (isHopeless()) {
       note(player.missing());
       player.skip();
     } else {
@@ -191,14 +203,13 @@ public final class LessonRun {
   }
 
   /// Whether nothing is under way that could still bring what is waited for. In a pause nothing is.
-  private boolean isHopeless(long nanos) {
+  private boolean isHopeless() {
     var moments = player.moments();
-    if (!stage.isIdle() || !moments.now().isPaused() && !SETTLED.holds(moments)) {
-      unsettledNanos = nanos;
-    }
+    var isStill = stage.isIdle() && (moments.now().isPaused() || SETTLED.holds(moments));
+    stillNanos = isStill ? stillNanos + PULSE_NANOS : 0;
     var isVisitorComing = lesson.hasVisitors() && stage.trouble().isEmpty();
     return player.progress().isOverdue()
-        || nanos - unsettledNanos > (isVisitorComing ? VISIT_NANOS : STANDSTILL_NANOS);
+        || stillNanos > (isVisitorComing ? VISIT_NANOS : STANDSTILL_NANOS);
   }
 
   /// Of the furthest page, from 1.
