@@ -3,9 +3,11 @@ package hearsay.lesson.record;
 import hearsay.file.WholeFile;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.ClusterStarted;
 import hearsay.journal.event.JournalEvent.Forked;
 import hearsay.journal.file.Session;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.lesson.Command;
 import hearsay.lesson.file.LessonCheck;
 import hearsay.lesson.file.LessonFile;
@@ -46,10 +48,16 @@ public final class LessonRecorder {
     if (entries.isEmpty() || !(entries.getFirst().event() instanceof ClusterStarted start)) {
       throw new IOException("how the cluster began is forgotten: start over, and do it again");
     }
-    if (entries.stream().anyMatch(entry -> entry.event() instanceof Forked)) {
+    int begun = begun(entries);
+    if (entries.stream().anyMatch(entry -> entry.event() instanceof Forked)
+        || !isBlank(journal.snapshotAt(begun))) {
       throw new IOException("it goes on from another cluster's past: start over, and do it again");
     }
+    if (start.mistake() != null) {
+      throw new IOException("its nodes break a law on purpose, which those of a lesson can't");
+    }
     var acts = ActReader.read(entries);
+    acts.removeIf(act -> act.begin() < begun);
     if (acts.isEmpty()) {
       throw new IOException("nothing was done yet: click, cut or crash something first");
     }
@@ -60,6 +68,30 @@ public final class LessonRecorder {
     }
     return Language.inEnglish( // as all that it says
         () -> LessonText.of(id, start, RecordedPage.of(acts, session.bookmarks(), journal, end)));
+  }
+
+  /// The position at which the first nodes are there, and linked. Real ones are told of before
+  /// their links; simulated ones after them, but at the very first moment.
+  static int begun(List<JournalEntry> entries) {
+    int begun = 0;
+    boolean isLinked = false;
+    for (int i = 0; i < entries.size(); i++) {
+      var entry = entries.get(i);
+      if (isLinked && entry.atNanos() > entries.getFirst().atNanos()) {
+        break;
+      }
+      boolean isLinking = entry.event() instanceof JournalEvent.TopologyChanged;
+      if (isLinking || entry.event() instanceof JournalEvent.NodeStarted) {
+        begun = i + 1;
+      }
+      isLinked |= isLinking;
+    }
+    return begun;
+  }
+
+  /// Whether no node knows of any operation.
+  static boolean isBlank(ClusterSnapshot cluster) {
+    return cluster.running().stream().allMatch(node -> node.state().version().signum() == 0);
   }
 
   /// All so far.

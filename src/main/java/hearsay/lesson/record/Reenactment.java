@@ -50,30 +50,11 @@ public final class Reenactment {
   public record Outcome(Journal journal, List<String> differences) {}
 
   private Reenactment(ClusterStarted start, Journal journal, List<JournalEntry> entries) {
-    int begun = begun(entries);
+    int begun = LessonRecorder.begun(entries);
     this.start = start;
     this.beginning = journal.snapshotAt(begun);
     this.entries = entries.subList(begun, entries.size());
     this.end = journal.snapshotAt(entries.size());
-  }
-
-  /// The position at which the first nodes are there, and linked. Real ones are told of before
-  /// their links; simulated ones after them, but at the very first moment.
-  private static int begun(List<JournalEntry> entries) {
-    int begun = 0;
-    boolean isLinked = false;
-    for (int i = 0; i < entries.size(); i++) {
-      var entry = entries.get(i);
-      if (isLinked && entry.atNanos() > entries.getFirst().atNanos()) {
-        break;
-      }
-      boolean isLinking = entry.event() instanceof JournalEvent.TopologyChanged;
-      if (isLinking || entry.event() instanceof JournalEvent.NodeStarted) {
-        begun = i + 1;
-      }
-      isLinked |= isLinking;
-    }
-    return begun;
   }
 
   /// @throws IOException if nobody knows how the cluster began, or with whom; the message says so
@@ -117,9 +98,9 @@ public final class Reenactment {
 
   /// Nodes begin with a past in a fork, from their logs, and in some simulations.
   private Cluster begin() throws IOException {
-    boolean isBlank =
-        beginning.running().stream().allMatch(node -> node.state().version().signum() == 0);
-    return isBlank ? Cluster.start(settings()) : Cluster.fork(beginning, settings());
+    return LessonRecorder.isBlank(beginning)
+        ? Cluster.start(settings())
+        : Cluster.fork(beginning, settings());
   }
 
   private void perform(Cluster cluster) throws IOException, InterruptedException {

@@ -4,17 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.crdt.CounterRule;
+import hearsay.journal.Journal;
 import hearsay.journal.event.Topology;
 import hearsay.journal.file.Session;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.lesson.Command;
 import hearsay.lesson.Lesson;
 import hearsay.lesson.Page.Task;
 import hearsay.lesson.file.LessonFile;
+import hearsay.node.Mistake;
+import hearsay.simulation.Counterexample;
+import hearsay.simulation.Deed;
+import hearsay.simulation.Schedule;
+import hearsay.simulation.Simulation;
+import hearsay.simulation.SimulationSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -146,5 +155,31 @@ class LessonRecorderTest {
           });
     }
     return acts;
+  }
+
+  private static Session simulated(SimulationSettings settings) {
+    var click = new Schedule.Planned(1_000_000_000L, new Deed.Operate("n2", 1, 0));
+    var entries = Simulation.demonstrate(new Schedule(settings, List.of(click)));
+    return new Session(Journal.recorded(ClusterSnapshot.EMPTY, entries), List.of(), Map.of(), 0);
+  }
+
+  @Test
+  void aSimulationBecomesALessonWithTheNodesThatItBeganWith(@TempDir Path folder)
+      throws IOException {
+    var file = folder.resolve("mine.yaml");
+
+    var problems =
+        LessonRecorder.record(simulated(SimulationSettings.of(3, CounterRule.PN, false, 1)), file);
+
+    assertThat(problems).isEmpty();
+    assertThat(file).content().contains("nodes: 3").doesNotContain("join");
+  }
+
+  @Test
+  void nodesThatBreakALawMakeNoLessonThatClaimsTheyKeptIt() {
+    var session = simulated(Counterexample.find(Mistake.SUMS).orElseThrow().schedule().settings());
+
+    assertThatThrownBy(() -> LessonRecorder.text(session, "mine"))
+        .hasMessageContaining("break a law on purpose");
   }
 }
