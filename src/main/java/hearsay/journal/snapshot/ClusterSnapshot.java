@@ -219,10 +219,10 @@ public record ClusterSnapshot(
   }
 
   /// What this node's state holds and no other running node's does: what removing or crashing it
-  /// would lose.
+  /// would lose. Nothing if it is down and has no log.
   public Tally heldOnlyBy(String name) {
     var node = nodes.get(name);
-    if (node == null) {
+    if (node == null || (node.isDown() && !logged().contains(node))) {
       return Tally.ZERO;
     }
     var others =

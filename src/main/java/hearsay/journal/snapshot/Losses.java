@@ -5,7 +5,9 @@ import hearsay.journal.event.Lineages;
 import hearsay.journal.event.OperationSet;
 import hearsay.protocol.Message;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Equal states can have different lineages: two nodes that count +1 at once both get version 1,
 /// counter 1. Nothing in them tells one from the other, and only one of the two operations counts.
-/// So once all running nodes hold the same state, it holds one lineage, the one with the operation
-/// that was acknowledged first; the others' are lost.
+/// So once all running nodes hold the same state, it holds one lineage: the one that most of them
+/// adopted, or of equals the one with the operation that was acknowledged first. The others' are
+/// lost.
 public final class Losses {
   private Losses() {}
 
@@ -53,15 +56,16 @@ public final class Losses {
       return lineages;
     }
     var state = running.getFirst().state();
-    var first = lineages.heldBy(running.getFirst().name());
-    for (var node : running) {
-      if (!node.state().equals(state)) {
-        return lineages;
-      }
-      var held = lineages.heldBy(node.name());
-      first = held.precedes(first) ? held : first;
+    if (!running.stream().allMatch(node -> node.state().equals(state))) {
+      return lineages;
     }
-    return lineages.agreed(running.stream().map(NodeSnapshot::name).toList(), first);
+    var holders = new LinkedHashMap<OperationSet, Integer>();
+    running.forEach(node -> holders.merge(lineages.heldBy(node.name()), 1, Integer::sum));
+    int most = Collections.max(holders.values());
+    holders.values().removeIf(count -> count < most);
+    var winner =
+        holders.keySet().stream().reduce((one, other) -> other.precedes(one) ? other : one);
+    return lineages.agreed(running.stream().map(NodeSnapshot::name).toList(), winner.orElseThrow());
   }
 
   private static OperationSet carried(

@@ -70,14 +70,33 @@ class PartZeroVerdictTest {
   }
 
   @Test
-  void ofTwoConcurrentIncrementsWithTheSameOutcomeTheLaterIsLost() {
+  void ofTwoConcurrentIncrementsWithTheSameOutcomeTheOneThatFewerAdoptedIsLost() {
     var story = part0("n1", "n2", "n3").click("n1", 1).click("n2", 1).tell("n2", "n3");
+
+    assertThat(story.verdict())
+        .isEqualTo(new Verdict.AgreeButWrong(number(1), number(2), Map.of("n1", ONE_UP)));
+  }
+
+  @Test
+  void whatALogHoldsIsNamedBesideWhatIsLost() {
+    var story = Story.logged(CounterRule.PART0, "n1", "n2").click("n1", 1).click("n2", 1);
+
+    story.click("n1", 1).crash("n1");
+
+    assertThat(story.verdict())
+        .isEqualTo(new Verdict.HeldOnlyByCrashed(Map.of("n1", ONE_UP), Map.of("n2", ONE_UP)));
+  }
+
+  @Test
+  void ofTwoConcurrentIncrementsThatAsManyHoldTheLaterIsLost() {
+    var story = part0("n1", "n2", "n3", "n4").click("n1", 1).click("n2", 1);
+    story.tell("n2", "n3").tell("n1", "n4");
 
     assertThat(story.verdict())
         .isEqualTo(new Verdict.AgreeButWrong(number(1), number(2), Map.of("n2", ONE_UP)));
     assertThat(story.node("n2").lost()).isEqualTo(ONE_UP);
 
-    story.click("n2", 1).tell("n2", "n1").tell("n2", "n3");
+    story.click("n2", 1).tell("n2", "n1").tell("n2", "n3").tell("n2", "n4");
 
     assertThat(story.verdict())
         .as("the badge stays where it is")

@@ -145,4 +145,14 @@ class RecoveryTest {
         .isEqualTo("Lost to amnesia: n2: +5; lost with a crash: n3: +1");
     assertThat(actor(story, "n2").name()).isEqualTo("n2");
   }
+
+  @ParameterizedTest
+  @EnumSource
+  void aCrashedNodeHoldsNothingAloneUnlessItHasALog(CounterRule rule) {
+    var logged = Story.logged(rule, "n1", "n2").click("n2", 3).crash("n2");
+    var forgetful = Story.of(rule, "n1", "n2").click("n2", 3).crash("n2");
+
+    assertThat(logged.snapshot().heldOnlyBy("n2")).isEqualTo(THREE_UP);
+    assertThat(forgetful.snapshot().heldOnlyBy("n2")).isEqualTo(Tally.ZERO);
+  }
 }
