@@ -174,20 +174,26 @@ final class CampaignOptions {
     words()
         .printf(
             Locale.ROOT,
-            "The smallest that was found: %d nodes (%s), %s, %s%n",
-            settings.nodes(),
+            "The smallest that was found: %s (%s), %s, %s%n",
+            settings.nodes() == 1 ? "1 node" : settings.nodes() + " nodes",
             settings.topology().words(),
             settings.rule() == CounterRule.PN ? "pn" : "part0",
             settings.isLogged() ? "with logs" : "without logs");
+    long lastNanos = 0;
     for (var planned : small.deeds()) {
-      words().printf(Locale.ROOT, "%8.3f s  %s%n", planned.atNanos() / 1e9, planned.deed().words());
+      lastNanos = planned.atNanos();
+      say(lastNanos, planned.deed().words());
     }
-    Simulation.run(small)
-        .violation()
-        .ifPresent(
-            found ->
-                words().printf(Locale.ROOT, "%8.3f s  %s%n", found.atNanos() / 1e9, found.words()));
+    var found = Simulation.run(small).violation().orElse(broken);
+    if (found.atNanos() > lastNanos) {
+      say(lastNanos, "as after each schedule, all is healed, and who is down starts again");
+    }
+    say(found.atNanos(), found.words());
     return small;
+  }
+
+  private void say(long atNanos, String what) {
+    words().printf(Locale.ROOT, "%8.3f s  %s%n", atNanos / 1e9, what);
   }
 
   /// The command that runs the schedule of a seed, with the other options that choose one.
@@ -210,7 +216,7 @@ final class CampaignOptions {
       var entries = isTold ? Simulation.demonstrate(schedule) : outcome.entries();
       var journal = Journal.recorded(ClusterSnapshot.EMPTY, entries);
       if (save != null || isOpened) {
-        var marks = outcome.violation().map(CampaignOptions::mark).stream().toList();
+        var marks = marks(outcome.violation(), journal.end());
         var session = new Session(journal, marks, Map.of(), System.currentTimeMillis());
         keep(session, schedule.settings().seed());
       }
@@ -230,10 +236,17 @@ final class CampaignOptions {
     return failure.isPresent() ? ExitCode.SOFTWARE : ExitCode.OK;
   }
 
-  private static Bookmark mark(Violation violation) {
-    var words = violation.law().words();
-    return new Bookmark(
-        violation.position(), words.substring(0, Math.min(words.length(), Bookmark.MAX_NAME)));
+  /// A recording opens at its end if that has a name.
+  private static List<Bookmark> marks(Optional<Violation> violation, long end) {
+    if (violation.isEmpty()) {
+      return List.of(new Bookmark(end, "All laws held"));
+    }
+    var words = "Broken: " + violation.get().law().words();
+    var name = words.substring(0, Math.min(words.length(), Bookmark.MAX_NAME));
+    var broken = new Bookmark(violation.get().position(), name);
+    return broken.position() < end
+        ? List.of(broken, new Bookmark(end, "What comes of it"))
+        : List.of(broken);
   }
 
   private void keep(Session session, long seed) throws IOException, InterruptedException {

@@ -3,6 +3,7 @@ package hearsay.simulation;
 import hearsay.fault.LinkFaults;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import java.util.Locale;
 import java.util.Set;
 
 /// What is done to a cluster from outside. One that makes no sense by the time it comes (a node
@@ -15,8 +16,8 @@ public sealed interface Deed {
           "%s counts +%d −%d".formatted(node, increments, decrements);
       case Sever(var link) -> link + " is cut";
       case Heal(var link) -> link + " is healed";
-      case Disturb(var link, var faults) -> "%s: %s".formatted(link, faults);
-      case DisturbAll(var faults) -> "all links: " + faults;
+      case Disturb(var link, var faults) -> "%s: %s".formatted(link, words(faults));
+      case DisturbAll(var faults) -> "all links: " + words(faults);
       case Split(var apart) ->
           String.join(", ", NodeNames.sorted(apart)) + " and the others can't hear each other";
       case HealAll _ -> "all links are healed";
@@ -31,6 +32,17 @@ public sealed interface Deed {
       case Replay(var node, var inTheNameOf) ->
           "a stranger repeats to %s what it has overheard, as %s".formatted(node, inTheNameOf);
     };
+  }
+
+  private static String words(LinkFaults faults) {
+    return String.format(
+        Locale.ROOT,
+        "%.0f to %.0f ms late; %.0f %% lost, %.0f %% twice, %.0f %% overtaken",
+        faults.latencyNanos() / 1e6,
+        (faults.latencyNanos() + faults.jitterNanos()) / 1e6,
+        100 * faults.loss(),
+        100 * faults.duplication(),
+        100 * faults.reordering());
   }
 
   /// Users count at a node.

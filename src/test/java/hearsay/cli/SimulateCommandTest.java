@@ -110,8 +110,21 @@ class SimulateCommandTest {
         .containsPattern("Again: hearsay simulate --seed [0-9]+ --mistake sums --open")
         .contains("The smallest that was found:");
     var session = SessionFile.read(file, part -> {});
-    assertThat(session.bookmarks()).hasSize(1);
+    assertThat(session.bookmarks().getFirst().name()).startsWith("Broken: ");
+    assertThat(session.bookmarks().getLast().position())
+        .as("where it opens")
+        .isEqualTo(session.journal().end());
     assertThat(Verdict.of(session.journal().latest())).isNotInstanceOf(Verdict.Converged.class);
+  }
+
+  @Test
+  void aShrunkRunIsToldInWordsWithTheHealingAtItsEnd() {
+    run("--seed 3 --nodes 5 --mistake sums");
+    run("--seed 1 --mistake addition");
+
+    assertThat(out.toString())
+        .contains("% lost", "all is healed, and who is down starts again")
+        .doesNotContain("LinkFaults[", "1 nodes");
   }
 
   @ParameterizedTest
