@@ -1,5 +1,6 @@
 package hearsay.lab;
 
+import hearsay.crdt.CounterRule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.MistakeWords;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -8,6 +9,8 @@ import hearsay.simulation.Counterexample;
 import hearsay.simulation.Simulation;
 import hearsay.text.Texts;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Shows what a law is good for that is broken on purpose: the least that must be done until it
 /// goes wrong, as a recording of simulated nodes, and offers to do the same to real ones.
@@ -19,7 +22,7 @@ public final class Demonstration {
   private final Captions captions;
 
   /// Of which the recording speaks that is being made, or shown.
-  private Mistake shown = Mistake.NONE;
+  private Supplier<String> shown = () -> "";
 
   Demonstration(Sessions sessions, Captions captions) {
     this.sessions = sessions;
@@ -41,22 +44,29 @@ public final class Demonstration {
 
   /// Finds the least that shows the mistake, and shows it; takes a few seconds.
   public void show(Mistake mistake) {
-    shown = mistake;
+    show(() -> MistakeWords.name(mistake), () -> Counterexample.find(mistake));
+  }
+
+  /// The same for the rule that loses operations by its nature.
+  public void showPart0() {
+    show(() -> ClusterChoice.name(CounterRule.PART0), Counterexample::ofPart0);
+  }
+
+  private void show(Supplier<String> name, Supplier<Optional<Counterexample>> search) {
+    shown = name;
     sessions.showEnd(
-        () -> title(mistake),
+        () -> title(name),
         TEXTS.say("simulation.search"),
-        progress -> record(mistake),
+        progress -> record(search.get()),
         TEXTS.say("simulation.failed"));
   }
 
-  private static String title(Mistake mistake) {
-    return TEXTS.say("simulation.title", MistakeWords.name(mistake));
+  private static String title(Supplier<String> name) {
+    return TEXTS.say("simulation.title", name.get());
   }
 
-  private static Journal record(Mistake mistake) throws IOException {
-    var found =
-        Counterexample.find(mistake)
-            .orElseThrow(() -> new IOException(TEXTS.say("simulation.reason")));
+  private static Journal record(Optional<Counterexample> least) throws IOException {
+    var found = least.orElseThrow(() -> new IOException(TEXTS.say("simulation.reason")));
     return Journal.recorded(ClusterSnapshot.EMPTY, Simulation.demonstrate(found.schedule()));
   }
 }

@@ -2,11 +2,14 @@ package hearsay.simulation;
 
 import hearsay.crdt.CounterRule;
 import hearsay.journal.event.MistakeWords;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Verdict;
 import hearsay.node.Mistake;
 import hearsay.text.Language;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /// The least that must be done to nodes that break a law on purpose, until it shows. Found by
 /// trying all there is, with few deeds before many, and on few nodes before more.
@@ -59,19 +62,27 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
 
   /// Empty if nothing so small shows it. Takes some seconds at most.
   public static Optional<Counterexample> find(Mistake mistake) {
+    return find(
+        nodes ->
+            SimulationSettings.of(nodes, CounterRule.PN, mistake == Mistake.HASTE, 1)
+                .with(mistake));
+  }
+
+  /// The least by which the Part 0 rule loses an operation; with logs, so that no crash does.
+  public static Optional<Counterexample> ofPart0() {
+    return find(nodes -> SimulationSettings.of(nodes, CounterRule.PART0, true, 1));
+  }
+
+  private static Optional<Counterexample> find(IntFunction<SimulationSettings> settings) {
     for (int count = 1; count <= MAX_STEPS; count++) {
       for (int nodes = 1; nodes <= MAX_NODES; nodes++) {
-        var found = search(settings(mistake, nodes), new ArrayList<>(), count);
+        var found = search(settings.apply(nodes), new ArrayList<>(), count);
         if (found.isPresent()) {
           return found;
         }
       }
     }
     return Optional.empty();
-  }
-
-  private static SimulationSettings settings(Mistake mistake, int nodes) {
-    return SimulationSettings.of(nodes, CounterRule.PN, mistake == Mistake.HASTE, 1).with(mistake);
   }
 
   private static Optional<Counterexample> search(
@@ -110,10 +121,19 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
       }
     }
     var schedule = new Schedule(settings, deeds);
-    return Simulation.run(schedule)
-        .violation()
+    return (settings.rule() == CounterRule.PN
+            ? Simulation.run(schedule).violation()
+            : loss(schedule))
         .map(
             violation ->
                 new Counterexample(steps.stream().map(Step::words).toList(), schedule, violation));
+  }
+
+  /// Part 0 promises no total, so that no simulation holds it to one: the verdict does.
+  private static Optional<Violation> loss(Schedule schedule) {
+    var end = ClusterSnapshot.EMPTY.with(Simulation.record(schedule).entries());
+    return Verdict.of(end) instanceof Verdict.AgreeButWrong wrong
+        ? Optional.of(new Violation(Law.TOTAL, wrong.words(), end.atNanos(), end.position()))
+        : Optional.empty();
   }
 }

@@ -33,4 +33,23 @@ class DemonstrationTest {
           .isEqualTo("Agree, but wrong: all say 1, 2 acknowledged");
     }
   }
+
+  @Test
+  void part0IsShownToLoseOneOfTwoClicksOnTwoNodes() throws IOException {
+    try (var lab = new PulsedLab()) {
+      lab.model().demonstration().showPart0();
+      lab.until(() -> lab.caption().action() instanceof Caption.DoAgain);
+
+      assertThat(lab.model().sessions().recordingProperty().get()).startsWith("Part 0");
+      assertThat(lab.now().nodes()).hasSize(2);
+      assertThat(Verdict.of(lab.now()).words())
+          .isEqualTo("Agree, but wrong: all say 1, 2 acknowledged");
+
+      lab.model().offers().act(lab.caption().action());
+      lab.until(
+          () -> lab.model().sessions().recordingProperty().get().startsWith("On real sockets"));
+
+      assertThat(lab.model().sessions().recordingProperty().get()).endsWith("the same end");
+    }
+  }
 }

@@ -60,6 +60,8 @@ record ClusterMenus(
     items.add(new SeparatorMenuItem());
     if (mistake != Mistake.NONE) {
       items.add(item(TEXTS.say("rule.show"), () -> demonstration.show(mistake)));
+    } else if (choice.ruleProperty().get() == CounterRule.PART0) {
+      items.add(item(TEXTS.say("rule.show"), demonstration::showPart0));
     }
     items.add(twins());
     return items;
