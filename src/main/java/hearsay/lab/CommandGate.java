@@ -26,10 +26,13 @@ public final class CommandGate {
   private final Set<Control> controls;
 
   private final ReadOnlyStringWrapper obstacle;
+  private final Runnable passed;
 
   /// For what no lesson locks: to pause, to step, to look.
-  CommandGate(RunningCluster running, Captions captions, Handover handover) {
-    this(running, captions, handover, Set.of(), new ReadOnlyStringWrapper(""));
+  ///
+  /// @param passed told of each command that is let through
+  CommandGate(RunningCluster running, Captions captions, Handover handover, Runnable passed) {
+    this(running, captions, handover, Set.of(), new ReadOnlyStringWrapper(""), passed);
   }
 
   private CommandGate(
@@ -37,12 +40,14 @@ public final class CommandGate {
       Captions captions,
       Handover handover,
       Set<Control> controls,
-      ReadOnlyStringWrapper obstacle) {
+      ReadOnlyStringWrapper obstacle,
+      Runnable passed) {
     this.running = running;
     this.captions = captions;
     this.handover = handover;
     this.controls = controls;
     this.obstacle = obstacle;
+    this.passed = passed;
   }
 
   /// Whether the engine that runs can do that.
@@ -54,7 +59,7 @@ public final class CommandGate {
   ///
   /// @param anyOf one of them is enough
   CommandGate of(Control... anyOf) {
-    return new CommandGate(running, captions, handover, Set.of(anyOf), obstacle);
+    return new CommandGate(running, captions, handover, Set.of(anyOf), obstacle, passed);
   }
 
   /// Why the lesson that is played keeps this shut, for people; empty if it does not.
@@ -76,7 +81,11 @@ public final class CommandGate {
   boolean isOpen() {
     var reason = obstacle.get().isEmpty() ? refusal() : obstacle.get();
     captions.say(reason);
-    return reason.isEmpty() && running.find().isPresent();
+    boolean isOpen = reason.isEmpty() && running.find().isPresent();
+    if (isOpen) {
+      passed.run();
+    }
+    return isOpen;
   }
 
   /// Has the running cluster do something, once all is done that was asked for before. A refusal

@@ -77,7 +77,8 @@ public final class LabViewModel implements AutoCloseable {
   LabViewModel(RunningCluster running, LabSettings settings) {
     this.running = running;
     timeline = new Timeline(running, captions);
-    gate = new CommandGate(running, captions, handover);
+    // Who goes on with the cluster has said no to whatever would end it.
+    gate = new CommandGate(running, captions, handover, () -> choice().keep());
     insight = new Insight(timeline::journal);
     story = new StoryLine(timeline::journal);
     appearance = new Appearance(settings);

@@ -202,6 +202,7 @@ public final class Sessions {
 
   /// Back to the running cluster; if none runs, one is started.
   public void close() {
+    choice.keep();
     forgetRecording();
     timeline.closeRecording();
     if (!timeline.isLive()) {

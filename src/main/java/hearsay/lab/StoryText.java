@@ -5,6 +5,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.trace.Rumour;
 import hearsay.journal.trace.Spread;
+import hearsay.node.Mistake;
 import hearsay.text.Texts;
 import java.math.BigInteger;
 import java.util.Collection;
@@ -48,7 +49,9 @@ public record StoryText(String words, String more) {
       return new StoryText(TEXTS.say("story.lost", who, NodeNames.sentence(lost), lost.size()), "");
     }
     var all = present(now);
-    return news.stream().allMatch(spread -> spread.heard().keySet().containsAll(all))
+    // Where a law is broken, to have heard of an operation is not to count it, or not once.
+    return now.environment().mistake() == Mistake.NONE
+            && news.stream().allMatch(spread -> spread.heard().keySet().containsAll(all))
         ? new StoryText(TEXTS.say("story.count", who, news.size()), sum(news))
         : new StoryText(
             TEXTS.say("story.concurrent", who), TEXTS.say("story.concurrent.more", news.size()));

@@ -170,6 +170,9 @@ public final class Timeline {
   /// Shows the moment just before the entry at this position; one beyond what is kept: the nearest.
   public void seek(long to) {
     var source = journal();
+    if (live.get()) {
+      captions.clear(); // it tells of now
+    }
     playing.set(false);
     live.set(false);
     position.set(Math.clamp(to, source.begin(), source.end()));

@@ -365,4 +365,28 @@ class TimelineTest {
   private ShownMoment last() {
     return shown.getLast();
   }
+
+  @Test
+  void whatIsSaidOfNowIsNotSaidOverThePast() {
+    lab.model().captions().say("n1 crashed");
+
+    timeline.seek(5);
+
+    assertThat(lab.caption()).isEqualTo(Caption.NONE);
+  }
+
+  @Test
+  void aQuestionIsAnsweredWithNoByWhoGoesOnOrClosesWhatItIsAbout() {
+    var question = lab.model().choice().questionProperty();
+    lab.model().choice().askFor(CounterRule.PART0);
+    assertThat(question.get()).isNotEmpty();
+
+    lab.model().operations().arm("n2", 1);
+    assertThat(question.get()).isEmpty();
+
+    timeline.open(forgetful(), List.of());
+    lab.model().choice().askForFork(lab.now(), "0:42");
+    lab.model().sessions().close();
+    assertThat(question.get()).isEmpty();
+  }
 }

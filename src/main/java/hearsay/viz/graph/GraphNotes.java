@@ -82,7 +82,8 @@ final class GraphNotes extends Pane {
   /// Says how many links are drawn where that is not all.
   void count(LinkFrame links) {
     if (links.isThinned()) {
-      var drawn = TEXTS.say("links.drawn", links.lines().size(), links.count());
+      long inUse = links.lines().stream().filter(line -> !line.isSevered()).count();
+      var drawn = TEXTS.say("links.drawn", inUse, links.count());
       thinned.setText(hasRoomForHint ? drawn : hint.getText() + " · " + drawn);
     }
   }

@@ -88,7 +88,9 @@ final class FileMenu {
     }
     if (!sessions.recordingProperty().get().isEmpty()) {
       items.add(new SeparatorMenuItem());
-      items.add(item(TEXTS.say("file.again"), sessions::doAgain));
+      if (!timeline.journal().latest().isTraced()) {
+        items.add(item(TEXTS.say("file.again"), sessions::doAgain));
+      }
       items.add(item(TEXTS.say("file.close"), sessions::close));
     }
     return items;

@@ -2,10 +2,12 @@ package hearsay.viz.shell;
 
 import hearsay.viz.control.Presence;
 import java.util.stream.Stream;
+import javafx.event.Event;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.MenuButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
@@ -30,6 +32,7 @@ final class FocusHome {
     // A filter: controls keep to themselves what the mouse does on them.
     scene.addEventFilter(MouseEvent.MOUSE_CLICKED, home::clicked);
     scene.addEventFilter(KeyEvent.KEY_PRESSED, home::pressed);
+    scene.addEventFilter(MenuButton.ON_HIDDEN, home::closed);
   }
 
   /// Nobody asked for it at the start, or if the one that had the focus can't have it any more.
@@ -47,6 +50,16 @@ final class FocusHome {
         && click.getTarget() instanceof Node target
         && isWithin(target, button)
         && !isWithin(button, graph)) {
+      graph.requestFocus();
+    }
+  }
+
+  /// A menu that the mouse opened, whether something was chosen in it or not.
+  private void closed(Event hidden) {
+    if (scene.getFocusOwner() instanceof MenuButton menu
+        && menu.equals(hidden.getTarget())
+        && !menu.isFocusVisible()
+        && !isOfLesson(menu)) {
       graph.requestFocus();
     }
   }

@@ -14,6 +14,7 @@ import hearsay.viz.timeline.ScrubberPainter.Colors;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javafx.collections.ListChangeListener;
 import javafx.scene.AccessibleRole;
 import javafx.scene.canvas.Canvas;
@@ -83,7 +84,7 @@ final class Scrubber extends Region {
     addEventHandler(MouseEvent.MOUSE_MOVED, this::hover);
     addEventHandler(MouseEvent.MOUSE_EXITED, event -> hint.setVisible(false));
     addEventHandler(KeyEvent.KEY_PRESSED, this::step);
-    setOnContextMenuRequested(event -> offer(event, deeds.apply(getScene().getWindow())));
+    setOnContextMenuRequested(event -> offer(event, () -> deeds.apply(getScene().getWindow())));
     focusedProperty().addListener(changed -> repaint());
     appearance.darkProperty().addListener(changed -> repaint());
     timeline.bookmarks().addListener((ListChangeListener<Bookmark>) changed -> repaint());
@@ -210,11 +211,11 @@ final class Scrubber extends Region {
   }
 
   /// The moment under the mouse is shown, so that one sees what the menu is about.
-  private void offer(ContextMenuEvent event, List<MenuItem> items) {
+  private void offer(ContextMenuEvent event, Supplier<List<MenuItem>> items) {
     if (!event.isKeyboardTrigger()) {
       seek(event.getX());
     }
-    menu.getItems().setAll(items);
+    menu.getItems().setAll(items.get());
     menu.getItems()
         .add(
             item(

@@ -16,6 +16,7 @@ import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -179,5 +180,36 @@ class ExploreTest {
         : discovery.contacts().values().stream()
             .filter(DiscoverySnapshot.Contact::isRegistered)
             .count();
+  }
+
+  @Test
+  void aMenuInWhichNothingNewIsChosenLeavesTheFocusToTheGraph() {
+    lab.choose("#rule", "PN-counter: nothing is lost");
+
+    lab.until(() -> lab.node("#graph").isFocused());
+  }
+
+  @Test
+  void theTimelinesMenuIsAboutTheMomentUnderTheMouse() {
+    lab.click("#plus-n1");
+    lab.untilWords("Converged on 1");
+    lab.until(() -> lab.isShown("#scrubber"));
+
+    lab.run(
+        () -> {
+          var scrubber = lab.node("#scrubber");
+          var at = scrubber.localToScene(20, 10);
+          scrubber.fireEvent(
+              new ContextMenuEvent(
+                  ContextMenuEvent.CONTEXT_MENU_REQUESTED,
+                  at.getX(),
+                  at.getY(),
+                  0,
+                  0,
+                  false,
+                  null));
+        });
+
+    lab.until(() -> LabOnScreen.item("Compare this moment with now").isPresent());
   }
 }

@@ -156,7 +156,8 @@ final class LabOnScreen implements BeforeEachCallback, AfterEachCallback {
     letGo();
   }
 
-  private static Optional<Node> item(String text) {
+  /// Of a menu that is open.
+  static Optional<Node> item(String text) {
     return Window.getWindows().stream()
         .filter(PopupWindow.class::isInstance)
         .flatMap(popup -> popup.getScene().getRoot().lookupAll(".menu-item .label").stream())
