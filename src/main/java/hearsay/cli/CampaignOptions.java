@@ -15,6 +15,7 @@ import hearsay.node.Mistake;
 import hearsay.simulation.Campaign;
 import hearsay.simulation.Corner;
 import hearsay.simulation.Counterexample;
+import hearsay.simulation.Law;
 import hearsay.simulation.Schedule;
 import hearsay.simulation.Shrinker;
 import hearsay.simulation.Simulation;
@@ -185,7 +186,7 @@ final class CampaignOptions {
       say(lastNanos, planned.deed().words());
     }
     var found = Simulation.run(small).violation().orElse(broken);
-    if (found.atNanos() > lastNanos) {
+    if (found.atNanos() > lastNanos || found.law() == Law.TOTAL) {
       say(lastNanos, "as after each schedule, all is healed, and who is down starts again");
     }
     say(found.atNanos(), found.words());

@@ -10,7 +10,7 @@ public enum Law {
   BOUNDS("a node knows no more peers than there are addresses"),
   RETURN("a node can be started again, whatever became of its log"),
   AGREEMENT("once all is healed, all nodes agree within the stated rounds"),
-  TOTAL("all acknowledged operations count, but for those that nobody left can know"),
+  TOTAL("all acknowledged operations count, unless nobody left can know them"),
   CONTRACT("the program breaks none of its own rules");
 
   private final String words;
