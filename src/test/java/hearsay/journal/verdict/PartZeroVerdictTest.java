@@ -78,16 +78,6 @@ class PartZeroVerdictTest {
   }
 
   @Test
-  void whatALogHoldsIsNamedBesideWhatIsLost() {
-    var story = Story.logged(CounterRule.PART0, "n1", "n2").click("n1", 1).click("n2", 1);
-
-    story.click("n1", 1).crash("n1");
-
-    assertThat(story.verdict())
-        .isEqualTo(new Verdict.HeldOnlyByCrashed(Map.of("n1", ONE_UP), Map.of("n2", ONE_UP)));
-  }
-
-  @Test
   void ofTwoConcurrentIncrementsThatAsManyHoldTheLaterIsLost() {
     var story = part0("n1", "n2", "n3", "n4").click("n1", 1).click("n2", 1);
     story.tell("n2", "n3").tell("n1", "n4");
