@@ -204,8 +204,8 @@ class ExploreTest {
                   ContextMenuEvent.CONTEXT_MENU_REQUESTED,
                   at.getX(),
                   at.getY(),
-                  0,
-                  0,
+                  300, // on the screen: the headless platform fails to paint a menu at its edge
+                  300,
                   false,
                   null));
         });
