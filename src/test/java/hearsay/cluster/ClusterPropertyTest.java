@@ -7,11 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.CounterState;
+import hearsay.crdt.Tally;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Verdict;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -124,6 +127,11 @@ class ClusterPropertyTest {
     eventually().untilAsserted(() -> assertThat(openFlights(cluster)).isEmpty());
   }
 
+  private static BigInteger sum(Map<String, Tally> operations) {
+    return BigInteger.valueOf(
+        operations.values().stream().mapToLong(its -> its.increments() - its.decrements()).sum());
+  }
+
   /// Judges the states anew, by hand: all equal and the sum right, all equal, or the same version
   /// with different counters.
   private static boolean isSettledAsStatesSay(Cluster cluster) {
@@ -145,8 +153,10 @@ class ClusterPropertyTest {
           versions.equals(List.of(version))
               && counters.size() == states.size()
               && counters.size() > 1;
-      case Verdict.HeldOnlyByCrashed held ->
-          states.size() == 1 && !now.down().isEmpty() && held.lost().isEmpty();
+      case Verdict.HeldOnlyByCrashed(var held, var lost) ->
+          states.size() == 1
+              && !now.down().isEmpty()
+              && said.add(sum(held)).add(sum(lost)).equals(acknowledged);
       case Verdict.Spreading _,
           Verdict.CutOff _,
           Verdict.AgreeWithForeign _,

@@ -54,24 +54,29 @@ public record Lineages(
           false);
 
   /// A node starts. Empty, it holds nothing and has heard of nothing; with a state from its log, it
-  /// holds what it held when it had that state.
+  /// holds what it held when it had that state, or counted on to it (see [#unseen]).
   public Lineages started(String node, VersionedCounter state) {
     var known = nodes.get(node);
     if (known == null || state.equals(VersionedCounter.ZERO)) {
       return withNode(node, NodeLineage.of(state, Lineage.EMPTY, OperationSet.EMPTY));
     }
-    return withNode(node, NodeLineage.of(state, known.upTo(state), known.heardOf()));
+    var unseen = unseen(node, state);
+    var last = unseen.equals(Tally.ZERO) ? state : known.countedOn(state).orElseThrow();
+    var back = withNode(node, NodeLineage.of(last, known.upTo(last), known.heardOf()));
+    return last.equals(state)
+        ? back
+        : back.operated(node, unseen.increments(), unseen.decrements(), state);
   }
 
   /// The operations that a node's log shows and the node had not reported: its disk was faster than
   /// its crash.
   public Tally unseen(String node, VersionedCounter state) {
-    var known = nodes.get(node);
-    if (known == null || !known.state().adopts(state)) {
+    var last = Optional.ofNullable(nodes.get(node)).flatMap(known -> known.countedOn(state));
+    if (last.isEmpty()) {
       return Tally.ZERO;
     }
-    long all = state.version().subtract(known.state().version()).longValueExact();
-    long up = state.counter() - known.state().counter();
+    long all = state.version().subtract(last.get().version()).longValueExact();
+    long up = state.counter() - last.get().counter();
     boolean isCounted = Math.abs(up) <= all && (all + up) % 2 == 0;
     return isCounted ? new Tally((all + up) / 2, (all - up) / 2) : Tally.ZERO;
   }

@@ -44,6 +44,22 @@ record NodeLineage(List<Moment> recent, OperationSet heardOf) {
     return Lineage.EMPTY;
   }
 
+  /// The state on which the node counted to get to one that it never reported: its present one,
+  /// or the one that it left for a peer's while the disk was writing. Empty if it has reported this
+  /// state, or if nothing that is remembered leads there.
+  Optional<VersionedCounter> countedOn(VersionedCounter unreported) {
+    if (state().adopts(unreported)) {
+      return Optional.of(state());
+    }
+    if (find(unreported).isPresent()) {
+      return Optional.empty();
+    }
+    return recent.stream()
+        .map(Moment::state)
+        .filter(earlier -> earlier.versionBits() == unreported.versionBits() - 1)
+        .findFirst();
+  }
+
   /// The lineage of the present state.
   Lineage lineage() {
     return recent.getLast().lineage();

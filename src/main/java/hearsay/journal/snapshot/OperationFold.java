@@ -70,14 +70,10 @@ final class OperationFold {
       case VersionedCounter state -> {
         var lineages = ledger.lineages();
         var unseen = lineages.unseen(event.node(), state);
-        ledger =
-            unseen.equals(Tally.ZERO)
-                ? ledger.withLineages(lineages.started(event.node(), state))
-                : ledger()
-                    .withLineages(
-                        lineages.operated(
-                            event.node(), unseen.increments(), unseen.decrements(), state))
-                    .acknowledging(event.actor(), unseen);
+        ledger = ledger().withLineages(lineages.started(event.node(), state));
+        if (!unseen.equals(Tally.ZERO)) {
+          ledger = ledger.acknowledging(event.actor(), unseen);
+        }
       }
     }
     ledger = ledger().withoutWaiting(event.node());

@@ -48,8 +48,8 @@ final class PartZeroVerdict {
     var said = top.iterator().next().value();
     var acknowledged = snapshot.operations().value();
     var held = heldByCrashed();
-    if (lineages.lost().isEmpty() && !held.isEmpty()) {
-      return new Verdict.HeldOnlyByCrashed(held);
+    if (!held.isEmpty()) {
+      return new Verdict.HeldOnlyByCrashed(held, lineages.lostByNode());
     }
     // The sum alone is right by chance at times; the lineages alone guess what a foreign node's
     // state holds.

@@ -77,6 +77,30 @@ class PartZeroVerdictTest {
         .isEqualTo(new Verdict.AgreeButWrong(number(1), number(2), Map.of("n1", ONE_UP)));
   }
 
+  /// n1 writes its +1 on top of v1, adopts n2's v2 meanwhile, and crashes before it writes again.
+  @Test
+  void aClickThatWasWrittenWhileAPeersStateCameCountsOnceTheLogBringsItBack() {
+    var story = Story.logged(CounterRule.PART0, "n1", "n2").click("n2", 1).tell("n2", "n1");
+    story.click("n2", -1).tell("n2", "n1").crash("n1").crash("n2");
+
+    story.recover("n1", new VersionedCounter(2, 2));
+
+    assertThat(story.snapshot().operations().value()).isEqualTo(number(1));
+    assertThat(story.snapshot().operations().lineages().heldBy("n1")).hasToString("{0, 2}");
+    assertThat(story.verdict())
+        .isEqualTo(new Verdict.HeldOnlyByCrashed(Map.of("n2", new Tally(0, 1))));
+  }
+
+  @Test
+  void whatALogHoldsIsNamedBesideWhatIsLost() {
+    var story = Story.logged(CounterRule.PART0, "n1", "n2").click("n1", 1).click("n2", 1);
+
+    story.click("n1", 1).crash("n1");
+
+    assertThat(story.verdict())
+        .isEqualTo(new Verdict.HeldOnlyByCrashed(Map.of("n1", ONE_UP), Map.of("n2", ONE_UP)));
+  }
+
   @Test
   void ofTwoConcurrentIncrementsThatAsManyHoldTheLaterIsLost() {
     var story = part0("n1", "n2", "n3", "n4").click("n1", 1).click("n2", 1);
