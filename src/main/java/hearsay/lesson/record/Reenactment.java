@@ -113,6 +113,12 @@ public final class Reenactment {
     for (var entry : entries) {
       var event = entry.event();
       if (event instanceof JournalEvent.LinkFaultsChanged(var link, var wrong)) {
+        // News that spread before a cut, or between two, must have its time to do so again.
+        if (entry.atNanos() - lastNanos > hopNanos) {
+          change(cluster, faults);
+          pass(cluster, entry.atNanos() - lastNanos, hopNanos);
+          lastNanos = entry.atNanos();
+        }
         faults.put(link, wrong);
       } else if (event instanceof JournalEvent.PaceChanged(long hop, double rate)) {
         hopNanos = hop * rate;

@@ -94,4 +94,20 @@ class ReenactmentTest {
 
     assertThat(values(end)).isNotEmpty().doesNotContain(0L);
   }
+
+  @Test
+  void newsThatSpreadBeforeACutDoesSoAgain() throws Exception {
+    try (var cluster = start(0)) {
+      cluster.operate("n1", 7).join();
+      agreed(cluster);
+      var heard = cluster.nowNanos();
+      await().atMost(GENEROUS).until(() -> cluster.nowNanos() > heard + 400_000_000L);
+      cluster.steps().partition(List.of(Set.of("n1"), Set.of("n2", "n3")), "apart");
+      cluster.operate("n1", 1).join();
+
+      var end = sameEnd(cluster.journal().recordedUntil(cluster.journal().end()));
+
+      assertThat(values(end)).containsExactly(8L, 7L, 7L);
+    }
+  }
 }
