@@ -224,7 +224,12 @@ public final class Cluster implements Engine {
   /// @throws IllegalStateException if the cluster is closed
   @Override
   public String addNode() throws IOException {
-    return commands.change(population::add);
+    return addNodes(1).getFirst();
+  }
+
+  @Override
+  public List<String> addNodes(int count) throws IOException {
+    return commands.change(() -> population.add(count));
   }
 
   /// Has a node come that is none of ours and counts by the Part 0 rule (see [Guest]), by the
@@ -242,7 +247,12 @@ public final class Cluster implements Engine {
   /// Stops a node for good.
   @Override
   public void removeNode(String node) {
-    commands.run(() -> population.remove(members.get(node)));
+    removeNodes(List.of(node));
+  }
+
+  @Override
+  public void removeNodes(List<String> nodes) {
+    commands.run(() -> population.remove(nodes.stream().map(members::get).toList()));
   }
 
   /// Closes all connections with a foreign node and forgets it. It may come again, if it is

@@ -5,6 +5,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.Link;
 import hearsay.runtime.Outcome;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -65,8 +66,24 @@ public interface Engine extends AutoCloseable {
   /// @throws IOException if it can't be started
   String addNode() throws IOException;
 
+  /// Adds so many nodes, in one step where the engine can; returns their names.
+  ///
+  /// @throws IOException if one can't be started; those before it stay
+  default List<String> addNodes(int count) throws IOException {
+    var names = new ArrayList<String>();
+    while (names.size() < count) {
+      names.add(addNode());
+    }
+    return names;
+  }
+
   /// Stops a node for good.
   void removeNode(String node);
+
+  /// Stops these nodes for good, in one step where the engine can.
+  default void removeNodes(List<String> nodes) {
+    nodes.forEach(this::removeNode);
+  }
 
   /// Abrupt. The node stays in the picture until restarted or removed.
   void crash(String node);

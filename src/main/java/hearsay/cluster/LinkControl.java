@@ -1,5 +1,9 @@
 package hearsay.cluster;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import hearsay.fault.LinkFaults;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
@@ -111,11 +115,12 @@ final class LinkControl implements LinkTable {
     }
     gone.forEach(this::awaitSevered);
     come.forEach(link -> listen(link, LinkFaults.NONE));
-    for (var link : come) {
-      tell(link.from(), new Event.PeersLearned(addresses(Set.of(link.to()))));
-      speak(link, LinkFaults.NONE);
-      meet(link);
-    }
+    come.forEach(link -> speak(link, LinkFaults.NONE));
+    // Told of all its new peers at once, a node greets those that it chooses, not each in passing.
+    come.stream()
+        .collect(groupingBy(Link::from, LinkedHashMap::new, mapping(Link::to, toList())))
+        .forEach((node, peers) -> tell(node, new Event.PeersLearned(addresses(peers))));
+    come.forEach(this::meet);
   }
 
   /// Lets a node that listens again find its links as they were left.

@@ -126,27 +126,44 @@ final class Population {
     journal.append(new JournalEvent.TopologyChanged(topology.words(), next));
   }
 
-  String add() throws IOException {
-    if (members.size() >= ClusterSettings.MAX_NODES) {
+  /// However many come, links are drawn once: each drawing costs as much as there are links.
+  ///
+  /// @throws IOException if one can't be started; those before it stay, and are linked
+  List<String> add(int count) throws IOException {
+    if (members.size() + count > ClusterSettings.MAX_NODES) {
       throw CommandRefusal.because("refused.nodes", ClusterSettings.MAX_NODES);
     }
-    var prepared = members.prepare();
-    var names = new ArrayList<>(members.names());
-    names.add(prepared.name());
-    members.announce(prepared);
-    members.start(prepared, List.of());
-    rewire(names);
-    discovery.join(members.get(prepared.name()));
-    return prepared.name();
+    var come = new ArrayList<Members.Prepared>();
+    try {
+      while (come.size() < count) {
+        come.add(members.prepare());
+      }
+    } finally {
+      join(come);
+    }
+    return come.stream().map(Members.Prepared::name).toList();
   }
 
-  void remove(Member member) {
+  private void join(List<Members.Prepared> come) {
+    if (!come.isEmpty()) {
+      come.forEach(members::announce);
+      come.forEach(node -> members.start(node, List.of()));
+      rewire(members.names());
+      come.forEach(node -> discovery.join(members.get(node.name())));
+    }
+  }
+
+  void remove(List<Member> gone) {
     var names = new ArrayList<>(members.names());
-    names.remove(member.name());
-    discovery.leave(member.name());
+    for (var member : gone) {
+      names.remove(member.name());
+      discovery.leave(member.name());
+    }
     rewire(names);
-    members.remove(member);
-    members.foreign().forgetOwn(member.name());
+    for (var member : gone) {
+      members.remove(member);
+      members.foreign().forgetOwn(member.name());
+    }
   }
 
   /// The registration first, so that it says nothing after the crash.

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,6 +45,32 @@ class ClusterCommandsTest {
 
       Clusters.join(cutter);
       awaitConverged(cluster, clicks);
+    }
+  }
+
+  @Test
+  void manyNodesComeAndGoWithOneDrawingOfTheLinksEach() throws IOException {
+    try (var cluster = Clusters.start(2)) {
+      cluster.operate("n1", 3).join();
+
+      var come = cluster.addNodes(10);
+      cluster.operate(come.getLast(), 1).join();
+      Clusters.awaitConverged(cluster, 4);
+      assertThat(cluster.links()).hasSize(12 * 11);
+      cluster.removeNodes(come);
+
+      assertThat(cluster.nodes()).containsExactly("n1", "n2");
+      assertThat(cluster.links()).isEqualTo(Clusters.both("n1", "n2"));
+      assertThat(Clusters.events(cluster, JournalEvent.TopologyChanged.class)).hasSize(3);
+    }
+  }
+
+  @Test
+  void ifOneOfThoseWhoShallGoIsUnknownAllStay() throws IOException {
+    try (var cluster = Clusters.start(2)) {
+      assertThatThrownBy(() -> cluster.removeNodes(List.of("n2", "n9"))).hasMessageContaining("n9");
+
+      assertThat(cluster.nodes()).containsExactly("n1", "n2");
     }
   }
 
