@@ -36,6 +36,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 /// `hearsay simulate`: schedules, and what is done with one that breaks a law.
 final class CampaignOptions {
@@ -53,6 +54,9 @@ final class CampaignOptions {
   @Option(names = "--mistake", paramLabel = "NAME")
   private Mistake mistake = Mistake.NONE;
 
+  @Option(names = "--least")
+  private boolean isLeast;
+
   @Option(names = "--save", paramLabel = "FILE.hearsay")
   private @Nullable Path save;
 
@@ -69,12 +73,15 @@ final class CampaignOptions {
   /// @param seed of the first schedule; null for any
   int run(@Nullable NumberRange nodes, @Nullable Long seed)
       throws IOException, InterruptedException {
-    boolean isDrawn = schedules != null || seed != null || nodes != null || isJson;
-    if (mistake != Mistake.NONE && rule != CounterRule.PART0 && !isDrawn) {
-      return showLeast();
-    }
+    boolean isDrawn = schedules != null || seed != null || nodes != null;
     long count = schedules != null ? schedules : seed != null ? 1 : USUAL_SCHEDULES;
     check(count, nodes);
+    if (isLeast && (isDrawn || (mistake == Mistake.NONE && rule != CounterRule.PART0))) {
+      throw new ParameterException(spec.commandLine(), CommandTexts.say("simulate.least"));
+    }
+    if (isLeast || (mistake != Mistake.NONE && !isDrawn)) {
+      return showLeast();
+    }
     LogConfiguration.silence("hearsay.wal"); // whose disks fail by plan
     var size = requireNonNullElse(nodes, new NumberRange(0, 0));
     var wishes = new Schedule.Wishes(size.from(), size.to(), rule, mistake);
@@ -112,16 +119,24 @@ final class CampaignOptions {
 
   private void say(CampaignResult result, List<Corner> missed, @Nullable NumberRange nodes) {
     if (isJson) {
-      var json = result.json(missed, failure -> command(failure.seed(), nodes) + " --open");
-      spec.commandLine().getOut().println(new String(Json.bytes(json), StandardCharsets.UTF_8));
+      say(result.json(missed, failure -> command(failure.seed(), nodes) + " --open"));
     } else {
       result.lines().forEach(words()::println);
     }
   }
 
+  private void say(ObjectNode json) {
+    spec.commandLine().getOut().println(new String(Json.bytes(json), StandardCharsets.UTF_8));
+  }
+
   /// What would be ignored is refused.
   void checkUnused() {
-    if (schedules != null || rule != null || mistake != Mistake.NONE || isRunWanted() || isJson) {
+    if (schedules != null
+        || rule != null
+        || mistake != Mistake.NONE
+        || isRunWanted()
+        || isJson
+        || isLeast) {
       throw new ParameterException(spec.commandLine(), CommandTexts.say("simulate.other"));
     }
   }
@@ -133,9 +148,14 @@ final class CampaignOptions {
   /// Without a seed, all there is is tried until the mistake shows.
   private int showLeast() throws IOException, InterruptedException {
     var found =
-        Counterexample.find(mistake)
+        (mistake == Mistake.NONE ? Counterexample.ofPart0() : Counterexample.find(mistake))
             .orElseThrow(() -> new IOException(CommandTexts.say("simulate.small")));
     found.lines().forEach(words()::println);
+    if (isJson) {
+      var json = Json.object().put("nodes", found.schedule().settings().nodes());
+      found.steps().forEach(json.putArray("steps")::add);
+      say(json.put("words", found.violation().words()));
+    }
     return show(found.schedule(), Optional.empty());
   }
 
@@ -217,7 +237,10 @@ final class CampaignOptions {
       var entries = isTold ? Simulation.demonstrate(schedule) : outcome.entries();
       var journal = Journal.recorded(ClusterSnapshot.EMPTY, entries);
       if (save != null || isOpened) {
-        var marks = marks(outcome.violation(), journal.end());
+        var marks =
+            isLeast && !isTold
+                ? List.of(new Bookmark(journal.end(), "An operation is lost"))
+                : marks(outcome.violation(), journal.end());
         var session = new Session(journal, marks, Map.of(), System.currentTimeMillis());
         keep(session, schedule.settings().seed());
       }

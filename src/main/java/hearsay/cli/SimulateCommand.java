@@ -7,24 +7,32 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /// `hearsay simulate`: the nodes of the lab in virtual time.
 @Command(name = "simulate")
 final class SimulateCommand implements Callable<Integer> {
   private static final long FIRST_SEED = 1;
 
+  @Spec private CommandSpec spec;
   @Mixin private CampaignOptions campaign;
   @Mixin private DisseminationOptions dissemination;
 
   @Option(names = "--nodes", paramLabel = "A..B", converter = NumberRange.Converter.class)
   private @Nullable NumberRange nodes;
 
-  @Option(names = "--seed", paramLabel = "S")
-  private @Nullable Long seed;
+  @Option(names = "--seed", paramLabel = "S", converter = ReportedSeed.Converter.class)
+  private @Nullable ReportedSeed reported;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    var seed = reported == null ? null : reported.number();
+    if (reported != null && reported.isOfAnother(Version.commit())) {
+      var words = CommandTexts.say("simulate.commit", reported.commit(), Version.commit());
+      spec.commandLine().getErr().println(spec.qualifiedName() + ": " + words);
+    }
     if (!dissemination.isWanted()) {
       dissemination.checkUnused();
       return campaign.run(nodes, seed);

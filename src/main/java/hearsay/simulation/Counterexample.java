@@ -46,8 +46,13 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
   public List<String> lines() {
     var settings = schedule.settings();
     var lines = new ArrayList<String>();
-    lines.add(Language.inEnglish(() -> MistakeWords.name(settings.mistake())));
-    lines.add(Language.inEnglish(() -> MistakeWords.law(settings.mistake())));
+    if (settings.rule() == CounterRule.PART0) {
+      lines.add("Part 0");
+      lines.add("A merge must keep what both states hold; here the higher version wins.");
+    } else {
+      lines.add(Language.inEnglish(() -> MistakeWords.name(settings.mistake())));
+      lines.add(Language.inEnglish(() -> MistakeWords.law(settings.mistake())));
+    }
     lines.add(
         "The least that shows it, on "
             + (settings.nodes() == 1 ? "1 node" : settings.nodes() + " nodes")
@@ -55,8 +60,9 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
     for (var step : steps) {
       lines.add("  " + (lines.size() - 2) + ". " + step);
     }
+    var then = settings.rule() == CounterRule.PART0 ? "The verdict then: " : "Then ";
     // As whom nodes count matters to none of these.
-    lines.add("Then " + violation.words().replaceAll("#[0-9a-f]+", "") + ".");
+    lines.add(then + violation.words().replaceAll("#[0-9a-f]+", "") + ".");
     return lines;
   }
 

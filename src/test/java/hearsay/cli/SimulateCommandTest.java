@@ -127,10 +127,41 @@ class SimulateCommandTest {
         .doesNotContain("LinkFaults[", "1 nodes");
   }
 
+  @Test
+  void aSeedIsTakenAsABrokenLawNamedIt() {
+    assertThat(run("--seed 25@" + Version.commit())).isZero();
+    assertThat(err.toString()).isEmpty();
+  }
+
+  @Test
+  void aSeedOfAnotherProgramIsRunWithAWarning() {
+    assertThat(run("--seed 25@elsewhere")).isZero();
+    assertThat(err.toString()).contains("of elsewhere", "may draw another schedule");
+  }
+
+  @Test
+  void partZeroLosesOneOfTwoClicksAtOnce() {
+    assertThat(run("--rule part0 --least")).isZero();
+    assertThat(out.toString())
+        .contains("on 2 nodes", "2. in the same moment n2 counts +1", "all say 1, 2 acknowledged");
+  }
+
+  @Test
+  void aProgramIsToldTheLeastThatShowsAMistake() {
+    assertThat(run("--mistake sums --json")).isZero();
+    assertThat(out.toString())
+        .hasLineCount(1)
+        .contains("\"steps\":[\"n1 counts +1\",\"in the same moment n2 counts +1\"]");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "--nodes 101, 1..100",
     "--schedules 0, 1 or more",
+    "--seed many, is no seed",
+    "--seed 9999999999999999999, is no seed",
+    "--least, needs --mistake or --rule part0",
+    "--least --rule part0 --seed 3, goes without",
     "--mistake clock --rule part0, breaks a law",
     "--dissemination --nodes 5, 10..1000000",
     "--nodes 5..2, smaller number first",
