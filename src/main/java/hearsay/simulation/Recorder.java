@@ -32,7 +32,8 @@ final class Recorder {
   void add(Supplier<JournalEvent> event) {
     if (isOn) {
       long nowNanos = agenda.nowNanos();
-      long wallMillis = VirtualDisk.FIRST_MILLIS + nowNanos / 1_000_000;
+      // As a trace does, it counts from its own beginning: it happened on no day.
+      long wallMillis = nowNanos / 1_000_000;
       entries.add(new JournalEntry(entries.size(), nowNanos, wallMillis, event.get()));
     }
   }

@@ -21,7 +21,7 @@ final class VirtualDisk implements Disk {
   private static final int SECTOR_BYTES = 512;
 
   /// Any day will do, as long as it is the same in every run: 2030-01-01.
-  static final long FIRST_MILLIS = 1_893_456_000_000L;
+  private static final long FIRST_MILLIS = 1_893_456_000_000L;
 
   private final LongSupplier clock;
   private final SplittableRandom random;

@@ -18,7 +18,7 @@ import javafx.scene.layout.Region;
 final class PictureCaption extends HBox {
   private static final Texts TEXTS = Texts.of(PictureCaption.class);
 
-  /// Traces often count their time from their own beginning; nothing of ours is older.
+  /// Simulations, and many traces, count their time from their own beginning; no run is older.
   private static final long FIRST_DATE_MILLIS = TimeUnit.DAYS.toMillis(3_650);
 
   private final Journal journal;
