@@ -19,11 +19,11 @@ final class CardLayout {
   /// about.
   static final double MAX_FULL_COVERAGE = 0.30;
 
-  /// A few dense cards leave their links in sight even so, and the back row sees more of them than
-  /// of small ones.
-  private static final double MAX_FEW_COVERAGE = 0.40;
+  /// A few tight or dense cards leave their links in sight even so, and the back row sees more of
+  /// them than of small ones.
+  static final double MAX_FEW_COVERAGE = 0.40;
 
-  private static final int FEW = 6;
+  static final int FEW = 6;
 
   /// Beyond the preferred size, cards grow only while the picture stays airy.
   private static final double MAX_GROWN_COVERAGE = 0.27;
@@ -123,7 +123,7 @@ final class CardLayout {
   private static double maxCoverage(CardMetrics metrics, TextSize text, int count) {
     return switch (metrics.size()) {
       case FULL -> {
-        if (metrics.fit() == CardFit.DENSE && count <= FEW) {
+        if (metrics.fit() != CardFit.ROOMY && count <= FEW) {
           yield MAX_FEW_COVERAGE;
         }
         yield metrics.em() > text.preferred() ? MAX_GROWN_COVERAGE : MAX_FULL_COVERAGE;

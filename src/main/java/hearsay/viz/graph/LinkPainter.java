@@ -152,24 +152,21 @@ public final class LinkPainter {
         palette.cut());
   }
 
-  /// @param way in the direction that is cut: its first half ends in a bar, the other half is open
-  ///   toward it
+  /// Two lanes, as on a road: the open one is whole and has an arrow; the cut one beside it leaves
+  /// its sender and ends in a bar. A bar across both would seem to stop the arrow.
+  ///
+  /// @param way in the direction that is cut
   private void oneWay(Surface surface, Segment way) {
-    dashes(surface, new Segment(way.start(), way.at(0.5)), Argb.faded(palette.cut(), 0.85));
-    new Segment(way.at(0.5), way.end()).draw(surface, thickness, palette.link());
+    way.draw(surface, thickness, palette.link());
+    var lane = way.aside(3.4 * thickness);
+    var stub = new Segment(lane.start(), lane.at(0.42));
+    stub.dashes(surface, thickness, 2 * DASH, DASH_GAP, palette.cut());
+    new Segment(stub.aside(-2 * thickness).end(), stub.aside(2.8 * thickness).end())
+        .draw(surface, Math.max(2, 1.3 * thickness), palette.cut());
     var length = way.length();
-    var ux = (way.end().x() - way.start().x()) / length;
-    var uy = (way.end().y() - way.start().y()) / length;
-    var middle = way.at(0.5);
-    var half = 3.6 * thickness;
-    surface.line(
-        middle.x() - uy * half,
-        middle.y() + ux * half,
-        middle.x() + uy * half,
-        middle.y() - ux * half,
-        Math.max(2, 1.2 * thickness),
-        palette.cut());
-    arrow(surface, way.at(0.76), -ux, -uy);
+    var ux = (way.start().x() - way.end().x()) / length;
+    var uy = (way.start().y() - way.end().y()) / length;
+    arrow(surface, way.at(0.62), ux, uy);
   }
 
   /// A chevron that says where frames still go.

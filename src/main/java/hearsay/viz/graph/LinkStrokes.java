@@ -18,8 +18,8 @@ record LinkStrokes(Surface surface, LinkWear wear, double thickness) {
   /// @param factor how much thicker than a healthy one
   void draw(Segment way, double factor, int color) {
     if (wear.duplication() > 0) {
-      line(aside(way, 1.1 * thickness), 0.6 * factor * thickness, color);
-      line(aside(way, -1.1 * thickness), 0.6 * factor * thickness, color);
+      line(way.aside(1.1 * thickness), 0.6 * factor * thickness, color);
+      line(way.aside(-1.1 * thickness), 0.6 * factor * thickness, color);
     } else {
       line(way, factor * thickness, color);
     }
@@ -33,14 +33,6 @@ record LinkStrokes(Surface surface, LinkWear wear, double thickness) {
     var period = wear.delay().isEmpty() ? PERIOD : DELAYED_PERIOD;
     var gap = Math.clamp(wear.loss() * period, SMALLEST_GAP, period - SMALLEST_GAP);
     way.dashes(surface, thick, period - gap, gap, color);
-  }
-
-  private static Segment aside(Segment way, double pixels) {
-    var x = -pixels * (way.end().y() - way.start().y()) / way.length();
-    var y = pixels * (way.end().x() - way.start().x()) / way.length();
-    return new Segment(
-        new Point(way.start().x() + x, way.start().y() + y),
-        new Point(way.end().x() + x, way.end().y() + y));
   }
 
   /// The figure stands on the link, near one end: in the middle others cross.

@@ -69,4 +69,12 @@ public record Segment(Point start, Point end) {
     var theirs = (ox * ay - oy * ax) / cross;
     return mine >= 0 && mine <= 1 && theirs >= 0 && theirs <= 1;
   }
+
+  /// The same, so many pixels to its right as one walks along it; to its left if negative.
+  Segment aside(double pixels) {
+    var x = -pixels * (end.y() - start.y()) / length();
+    var y = pixels * (end.x() - start.x()) / length();
+    return new Segment(
+        new Point(start.x() + x, start.y() + y), new Point(end.x() + x, end.y() + y));
+  }
 }

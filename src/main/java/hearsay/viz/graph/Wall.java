@@ -1,7 +1,32 @@
 package hearsay.viz.graph;
 
+import java.util.Collection;
+
 /// One line for the many cuts between two groups.
 ///
 /// @param segment where it stands
 /// @param cuts how many links (both directions of two nodes counted once) it stands for
-public record Wall(Segment segment, int cuts) {}
+public record Wall(Segment segment, int cuts) {
+  /// Parts of its length between two places that are tried for its words.
+  private static final double STEP = 0.02;
+
+  /// The middle of its words: on its line, as near its own middle as they can be without covering a
+  /// node. If they cover some wherever they are, it is the fewest.
+  ///
+  /// @param words how large they are, @param area in which they must lie
+  Point spot(Box words, Collection<Box> nodes, Box area) {
+    var best = segment.at(0.5);
+    long fewest = Long.MAX_VALUE;
+    for (int step = 0; step * STEP <= 2 && fewest > 0; step++) {
+      var at = segment.at(0.5 + (step % 2 == 0 ? step : -step) * STEP / 2);
+      var box =
+          Box.around(at, words.width(), words.height()).within(area.width(), area.height(), 0);
+      long covered = nodes.stream().filter(box::overlaps).count();
+      if (covered < fewest) {
+        fewest = covered;
+        best = box.center();
+      }
+    }
+    return best;
+  }
+}

@@ -40,8 +40,12 @@ final class WordsPane extends Pane {
       long clusterNanos,
       long realNanos) {
     used = 0;
-    walls.forEach(
-        wall -> put(TEXTS.say("wall", wall.cuts()), "wall-words", wall.segment().at(0.5), 1));
+    for (var wall : walls) {
+      put(TEXTS.say("wall", wall.cuts()), "wall-words", wall.segment().at(0.5), 1);
+      var label = (Label) getChildren().get(used - 1);
+      var area = new Box(0, 0, getWidth(), getHeight());
+      moveTo(label, wall.spot(box(label), plan.boxes().values(), area));
+    }
     if (plan.metrics().size() != CardSize.DOT) {
       var occupied = new ArrayList<>(taken);
       occupied.addAll(plan.boxes().values());

@@ -100,6 +100,13 @@ class CardLayoutTest {
   }
 
   @Test
+  void fiveNodesKeepTheirMinusBesideThePanesOfTheSmallestWindow() {
+    var plan = plan(new Area(480, 350), 5, "mesh", Map.of(), DESK);
+
+    assertThat(plan.metrics().size()).isEqualTo(CardSize.FULL);
+  }
+
+  @Test
   void valuesOfFiveNodesAreReadFromTheLastRowOfALargeRoom() {
     var metrics = plan(new Area(1920, 800), 5, "mesh", Map.of(), PROJECTOR).metrics();
 
@@ -123,14 +130,17 @@ class CardLayoutTest {
 
   @ParameterizedTest
   @MethodSource("areas")
-  void fullCardsCoverAtMostThreeTenthsOfTheArea(Area area) {
+  void fullCardsCoverAtMostThreeTenthsOfTheAreaAndAFewFourTenths(Area area) {
     for (var count = 1; count <= 40; count++) {
       var plan = plan(area, count, "mesh", Map.of(), DESK);
 
       if (plan.metrics().size() == CardSize.FULL) {
         assertThat(count * plan.metrics().area() / (area.width() * area.height()))
             .as("%d nodes, %s", count, area)
-            .isLessThanOrEqualTo(CardLayout.MAX_FULL_COVERAGE);
+            .isLessThanOrEqualTo(
+                count > CardLayout.FEW
+                    ? CardLayout.MAX_FULL_COVERAGE
+                    : CardLayout.MAX_FEW_COVERAGE);
       }
     }
   }
