@@ -187,7 +187,7 @@ public final class ClusterChoice {
   public void askForFork(ClusterSnapshot moment, String time) {
     var isOurs = running.abilities().isOurs();
     Supplier<String> heirs = () -> isOurs ? time : TEXTS.say("choice.heirs", time);
-    var ending = running.find().isPresent() ? 1 : 0;
+    var ending = running.find().isEmpty() ? 0 : twin.isRunning() ? 2 : 1;
     ask(
         () -> TEXTS.say("choice.fork", heirs.get(), ending),
         ClusterChoice::fork,

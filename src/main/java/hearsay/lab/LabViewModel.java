@@ -58,6 +58,7 @@ public final class LabViewModel implements AutoCloseable {
   private final StoryLine story;
   private final ObservableMap<String, double[]> positions = FXCollections.observableHashMap();
   private final ReadOnlyObjectWrapper<ClusterSnapshot> snapshot;
+  private final ReadOnlyObjectWrapper<ShownSetup> setup;
   private final PulseListeners pulses = new PulseListeners();
   private final PulseRate rate = new PulseRate(System.nanoTime());
   private final CaptionOffers offers = new CaptionOffers(this);
@@ -89,6 +90,7 @@ public final class LabViewModel implements AutoCloseable {
     pace = new PaceControl(gate, captions, running.settings().hopNanos());
     twin = new Twin(running, timeline, appearance, positions);
     choice = new ClusterChoice(running, twin, gate, captions, notices, pace);
+    setup = new ReadOnlyObjectWrapper<>(ShownSetup.of(choice));
     engine = new EngineChoice(running, choice, notices);
     discovery = new DiscoveryControl(running, gate, captions, notices, appearance.levelProperty());
     amnesia = new Amnesia(gate, captions);
@@ -121,6 +123,10 @@ public final class LabViewModel implements AutoCloseable {
 
   public ReadOnlyObjectProperty<ClusterSnapshot> snapshotProperty() {
     return snapshot.getReadOnlyProperty();
+  }
+
+  public ReadOnlyObjectProperty<ShownSetup> setupProperty() {
+    return setup.getReadOnlyProperty();
   }
 
   /// Where the user put nodes, as fractions (x, y in 0..1) of the graph area; absent: the layout
@@ -312,6 +318,10 @@ public final class LabViewModel implements AutoCloseable {
     gate.pulsed(showing.isLive(), timeline.isRecording());
     insight.pulsed();
     snapshot.set(showing.snapshot());
+    var shownSetup = showing.isLive() ? ShownSetup.of(choice) : ShownSetup.of(showing.snapshot());
+    if (!shownSetup.equals(setup.get())) {
+      setup.set(shownSetup);
+    }
     insight.forgetAbsent(showing.snapshot());
     operations.pulsed(showing.snapshot());
     judgement.pulsed(showing, timeline.times());

@@ -82,6 +82,11 @@ public final class Twin implements AutoCloseable {
     return shown.getReadOnlyProperty();
   }
 
+  /// Whether it is a cluster that ends with this one, and no recording.
+  boolean isRunning() {
+    return other != null && other.find().isPresent();
+  }
+
   /// What is seen of it; nothing if there is none, or the first is seen alone.
   public Optional<ClusterSnapshot> snapshot() {
     return seen.get()

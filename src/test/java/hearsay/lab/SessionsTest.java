@@ -10,6 +10,7 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.file.SessionFile;
 import hearsay.journal.file.TextFormat;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.node.Mistake;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +73,23 @@ class SessionsTest {
     assertThat(lab.value("n3")).isEqualTo(2);
     assertThat(lab.model().positions().get("n2")).containsExactly(0.5, 0.5);
     assertThat(lab.model().timeline().bookmarks()).containsExactly(new Bookmark(9, "nine"));
+  }
+
+  @Test
+  void theBarTellsOfTheRecordingThatIsShownAndNotOfTheClusterBehindIt() {
+    var file = save();
+    lab.model().choice().setTopology(Topology.RING);
+    lab.model().choice().setNodes(6);
+    var running = new ShownSetup(CounterRule.PN, Mistake.NONE, "ring", 6, false);
+    lab.until(() -> lab.model().setupProperty().get().equals(running));
+
+    open(file);
+    lab.pulse();
+
+    assertThat(lab.model().setupProperty().get())
+        .isEqualTo(new ShownSetup(CounterRule.PN, Mistake.NONE, "mesh", 3, false));
+    lab.model().sessions().close();
+    lab.until(() -> lab.model().setupProperty().get().equals(running));
   }
 
   @Test

@@ -44,8 +44,8 @@ record NodeLineage(List<Moment> recent, OperationSet heardOf) {
     return Lineage.EMPTY;
   }
 
-  /// The state on which the node counted to get to one that it never reported: its present one,
-  /// or the one that it left for a peer's while the disk was writing. Empty if it has reported this
+  /// The state on which the node counted to get to one that it never reported: its present one, or
+  /// the one that it left for a peer's while the disk was writing. Empty if it has reported this
   /// state, or if nothing that is remembered leads there.
   Optional<VersionedCounter> countedOn(VersionedCounter unreported) {
     if (state().adopts(unreported)) {

@@ -10,6 +10,7 @@ import hearsay.lab.ClusterChoice;
 import hearsay.lab.LabViewModel;
 import hearsay.lab.Lessons;
 import hearsay.lab.PaceScale;
+import hearsay.lab.ShownSetup;
 import hearsay.node.Mistake;
 import hearsay.text.Texts;
 import hearsay.viz.control.FoldingBar;
@@ -145,13 +146,12 @@ public final class BarController {
   }
 
   private void bindCluster() {
-    var choice = viewModel.choice();
-    var present = choice.ruleProperty();
-    Said.by(rule.textProperty(), () -> ClusterChoice.name(present.get()), present);
-    var shape = choice.topologyProperty();
-    Said.by(topology.textProperty(), () -> ClusterChoice.name(shape.get()), shape);
-    var count = choice.nodesProperty();
-    Said.by(nodes.textProperty(), () -> TEXTS.say("nodes", count.get()), count);
+    var shown = viewModel.setupProperty();
+    Said.by(rule.textProperty(), () -> ClusterChoice.name(shown.get().rule()), shown);
+    Said.by(topology.textProperty(), () -> shown.get().topologyName(), shown);
+    Said.by(nodes.textProperty(), () -> TEXTS.say("nodes", shown.get().nodes()), shown);
+    Said.by(log.textProperty(), () -> LogMenu.text(shown.get().isLogged()), shown);
+    shown.map(ShownSetup::mistake).subscribe((before, now) -> bar.refold());
     fill(rule, clusterMenus::rules);
     fill(topology, clusterMenus::topologies);
     fill(nodes, clusterMenus::nodes);
@@ -159,15 +159,12 @@ public final class BarController {
   }
 
   private void bindMemory() {
-    var logged = viewModel.choice().loggedProperty();
-    Said.by(log.textProperty(), () -> LogMenu.text(logged.get()), logged);
     fill(log, logMenu::items);
     var isProjector = viewModel.appearance().projectorProperty();
     Said.by(
         mistake.textProperty(),
         () -> TEXTS.say(isProjector.get() ? "broken" : "mistake"),
         isProjector);
-    viewModel.choice().mistakeProperty().addListener(changed -> bar.refold());
     viewModel.amnesia().obstacleProperty().addListener(changed -> bar.refold());
     var shown = viewModel.discovery().shownProperty();
     architecture.setSelected(shown.get());
@@ -250,7 +247,7 @@ public final class BarController {
     bar.foldable(step, this::hasTime, () -> item(name(step), this::step));
     bar.foldable(
         mistake,
-        () -> viewModel.choice().mistakeProperty().get() != Mistake.NONE,
+        () -> viewModel.setupProperty().get().mistake() != Mistake.NONE,
         () -> item(TEXTS.say("mistake.mend"), this::mend));
     for (var last : List.of(help, pause, partition, healAll)) {
       bar.foldable(last, () -> last != pause || hasTime(), () -> like(last, last::fire));

@@ -7,6 +7,7 @@ import hearsay.lab.Timeline;
 import hearsay.text.Texts;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 
@@ -61,6 +62,8 @@ public final class PastBanner extends HBox {
     var text = text(showing);
     if (!text.equals(words.getText())) {
       words.setText(text);
+      // The name of a recording may be longer than the corner.
+      words.setTooltip(timeline.isRecording() ? new Tooltip(text) : null);
       nameLeave();
     }
   }

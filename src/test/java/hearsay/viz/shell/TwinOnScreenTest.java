@@ -94,6 +94,15 @@ class TwinOnScreenTest {
   }
 
   @Test
+  void whoForksIsToldThatBothEnd() {
+    var choice = lab.viewModel().choice();
+
+    lab.run(() -> choice.askForFork(lab.viewModel().snapshotProperty().get(), "0:01"));
+
+    assertThat(lab.onFx(() -> choice.questionProperty().get())).endsWith("Both clusters end");
+  }
+
+  @Test
   void aProcessThatIsStoppedEndsBothClustersWithoutTheWindowsThread() {
     var link = new Link("n1", "n2");
     var clusters = lab.onFx(() -> List.of(lab.viewModel().cluster(), twin().cluster()));

@@ -1,0 +1,41 @@
+package hearsay.lab;
+
+import hearsay.crdt.CounterRule;
+import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.node.Mistake;
+import java.util.Arrays;
+
+/// What kind of cluster is in the picture: the running one, the one it was, or a recorded one.
+///
+/// @param topology as the journal calls it
+/// @param nodes crashed ones too, foreign ones not
+public record ShownSetup(
+    CounterRule rule, Mistake mistake, String topology, int nodes, boolean isLogged) {
+  static ShownSetup of(ClusterSnapshot shown) {
+    return new ShownSetup(
+        shown.rule(),
+        shown.environment().mistake(),
+        shown.topology(),
+        (int) shown.nodes().values().stream().filter(node -> !node.isForeign()).count(),
+        shown.environment().isLogged());
+  }
+
+  static ShownSetup of(ClusterChoice running) {
+    return new ShownSetup(
+        running.ruleProperty().get(),
+        running.mistakeProperty().get(),
+        running.topologyProperty().get().words(),
+        running.nodesProperty().get(),
+        running.loggedProperty().get());
+  }
+
+  /// "Mesh"; a dash if the nodes were linked in no way that has a name.
+  public String topologyName() {
+    return Arrays.stream(Topology.values())
+        .filter(known -> known.words().equals(topology))
+        .map(ClusterChoice::name)
+        .findFirst()
+        .orElse("–");
+  }
+}
