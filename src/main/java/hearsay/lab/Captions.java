@@ -31,6 +31,13 @@ public final class Captions {
     show(new Caption(text, action));
   }
 
+  /// Says what came about by itself, unless the way back to a run that just ended stands there.
+  void mention(Caption caption) {
+    if (!(current.get().action() instanceof Caption.BringBack)) {
+      show(caption);
+    }
+  }
+
   /// Takes words back that hold no longer, if they are still there.
   void withdraw(String text) {
     if (current.get().text().equals(text)) {

@@ -1,13 +1,36 @@
 package hearsay.lab;
 
+import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
+import hearsay.journal.file.Session;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /// What is left of a cluster that another one took the place of.
 ///
-/// @param end position after the last entry that was shown; what follows is its end
-record EndedRun(Journal journal, long end) {
+/// @param last the last moment that was read; what follows is its end
+record EndedRun(Journal journal, ClusterSnapshot last) {
+  /// Whether nobody counted in it, and nothing in it is cut or down: nobody would miss it.
+  boolean isBlank() {
+    var operations = last.operations();
+    return operations.increments().signum() == 0
+        && operations.decrements().signum() == 0
+        && last.severedLinks().isEmpty()
+        && last.down().isEmpty();
+  }
+
   /// All that happened, as a recording. Takes as long as folding it.
-  Journal recorded() {
-    return journal.recordedUntil(end);
+  private Journal recorded() {
+    return journal.recordedUntil(last.position());
+  }
+
+  /// Makes a session of it when that is asked for, on any thread, with what is given now.
+  Supplier<Session> kept(
+      List<Bookmark> bookmarks, Map<String, Session.Place> places, LineChoice lines) {
+    var order = lines.order(journal);
+    var endedMillis = System.currentTimeMillis();
+    return () -> new Session(recorded(), bookmarks, places, order, endedMillis);
   }
 }

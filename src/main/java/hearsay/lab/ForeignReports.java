@@ -38,7 +38,8 @@ final class ForeignReports {
     if (!gone.isEmpty()) {
       captions.say(TEXTS.say("foreign.left", gone.size(), gone.firstEntry().getValue()));
     } else {
-      captions.say(TEXTS.say("foreign.joined", come.size(), come.firstEntry().getValue()));
+      captions.mention(
+          Caption.of(TEXTS.say("foreign.joined", come.size(), come.firstEntry().getValue())));
     }
   }
 

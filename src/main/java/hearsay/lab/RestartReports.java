@@ -26,12 +26,19 @@ final class RestartReports {
 
   /// @param snapshot just after the last of the entries
   void pulsed(ClusterSnapshot snapshot, Iterable<JournalEntry> fresh) {
+    boolean isForking = false;
     for (var entry : fresh) {
       switch (entry.event()) {
         case JournalEvent.ClusterStarted _ -> down.clear();
+        case JournalEvent.Forked _ -> isForking = true;
         case JournalEvent.NodeCrashed(var node) -> {
           down.add(node);
-          captions.offer(TEXTS.say("crashed", node), new Caption.Restart(node));
+          var caption = new Caption(TEXTS.say("crashed", node), new Caption.Restart(node));
+          if (isForking) {
+            captions.mention(caption); // it was down in the moment that was forked
+          } else {
+            captions.show(caption);
+          }
         }
         case JournalEvent.NodeFailed(var node, _) -> {
           down.add(node);

@@ -303,7 +303,7 @@ final class RunningCluster implements AutoCloseable {
 
   private void adopt(Engine next) {
     if (cluster != null) {
-      ended = new EndedRun(cluster.journal(), cursor.position());
+      ended = new EndedRun(cluster.journal(), lastRead);
       end(cluster);
     }
     successor = null;

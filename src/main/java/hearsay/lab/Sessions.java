@@ -214,13 +214,9 @@ public final class Sessions {
   /// forgotten.
   void clusterChanged(Optional<EndedRun> former) {
     var bookmarks = timeline.runningBookmarks();
-    var places = places(ownPositions());
-    var endedMillis = System.currentTimeMillis();
-    former.ifPresent(
-        run -> {
-          var order = lines.order(run.journal());
-          lastRun = () -> new Session(run.recorded(), bookmarks, places, order, endedMillis);
-        });
+    // The second click of a double one on "Start over" must not cost the run that the first kept.
+    var run = former.filter(its -> lastRun == null || !its.isBlank() || !bookmarks.isEmpty());
+    lastRun = run.map(its -> its.kept(bookmarks, places(ownPositions()), lines)).orElse(lastRun);
     forgetRecording();
   }
 

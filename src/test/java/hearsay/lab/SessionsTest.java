@@ -93,6 +93,33 @@ class SessionsTest {
   }
 
   @Test
+  void aForkWithACrashedNodeOffersTheRunThatItEnded() {
+    lab.model().cluster().crash("n2");
+    lab.until(() -> lab.lifecycle("n2") == NodeSnapshot.Lifecycle.CRASHED);
+    var before = lab.model().cluster();
+
+    lab.model().choice().askForFork(lab.now(), "0:01");
+    lab.model().choice().restart();
+    lab.until(() -> !lab.model().cluster().equals(before));
+
+    assertThat(lab.caption().action()).isEqualTo(new Caption.BringBack());
+  }
+
+  @Test
+  void whoStartsOverTwiceGetsBackTheRunInWhichSomethingWasDone() {
+    for (int click = 0; click < 2; click++) {
+      var before = lab.model().cluster();
+      lab.model().choice().startOver();
+      lab.until(() -> !lab.model().cluster().equals(before));
+    }
+
+    lab.model().sessions().bringBack();
+    lab.until(() -> lab.model().timeline().isRecording());
+
+    assertThat(lab.value("n3")).isEqualTo(1);
+  }
+
+  @Test
   void aRunThatWasStartedOverCanBeBroughtBackAsARecording() {
     lab.model().timeline().names().put(9, "nine");
     assertThat(lab.model().sessions().hasLastRun()).isFalse();
