@@ -32,7 +32,8 @@ final class Arrow {
   private final long sentNanos;
   private final boolean isForeign;
   private long dueNanos;
-  private Fate fate;
+  private boolean isForNews;
+  private Fate fate = Fate.STALE;
   private long endPosition = OPEN;
   private long endNanos;
 
@@ -53,12 +54,24 @@ final class Arrow {
     this.sentNanos = sentNanos;
     this.dueNanos = dueNanos;
     this.isForeign = isForeign;
-    fate = FrameFilter.carriesNews(kind) ? Fate.FLYING : Fate.STALE;
+    isForNews(FrameFilter.carriesNews(kind));
+  }
+
+  /// As it sets out: whether it is sent to tell news.
+  void isForNews(boolean isSo) {
+    isForNews = isSo;
+    isNews(isSo);
+  }
+
+  boolean isForNews() {
+    return isForNews;
   }
 
   /// An injected duplicate of this frame, on its way from now on.
   Arrow copy(FrameKey copyKey) {
-    return new Arrow(copyKey, link, kind, sentPosition, sentNanos, dueNanos, isForeign);
+    var copy = new Arrow(copyKey, link, kind, sentPosition, sentNanos, dueNanos, isForeign);
+    copy.isForNews(isForNews);
+    return copy;
   }
 
   void dueAt(long nanos) {

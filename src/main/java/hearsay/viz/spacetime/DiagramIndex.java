@@ -43,6 +43,11 @@ final class DiagramIndex {
   private final long baseNanos;
   private long hopNanos;
   private long end;
+  private final IdleAnswers idleAnswers = new IdleAnswers();
+
+  /// Whether the entry that is being taken is of one of those.
+  private boolean isIdle;
+
   private long news;
   private long any;
   private long judgedAt = -1;
@@ -115,7 +120,8 @@ final class DiagramIndex {
     if (blocks.isEmpty() || blocks.getLast().isFull()) {
       blocks.add(new Block(end));
     }
-    news += isHeard(entry, FrameFilter.NEWS) ? 1 : 0;
+    isIdle = idleAnswers.take(entry.event());
+    news += !isIdle && isHeard(entry, FrameFilter.NEWS) ? 1 : 0;
     any += isHeard(entry, FrameFilter.ALL) ? 1 : 0;
     blocks.getLast().add(entry, news, any);
     end++;
@@ -178,6 +184,7 @@ final class DiagramIndex {
             entry.atNanos(),
             entry.atNanos() + hopNanos(),
             lives.isForeign(event.link().to()) || event.isEndUnknown());
+    arrow.isForNews(arrow.isForNews() && !isIdle);
     blocks.getLast().add(arrow);
     open.add(arrow);
   }

@@ -1,6 +1,7 @@
 package hearsay.viz.spacetime;
 
 import hearsay.journal.LineOrder;
+import hearsay.lab.Insight.Light;
 import hearsay.lab.Selection;
 import java.util.List;
 import java.util.Set;
@@ -95,6 +96,8 @@ final class DiagramViewModel {
     if (!moment.looked().selection().equals(shownMoment.looked().selection())) {
       reveal(moment.looked().selection());
     }
+    var traced = traced(moment);
+    boolean isNewTrace = traced >= 0 && traced != traced(shownMoment);
     shownMoment = moment;
     madeAt = newIndex.end();
     if (index != newIndex) {
@@ -110,12 +113,20 @@ final class DiagramViewModel {
     }
     var plot = DiagramLayout.plot(newIndex.lives().nodes(), width, height, em);
     move(newIndex, moment);
+    if (isNewTrace && newIndex.at(viewport.axis(), shown, traced) < viewport.from()) {
+      show(traced);
+    }
     var seen = viewport.isFollowing() ? viewport.snapped(plot.span() * outputScale) : viewport;
     var made = DiagramLayout.frame(newIndex, wishes(moment, seen, width, height, em));
     scroll = made.lanes().scroll();
     apart = Math.max(apart, made.lanes().leastApart());
     frame = made;
     return made;
+  }
+
+  /// The position of the operation whose way is lit; -1 if none is.
+  private static long traced(DiagramMoment moment) {
+    return moment.looked().light() instanceof Light.Trace(var rumour) ? rumour.position() : -1;
   }
 
   /// In the even order nothing moves unless something is entered or on its way.

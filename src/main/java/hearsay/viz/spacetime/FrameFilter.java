@@ -12,7 +12,7 @@ public enum FrameFilter {
   ALL;
 
   boolean isShown(Arrow arrow) {
-    return this == ALL || carriesNews(arrow.kind()) || arrow.fate() == Arrow.Fate.TAUGHT;
+    return this == ALL || arrow.isForNews() || arrow.fate() == Arrow.Fate.TAUGHT;
   }
 
   /// Whether an entry has a place of its own in the even order: whether it begins or ends an arrow

@@ -3,14 +3,18 @@ package hearsay.viz.spacetime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.ActorId;
+import hearsay.crdt.CounterRule;
 import hearsay.crdt.PnCounter;
 import hearsay.crdt.VersionedCounter;
+import hearsay.journal.Story;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.node.Reception;
 import hearsay.protocol.Message;
+import hearsay.protocol.MessageKind;
 import hearsay.protocol.PeerAddress;
 import hearsay.protocol.Summary;
 import java.util.ArrayList;
@@ -132,8 +136,9 @@ class DiagramIndexTest {
     var entries = entries(1);
     var index = index(entries);
     var steps = 0;
+    var idle = new IdleAnswers();
     for (var entry : entries) {
-      steps += FrameFilter.NEWS.isShown(entry.event()) ? 1 : 0;
+      steps += !idle.take(entry.event()) && FrameFilter.NEWS.isShown(entry.event()) ? 1 : 0;
 
       assertThat(index.at(Axis.ORDER, FrameFilter.NEWS, entry.position())).isEqualTo(steps);
     }
@@ -215,5 +220,23 @@ class DiagramIndexTest {
 
   private static JournalEntry at(long position, JournalEvent event) {
     return new JournalEntry(position, position, position, event);
+  }
+
+  @Test
+  void underPart0TheAnswerToAnIdlePullIsNoNewsAndThePushOfAClickIs() {
+    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1).tell("n1", "n2");
+    long heard = story.entries().size() - 1;
+    var pull = story.send("n1", "n2", new Message.Pull(new VersionedCounter(1, 1)));
+    var state = story.node("n2").state();
+    story.happens(
+        new JournalEvent.FrameDelivered(
+            pull, new Link("n1", "n2"), MessageKind.PULL, Reception.KNEW, "", state, state));
+
+    var index = index(story.tell("n2", "n1").entries());
+
+    var shown = new ArrayList<Boolean>();
+    index.arrows(0, index.end() - 1, arrow -> shown.add(FrameFilter.NEWS.isShown(arrow)));
+    assertThat(shown).containsExactly(true, false, false);
+    assertThat(index.lastShown(FrameFilter.NEWS)).isEqualTo(heard);
   }
 }

@@ -2,7 +2,11 @@ package hearsay.viz.spacetime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.crdt.Tally;
+import hearsay.journal.trace.Rumour;
+import hearsay.lab.Insight.Light;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +50,24 @@ class DiagramViewModelTest {
     assertThat(before.cursorX()).isBetween(900.0, 1_000.0);
     assertThat(after.cursorX()).isBetween(900.0, 1_000.0);
     assertThat(after.arrows()).isNotEqualTo(before.arrows());
+  }
+
+  @Test
+  void aRumourThatIsTracedComesIntoThePicture() {
+    live();
+    assertThat(viewModel.seen().from()).isGreaterThan(20);
+    var rumour = new Rumour(20, "n1", new Tally(1, 0), Map.of(), null);
+    var all = DiagramMoment.Looked.AT_ALL;
+    var looked =
+        new DiagramMoment.Looked(
+            all.selection(), new Light.Trace(rumour), all.measure(), all.lines());
+    var index = reader.read(load.journal(), Long.MAX_VALUE, 0);
+
+    var moment =
+        new DiagramMoment(index.end(), load.clockNanos(), 0, 0, true, false, looked, List.of());
+    viewModel.frame(index, moment, 1_000, 200, 12, 1);
+
+    assertThat(viewModel.seen().from()).isLessThanOrEqualTo(20);
   }
 
   @Test
