@@ -25,17 +25,17 @@ final class LightPainter {
       var to = plan.find(lit.link().to());
       if (from != null && to != null) {
         var color = lit.hop() < 0 ? palette.accent() : palette.hop(lit.hop());
-        arrow(surface, Segment.between(from, to), color, lit.hop() == LitLink.SELECTED_CUT);
+        arrow(surface, Segment.between(from, to), color, lit.hop() == LitLink.SELECTED_FAULTY);
       }
     }
   }
 
-  private void arrow(Surface surface, Segment way, int color, boolean isCut) {
+  private void arrow(Surface surface, Segment way, int color, boolean isFaulty) {
     var length = way.length();
     if (length < 1) {
       return;
     }
-    if (isCut) {
+    if (isFaulty) {
       way.draw(surface, 2.5 * thickness, Argb.faded(color, 0.22));
     } else {
       way.draw(surface, thickness + 2.5, palette.background());

@@ -1,5 +1,6 @@
 package hearsay.viz.graph;
 
+import hearsay.fault.LinkFaults;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -135,11 +136,11 @@ record Lighting(
   private Lighting withLink(
       ClusterSnapshot snapshot, Link link, @Nullable FrameKey key, boolean areEndsLit) {
     var more = new ArrayList<>(links);
-    var isCut =
+    var isFaulty =
         Stream.of(link, link.reversed())
             .flatMap(way -> snapshot.link(way).stream())
-            .anyMatch(way -> way.faults().isSevered());
-    more.add(new LitLink(link, isCut ? LitLink.SELECTED_CUT : LitLink.SELECTED));
+            .anyMatch(way -> !way.faults().equals(LinkFaults.NONE));
+    more.add(new LitLink(link, isFaulty ? LitLink.SELECTED_FAULTY : LitLink.SELECTED));
     return withEnds(areEndsLit ? List.of(link.from(), link.to()) : List.of(), more, key);
   }
 

@@ -30,6 +30,9 @@ public final class LinkPainter {
   private static final double DASH = 3;
   private static final double DASH_GAP = 6;
 
+  /// So many thicknesses beside a link lies the lane of one direction.
+  private static final double LANE = 3.4;
+
   private final Palette palette;
   private final double thickness;
 
@@ -95,6 +98,11 @@ public final class LinkPainter {
       }
       return;
     }
+    if (line.wear().ways() != LinkWear.Ways.BOTH) {
+      var isForward = line.wear().ways() == LinkWear.Ways.FORWARD;
+      wornOneWay(surface, strokes, isForward ? line.segment() : line.segment().reversed());
+      return;
+    }
     switch (line.weight()) {
       case FAINT -> {}
       case LAZY -> strokes.draw(line.segment(), 0.7, Argb.faded(palette.link(), LAZY_STRENGTH));
@@ -106,6 +114,15 @@ public final class LinkPainter {
     if (line.isEncrypted()) {
       new Padlock(surface, thickness).draw(line.segment(), palette);
     }
+  }
+
+  /// The healthy direction is whole; the other has a lane of its own, with an arrow.
+  private void wornOneWay(Surface surface, LinkStrokes strokes, Segment way) {
+    way.draw(surface, thickness, palette.link());
+    var lane = way.aside(LANE * thickness);
+    strokes.draw(lane, 1, palette.cut());
+    arrow(surface, lane, 0.88, palette.cut());
+    strokes.tellDelay(lane, palette);
   }
 
   private static Segment half(Segment way) {
@@ -158,19 +175,21 @@ public final class LinkPainter {
   /// @param way in the direction that is cut
   private void oneWay(Surface surface, Segment way) {
     way.draw(surface, thickness, palette.link());
-    var lane = way.aside(3.4 * thickness);
+    var lane = way.aside(LANE * thickness);
     var stub = new Segment(lane.start(), lane.at(0.42));
     stub.dashes(surface, thickness, 2 * DASH, DASH_GAP, palette.cut());
     new Segment(stub.aside(-2 * thickness).end(), stub.aside(2.8 * thickness).end())
         .draw(surface, Math.max(2, 1.3 * thickness), palette.cut());
-    var length = way.length();
-    var ux = (way.start().x() - way.end().x()) / length;
-    var uy = (way.start().y() - way.end().y()) / length;
-    arrow(surface, way.at(0.62), ux, uy);
+    arrow(surface, way.reversed(), 0.38, palette.muted());
   }
 
-  /// A chevron that says where frames still go.
-  private void arrow(Surface surface, Point tip, double ux, double uy) {
+  /// A chevron that says where frames go.
+  ///
+  /// @param fraction of the way at which its tip lies
+  private void arrow(Surface surface, Segment way, double fraction, int color) {
+    var tip = way.at(fraction);
+    var ux = (way.end().x() - way.start().x()) / way.length();
+    var uy = (way.end().y() - way.start().y()) / way.length();
     var back = 3.4 * thickness;
     var aside = 2.4 * thickness;
     for (var side = -1; side <= 1; side += 2) {
@@ -180,7 +199,7 @@ public final class LinkPainter {
           tip.x(),
           tip.y(),
           Math.max(1.6, thickness),
-          palette.muted());
+          color);
     }
   }
 

@@ -30,7 +30,9 @@ record LinkStrokes(Surface surface, LinkWear wear, double thickness) {
       way.draw(surface, thick, color);
       return;
     }
-    var period = wear.delay().isEmpty() ? PERIOD : DELAYED_PERIOD;
+    // However short the link, it has a gap to show.
+    var longest = Math.max(3 * SMALLEST_GAP, 0.4 * way.length());
+    var period = Math.min(longest, wear.delay().isEmpty() ? PERIOD : DELAYED_PERIOD);
     var gap = Math.clamp(wear.loss() * period, SMALLEST_GAP, period - SMALLEST_GAP);
     way.dashes(surface, thick, period - gap, gap, color);
   }

@@ -9,9 +9,23 @@ import hearsay.journal.trace.FaultWords;
 ///
 /// @param loss probability that a frame is lost, @param duplication that it arrives twice
 /// @param delay how much longer a frame takes, in words ("+300 ms"); empty if it does not
-public record LinkWear(double loss, double duplication, String delay) {
+/// @param ways which directions have it
+public record LinkWear(double loss, double duplication, String delay, Ways ways) {
+  /// Seen from the start of the link as it is drawn.
+  public enum Ways {
+    BOTH,
+    FORWARD,
+    BACKWARD
+  }
+
   static final LinkWear NONE = new LinkWear(0, 0, "");
 
+  /// In both directions.
+  LinkWear(double loss, double duplication, String delay) {
+    this(loss, duplication, delay, Ways.BOTH);
+  }
+
+  /// @param one forward, @param other backward
   static LinkWear of(ClusterSnapshot snapshot, LinkFaults one, LinkFaults other) {
     if (one.equals(LinkFaults.NONE) && other.equals(LinkFaults.NONE)) {
       return NONE;
@@ -20,7 +34,10 @@ public record LinkWear(double loss, double duplication, String delay) {
     return new LinkWear(
         Math.max(one.loss(), other.loss()),
         Math.max(one.duplication(), other.duplication()),
-        nanos == 0 ? "" : delay(FaultWords.realMillis(nanos, snapshot.clockRate())));
+        nanos == 0 ? "" : delay(FaultWords.realMillis(nanos, snapshot.clockRate())),
+        one.equals(LinkFaults.NONE)
+            ? Ways.BACKWARD
+            : other.equals(LinkFaults.NONE) ? Ways.FORWARD : Ways.BOTH);
   }
 
   private static String delay(double millis) {

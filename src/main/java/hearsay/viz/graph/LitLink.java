@@ -9,6 +9,6 @@ import hearsay.journal.event.Link;
 record LitLink(Link link, int hop) {
   static final int SELECTED = -1;
 
-  /// Selected, and severed in one direction at least: that must still be seen.
-  static final int SELECTED_CUT = -2;
+  /// Selected, and severed or faulty in one direction at least: that must still be seen.
+  static final int SELECTED_FAULTY = -2;
 }

@@ -98,6 +98,17 @@ class LinkFramesTest {
   }
 
   @Test
+  void linkThatIsFaultyOneWaySaysWhich() {
+    var world = GraphWorld.mesh(2);
+    world.fault("n2", "n1", new LinkFaults(false, 0, 0, 1, 0, 0));
+
+    var line = frame(world, "").lines().getFirst();
+
+    assertThat(line.pair().from()).isEqualTo("n1");
+    assertThat(line.wear().ways()).isEqualTo(LinkWear.Ways.BACKWARD);
+  }
+
+  @Test
   void linkWearsTheWorseOfItsDirections() {
     var world = GraphWorld.mesh(2);
     world.fault("n1", "n2", new LinkFaults(false, 10_000_000, 0, 0.2, 0, 0));

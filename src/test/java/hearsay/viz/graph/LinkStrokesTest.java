@@ -24,6 +24,11 @@ class LinkStrokesTest {
   }
 
   @Test
+  void aShortLinkShowsItsDelayToo() {
+    assertThat(along(new LinkWear(0, 0, "+300 ms"), 40).count()).isBetween(20L, 36L);
+  }
+
+  @Test
   void whatComesTwiceHasTwoLines() {
     assertThat(along(new LinkWear(0, 0.1, "")).count()).as("between them").isZero();
   }
@@ -40,8 +45,12 @@ class LinkStrokesTest {
 
   /// The inked pixels in the middle of the link.
   private static IntStream along(LinkWear wear) {
+    return along(wear, WIDTH);
+  }
+
+  private static IntStream along(LinkWear wear, int length) {
     var surface = new PixelSurface(WIDTH, 2 * MIDDLE, 1);
-    var way = new Segment(new Point(0, MIDDLE + 0.5), new Point(WIDTH, MIDDLE + 0.5));
+    var way = new Segment(new Point(0, MIDDLE + 0.5), new Point(length, MIDDLE + 0.5));
     new LinkStrokes(surface, wear, 3).draw(way, 1, INK);
     return IntStream.range(0, WIDTH).filter(x -> surface.pixels()[MIDDLE * WIDTH + x] != 0);
   }
