@@ -1,7 +1,6 @@
 package hearsay.lab;
 
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.trace.Rumour;
 import hearsay.journal.trace.Spread;
 import hearsay.text.Language;
@@ -23,15 +22,11 @@ final class CostText {
       return "";
     }
     var spread = news.getFirst();
-    var hearings =
-        now.nodes().values().stream()
-            .filter(node -> !node.isDown())
-            .map(NodeSnapshot::name)
-            .map(spread.heard()::get)
-            .toList();
-    if (hearings.contains(null)) {
+    if (now.nodes().values().stream()
+        .anyMatch(node -> !node.isDown() && !spread.heard().containsKey(node.name()))) {
       return "";
     }
+    var hearings = spread.heard().values();
     var hops = hearings.stream().mapToInt(Rumour.Heard::hop).max().orElse(0);
     var last = hearings.stream().mapToLong(Rumour.Heard::atNanos).max().orElse(0);
     var seconds = (last - spread.atNanos()) / now.clockRate() / NANOS_PER_SECOND;

@@ -102,7 +102,7 @@ public final class LabViewModel implements AutoCloseable {
     snapshot = new ReadOnlyObjectWrapper<>(running.latest());
     partitions = new PartitionOffers(snapshot::get, running.settings().seed());
     start = new StartChoice(this, settings.start());
-    trials = new Trials(gate);
+    trials = new Trials(gate, captions);
     notes = new TeacherNotes(settings.notes());
     lessons =
         new Lessons(

@@ -4,8 +4,9 @@ import hearsay.journal.event.JournalEvent;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableMap;
 
-/// Why the last operation on a node was refused, or is in doubt, until the next one: in the words
-/// of the journal, to be said by [hearsay.journal.event.KeptWords]. Application thread only.
+/// Why the last operation on a node was refused, or is in doubt, until the next one, or until the
+/// node goes down or is back: in the words of the journal, to be said by
+/// [hearsay.journal.event.KeptWords]. Application thread only.
 final class Refusals {
   private final ObservableMap<String, String> reasons = FXCollections.observableHashMap();
 
@@ -23,6 +24,8 @@ final class Refusals {
       reasons.remove(node);
     } else if (event instanceof JournalEvent.NodeFailed(var node, _)) {
       reasons.remove(node);
+    } else if (event instanceof JournalEvent.NodeStarted started) {
+      reasons.remove(started.node());
     }
   }
 

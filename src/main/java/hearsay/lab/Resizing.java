@@ -15,7 +15,9 @@ final class Resizing {
     var names = cluster.nodes();
     if (wanted > names.size()) {
       var joined = cluster.addNodes(wanted - names.size());
-      return TEXTS.say("nodes.joined", joined.size(), joined.getFirst());
+      var words = TEXTS.say("nodes.joined", joined.size(), joined.getFirst());
+      var server = cluster.journal().latest().environment().discovery();
+      return server == null || server.isRunning() ? words : TEXTS.say("nodes.introduced", words);
     }
     if (wanted < names.size()) {
       var removed = names.subList(wanted, names.size()).reversed();

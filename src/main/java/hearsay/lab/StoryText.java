@@ -101,7 +101,9 @@ public record StoryText(String words, String more) {
       this.spread = spread;
       this.now = now;
       origin = spread.origin();
+      // Who has heard it stays in the story, whatever became of that node since.
       others = present(now);
+      others.addAll(spread.heard().keySet());
       others.remove(origin);
       heard = new HashSet<>(others);
       heard.retainAll(spread.heard().keySet());

@@ -34,6 +34,7 @@ public final class Trials {
   public record Run(double seconds, int hops) {}
 
   private final CommandGate gate;
+  private final Captions captions;
   private final ObservableList<Run> runs = FXCollections.observableArrayList();
   private final ReadOnlyStringWrapper progress = new ReadOnlyStringWrapper("");
 
@@ -42,7 +43,11 @@ public final class Trials {
 
   private @Nullable RumourInquiry inquiry;
 
-  Trials(CommandGate gate) {
+  /// Whether the next operation is yet to be made: it waits while somebody looks at the past.
+  private boolean isDue;
+
+  Trials(CommandGate gate, Captions captions) {
+    this.captions = captions;
     this.gate = gate.of(Control.PLUS_MINUS);
   }
 
@@ -84,7 +89,16 @@ public final class Trials {
   private void next() {
     inquiry = null;
     progress.set(TEXTS.say("trials", runs.size() + 1, RUNS));
-    gate.operate(cluster -> cluster.operate(node, 1));
+    isDue = true;
+    countIfDue();
+  }
+
+  private void countIfDue() {
+    if (isDue && gate.obstacleProperty().get().isEmpty()) {
+      isDue = false;
+      var counting = node;
+      gate.operate(cluster -> cluster.operate(counting, 1));
+    }
   }
 
   /// @param now the running cluster, @param fresh what happened since the last pulse
@@ -92,6 +106,12 @@ public final class Trials {
     if (node.isEmpty()) {
       return;
     }
+    if (!running(now).contains(node) || fresh.stream().anyMatch(this::isRefusal)) {
+      captions.say(TEXTS.say("trials.broken", node, runs.size()));
+      cancel();
+      return;
+    }
+    countIfDue();
     if (inquiry == null) {
       inquiry = fresh.stream().filter(this::isOurs).findFirst().flatMap(this::inquire).orElse(null);
     }
@@ -104,6 +124,13 @@ public final class Trials {
   private boolean isOurs(JournalEntry entry) {
     return entry.event() instanceof JournalEvent.OperationsApplied applied
         && applied.node().equals(node);
+  }
+
+  private boolean isRefusal(JournalEntry entry) {
+    return (entry.event() instanceof JournalEvent.OperationsRefused refused
+            && refused.node().equals(node))
+        || (entry.event() instanceof JournalEvent.OperationsInDoubt doubt
+            && doubt.node().equals(node));
   }
 
   private Optional<RumourInquiry> inquire(JournalEntry entry) {

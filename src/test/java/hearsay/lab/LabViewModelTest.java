@@ -188,6 +188,17 @@ class LabViewModelTest {
   }
 
   @Test
+  void aNodeThatIsBackNoLongerSaysThatItHasCrashed() {
+    viewModel.cluster().crash("n2");
+    viewModel.operations().operate("n2", 1);
+    lab.until(() -> viewModel.operations().refusals().containsKey("n2"));
+
+    viewModel.nodes().restart("n2");
+
+    lab.until(() -> viewModel.operations().refusals().isEmpty());
+  }
+
+  @Test
   void aRefusalStaysOnTheNodeUntilItsNextOperation() {
     viewModel.choice().startOver(CounterRule.PART0);
     lab.until(() -> viewModel.snapshotProperty().get().rule() == CounterRule.PART0);

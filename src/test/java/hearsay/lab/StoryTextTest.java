@@ -53,6 +53,18 @@ class StoryTextTest {
     assertThat(told(story.deliver(second).deliver(third))).isEqualTo("n1 told all 3 others");
   }
 
+  @Test
+  void whoWasToldStaysInTheStoryWhenItCrashesOrLeaves() {
+    var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4").click("n1", 1);
+    story.tell("n1", "n2").tell("n1", "n3").tell("n1", "n4");
+    var cost = CostText.of(news(story), story.snapshot());
+
+    story.crash("n2").remove("n3");
+
+    assertThat(told(story)).isEqualTo("n1 told all 3 others");
+    assertThat(CostText.of(news(story), story.snapshot())).isEqualTo(cost).startsWith("all 4 ");
+  }
+
   @ParameterizedTest
   @EnumSource
   void whyOneDotIsEnoughIsExplained(CounterRule rule) {

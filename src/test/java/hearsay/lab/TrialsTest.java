@@ -54,6 +54,31 @@ class TrialsTest {
   }
 
   @Test
+  void whileThePastIsShownTheNextRunWaitsAndThenAllAreMade() {
+    lab.model().trials().start("n2");
+    lab.model().timeline().seek(0);
+    lab.until(() -> lab.model().trials().runs().size() == 1);
+    assertThat(lab.caption().text()).isEmpty();
+
+    lab.model().timeline().backToLive();
+
+    lab.until(() -> lab.model().trials().runs().size() == Trials.RUNS);
+  }
+
+  @Test
+  void ifTheNodeThatCountsCrashesMeasuringEndsAndSaysWhy() {
+    lab.model().links().isolate("n3");
+    lab.pulse();
+    lab.model().trials().start("n1");
+    lab.until(() -> lab.model().trials().progressProperty().get().endsWith("2 of 3 have heard"));
+
+    lab.model().cluster().crash("n1");
+
+    lab.until(() -> lab.model().trials().progressProperty().get().isEmpty());
+    assertThat(lab.caption().text()).isEqualTo("n1 counts no more: measuring ended after no run");
+  }
+
+  @Test
   void nodesThatGossipOtherwiseKeepWhatTheyHold() {
     lab.model().operations().operate("n1", 1);
     lab.until(() -> lab.value("n3") == 1);

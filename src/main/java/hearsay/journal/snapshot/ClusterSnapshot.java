@@ -110,14 +110,21 @@ public record ClusterSnapshot(
   }
 
   /// Whether a foreign node spoke to ours, and has no socket left with any of them, although no
-  /// link with it is cut.
+  /// link with it is cut, or one that it has used is whole both ways.
   public boolean isGone(NodeSnapshot node) {
     if (!node.isForeign() || !node.hasSpoken()) {
       return false;
     }
     var ways = running().stream().flatMap(own -> between(own.name(), node.name())).toList();
     return !ways.isEmpty()
-        && ways.stream().allMatch(way -> way.sockets().isEmpty() && !way.faults().isSevered());
+        && ways.stream().allMatch(way -> way.sockets().isEmpty())
+        && (ways.stream().noneMatch(way -> way.faults().isSevered())
+            || ways.stream().anyMatch(this::wasUsedAndIsWhole));
+  }
+
+  private boolean wasUsedAndIsWhole(LinkSnapshot way) {
+    return way.traffic().framesSent() > 0
+        && between(way.link().from(), way.link().to()).noneMatch(its -> its.faults().isSevered());
   }
 
   /// Running nodes that know nothing yet, as no socket ever joined them with another.
@@ -253,14 +260,6 @@ public record ClusterSnapshot(
   /// Whether all running nodes hold the same.
   public boolean isAgreed() {
     return NodeSnapshot.areAgreed(nodes.values());
-  }
-
-  /// Whether they do, and count all that was acknowledged.
-  public boolean isAgreedRightly() {
-    var running = running();
-    return !running.isEmpty()
-        && running.getFirst().state().value().equals(operations.value())
-        && isAgreed();
   }
 
   /// The groups that a picture tells apart: those that can't hear each other, or that have met and

@@ -141,6 +141,8 @@ final class FullFace implements CardFace {
     letter.setText(model.group() >= 0 ? Group.letter(model.group()) : "");
     Presence.set(pauseSign, model.isPaused());
     state.setText(model.stateWord());
+    // The dashed edge says "foreign", too; nothing else says the value.
+    Presence.set(state, !model.isForeign() || model.value().length() < 2);
     version.setText(model.version());
     Presence.set(version, !model.isDown() || metrics.fit() != CardFit.DENSE);
     mark.show(model.mark());

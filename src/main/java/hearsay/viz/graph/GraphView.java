@@ -303,7 +303,7 @@ public final class GraphView extends Region {
     answers.show(plan);
     popover.show(models, plan, textSize().preferred());
     hulls.say(this::says, now.snapshot().groups().size() == 1);
-    pseudoClassStateChanged(AGREED, now.snapshot().isAgreedRightly());
+    pseudoClassStateChanged(AGREED, StateMark.areAgreed(now.snapshot()));
     notes.light(lighting, lens.area(), plan.boxes().values());
   }
 

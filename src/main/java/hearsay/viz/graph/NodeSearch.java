@@ -20,8 +20,8 @@ import javafx.scene.layout.Region;
 import javafx.util.Duration;
 
 /// A node's name is typed, and the node is selected, comes to the middle and wears a ring that
-/// pulses. Enter goes on to the next one that is meant, Tab to the node itself; Escape puts all
-/// back as it was.
+/// pulses. Enter goes on to the next one that is meant, or if there is none, as Tab does, to the
+/// node itself; Escape puts all back as it was.
 final class NodeSearch extends HBox {
   private static final Texts TEXTS = Texts.of(NodeSearch.class);
 
@@ -99,7 +99,13 @@ final class NodeSearch extends HBox {
 
   private void key(KeyEvent event) {
     switch (event.getCode()) {
-      case ENTER -> go(event.isShiftDown() ? -1 : 1);
+      case ENTER -> {
+        if (found.size() == 1) {
+          leave();
+        } else {
+          go(event.isShiftDown() ? -1 : 1);
+        }
+      }
       case ESCAPE -> takeBack();
       case TAB -> leave();
       default -> {

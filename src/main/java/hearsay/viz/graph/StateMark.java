@@ -1,6 +1,8 @@
 package hearsay.viz.graph;
 
 import hearsay.crdt.StateHash;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Verdict;
 import java.util.stream.IntStream;
 
 /// A small sign that stands for one full state: a pattern of five by five cells whose left mirrors
@@ -52,5 +54,20 @@ public record StateMark(int cells) {
       }
     }
     return path.toString();
+  }
+
+  /// Whether marks turn green: all who run wear the same, foreign nodes too, and it is the right
+  /// one.
+  static boolean areAgreed(ClusterSnapshot snapshot) {
+    if (snapshot.running().isEmpty() || !snapshot.isAgreed()) {
+      return false;
+    }
+    var own = snapshot.running().getFirst();
+    boolean isSumRight = own.state().value().equals(snapshot.operations().value());
+    // What foreign nodes counted is in nobody's sum here.
+    return (isSumRight || Verdict.of(snapshot) instanceof Verdict.Converged)
+        && snapshot.nodes().values().stream()
+            .filter(node -> node.isForeign() && node.hasSpoken() && !snapshot.isGone(node))
+            .allMatch(node -> node.shownHash().equals(own.shownHash()));
   }
 }

@@ -3,6 +3,7 @@ package hearsay.viz.inspector;
 import hearsay.crdt.CounterState;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.text.Texts;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +15,8 @@ record Change(CounterState before, CounterState after, @Nullable String from) {
   private static final Texts TEXTS = Texts.of(Change.class);
 
   /// "own click", "from n1".
-  String cause() {
-    return from == null ? TEXTS.say("cause.click") : TEXTS.say("cause.frame", from);
+  String cause(ClusterSnapshot names) {
+    return from == null ? TEXTS.say("cause.click") : TEXTS.say("cause.frame", names.title(from));
   }
 
   /// What this entry changed of the node's state; empty if nothing.

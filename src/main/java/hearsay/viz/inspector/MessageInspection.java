@@ -50,7 +50,10 @@ record MessageInspection(Context context, FrameStory story, JournalEvent.FrameSe
     var delivery = heard.delivery();
     var words =
         TEXTS.say(
-            "heard.what", delivery.kind(), delivery.link().from(), MessageWords.effect(delivery));
+            "heard.what",
+            delivery.kind(),
+            context.snapshot().title(delivery.link().from()),
+            MessageWords.effect(delivery));
     var rows = new ArrayList<Row>();
     rows.add(new Row.Cells(List.of(Cell.of(words)), Row.Highlight.NONE, heard.selection()));
     var bytes = MessageBytes.of(context.snapshot(), delivery.link(), heard.message());

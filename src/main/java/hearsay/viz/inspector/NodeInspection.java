@@ -97,7 +97,10 @@ record NodeInspection(Context context, NodeSnapshot node, NodeHistory history) {
     return change == null || !change.after().equals(state)
         ? now
         : TEXTS.say(
-            "state.was", now, Figures.number(number.apply(change.before())), change.cause());
+            "state.was",
+            now,
+            Figures.number(number.apply(change.before())),
+            change.cause(context.snapshot()));
   }
 
   private Section self() {

@@ -1,6 +1,5 @@
 package hearsay.viz.inspector;
 
-import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.trace.Rumour;
@@ -40,9 +39,9 @@ final class TraceSection {
     return new Row.Cells(
         List.of(
             Cell.quiet(TEXTS.say("trace.hop", heard.hop())),
-            Cell.of(node),
+            Cell.of(context.snapshot().title(node)),
             Cell.of(when(heard, startMillis, context)),
-            Cell.quiet(by(heard, context.journal()))),
+            Cell.quiet(by(heard, context))),
         Row.Highlight.NONE,
         new Selection.Event(heard.position()));
   }
@@ -61,16 +60,17 @@ final class TraceSection {
   }
 
   /// "DELTA from n3".
-  private static String by(Rumour.Heard heard, Journal journal) {
+  private static String by(Rumour.Heard heard, Context context) {
     if (heard.hop() == 0) {
       return TEXTS.say("cause.click");
     }
     if (heard.from() == null) {
       return TEXTS.say("trace.unknown");
     }
-    var entry = journal.find(heard.position());
+    var entry = context.journal().find(heard.position());
+    var from = context.snapshot().title(heard.from());
     return entry.isPresent() && entry.get().event() instanceof JournalEvent.FrameDelivered by
-        ? TEXTS.say("trace.frame", by.kind(), heard.from())
-        : TEXTS.say("cause.frame", heard.from());
+        ? TEXTS.say("trace.frame", by.kind(), from)
+        : TEXTS.say("cause.frame", from);
   }
 }

@@ -137,8 +137,8 @@ final class VectorSection {
       return "";
     }
     return old.equals(Tally.ZERO)
-        ? TEXTS.say("vector.new", last.cause())
-        : TEXTS.say("vector.was", words(old, now), last.cause());
+        ? TEXTS.say("vector.new", last.cause(snapshot))
+        : TEXTS.say("vector.was", words(old, now), last.cause(snapshot));
   }
 
   private static Tally own(NodeSnapshot node, ActorId actor) {

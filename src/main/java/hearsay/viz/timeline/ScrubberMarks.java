@@ -118,6 +118,11 @@ final class ScrubberMarks implements JournalCursor.Reader {
         severed.retainAll(changed.links());
         cutOrWhole(wasCut, entry.wallMillis());
       }
+      case JournalEvent.NodeRemoved(var node) -> {
+        var wasCut = !severed.isEmpty();
+        severed.removeIf(link -> link.from().equals(node) || link.to().equals(node));
+        cutOrWhole(wasCut, entry.wallMillis());
+      }
       case JournalEvent.Paused _ -> {
         pausedSince = isPaused ? pausedSince : entry.wallMillis();
         isPaused = true;

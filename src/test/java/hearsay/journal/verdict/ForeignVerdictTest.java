@@ -128,6 +128,17 @@ class ForeignVerdictTest {
     assertThat(isGone(story.heal("n1", STRANGER).heal(STRANGER, "n1"))).isTrue();
   }
 
+  @Test
+  void whoLosesItsLastSocketToItsOwnSideOfAPartitionIsGone() {
+    var story = with(CounterRule.PN).heal("n1", STRANGER).heal(STRANGER, "n1");
+    story.heal("n2", STRANGER).heal(STRANGER, "n2");
+    story.deliver(story.send(STRANGER, "n1", digest(PnCounter.empty())));
+
+    assertThat(isGone(story.cut("n1", STRANGER))).as("never spoke to n2").isFalse();
+    story.heal("n1", STRANGER).heal(STRANGER, "n1");
+    assertThat(isGone(story.cut("n2", STRANGER))).isTrue();
+  }
+
   private static boolean isGone(Story story) {
     return story.snapshot().isGone(story.node(STRANGER));
   }

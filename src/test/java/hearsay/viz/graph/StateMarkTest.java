@@ -2,7 +2,14 @@ package hearsay.viz.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.crdt.ActorId;
+import hearsay.crdt.CounterRule;
+import hearsay.crdt.PnCounter;
 import hearsay.crdt.StateHash;
+import hearsay.journal.Story;
+import hearsay.journal.event.JournalEvent;
+import hearsay.protocol.Message;
+import hearsay.protocol.PeerAddress;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -39,5 +46,21 @@ class StateMarkTest {
                     .map(column -> mark.isInked(row, column) ? "#" : " ")
                     .reduce("", String::concat))
         .toList();
+  }
+
+  @Test
+  void marksAreGreenOnlyWhileAForeignNodeWearsTheSameWhateverItCounted() {
+    var stranger = "127.0.0.1:9001";
+    var actor = new ActorId("visitor", 1);
+    var counted = PnCounter.empty().plus(actor, 7, 0);
+    var story = Story.of(CounterRule.PN, "n1");
+    story.happens(
+        new JournalEvent.NodeStarted(
+            stranger, PeerAddress.parse(stranger), actor, PnCounter.empty(), true));
+
+    var frame = story.send(stranger, "n1", new Message.State(counted));
+    assertThat(StateMark.areAgreed(story.snapshot())).isFalse();
+
+    assertThat(StateMark.areAgreed(story.deliver(frame).snapshot())).isTrue();
   }
 }

@@ -46,6 +46,13 @@ class ScrubberMarksTest {
   }
 
   @Test
+  void aCutEndsWithTheNodeThatItLedTo() {
+    story(at(1_000, cut(LINK)), at(2_000, new JournalEvent.NodeRemoved(LINK.to())));
+
+    assertThat(marks.bands()).containsExactly(new ScrubberMarks.Band(false, 1_000, 2_000));
+  }
+
+  @Test
   void aPauseIsABandOfItsOwn() {
     story(
         at(0, new JournalEvent.ClusterStarted(CounterRule.PN, "line", 0, 1)),
