@@ -76,7 +76,8 @@ public final class ActorId implements Comparable<ActorId> {
     if (head != other.head || this == other) {
       return Long.compare(head, other.head);
     }
-    int byName = compareByCodePoint(name, other.name);
+    // Mostly the same node in another life.
+    int byName = name.equals(other.name) ? 0 : compareByCodePoint(name, other.name);
     return byName != 0 ? byName : Long.compareUnsigned(incarnation, other.incarnation);
   }
 

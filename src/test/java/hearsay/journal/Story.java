@@ -36,6 +36,7 @@ public final class Story {
   private final Map<String, CounterState> states = new HashMap<>();
   private final Map<String, ActorId> actors = new HashMap<>();
   private final Map<FrameKey, JournalEvent.FrameSent> sent = new HashMap<>();
+  private final Set<String> crashed = new HashSet<>();
   private long frames;
   private long batches;
   private long incarnations;
@@ -84,6 +85,11 @@ public final class Story {
   }
 
   public Story happens(JournalEvent event) {
+    if (event instanceof JournalEvent.NodeCrashed(var node)) {
+      crashed.add(node);
+    } else if (event instanceof JournalEvent.NodeStarted started) {
+      crashed.remove(started.node());
+    }
     int position = entries.size();
     entries.add(new JournalEntry(position, position * MILLISECOND_NANOS, position, event));
     return this;
@@ -103,7 +109,7 @@ public final class Story {
   }
 
   public boolean isCrashed(String name) {
-    return node(name).lifecycle() == NodeSnapshot.Lifecycle.CRASHED;
+    return crashed.contains(name);
   }
 
   public NodeSnapshot node(String name) {

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.stream.IntStream;
 
 /// At most 256 colours for a film, found by cutting the colours in use at their medians (Heckbert,
@@ -38,6 +39,13 @@ final class GifPalette {
     }
   }
 
+  /// @param need how much it wants to be split; 0 for a single cell
+  private record CellBox(List<Cell> cells, double need) {
+    CellBox(List<Cell> cells) {
+      this(cells, GifPalette.need(cells));
+    }
+  }
+
   /// Colours asked for one after the other are mostly the same.
   private int lastAsked;
 
@@ -55,21 +63,12 @@ final class GifPalette {
   /// @param pictures argb, opaque
   static GifPalette of(List<int[]> pictures) {
     var areas = areas(pictures);
-    var boxes = new ArrayList<List<Cell>>();
-    boxes.add(cells(pictures));
-    while (boxes.size() < MAX_COLOURS - areas.length) {
-      var widest =
-          boxes.stream()
-              .filter(box -> box.size() > 1)
-              .max(Comparator.comparingDouble(GifPalette::need))
-              .orElse(null);
-      if (widest == null) {
-        break;
-      }
-      boxes.remove(widest);
-      split(widest, boxes);
+    var boxes = new PriorityQueue<>(Comparator.comparingDouble(CellBox::need).reversed());
+    boxes.add(new CellBox(cells(pictures)));
+    while (boxes.size() < MAX_COLOURS - areas.length && boxes.element().cells().size() > 1) {
+      split(boxes.remove().cells()).forEach(half -> boxes.add(new CellBox(half)));
     }
-    return new GifPalette(areas, boxes.stream().mapToInt(GifPalette::mean).toArray());
+    return new GifPalette(areas, boxes.stream().mapToInt(box -> mean(box.cells())).toArray());
   }
 
   /// The colours of areas, the largest first.
@@ -142,7 +141,7 @@ final class GifPalette {
     return range.getMax() - range.getMin();
   }
 
-  private static void split(List<Cell> box, List<List<Cell>> boxes) {
+  private static List<List<Cell>> split(List<Cell> box) {
     var which = widest(box);
     var sorted = box.stream().sorted(Comparator.comparingInt(cell -> cell.channel(which))).toList();
     var half = sorted.stream().mapToLong(Cell::count).sum() / 2;
@@ -152,8 +151,7 @@ final class GifPalette {
       passed += sorted.get(cut).count();
       cut++;
     }
-    boxes.add(sorted.subList(0, cut));
-    boxes.add(sorted.subList(cut, sorted.size()));
+    return List.of(sorted.subList(0, cut), sorted.subList(cut, sorted.size()));
   }
 
   private static int mean(List<Cell> box) {
