@@ -54,6 +54,15 @@ class StoryTextTest {
   }
 
   @Test
+  void whatDiedWithACrashIsNotCalledConcurrentWithALaterClick() {
+    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1).crash("n1").start("n1");
+
+    story.click("n2", 1).tell("n2", "n1");
+
+    assertThat(told(story)).isEqualTo("n2 told n1");
+  }
+
+  @Test
   void whoWasToldStaysInTheStoryWhenItCrashesOrLeaves() {
     var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4").click("n1", 1);
     story.tell("n1", "n2").tell("n1", "n3").tell("n1", "n4");

@@ -19,6 +19,8 @@ final class SpreadFold {
   /// News is passed on within this time, in cluster time; a burst of it waits for so long at most.
   private static final long PASSED_ON_NANOS = 25_000_000L;
 
+  private boolean isOriginDown;
+
   private final JournalEntry entry;
   private final JournalEvent.OperationsApplied operation;
   private final @Nullable Click click;
@@ -43,9 +45,11 @@ final class SpreadFold {
   }
 
   /// Whether neither node had heard of the other's operation although they can hear each other, or
-  /// were fired together. Of others it goes without saying.
+  /// were fired together. Of others it goes without saying, and so it does of one whose node has
+  /// crashed since.
   boolean isCrossedBy(SpreadFold other, ClusterSnapshot now) {
-    return click != null
+    return !isOriginDown
+        && click != null
         && other.click != null
         && click.isConcurrentWith(other.click)
         && (click.batch() == other.click.batch()
@@ -61,6 +65,10 @@ final class SpreadFold {
   }
 
   void take(JournalEntry next) {
+    isOriginDown |=
+        next.event() instanceof JournalEvent.NodeCrashed(var node)
+            && click != null
+            && node.equals(click.node());
     if (next.event() instanceof JournalEvent.FrameDelivered delivered
         && flying.remove(delivered.frame())
         && hasHeard(delivered.link().to())) {

@@ -36,25 +36,25 @@ record NewsWays(String origin, Set<Link> eager, Map<String, String> heardFrom) {
     if (node == null || !node.isRunning() || snapshot.rule() != CounterRule.PN) {
       return NONE;
     }
-    var open = new HashMap<String, List<LinkSnapshot>>();
+    var passable = new HashMap<String, List<LinkSnapshot>>();
     for (var link : snapshot.links().values()) {
-      if (link.isPassable() && link.openSockets() > 0) {
-        open.computeIfAbsent(link.link().from(), any -> new ArrayList<>()).add(link);
+      if (link.isPassable()) {
+        passable.computeIfAbsent(link.link().from(), any -> new ArrayList<>()).add(link);
       }
     }
     var eager =
-        open.values().stream()
+        passable.values().stream()
             .flatMap(links -> eager(links, node.actor()))
             .collect(Collectors.toUnmodifiableSet());
     return new NewsWays(origin, eager, heardFrom(origin, eager));
   }
 
-  /// @param links all that leave one node
+  /// @param links all that lead from one node to a peer that it can reach, with a socket or not
   private static Stream<Link> eager(List<LinkSnapshot> links, ActorId actor) {
     // With few peers a tree begins with all; with many nobody knows before it does.
     var isFlood = links.size() <= NodeSettings.FEW_PEERS;
     return links.stream()
-        .filter(link -> link.pushes().getOrDefault(actor, isFlood))
+        .filter(link -> link.openSockets() > 0 && link.pushes().getOrDefault(actor, isFlood))
         .map(LinkSnapshot::link);
   }
 

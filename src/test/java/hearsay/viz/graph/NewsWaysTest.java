@@ -36,6 +36,13 @@ class NewsWaysTest {
   }
 
   @Test
+  void amongManyPeersOpenSocketsSayNothingOfWhomTheFirstNewsGoesTo() {
+    var many = GraphWorld.mesh(40).open("n1", "n2").open("n1", "n3").open("n2", "n5");
+
+    assertThat(NewsWays.of(many.snapshot(), "n1").eager()).isEmpty();
+  }
+
+  @Test
   void underPartZeroNobodyKnowsTheWay() {
     var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1);
 
