@@ -16,6 +16,7 @@ import hearsay.viz.control.Presence;
 import hearsay.viz.control.Said;
 import hearsay.viz.draw.PixelLayer;
 import hearsay.viz.draw.TextSize;
+import java.math.BigInteger;
 import java.util.function.Supplier;
 import javafx.beans.InvalidationListener;
 import javafx.beans.binding.Bindings;
@@ -152,7 +153,8 @@ public final class MeasurePane extends StackPane {
     return new Gossip(fanout.getValue(), interval.getValue(), peers.getValue());
   }
 
-  /// What is written counts once the focus leaves; no number at all is the one before.
+  /// What is written counts once the focus leaves; one beyond the range is the nearest within, and
+  /// no number at all the one before.
   private static Spinner<Integer> number(String id, int least, int most, int step) {
     var spinner = new Spinner<Integer>(least, most, least, step);
     spinner.setId(id);
@@ -163,14 +165,21 @@ public final class MeasurePane extends StackPane {
               @Override
               public Integer fromString(String written) {
                 try {
-                  return Integer.valueOf(written.strip());
+                  var number = new BigInteger(written.strip());
+                  return shown(spinner, Math.clamp(number.doubleValue(), least, most));
                 } catch (NumberFormatException e) {
-                  return spinner.getValue();
+                  return shown(spinner, spinner.getValue());
                 }
               }
             });
     spinner.setEditable(true);
     return spinner;
+  }
+
+  /// The field says what counts, even if that is no change.
+  private static int shown(Spinner<Integer> spinner, double number) {
+    spinner.getEditor().setText(Integer.toString((int) number));
+    return (int) number;
   }
 
   private static Node row(Supplier<String> name, Spinner<Integer> number, Supplier<String> unit) {

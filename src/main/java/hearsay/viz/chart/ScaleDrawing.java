@@ -184,7 +184,7 @@ record ScaleDrawing(List<ScalePoint> points, int mostNodes) {
                   : TEXTS.say("scale.holds.not", name(way)));
     }
     var first = points.getFirst();
-    return TEXTS.say("scale.holds", parts)
+    return TEXTS.say("scale.holds", parts, points.getLast().nodes())
         + " "
         + TEXTS.say(
             "scale.holds.blind",

@@ -5,6 +5,7 @@ import static hearsay.viz.control.FormParts.label;
 
 import hearsay.lab.Appearance;
 import hearsay.lab.ScaleLab;
+import hearsay.simulation.scale.ScaleSweep;
 import hearsay.text.Texts;
 import hearsay.viz.control.Presence;
 import hearsay.viz.control.Said;
@@ -101,8 +102,8 @@ public final class ScalePane extends VBox {
         progress.textProperty(),
         () ->
             isRunning.get()
-                ? TEXTS.say("percent", Math.round(100 * lab.progressProperty().get()))
-                : "",
+                ? TEXTS.say("percent", Math.min(99, Math.round(100 * lab.progressProperty().get())))
+                : end.getItems().contains(ScaleSweep.MAX_NODES) ? "" : TEXTS.say("scale.memory"),
         lab.progressProperty());
     HBox.setHgrow(progress, Priority.ALWAYS);
     var actions =
