@@ -292,7 +292,7 @@ public final class ClusterChoice {
   public void gossip(Gossip wanted) {
     if (gate.isOpen()) {
       var next = settings(present()).withGossip(wanted);
-      begun(running.restart(next, notices::failedToStart), TEXTS.say("choice.gossip"));
+      begun(twin.restart(next, notices::failedToStart), TEXTS.say("choice.gossip"));
     }
   }
 

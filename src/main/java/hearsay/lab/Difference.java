@@ -7,6 +7,7 @@ import hearsay.cluster.Starter;
 import hearsay.crdt.CounterRule;
 import hearsay.journal.event.MistakeWords;
 import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.node.Mistake;
 import hearsay.node.NodeSettings;
 import hearsay.text.Texts;
@@ -64,8 +65,14 @@ public record Difference(
   }
 
   /// What a cluster is called beside the other one: "Part 0".
-  String name(Engine cluster) {
-    return engine == null ? aspect.apply(cluster.settings()) : cluster.abilities().name();
+  ///
+  /// @param shown of it: it may have been rewired since it started
+  String name(Engine cluster, ClusterSnapshot shown) {
+    var started = cluster.settings();
+    var topology = ShownSetup.of(shown).knownTopology().orElse(started.topology());
+    return engine == null
+        ? aspect.apply(started.withTopology(topology))
+        : cluster.abilities().name();
   }
 
   /// Both in real time, as no other engine knows another.

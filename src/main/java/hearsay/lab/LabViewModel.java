@@ -94,8 +94,9 @@ public final class LabViewModel implements AutoCloseable {
     engine = new EngineChoice(running, choice, notices);
     discovery = new DiscoveryControl(running, gate, captions, notices, appearance.levelProperty());
     amnesia = new Amnesia(gate, captions);
+    var lines = insight.lines();
     sessions =
-        new Sessions(timeline, choice, appearance, captions, notices, positions, insight.lines());
+        new Sessions(timeline, choice, twin, appearance, captions, notices, positions, lines);
     demonstration = new Demonstration(sessions, captions);
     restartReports = new RestartReports(captions, notices);
     foreignReports = new ForeignReports(captions);
@@ -112,11 +113,10 @@ public final class LabViewModel implements AutoCloseable {
             captions,
             notices,
             settings.areLessonsKnown());
-    lessons.viewProperty().subscribe(handover::follow);
-    lessons.viewProperty().subscribe(appearance::follow);
-    lessons
-        .viewProperty()
-        .subscribe((before, now) -> announcer.follow(before, now, Lessons.language()));
+    var lesson = lessons.viewProperty();
+    lesson.subscribe(handover::follow);
+    lesson.subscribe(appearance::follow);
+    lesson.subscribe((before, now) -> announcer.follow(before, now, Lessons.language()));
   }
 
   // What it shows.

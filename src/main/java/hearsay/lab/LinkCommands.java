@@ -192,21 +192,28 @@ public final class LinkCommands {
   ///
   /// @param words which one: "delta n1→n2"
   public void dropFrame(FrameKey frame, String words) {
+    var picked = PickedFrame.of(frame, tampering);
     command(
         tampering,
         TEXTS.say("frame.dropping"),
-        cluster -> ofFrame(cluster.steps().dropFrame(frame), TEXTS.say("frame.dropped", words)));
+        cluster ->
+            ofFrame(
+                picked.in(cluster).filter(cluster.steps()::dropFrame).isPresent(),
+                TEXTS.say("frame.dropped", words)));
   }
 
   /// Lets a frame that is on its way arrive twice.
   ///
   /// @param words which one: "delta n1→n2"
   public void duplicateFrame(FrameKey frame, String words) {
+    var picked = PickedFrame.of(frame, tampering);
     command(
         tampering,
         TEXTS.say("frame.duplicating"),
         cluster ->
-            ofFrame(cluster.steps().duplicateFrame(frame), TEXTS.say("frame.duplicated", words)));
+            ofFrame(
+                picked.in(cluster).filter(cluster.steps()::duplicateFrame).isPresent(),
+                TEXTS.say("frame.duplicated", words)));
   }
 
   private static Caption ofFrame(boolean isDone, String caption) {

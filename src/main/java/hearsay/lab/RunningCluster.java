@@ -23,6 +23,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import org.jspecify.annotations.Nullable;
@@ -270,15 +271,17 @@ final class RunningCluster implements AutoCloseable {
 
   /// The same nodes start again with other settings and what they hold; what is clicked meanwhile
   /// counts once they run.
-  boolean restart(ClusterSettings settings, Consumer<String> failed) {
-    var present = cluster();
+  ///
+  /// @param along adds what is to start together with them
+  boolean restart(ClusterSettings settings, UnaryOperator<Starter> along, Consumer<String> failed) {
+    var journal = cluster().journal();
     var clicked = lastOperation;
     var isBegun =
         replace(
             TEXTS.say("restarting.all"),
             () -> {
               clicked.get();
-              return Cluster.fork(present.journal().latest(), settings);
+              return along.apply(next -> Cluster.fork(journal.latest(), next)).start(settings);
             },
             failed);
     isHeir |= isBegun;

@@ -12,6 +12,7 @@ import hearsay.text.Language;
 import hearsay.text.Texts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -38,6 +39,7 @@ public final class Sessions {
 
   private final Timeline timeline;
   private final ClusterChoice choice;
+  private final Twin twin;
   private final Appearance appearance;
   private final Captions captions;
   private final Notices notices;
@@ -57,6 +59,7 @@ public final class Sessions {
   Sessions(
       Timeline timeline,
       ClusterChoice choice,
+      Twin twin,
       Appearance appearance,
       Captions captions,
       Notices notices,
@@ -64,6 +67,7 @@ public final class Sessions {
       LineChoice lines) {
     this.timeline = timeline;
     this.choice = choice;
+    this.twin = twin;
     this.appearance = appearance;
     this.captions = captions;
     this.notices = notices;
@@ -253,7 +257,7 @@ public final class Sessions {
     begin(
         TEXTS.say("session.real.doing"),
         progress -> {
-          var real = Reenactment.of(journal).play();
+          var real = Reenactment.of(journal).play(Duration.ofSeconds(2));
           return () -> {
             var isSame = real.differences().isEmpty();
             showAs(
@@ -372,7 +376,8 @@ public final class Sessions {
   }
 
   private void saved(String words, Path file) {
-    captions.offer(words, new Caption.Show(file));
+    var isHalf = twin.snapshot().isPresent();
+    captions.offer(isHalf ? TEXTS.say("session.left", words) : words, new Caption.Show(file));
   }
 
   /// The file, with the ending that tells what it is.

@@ -5,6 +5,7 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.node.Mistake;
 import java.util.Arrays;
+import java.util.Optional;
 
 /// What kind of cluster is in the picture: the running one, the one it was, or a recorded one.
 ///
@@ -32,10 +33,12 @@ public record ShownSetup(
 
   /// "Mesh"; a dash if the nodes were linked in no way that has a name.
   public String topologyName() {
+    return knownTopology().map(ClusterChoice::name).orElse("–");
+  }
+
+  Optional<Topology> knownTopology() {
     return Arrays.stream(Topology.values())
         .filter(known -> known.words().equals(topology))
-        .map(ClusterChoice::name)
-        .findFirst()
-        .orElse("–");
+        .findFirst();
   }
 }

@@ -22,6 +22,24 @@ public record SideBySide(LabViewModel lab) {
   /// Keeps the moment shown beside what is shown next; from the past of the running cluster that is
   /// now.
   public void keep() {
+    inPlaceOfTwin(this::keepNow);
+  }
+
+  /// There is one place beside the cluster: a second one that runs there ends, if somebody says so.
+  private void inPlaceOfTwin(Runnable compare) {
+    if (!lab.twin().isRunning()) {
+      compare.run();
+      return;
+    }
+    Runnable yes =
+        () -> {
+          lab.choice().keep();
+          compare.run();
+        };
+    lab.choice().ask(() -> TEXTS.say("beside.instead"), () -> TEXTS.say("beside.yes"), yes);
+  }
+
+  private void keepNow() {
     var timeline = lab.timeline();
     var journal = timeline.journal();
     var position = timeline.positionProperty().get();
@@ -43,6 +61,10 @@ public record SideBySide(LabViewModel lab) {
   /// Shows another recording beside this one, both at the same time since their beginnings; beside
   /// a running cluster, how it ended.
   public void open(Path file) {
+    inPlaceOfTwin(() -> openNow(file));
+  }
+
+  private void openNow(Path file) {
     var name = String.valueOf(file.getFileName());
     lab.sessions()
         .make(

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -172,6 +173,18 @@ public final class Twin implements AutoCloseable {
         });
   }
 
+  /// The nodes of both start again with what they hold; false as for [#replace].
+  boolean restart(ClusterSettings settings, Consumer<String> failed) {
+    var difference = wanted;
+    if (difference == null || other == null || !isRunning()) {
+      return running.restart(settings, UnaryOperator.identity(), failed);
+    }
+    var beside = other.cluster().journal();
+    var its = difference.change().apply(settings).withDiscovery(new DiscoveryChoice.None());
+    Starter heir = next -> Cluster.fork(beside.latest(), next);
+    return running.restart(settings, own -> next -> startBoth(own, next, heir, its), failed);
+  }
+
   private Engine startBoth(
       Starter starter, ClusterSettings settings, Starter otherStarter, ClusterSettings other)
       throws IOException {
@@ -198,11 +211,12 @@ public final class Twin implements AutoCloseable {
     running.pair(paired);
     var difference = Objects.requireNonNull(wanted);
     var own = running.cluster();
+    var model = new LabViewModel(paired, LabSettings.FIRST);
     show(
         paired,
-        new LabViewModel(paired, LabSettings.FIRST),
-        () -> difference.name(own),
-        () -> difference.name(beside));
+        model,
+        () -> difference.name(own, timeline.shown()),
+        () -> difference.name(beside, model.snapshotProperty().get()));
   }
 
   /// Shows how a recording ended beside the running cluster, in place of whatever is there.

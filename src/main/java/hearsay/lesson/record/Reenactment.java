@@ -14,6 +14,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Verdict;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -89,9 +90,18 @@ public final class Reenactment {
   /// @throws IOException if no ports or no logs can be had; the message says which
   /// @throws InterruptedException if the thread is told to stop
   public Outcome play() throws IOException, InterruptedException {
+    return play(Duration.ZERO);
+  }
+
+  /// The same.
+  ///
+  /// @param rest how long the journal goes on after the end, so that a picture of its last moment
+  ///   is not one of things that are still moving
+  public Outcome play(Duration rest) throws IOException, InterruptedException {
     try (var cluster = begin()) {
       perform(cluster);
       var differences = compare(cluster);
+      Thread.sleep(rest);
       return new Outcome(cluster.journal().recordedUntil(cluster.journal().end()), differences);
     }
   }

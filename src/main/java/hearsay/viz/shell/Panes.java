@@ -13,7 +13,6 @@ import hearsay.viz.control.Presence;
 import hearsay.viz.control.Said;
 import hearsay.viz.control.Tips;
 import hearsay.viz.faults.FaultsPane;
-import hearsay.viz.inspector.InspectorPane;
 import hearsay.viz.spacetime.SpaceTimeView;
 import hearsay.viz.timeline.EventList;
 import hearsay.viz.timeline.TimelinePane;
@@ -144,17 +143,7 @@ record Panes(LabViewModel model, FileMenu files) {
     var tabs =
         new PaneTabs(
             List.of(
-                tab(
-                    () -> TEXTS.say("tab.inspector"),
-                    "inspector",
-                    () ->
-                        new InspectorPane(
-                            model.nodes(),
-                            model.links(),
-                            model.insight(),
-                            model.timeline(),
-                            model.twin(),
-                            model.pulses())),
+                tab(() -> TEXTS.say("tab.inspector"), "inspector", () -> new SideInspector(model)),
                 new Tab(
                     () -> TEXTS.say("tab.faults"),
                     "faults",

@@ -40,7 +40,7 @@ final class TwinFrame extends HBox {
     this.timeline = viewModel.timeline();
     here.setId("twinHere");
     here.getStyleClass().add("twin-name");
-    Presence.set(here, false);
+    Presence.bind(here, twin.shownProperty().isNotNull().and(twin.seenProperty()));
     var side = new VBox(here, first);
     VBox.setVgrow(first, Priority.ALWAYS);
     add(side);
@@ -58,7 +58,6 @@ final class TwinFrame extends HBox {
   private void show(@Nullable LabViewModel model) {
     getChildren().remove(there);
     there = null;
-    Presence.set(here, model != null);
     if (model != null) {
       Said.by(
           here.textProperty(), twin::here, timeline.liveProperty(), timeline.positionProperty());
@@ -69,7 +68,7 @@ final class TwinFrame extends HBox {
 
   private Region side(LabViewModel model) {
     var name = new Label();
-    Said.by(name.textProperty(), twin::there);
+    Said.by(name.textProperty(), twin::there, model.snapshotProperty());
     name.setId("twinThere");
     name.getStyleClass().addAll("twin-name", "other");
     var side = new BorderPane(new GraphView(model));

@@ -29,7 +29,7 @@ class BesideSectionTest {
     var story = Story.of(CounterRule.PN, "n1", "n2").applied("n1", 3);
 
     assertThat(told(story.snapshot(), story.snapshot()))
-        .containsExactly("All nodes say the same, and have heard the same.");
+        .containsExactly("Each node says and has heard the same on both sides.");
   }
 
   private static List<String> told(ClusterSnapshot here, ClusterSnapshot there) {

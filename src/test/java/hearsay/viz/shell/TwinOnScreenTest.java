@@ -2,8 +2,13 @@ package hearsay.viz.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterSettings;
+import hearsay.cluster.Gossip;
 import hearsay.crdt.CounterRule;
+import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent.FrameHeld;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -11,11 +16,19 @@ import hearsay.lab.Difference;
 import hearsay.lab.LabSettings;
 import hearsay.lab.LabViewModel;
 import hearsay.lab.LabViewModel.Level;
+import hearsay.lab.SideBySide;
+import hearsay.node.Mistake;
+import hearsay.protocol.MessageKind;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Two real clusters side by side, under the same hand.
 class TwinOnScreenTest {
@@ -91,6 +104,113 @@ class TwinOnScreenTest {
     lab.until(() -> !lab.isShown("#twinHere"));
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
     lab.untilSnapshot(now -> say(now, 1));
+  }
+
+  @Test
+  void theInspectorTellsOfTheSideOnWhichSomethingWasSelectedLast() {
+    lab.run(() -> lab.viewModel().insight().selectedNodeProperty().set("n1"));
+
+    lab.run(() -> twin().insight().selectedNodeProperty().set("n2"));
+
+    lab.until(() -> lab.isShown("#inspectedSide"));
+    assertThat(lab.text("#inspectedSide")).isEqualTo("Part 0");
+    lab.until(() -> lab.text("#inspectorPane .inspector-title").equals("n2"));
+    assertThat(lab.onFx(() -> lab.viewModel().insight().selectedNodeProperty().get())).isEmpty();
+
+    lab.run(() -> lab.viewModel().insight().selectedNodeProperty().set("n3"));
+
+    lab.until(() -> lab.text("#inspectorPane .inspector-title").equals("n3"));
+    assertThat(lab.isShown("#inspectedSide")).isFalse();
+  }
+
+  @Test
+  void bothGossipOtherwiseAndKeepWhatTheyHold() {
+    lab.run(() -> lab.viewModel().operations().operate("n1", 1));
+    lab.until(() -> say(there(), 1));
+    var before = twin();
+    var wanted = new Gossip(2, 500, 1);
+
+    lab.run(() -> lab.viewModel().choice().gossip(wanted));
+
+    lab.until(() -> !before.equals(lab.viewModel().twin().shownProperty().get()));
+    assertThat(twin().cluster().settings().gossip()).isEqualTo(wanted);
+    assertThat(there().rule()).isEqualTo(CounterRule.PART0);
+    assertThat(say(there(), 1)).isTrue();
+  }
+
+  @Test
+  void headingsFollowWhenBothAreRewired() {
+    lab.run(() -> lab.viewModel().twin().end());
+    var twin = lab.viewModel().twin();
+    var ring =
+        lab.onFx(
+            () -> twin.offers().stream().filter(its -> twin.words(its).equals("Ring")).findAny());
+    lab.run(() -> lab.viewModel().choice().askFor(ring.orElseThrow()));
+    lab.click("#restart");
+    lab.until(() -> lab.isShown("#twin") && lab.text("#twinThere").equals("Ring"));
+
+    lab.run(() -> lab.viewModel().choice().setTopology(Topology.LINE));
+
+    lab.until(() -> lab.text("#twinHere").equals("Line") && lab.text("#twinThere").equals("Line"));
+  }
+
+  @Test
+  void aFrameThatIsDroppedHereIsDroppedThere() {
+    lab.run(() -> lab.viewModel().twin().end());
+    lab.run(() -> lab.viewModel().choice().askFor(Difference.of(Mistake.SUMS)));
+    lab.click("#restart");
+    lab.until(() -> lab.isShown("#twin"));
+    var link = new Link("n1", "n2");
+    var clusters = lab.onFx(() -> List.of(lab.viewModel().cluster(), twin().cluster()));
+    lab.until(() -> clusters.stream().allMatch(cluster -> cluster.openSockets(link) > 0));
+    clusters.forEach(cluster -> cluster.time().pause());
+    lab.run(() -> lab.viewModel().operations().operate("n1", 1));
+    lab.until(() -> clusters.stream().allMatch(cluster -> news(cluster, link).isPresent()));
+    var picked = news(clusters.getFirst(), link).orElseThrow();
+
+    lab.run(() -> lab.viewModel().links().dropFrame(picked, "delta n1→n2"));
+
+    lab.until(() -> clusters.stream().allMatch(cluster -> news(cluster, link).isEmpty()));
+  }
+
+  /// The delta that waits at the end of a link.
+  private static Optional<FrameKey> news(Cluster cluster, Link link) {
+    var journal = cluster.journal();
+    var flying = journal.latest().flights();
+    return journal.read(0, Integer.MAX_VALUE).stream()
+        .map(JournalEntry::event)
+        .flatMap(event -> event instanceof FrameHeld held ? Stream.of(held) : Stream.empty())
+        .filter(held -> held.link().equals(link) && held.kind() == MessageKind.DELTA)
+        .map(FrameHeld::frame)
+        .filter(flying::containsKey)
+        .findFirst();
+  }
+
+  @Test
+  void aMomentTakesItsPlaceOnlyIfSomebodySaysSo() {
+    var before = twin();
+
+    lab.run(() -> new SideBySide(lab.viewModel()).keep());
+
+    lab.until(() -> lab.isShown("#restart"));
+    assertThat(twin()).isSameAs(before);
+    lab.click("#restart");
+    lab.until(() -> lab.viewModel().twin().keptProperty().get());
+  }
+
+  @Test
+  void whoSavesIsToldThatItIsOneSide(@TempDir Path directory) {
+    var said = new CompletableFuture<String>();
+    var captions = lab.viewModel().captions().currentProperty();
+
+    lab.run(
+        () ->
+            lab.viewModel()
+                .sessions()
+                .save(directory.resolve("two"), file -> said.complete(captions.get().text())));
+
+    lab.until(said::isDone);
+    assertThat(said.join()).endsWith("the left side only");
   }
 
   @Test
