@@ -1,6 +1,7 @@
 package hearsay.lab;
 
 import hearsay.crdt.CounterRule;
+import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.event.MistakeWords;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -9,7 +10,9 @@ import hearsay.simulation.Counterexample;
 import hearsay.simulation.Simulation;
 import hearsay.text.Texts;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /// Shows what a law is good for that is broken on purpose: the least that must be done until it
@@ -54,10 +57,16 @@ public final class Demonstration {
 
   private void show(Supplier<String> name, Supplier<Optional<Counterexample>> search) {
     shown = name;
-    sessions.showEnd(
-        () -> title(name),
+    var broken = new AtomicLong();
+    sessions.make(
         TEXTS.say("simulation.search"),
-        progress -> record(search.get()),
+        progress -> {
+          var found =
+              search.get().orElseThrow(() -> new IOException(TEXTS.say("simulation.reason")));
+          broken.set(found.violation().position());
+          return Journal.recorded(ClusterSnapshot.EMPTY, Simulation.demonstrate(found.schedule()));
+        },
+        journal -> sessions.showEnd(() -> title(name), journal, flag(broken.get(), journal)),
         TEXTS.say("simulation.failed"));
   }
 
@@ -65,8 +74,10 @@ public final class Demonstration {
     return TEXTS.say("simulation.title", name.get());
   }
 
-  private static Journal record(Optional<Counterexample> least) throws IOException {
-    var found = least.orElseThrow(() -> new IOException(TEXTS.say("simulation.reason")));
-    return Journal.recorded(ClusterSnapshot.EMPTY, Simulation.demonstrate(found.schedule()));
+  /// Where it first goes wrong, unless that shows only in the end.
+  private static List<Bookmark> flag(long position, Journal journal) {
+    return journal.latest().rule() == CounterRule.PN && position < journal.end()
+        ? List.of(new Bookmark(position, TEXTS.say("simulation.broken")))
+        : List.of();
   }
 }

@@ -1,5 +1,6 @@
 package hearsay.lab;
 
+import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionException;
@@ -285,15 +286,9 @@ public final class Sessions {
     Journal make(DoubleConsumer progress) throws IOException, SessionException;
   }
 
-  /// Makes a recording in the background, and shows how it ended, with nodes where they are now.
-  ///
-  /// @param words shown meanwhile, @param failure said if nothing came of it
-  void showEnd(Supplier<String> title, String words, Making making, String failure) {
-    make(words, making, journal -> showEnd(title, journal), failure);
-  }
-
   /// Makes a recording in the background.
   ///
+  /// @param words shown meanwhile, @param failure said if nothing came of it
   /// @param done gets it, on the application thread
   void make(String words, Making making, Consumer<Journal> done, String failure) {
     begin(
@@ -306,10 +301,10 @@ public final class Sessions {
         TEXTS.say("session.lost.remedy"));
   }
 
-  /// Shows how a recording ended.
-  void showEnd(Supplier<String> title, Journal journal) {
+  /// Shows how a recording ended, with nodes where they are now.
+  void showEnd(Supplier<String> title, Journal journal, List<Bookmark> marks) {
     var layout = places(positions);
-    showAs(title, new Session(journal, List.of(), layout, System.currentTimeMillis()));
+    showAs(title, new Session(journal, marks, layout, System.currentTimeMillis()));
     timeline.backToLive();
   }
 

@@ -226,7 +226,7 @@ public final class Twin implements AutoCloseable {
     end();
     var nobody = new RunningCluster(running.settings());
     var model = new LabViewModel(nobody, LabSettings.FIRST);
-    model.sessions().showEnd(name, recording);
+    model.sessions().showEnd(name, recording, List.of());
     show(nobody, model, hereWords, name);
   }
 
@@ -264,6 +264,20 @@ public final class Twin implements AutoCloseable {
     looks.roomProperty().bind(appearance.roomProperty());
     Bindings.bindContentBidirectional(model.positions(), positions);
     shown.set(model);
+  }
+
+  /// Nothing is selected or lit up there any more.
+  ///
+  /// @return whether anything was
+  public boolean letGo() {
+    var model = shown.get();
+    if (model == null) {
+      return false;
+    }
+    var selection = model.insight().selectionProperty();
+    var wasSelected = !(selection.get() instanceof Selection.None);
+    selection.set(Selection.NONE);
+    return model.insight().lightsOff() || wasSelected;
   }
 
   /// Ends the second cluster; the first runs on.

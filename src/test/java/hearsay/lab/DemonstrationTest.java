@@ -3,6 +3,7 @@ package hearsay.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.ClusterSettings;
+import hearsay.journal.Bookmark;
 import hearsay.journal.verdict.Verdict;
 import hearsay.node.Mistake;
 import java.io.IOException;
@@ -18,6 +19,9 @@ class DemonstrationTest {
       assertThat(lab.model().sessions().recordingProperty().get()).startsWith("Maximum of sums");
       assertThat(lab.now().nodes()).hasSize(2);
       assertThat(lab.now().environment().mistake()).isEqualTo(Mistake.SUMS);
+      assertThat(lab.model().timeline().bookmarks())
+          .extracting(Bookmark::name)
+          .containsExactly("Here the law breaks");
 
       lab.sleep(60_000_000_000L);
       lab.pulse();

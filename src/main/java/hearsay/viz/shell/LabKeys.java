@@ -277,7 +277,9 @@ final class LabKeys {
       viewModel.choice().keep();
     } else if (!viewModel.operations().armed().isEmpty()) {
       viewModel.operations().disarm();
-    } else if (viewModel.insight().lightsOff() || viewModel.panes().leaveWhole()) {
+    } else if (viewModel.insight().lightsOff()
+        || viewModel.twin().letGo()
+        || viewModel.panes().leaveWhole()) {
       return;
     } else if (viewModel.lessons().otherWorld().shownProperty().get() != null) {
       viewModel.lessons().otherWorld().leave();

@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -121,6 +122,10 @@ class TwinOnScreenTest {
 
     lab.until(() -> lab.text("#inspectorPane .inspector-title").equals("n3"));
     assertThat(lab.isShown("#inspectedSide")).isFalse();
+
+    lab.run(() -> twin().insight().selectedNodeProperty().set("n2"));
+    lab.robot().type(KeyCode.ESCAPE);
+    lab.until(() -> !lab.isShown("#inspectedSide"));
   }
 
   @Test
