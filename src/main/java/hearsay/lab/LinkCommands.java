@@ -192,7 +192,7 @@ public final class LinkCommands {
   ///
   /// @param words which one: "delta n1→n2"
   public void dropFrame(FrameKey frame, String words) {
-    var picked = PickedFrame.of(frame, tampering);
+    var picked = TwinnedFrame.of(frame, tampering);
     command(
         tampering,
         TEXTS.say("frame.dropping"),
@@ -206,7 +206,7 @@ public final class LinkCommands {
   ///
   /// @param words which one: "delta n1→n2"
   public void duplicateFrame(FrameKey frame, String words) {
-    var picked = PickedFrame.of(frame, tampering);
+    var picked = TwinnedFrame.of(frame, tampering);
     command(
         tampering,
         TEXTS.say("frame.duplicating"),

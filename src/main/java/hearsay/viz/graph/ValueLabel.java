@@ -5,7 +5,7 @@ import javafx.scene.control.Label;
 /// The counter's value, as large as its digits allow.
 final class ValueLabel extends Label {
   private static final String[] CLASSES = {
-    "digits-2", "digits-3", "digits-5", "digits-7", "digits-many"
+    "digits-2", "digits-3", "digits-5", "digits-7", "digits-9", "digits-many"
   };
 
   ValueLabel(String node) {
@@ -23,7 +23,7 @@ final class ValueLabel extends Label {
     var length = value.length();
     if (length > 1) {
       getStyleClass()
-          .add(CLASSES[length <= 3 ? length - 2 : length <= 5 ? 2 : length <= 7 ? 3 : 4]);
+          .add(CLASSES[length <= 3 ? length - 2 : Math.min(length / 2, CLASSES.length - 1)]);
     }
   }
 }

@@ -74,6 +74,7 @@ class LinkFramesTest {
   @Test
   void amongManyLinksTheWayOfTheNewsStandsOut() {
     var world = GraphWorld.mesh(20).open("n1", "n4").open("n4", "n6").open("n8", "n9");
+    world.tree("n1", "n4", "n1", true).tree("n4", "n6", "n1", true);
     var ways = NewsWays.of(world.snapshot(), "n1");
     var interest = new LinkFrames.Interest("", ways, false, Set.of(), false);
 

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /// A frame that somebody picked, and its like in a twin, where the same key may name any other.
 ///
 /// @param home the cluster in which it was picked, @param flight null if it is on its way no more
-record PickedFrame(@Nullable Engine home, FrameKey key, @Nullable Flight flight) {
-  static PickedFrame of(FrameKey key, CommandGate gate) {
-    return new PickedFrame(gate.find().orElse(null), key, gate.latest().flights().get(key));
+record TwinnedFrame(@Nullable Engine home, FrameKey key, @Nullable Flight flight) {
+  static TwinnedFrame of(FrameKey key, CommandGate gate) {
+    return new TwinnedFrame(gate.find().orElse(null), key, gate.latest().flights().get(key));
   }
 
   /// Itself, or elsewhere the oldest one of its kind on the same link; empty if there is none.
