@@ -42,7 +42,11 @@ public final class Reenactment {
   /// All that came after the beginning.
   private final List<JournalEntry> entries;
 
+  private final Journal journal;
   private final ClusterSnapshot end;
+
+  /// What is left of the time that real nodes get on the way, for all deeds together.
+  private long patienceNanos = SETTLE_NANOS;
 
   /// What came of it.
   ///
@@ -53,6 +57,7 @@ public final class Reenactment {
   private Reenactment(ClusterStarted start, Journal journal, List<JournalEntry> entries) {
     int begun = LessonRecorder.begun(entries);
     this.start = start;
+    this.journal = journal;
     this.beginning = journal.snapshotAt(begun);
     this.entries = entries.subList(begun, entries.size());
     this.end = journal.snapshotAt(entries.size());
@@ -126,7 +131,7 @@ public final class Reenactment {
         // News that spread before a cut, or between two, must have its time to do so again.
         if (entry.atNanos() - lastNanos > hopNanos) {
           change(cluster, faults);
-          pass(cluster, entry.atNanos() - lastNanos, hopNanos);
+          pass(cluster, entry, lastNanos, hopNanos);
           lastNanos = entry.atNanos();
         }
         faults.put(link, wrong);
@@ -134,7 +139,7 @@ public final class Reenactment {
         hopNanos = hop * rate;
       } else if (isDeed(event, topology)) {
         change(cluster, faults);
-        pass(cluster, entry.atNanos() - lastNanos, hopNanos);
+        pass(cluster, entry, lastNanos, hopNanos);
         lastNanos = entry.atNanos();
         perform(cluster, event);
         topology = event instanceof JournalEvent.TopologyChanged next ? next.topology() : topology;
@@ -169,12 +174,21 @@ public final class Reenactment {
 
   /// What was done before any frame could arrive is done so again: meanwhile all frames wait.
   ///
-  /// @param hopNanos of the recording, in its cluster time as `nanos` are
-  private static void pass(Cluster cluster, long nanos, double hopNanos)
+  /// @param next what is to be done then
+  /// @param lastNanos when the last thing was, and `hopNanos` a hop, in the recording's cluster
+  ///   time
+  private void pass(Cluster cluster, JournalEntry next, long lastNanos, double hopNanos)
       throws InterruptedException {
+    long nanos = next.atNanos() - lastNanos;
     if (nanos > hopNanos) {
       cluster.time().resume();
       TimeUnit.NANOSECONDS.sleep(Math.min(nanos, MAX_GAP_NANOS));
+      // On a busy machine real nodes take longer to get where the recorded ones were.
+      boolean wasAgreed = journal.snapshotAt(next.position()).isAgreed();
+      while (wasAgreed && patienceNanos > 0 && !cluster.journal().latest().isAgreed()) {
+        TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+        patienceNanos -= TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS);
+      }
       cluster.time().pause();
     }
   }

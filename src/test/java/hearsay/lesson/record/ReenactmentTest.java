@@ -100,8 +100,6 @@ class ReenactmentTest {
     try (var cluster = start(0)) {
       cluster.operate("n1", 7).join();
       agreed(cluster);
-      var heard = cluster.nowNanos();
-      await().atMost(GENEROUS).until(() -> cluster.nowNanos() > heard + 400_000_000L);
       cluster.steps().partition(List.of(Set.of("n1"), Set.of("n2", "n3")), "apart");
       cluster.operate("n1", 1).join();
 
