@@ -34,6 +34,9 @@ final class FullFace implements CardFace {
 
   private static final double LINE_MARGINS_EM = 1.4;
 
+  /// Characters, as in "v99".
+  private static final int SHORT_VERSION = 3;
+
   private final VBox box = new VBox();
   private final Label letter = new Label();
   private final Label name = new Label();
@@ -62,7 +65,6 @@ final class FullFace implements CardFace {
     letter.getStyleClass().add("letter");
     state.getStyleClass().add("node-state");
     version.getStyleClass().add("version");
-    version.setMinWidth(Region.USE_PREF_SIZE);
     Tips.put(version, () -> TEXTS.say("version.tip"));
     state.setMinWidth(Region.USE_PREF_SIZE);
     mark.setId("mark-" + node);
@@ -144,7 +146,10 @@ final class FullFace implements CardFace {
     // The dashed edge says "foreign", too; nothing else says the value.
     Presence.set(state, !model.isForeign() || model.value().length() < 2);
     version.setText(model.version());
-    Presence.set(version, !model.isDown() || metrics.fit() != CardFit.DENSE);
+    // A long one gives way, rather than push the mark off the card.
+    var isLong = model.version().length() > SHORT_VERSION;
+    version.setMinWidth(isLong ? 0 : Region.USE_PREF_SIZE);
+    Presence.set(version, !model.isDown() || !(isLong || metrics.fit() == CardFit.DENSE));
     mark.show(model.mark());
     value.show(model.value());
     disk.setText(model.disk());

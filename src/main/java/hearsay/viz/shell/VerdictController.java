@@ -47,6 +47,9 @@ public final class VerdictController {
   /// Pixels; narrower, a word of the verdict would be broken unless it is written smaller.
   private static final double MIN_WIDTH = 260;
 
+  /// So much wider than those of the story are a caption's letters.
+  private static final double BOLD = 1.25;
+
   private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
   private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
 
@@ -113,6 +116,8 @@ public final class VerdictController {
   private void bindCaption() {
     var current = viewModel.captions().currentProperty();
     captionText.textProperty().bind(current.map(Caption::text));
+    Stream.of(current, root.widthProperty(), words.fontProperty())
+        .forEach(cause -> cause.subscribe(() -> fit(current.get())));
     // One thing at a time: a question waits for its answer, what is armed for being fired, a
     // caption leaves by itself, a notice comes back after them, and the story goes on when all is
     // said. No button moves while somebody aims at it.
@@ -161,6 +166,13 @@ public final class VerdictController {
             text,
             root.widthProperty(),
             storyWords.fontProperty()));
+  }
+
+  /// One that would take two lines of large text is set smaller: the row has no room for those.
+  private void fit(Caption said) {
+    double characters = BOLD * (said.text().length() + said.actionWords().length());
+    caption.pseudoClassStateChanged(
+        LONG, characters * CHARACTER_EM * words.getFont().getSize() > root.getWidth());
   }
 
   /// Whether the row of captions belongs to a question, to what somebody writes, or to work that

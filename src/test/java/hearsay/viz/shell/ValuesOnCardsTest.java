@@ -74,8 +74,12 @@ class ValuesOnCardsTest {
     root.applyCss();
     root.layout();
     var value = (Label) lab.node("#value-n1");
-    var plus = card().lookup(".plus");
-    var right = card().sceneToLocal(plus.localToScene(plus.getLayoutBounds())).getMaxX();
-    return value.getWidth() >= value.prefWidth(-1) && right <= card().getLayoutBounds().getMaxX();
+    return value.getWidth() >= value.prefWidth(-1) && isOnCard(".plus") && isOnCard(".mark");
+  }
+
+  private boolean isOnCard(String selector) {
+    var part = card().lookup(selector);
+    var right = card().sceneToLocal(part.localToScene(part.getLayoutBounds())).getMaxX();
+    return right <= card().getLayoutBounds().getMaxX();
   }
 }
