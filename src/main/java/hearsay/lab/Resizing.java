@@ -14,9 +14,14 @@ final class Resizing {
   static String to(Engine cluster, int wanted) throws IOException {
     var names = cluster.nodes();
     if (wanted > names.size()) {
+      int groups = cluster.journal().latest().groups().size();
       var joined = cluster.addNodes(wanted - names.size());
       var words = TEXTS.say("nodes.joined", joined.size(), joined.getFirst());
-      var server = cluster.journal().latest().environment().discovery();
+      var now = cluster.journal().latest();
+      if (now.groups().size() < groups) {
+        return TEXTS.say("nodes.bridging", words);
+      }
+      var server = now.environment().discovery();
       return server == null || server.isRunning() ? words : TEXTS.say("nodes.introduced", words);
     }
     if (wanted < names.size()) {

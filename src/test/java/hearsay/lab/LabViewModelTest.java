@@ -128,6 +128,15 @@ class LabViewModelTest {
   }
 
   @Test
+  void whoJoinsBothSidesOfACutIsSaidToDoSo() {
+    viewModel.links().isolate("n1");
+
+    viewModel.choice().addOne();
+
+    lab.until(() -> lab.caption().text().equals("n4 joined: a way around the cut"));
+  }
+
+  @Test
   void whoComesAndWhoIsRemovedIsSaid() {
     viewModel.choice().addOne();
     lab.until(() -> lab.caption().text().equals("n4 joined"));

@@ -7,12 +7,14 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.lab.Selection;
+import hearsay.node.Mistake;
 import hearsay.text.Texts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Two clusters that are seen side by side, node by node: what each says, and what it has not heard
@@ -30,11 +32,15 @@ final class BesideSection {
     var rows = new ArrayList<Row>();
     rows.add(
         Row.cells(Cell.quiet(""), Cell.quiet(hereName), Cell.quiet(thereName), Cell.quiet("")));
+    // What is counted again and again is no operation that the other side could lack.
+    var isInflated =
+        Stream.of(here, there).anyMatch(side -> side.environment().mistake() == Mistake.ADDITION);
     for (var name : NodeNames.sorted(names)) {
       var one = here.node(name).orElse(null);
       var other = there.node(name).orElse(null);
-      if (!said(one).equals(said(other)) || !lacks(one, other).isEmpty()) {
-        rows.add(row(name, one, other));
+      var lacks = isInflated ? "" : lacks(one, other);
+      if (!said(one).equals(said(other)) || !lacks.isEmpty()) {
+        rows.add(row(name, one, other, lacks));
       }
     }
     var same = names.size() - (rows.size() - 1);
@@ -47,13 +53,14 @@ final class BesideSection {
     return Section.of(TEXTS.say("beside"), SectionColumn.BESIDE, rows);
   }
 
-  private static Row row(String name, @Nullable NodeSnapshot one, @Nullable NodeSnapshot other) {
+  private static Row row(
+      String name, @Nullable NodeSnapshot one, @Nullable NodeSnapshot other, String lacks) {
     var cells =
         List.of(
             Cell.of(NodeNames.plain(name)),
             Cell.of(said(one)),
             Cell.of(said(other)),
-            Cell.quiet(lacks(one, other)));
+            Cell.quiet(lacks));
     return new Row.Cells(cells, Row.Highlight.CHANGED, new Selection.Node(name));
   }
 

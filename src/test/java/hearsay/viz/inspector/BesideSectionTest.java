@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.CounterRule;
 import hearsay.journal.Story;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.node.Mistake;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -22,6 +24,17 @@ class BesideSectionTest {
             "n3|0 · v0|–|",
             "n4|–|0 · v0|",
             "One more is the same on both sides.");
+  }
+
+  @Test
+  void nobodyLacksWhatTheOtherSideCountedTwice() {
+    var here = Story.of(CounterRule.PN, "n1").applied("n1", 1);
+    var there = Story.of(CounterRule.PN);
+    there.happens(
+        new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 0, 1, false, Mistake.ADDITION));
+
+    assertThat(told(here.snapshot(), there.start("n1").applied("n1", 2).snapshot()))
+        .contains("n1|1 · v1|2 · v2|");
   }
 
   @Test
