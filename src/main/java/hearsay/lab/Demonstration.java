@@ -8,6 +8,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.node.Mistake;
 import hearsay.simulation.Counterexample;
 import hearsay.simulation.Simulation;
+import hearsay.simulation.Violation;
 import hearsay.text.Texts;
 import java.io.IOException;
 import java.util.List;
@@ -63,7 +64,9 @@ public final class Demonstration {
         progress -> {
           var found =
               search.get().orElseThrow(() -> new IOException(TEXTS.say("simulation.reason")));
-          broken.set(found.violation().position());
+          // Only a run that is written down has positions.
+          var violation = Simulation.record(found.schedule()).violation();
+          broken.set(violation.map(Violation::position).orElse(Long.MAX_VALUE));
           return Journal.recorded(ClusterSnapshot.EMPTY, Simulation.demonstrate(found.schedule()));
         },
         journal -> sessions.showEnd(() -> title(name), journal, flag(broken.get(), journal)),
@@ -76,7 +79,7 @@ public final class Demonstration {
 
   /// Where it first goes wrong, unless that shows only in the end.
   private static List<Bookmark> flag(long position, Journal journal) {
-    return journal.latest().rule() == CounterRule.PN && position < journal.end()
+    return position < journal.end()
         ? List.of(new Bookmark(position, TEXTS.say("simulation.broken")))
         : List.of();
   }

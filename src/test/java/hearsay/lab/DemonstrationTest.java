@@ -22,6 +22,9 @@ class DemonstrationTest {
       assertThat(lab.model().timeline().bookmarks())
           .extracting(Bookmark::name)
           .containsExactly("Here the law breaks");
+      var timeline = lab.model().timeline();
+      var flagged = timeline.journal().snapshotAt(timeline.bookmarks().getFirst().position());
+      assertThat(flagged.operations().value()).as("both clicks lie before it").isEqualTo(2);
 
       lab.sleep(60_000_000_000L);
       lab.pulse();
