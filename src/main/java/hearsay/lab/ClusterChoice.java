@@ -1,6 +1,5 @@
 package hearsay.lab;
 
-import static hearsay.contract.Contract.require;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterSettings;
@@ -15,37 +14,28 @@ import hearsay.node.Mistake;
 import hearsay.text.Texts;
 import java.net.URI;
 import java.util.Locale;
-import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
-import javafx.beans.property.ReadOnlyIntegerProperty;
-import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.beans.property.ReadOnlyStringProperty;
 
-/// Which cluster runs: its rule, topology, number of nodes, and whether they keep a log. Changing
-/// the rule or the log ends all counters, so it is asked first, in place. Application thread only.
+/// Which cluster runs: its rule, its gossip, and whether its nodes keep a log. Changing the rule or
+/// the log ends all counters, so it is asked first, in place. Application thread only.
 public final class ClusterChoice {
   private static final Texts TEXTS = Texts.of(ClusterChoice.class);
 
   private final RunningCluster running;
   private final Twin twin;
   private final CommandGate gate;
-  private final CommandGate sizeGate;
+  private final ClusterShape shape;
   private final Captions captions;
   private final Notices notices;
   private final PaceControl pace;
   private final ReadOnlyObjectWrapper<CounterRule> rule = new ReadOnlyObjectWrapper<>();
-  private final ReadOnlyObjectWrapper<Topology> topology = new ReadOnlyObjectWrapper<>();
   private final ReadOnlyBooleanWrapper logged = new ReadOnlyBooleanWrapper();
   private final ReadOnlyObjectWrapper<Mistake> mistake = new ReadOnlyObjectWrapper<>(Mistake.NONE);
-  private final ReadOnlyIntegerWrapper nodes = new ReadOnlyIntegerWrapper();
   private final ReadOnlyObjectWrapper<Gossip> gossip = new ReadOnlyObjectWrapper<>();
-  private final LastingWords question = new LastingWords();
-  private final LastingWords answer = new LastingWords();
-  private Runnable yes = () -> {};
 
   /// Words said once the successor of a cluster is there.
   private String arrival = "";
@@ -63,24 +53,23 @@ public final class ClusterChoice {
     this.running = running;
     this.twin = twin;
     this.gate = gate.of(Control.EVERYTHING);
-    sizeGate = gate.of(Control.NODES);
+    shape = new ClusterShape(running, gate, captions, notices);
     this.captions = captions;
     this.notices = notices;
     this.pace = pace;
     var settings = running.settings();
     rule.set(settings.rule());
-    topology.set(settings.topology());
     logged.set(settings.isLogged());
     gossip.set(settings.gossip());
-    nodes.set(settings.nodes());
   }
 
   public ReadOnlyObjectProperty<CounterRule> ruleProperty() {
     return rule.getReadOnlyProperty();
   }
 
-  public ReadOnlyObjectProperty<Topology> topologyProperty() {
-    return topology.getReadOnlyProperty();
+  /// What can be changed while it runs.
+  public ClusterShape shape() {
+    return shape;
   }
 
   /// Which law they break on purpose.
@@ -93,30 +82,14 @@ public final class ClusterChoice {
     return logged.getReadOnlyProperty();
   }
 
-  /// Of this process, crashed ones too; foreign nodes come and go by themselves.
-  public ReadOnlyIntegerProperty nodesProperty() {
-    return nodes.getReadOnlyProperty();
-  }
-
   /// How much the nodes talk.
   public ReadOnlyObjectProperty<Gossip> gossipProperty() {
     return gossip.getReadOnlyProperty();
   }
 
-  /// "Restart with Part 0? Counters go to 0" while a change that ends the running cluster waits for
-  /// an answer; else empty.
-  public ReadOnlyStringProperty questionProperty() {
-    return question.property();
-  }
-
   /// By which server the nodes find each other.
   public DiscoveryChoice discovery() {
     return running.settings().discovery();
-  }
-
-  /// What a yes is called; empty if nothing is asked.
-  public ReadOnlyStringProperty answerProperty() {
-    return answer.property();
   }
 
   /// What a yes is called that starts new nodes from the moment shown.
@@ -161,7 +134,7 @@ public final class ClusterChoice {
 
   private void ask(Wanted wanted, Supplier<String> words) {
     if (wanted.equals(present())) {
-      keep();
+      withdraw();
     } else {
       ask(words, () -> TEXTS.say("choice.over"), () -> startOver(wanted));
     }
@@ -169,9 +142,7 @@ public final class ClusterChoice {
 
   void ask(Supplier<String> words, Supplier<String> yesWords, Runnable whenYes) {
     if (isReplaceable()) {
-      yes = whenYes;
-      answer.say(yesWords);
-      question.say(words);
+      gate.confirmation().ask(words, yesWords, whenYes);
     }
   }
 
@@ -195,7 +166,6 @@ public final class ClusterChoice {
   }
 
   private void fork(ClusterSnapshot moment, String words) {
-    keep();
     var base = settings(new Wanted(moment.rule(), logged.get(), Mistake.NONE));
     var isBegun =
         running.replace(
@@ -221,16 +191,9 @@ public final class ClusterChoice {
     return new Wanted(rule.get(), logged.get(), mistake.get());
   }
 
-  /// Yes to [#questionProperty].
-  public void restart() {
-    yes.run();
-  }
-
-  /// No to [#questionProperty].
-  public void keep() {
-    yes = () -> {};
-    question.clear();
-    answer.clear();
+  /// Nothing is asked any more.
+  void withdraw() {
+    gate.confirmation().dismiss();
   }
 
   /// Same nodes, layout and settings; counters 0. Nothing happens while another change is under
@@ -246,7 +209,7 @@ public final class ClusterChoice {
   }
 
   private void startOver(Wanted wanted) {
-    keep();
+    withdraw();
     begun(twin.replace(settings(wanted), notices::failedToStart), "");
   }
 
@@ -259,7 +222,7 @@ public final class ClusterChoice {
 
   /// These nodes, on the same server; false if others are just being started, and nothing happens.
   boolean start(LabSettings.Nodes wanted) {
-    keep();
+    withdraw();
     pace.setHopNanos(wanted.hopNanos());
     var settings = running.settings();
     var next =
@@ -278,9 +241,10 @@ public final class ClusterChoice {
   /// As it is now, but for what is wanted.
   ClusterSettings settings(Wanted wanted) {
     var settings = running.settings();
-    var count = nodes.get() == 0 ? settings.nodes() : nodes.get();
+    var nodes = shape.nodesProperty().get();
+    var count = nodes == 0 ? settings.nodes() : nodes;
     return new ClusterSettings(
-            count, wanted.rule(), topology.get(), pace.hopNanos(), settings.seed())
+            count, wanted.rule(), shape.topologyProperty().get(), pace.hopNanos(), settings.seed())
         .withLog(wanted.isLogged())
         .withDiscovery(sameServer(settings.discovery()))
         .at(settings.place())
@@ -304,63 +268,6 @@ public final class ClusterChoice {
         : choice;
   }
 
-  /// Rewires live.
-  public void setTopology(Topology wanted) {
-    if (wanted != topology.get()) {
-      gate.command(
-          TEXTS.say("choice.rewiring"),
-          cluster -> {
-            cluster.own().setTopology(wanted);
-            return wanted;
-          },
-          present -> {
-            topology.set(present);
-            captions.say(TEXTS.say("choice.topology", name(present)));
-          });
-    }
-  }
-
-  public void addOne() {
-    resize(TEXTS.say("nodes.adding"), present -> Math.min(present + 1, ClusterSettings.MAX_NODES));
-  }
-
-  public void removeOne() {
-    resize(TEXTS.say("nodes.removing"), present -> Math.max(present - 1, 1));
-  }
-
-  /// Adds nodes, or removes those added last, while the others run on.
-  ///
-  /// @param wanted 1 to [ClusterSettings#MAX_NODES]
-  public void setNodes(int wanted) {
-    require(wanted >= 1 && wanted <= ClusterSettings.MAX_NODES, "a cluster has 1 to 1000 nodes");
-    setTopology(running.abilities().isOurs() ? topology.get().grownTo(wanted) : topology.get());
-    resize(TEXTS.say("nodes.changing", wanted), present -> wanted);
-  }
-
-  /// The same for what somebody wrote; says so if that is no such number.
-  ///
-  /// @return whether it is one
-  public boolean setNodes(String written) {
-    var text = written.strip();
-    var wanted = text.matches("[0-9]{1,4}") ? Integer.parseInt(text) : 0;
-    if (wanted < 1 || wanted > ClusterSettings.MAX_NODES) {
-      captions.say(TEXTS.say("nodes.count", "" + ClusterSettings.MAX_NODES));
-      return false;
-    }
-    setNodes(wanted);
-    return true;
-  }
-
-  private void resize(String words, IntUnaryOperator size) {
-    sizeGate.command(
-        words,
-        cluster -> Resizing.to(cluster, size.applyAsInt(cluster.nodes().size())),
-        captions::say,
-        reason ->
-            notices.add(
-                Notice.advising(TEXTS.say("nodes.failed", reason), TEXTS.say("nodes.remedy"))));
-  }
-
   /// @param snapshot of the running cluster
   void pulsed(ClusterSnapshot snapshot) {
     if (running.find().isEmpty()) {
@@ -368,13 +275,13 @@ public final class ClusterChoice {
     }
     rule.set(snapshot.rule());
     mistake.set(snapshot.environment().mistake());
-    nodes.set((int) snapshot.nodes().values().stream().filter(node -> !node.isForeign()).count());
+    shape.pulsed(snapshot);
   }
 
-  /// The cluster was replaced; it has the topology that was asked for then.
+  /// The cluster was replaced.
   void adopted() {
     var settings = running.settings();
-    topology.set(settings.topology());
+    shape.adopted();
     logged.set(settings.isLogged());
     gossip.set(settings.gossip());
     var rules = Difference.Aspect.RULE.words(settings);

@@ -26,13 +26,11 @@ public final class CommandGate {
   private final Set<Control> controls;
 
   private final ReadOnlyStringWrapper obstacle;
-  private final Runnable passed;
+  private final Confirmation confirmation;
 
   /// For what no lesson locks: to pause, to step, to look.
-  ///
-  /// @param passed told of each command that is let through
-  CommandGate(RunningCluster running, Captions captions, Handover handover, Runnable passed) {
-    this(running, captions, handover, Set.of(), new ReadOnlyStringWrapper(""), passed);
+  CommandGate(RunningCluster running, Captions captions, Handover handover) {
+    this(running, captions, handover, Set.of(), new ReadOnlyStringWrapper(""), new Confirmation());
   }
 
   private CommandGate(
@@ -41,13 +39,13 @@ public final class CommandGate {
       Handover handover,
       Set<Control> controls,
       ReadOnlyStringWrapper obstacle,
-      Runnable passed) {
+      Confirmation confirmation) {
     this.running = running;
     this.captions = captions;
     this.handover = handover;
     this.controls = controls;
     this.obstacle = obstacle;
-    this.passed = passed;
+    this.confirmation = confirmation;
   }
 
   /// Whether the engine that runs can do that.
@@ -59,7 +57,7 @@ public final class CommandGate {
   ///
   /// @param anyOf one of them is enough
   CommandGate of(Control... anyOf) {
-    return new CommandGate(running, captions, handover, Set.of(anyOf), obstacle, passed);
+    return new CommandGate(running, captions, handover, Set.of(anyOf), obstacle, confirmation);
   }
 
   /// Why the lesson that is played keeps this shut, for people; empty if it does not.
@@ -77,13 +75,19 @@ public final class CommandGate {
     return running.progressProperty();
   }
 
+  /// What is asked before a cluster is ended.
+  public Confirmation confirmation() {
+    return confirmation;
+  }
+
   /// Whether a command can be given; if not, a caption says why.
   boolean isOpen() {
     var reason = obstacle.get().isEmpty() ? refusal() : obstacle.get();
     captions.say(reason);
     boolean isOpen = reason.isEmpty() && running.find().isPresent();
     if (isOpen) {
-      passed.run();
+      // Who goes on with the cluster has said no to whatever would end it.
+      confirmation.dismiss();
     }
     return isOpen;
   }

@@ -95,12 +95,10 @@ public final class EngineChoice {
     choice.ask(
         () -> TEXTS.say("engine.tune", words.get()),
         () -> TEXTS.say("choice.over"),
-        () -> {
-          choice.keep();
-          choice.begun(
-              running.replace(starter, choice.settings(choice.present()), notices::failedToStart),
-              "");
-        });
+        () ->
+            choice.begun(
+                running.replace(starter, choice.settings(choice.present()), notices::failedToStart),
+                ""));
   }
 
   void pulsed() {

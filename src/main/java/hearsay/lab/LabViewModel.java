@@ -78,8 +78,7 @@ public final class LabViewModel implements AutoCloseable {
   LabViewModel(RunningCluster running, LabSettings settings) {
     this.running = running;
     timeline = new Timeline(running, captions);
-    // Who goes on with the cluster has said no to whatever would end it.
-    gate = new CommandGate(running, captions, handover, () -> choice().keep());
+    gate = new CommandGate(running, captions, handover);
     insight = new Insight(timeline::journal);
     story = new StoryLine(timeline::journal);
     appearance = new Appearance(settings);
@@ -94,9 +93,8 @@ public final class LabViewModel implements AutoCloseable {
     engine = new EngineChoice(running, choice, notices);
     discovery = new DiscoveryControl(running, gate, captions, notices, appearance.levelProperty());
     amnesia = new Amnesia(gate, captions);
-    var lines = insight.lines();
-    sessions =
-        new Sessions(timeline, choice, twin, appearance, captions, notices, positions, lines);
+    var shown = new ShownSession(timeline, appearance, positions, insight.lines());
+    sessions = new Sessions(timeline, choice, twin, shown, captions, notices);
     demonstration = new Demonstration(sessions, captions);
     restartReports = new RestartReports(captions, notices);
     foreignReports = new ForeignReports(captions);
@@ -307,6 +305,7 @@ public final class LabViewModel implements AutoCloseable {
     if (running.settle()) {
       forgetCluster();
     }
+    running.catchUp();
     sessions.pulsed();
     engine.pulsed();
     var reading = running.read();
@@ -350,7 +349,7 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   /// What concerns the running cluster, whatever moment is shown.
-  private void attend(RunningCluster.Reading reading, long realNanos) {
+  private void attend(JournalReader.Reading reading, long realNanos) {
     var now = reading.snapshot();
     for (var entry : reading.fresh()) {
       operations.heard(entry.event());
@@ -380,15 +379,6 @@ public final class LabViewModel implements AutoCloseable {
         panes.knownProperty().get(),
         lessons.knownProperty().get(),
         notes.placeProperty().get());
-  }
-
-  /// Forgets all choices: another cluster starts as it would for somebody new, and looks so.
-  public void asAtFirstStart() {
-    start.chosenProperty().set(LabSettings.FIRST.start());
-    appearance.reset();
-    panes.reset();
-    positions.clear();
-    choice.startAsFirst();
   }
 
   @Override

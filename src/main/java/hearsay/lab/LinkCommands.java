@@ -265,7 +265,7 @@ public final class LinkCommands {
     way.command(words + " …", command, captions::show);
   }
 
-  void pulsed(RunningCluster.Reading reading) {
+  void pulsed(JournalReader.Reading reading) {
     var links = reading.snapshot().links().size();
     if (reading.isJump()
         || links != linksSeen

@@ -6,12 +6,10 @@ import hearsay.cluster.ClusterSettings;
 import hearsay.cluster.CommandQueue;
 import hearsay.cluster.Engine;
 import hearsay.cluster.Starter;
-import hearsay.journal.JournalCursor;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.text.Texts;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
@@ -30,15 +28,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The cluster behind the window and how far its journal has been read; a window that was opened on
-/// a recording has none at first. Commands are given here and done elsewhere, one after the other:
-/// the first pulse that finds one done does what is to be done then. All methods are for the
-/// application thread, and none waits.
+/// The cluster behind the window; a window that was opened on a recording has none at first.
+/// Commands are given here and done elsewhere, one after the other: the first pulse that finds one
+/// done does what is to be done then. All methods are for the application thread, and none waits.
 final class RunningCluster implements AutoCloseable {
   private static final Texts TEXTS = Texts.of(RunningCluster.class);
-
-  /// What one pulse reads at most, so that a flood delays the picture, not the window.
-  private static final int MAX_ENTRIES_PER_PULSE = 20_000;
 
   /// What takes longer is said to be under way. Most commands take a few milliseconds.
   static final long PATIENCE_NANOS = 300_000_000L;
@@ -57,10 +51,7 @@ final class RunningCluster implements AutoCloseable {
   private Future<?> lastOperation = CompletableFuture.completedFuture(0);
   private final ReadOnlyStringWrapper progress = new ReadOnlyStringWrapper("");
   private final ClusterSettings usual;
-  private final News news = new News();
-  private final JournalCursor cursor = new JournalCursor(MAX_ENTRIES_PER_PULSE, news);
-  private ClusterSnapshot lastRead = ClusterSnapshot.EMPTY;
-  private final ReadingRate rate = new ReadingRate();
+  private final JournalReader reader = new JournalReader();
   private @Nullable Engine cluster;
 
   /// The cluster before this one; null if there was none.
@@ -70,7 +61,10 @@ final class RunningCluster implements AutoCloseable {
   private @Nullable CompletableFuture<Engine> successor;
 
   /// Whether that one goes on with what this one holds.
-  private boolean isHeir;
+  private boolean isRestarting;
+
+  /// What was asked for meanwhile: done to this cluster, it would end with it.
+  private final Deque<Runnable> forHeir = new ArrayDeque<>();
 
   /// One beside this one, that does whatever this one is told to; null if there is none.
   private @Nullable RunningCluster twin;
@@ -90,35 +84,6 @@ final class RunningCluster implements AutoCloseable {
   /// @param usual what one would be started with
   RunningCluster(ClusterSettings usual) {
     this.usual = usual;
-  }
-
-  /// What is new since the last reading.
-  ///
-  /// @param snapshot the cluster just after the last of the entries
-  /// @param isJump whether others before them were forgotten unread
-  record Reading(ClusterSnapshot snapshot, List<JournalEntry> fresh, boolean isJump) {}
-
-  /// Gathers what one reading brings.
-  private static final class News implements JournalCursor.Reader {
-    private List<JournalEntry> fresh = new ArrayList<>();
-    private boolean isJump;
-
-    @Override
-    public void begin(ClusterSnapshot base, long wallMillis) {
-      isJump = base.position() > 0;
-    }
-
-    @Override
-    public void take(JournalEntry entry) {
-      fresh.add(entry);
-    }
-
-    Reading leadingTo(ClusterSnapshot snapshot) {
-      var reading = new Reading(snapshot, fresh, isJump);
-      fresh = new ArrayList<>();
-      isJump = false;
-      return reading;
-    }
   }
 
   /// The cluster, which is there.
@@ -163,6 +128,11 @@ final class RunningCluster implements AutoCloseable {
   /// @param done told what came of it
   /// @param failed told why nothing did
   <T> void command(String words, Command<T> command, Consumer<T> done, Consumer<String> failed) {
+    var restarting = restarting();
+    if (restarting != null) {
+      restarting.forHeir.add(() -> restarting.command(words, command, done, failed));
+      return;
+    }
     var present = cluster;
     if (present != null) {
       submit(words, PATIENCE_NANOS, () -> command.run(present), done, failed);
@@ -200,6 +170,11 @@ final class RunningCluster implements AutoCloseable {
   /// Has nodes of the running cluster count; what became of it is in the journal. A command that
   /// was given before comes first unless it takes long.
   void operate(Consumer<Engine> operation) {
+    var restarting = restarting();
+    if (restarting != null) {
+      restarting.forHeir.add(() -> restarting.operate(operation));
+      return;
+    }
     count(operation);
     if (twin != null) {
       twin.count(operation);
@@ -209,7 +184,6 @@ final class RunningCluster implements AutoCloseable {
   private void count(Consumer<Engine> operation) {
     var present = cluster;
     var before = pending.peekLast();
-    var heir = isHeir ? successor : null;
     if (present != null) {
       lastOperation =
           operations.submit(
@@ -217,10 +191,8 @@ final class RunningCluster implements AutoCloseable {
                 if (before != null) {
                   before.awaitPatiently();
                 }
-                var counting =
-                    heir == null ? present : heir.exceptionally(failure -> present).join();
-                operation.accept(counting);
-                return counting;
+                operation.accept(present);
+                return present;
               });
     }
   }
@@ -255,7 +227,6 @@ final class RunningCluster implements AutoCloseable {
     if (successor != null) {
       return false;
     }
-    isHeir = false;
     successor =
         submit(
             words,
@@ -264,28 +235,46 @@ final class RunningCluster implements AutoCloseable {
             this::adopt,
             reason -> {
               successor = null;
+              isRestarting = false;
               failed.accept(reason);
             });
     return true;
   }
 
-  /// The same nodes start again with other settings and what they hold; what is clicked meanwhile
-  /// counts once they run.
+  /// The same nodes start again with other settings and what they hold; what is asked meanwhile is
+  /// done once they run.
   ///
   /// @param along adds what is to start together with them
   boolean restart(ClusterSettings settings, UnaryOperator<Starter> along, Consumer<String> failed) {
     var journal = cluster().journal();
     var clicked = lastOperation;
+    var clickedBeside = twin == null ? clicked : twin.lastOperation;
     var isBegun =
         replace(
             TEXTS.say("restarting.all"),
             () -> {
               clicked.get();
+              clickedBeside.get();
               return along.apply(next -> Cluster.fork(journal.latest(), next)).start(settings);
             },
             failed);
-    isHeir |= isBegun;
+    isRestarting |= isBegun;
     return isBegun;
+  }
+
+  /// This one or the one beside it, if both wait for it to start again; else null.
+  private @Nullable RunningCluster restarting() {
+    if (isRestarting) {
+      return this;
+    }
+    return twin != null && twin.isRestarting ? twin : null;
+  }
+
+  /// Does what was asked for during a restart, if that is over and any twin is paired again.
+  void catchUp() {
+    while (!isRestarting && !forHeir.isEmpty()) {
+      forHeir.remove().run();
+    }
   }
 
   /// The old cluster makes way on the discovery server, and comes back if there is no new one.
@@ -306,12 +295,13 @@ final class RunningCluster implements AutoCloseable {
 
   private void adopt(Engine next) {
     if (cluster != null) {
-      ended = new EndedRun(cluster.journal(), lastRead);
+      ended = new EndedRun(cluster.journal(), reader.lastRead());
       end(cluster);
     }
     successor = null;
+    isRestarting = false;
     cluster = next;
-    rate.hurry();
+    reader.hurry();
   }
 
   /// On a thread of its own: nothing shall wait for what is over.
@@ -347,21 +337,11 @@ final class RunningCluster implements AutoCloseable {
 
   /// What the next reading will begin with, `max` entries at most.
   List<JournalEntry> unread(int max) {
-    return cluster == null ? List.of() : cluster.journal().read(cursor.position(), max);
+    return cluster == null ? List.of() : reader.unread(cluster.journal(), max);
   }
 
-  Reading read() {
-    if (cluster == null) {
-      return news.leadingTo(ClusterSnapshot.EMPTY);
-    }
-    if (rate.isDue(System.nanoTime())) {
-      cursor.readOn(cluster.journal());
-      lastRead = cluster.journal().snapshotAt(cursor.position());
-      if (news.fresh.size() < MAX_ENTRIES_PER_PULSE) {
-        rate.read(lastRead.nodes().size());
-      }
-    }
-    return news.leadingTo(lastRead);
+  JournalReader.Reading read() {
+    return cluster == null ? JournalReader.NOTHING : reader.read(cluster.journal());
   }
 
   /// Ends the cluster, and one that is just being started as soon as it is there. Waits for it, but

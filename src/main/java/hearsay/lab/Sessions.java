@@ -18,16 +18,13 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyStringProperty;
-import javafx.collections.ObservableMap;
 import org.jspecify.annotations.Nullable;
 
 /// What happened, as files: saving it, opening what was saved, exporting it. All of it goes on in
@@ -41,44 +38,33 @@ public final class Sessions {
   private final Timeline timeline;
   private final ClusterChoice choice;
   private final Twin twin;
-  private final Appearance appearance;
   private final Captions captions;
   private final Notices notices;
-  private final ObservableMap<String, double[]> positions;
-  private final LineChoice lines;
+  private final ShownSession shown;
   private final BackgroundWork work = new BackgroundWork();
-  private final LastingWords recording = new LastingWords();
-
   private final KeptFile kept = new KeptFile();
 
   /// Makes a session of the cluster that ended last; null if none did.
   private @Nullable Supplier<Session> lastRun;
 
-  /// Where the running cluster's nodes were put, while a recording is shown.
-  private Map<String, double[]> stashedPositions = Map.of();
-
   Sessions(
       Timeline timeline,
       ClusterChoice choice,
       Twin twin,
-      Appearance appearance,
+      ShownSession shown,
       Captions captions,
-      Notices notices,
-      ObservableMap<String, double[]> positions,
-      LineChoice lines) {
+      Notices notices) {
     this.timeline = timeline;
     this.choice = choice;
     this.twin = twin;
-    this.appearance = appearance;
+    this.shown = shown;
     this.captions = captions;
     this.notices = notices;
-    this.positions = positions;
-    this.lines = lines;
   }
 
   /// "lesson.hearsay · saved 12 May 2026, 10:15" while a recording is shown; else empty.
   public ReadOnlyStringProperty recordingProperty() {
-    return recording.property();
+    return shown.titleProperty();
   }
 
   /// "Saving lesson.hearsay … 40 %" while something is done with a file; else empty.
@@ -93,20 +79,7 @@ public final class Sessions {
 
   /// What is shown, as a session.
   public Session present() {
-    return new Session(
-        timeline.journal(),
-        timeline.bookmarks(),
-        places(positions),
-        lines.order(),
-        System.currentTimeMillis());
-  }
-
-  private static Map<String, Session.Place> places(Map<String, double[]> positions) {
-    var places = new HashMap<String, Session.Place>();
-    positions.forEach(
-        (node, at) ->
-            places.put(node, new Session.Place(Math.clamp(at[0], 0, 1), Math.clamp(at[1], 0, 1))));
-    return places;
+    return shown.present();
   }
 
   /// Saves what is shown, in the background.
@@ -180,35 +153,17 @@ public final class Sessions {
   ///
   /// @param name for people
   public void show(Session session, String name) {
-    showAs(() -> TEXTS.say("session.title", name, date(session.savedMillis())), session);
-    explore();
+    shown.show(() -> TEXTS.say("session.title", name, date(session.savedMillis())), session);
+    shown.explore();
     if (!session.remark().isEmpty()) {
       notices.add(Notice.calm(session.remark(), ""));
     }
   }
 
-  private void showAs(Supplier<String> title, Session session) {
-    if (!timeline.isRecording()) {
-      stashedPositions = Map.copyOf(positions);
-    }
-    positions.clear();
-    session.layout().forEach((node, at) -> positions.put(node, new double[] {at.x(), at.y()}));
-    lines.adopt(session.journal(), session.lines());
-    timeline.open(session.journal(), session.bookmarks());
-    recording.say(title);
-  }
-
-  /// In a lecture there is no way to look around in the past.
-  private void explore() {
-    if (appearance.levelProperty().get() == LabViewModel.Level.LECTURE) {
-      appearance.levelProperty().set(LabViewModel.Level.EXPLORE);
-    }
-  }
-
   /// Back to the running cluster; if none runs, one is started.
   public void close() {
-    choice.keep();
-    forgetRecording();
+    choice.withdraw();
+    shown.forgetRecording();
     timeline.closeRecording();
     if (!timeline.isLive()) {
       choice.startOver();
@@ -221,8 +176,8 @@ public final class Sessions {
     var bookmarks = timeline.runningBookmarks();
     // The second click of a double one on "Start over" must not cost the run that the first kept.
     var run = former.filter(its -> lastRun == null || !its.isBlank() || !bookmarks.isEmpty());
-    lastRun = run.map(its -> its.kept(bookmarks, places(ownPositions()), lines)).orElse(lastRun);
-    forgetRecording();
+    lastRun = run.map(its -> shown.keep(its, bookmarks)).orElse(lastRun);
+    shown.forgetRecording();
   }
 
   /// Whether a cluster ended in this window.
@@ -239,8 +194,8 @@ public final class Sessions {
           progress -> {
             var session = run.get();
             return () -> {
-              showAs(() -> TEXTS.say("session.last"), session);
-              explore();
+              shown.show(() -> TEXTS.say("session.last"), session);
+              shown.explore();
               // As it was when it was left.
               timeline.backToLive();
             };
@@ -254,17 +209,17 @@ public final class Sessions {
   /// shows how that went; says so where they end otherwise.
   public void doAgain() {
     var journal = timeline.journal();
-    var layout = places(positions);
+    var layout = shown.layout();
     begin(
         TEXTS.say("session.real.doing"),
         progress -> {
           var real = Reenactment.of(journal).play(Duration.ofSeconds(2));
           return () -> {
             var isSame = real.differences().isEmpty();
-            showAs(
+            shown.show(
                 () -> TEXTS.say(isSame ? "session.real.same" : "session.real.other"),
                 new Session(real.journal(), List.of(), layout, System.currentTimeMillis()));
-            explore();
+            shown.explore();
             timeline.backToLive();
             if (!isSame) {
               notices.add(
@@ -303,23 +258,9 @@ public final class Sessions {
 
   /// Shows how a recording ended, with nodes where they are now.
   void showEnd(Supplier<String> title, Journal journal, List<Bookmark> marks) {
-    var layout = places(positions);
-    showAs(title, new Session(journal, marks, layout, System.currentTimeMillis()));
+    var layout = shown.layout();
+    shown.show(title, new Session(journal, marks, layout, System.currentTimeMillis()));
     timeline.backToLive();
-  }
-
-  private void forgetRecording() {
-    if (!recording.property().get().isEmpty()) {
-      recording.clear();
-      positions.clear();
-      positions.putAll(stashedPositions);
-      stashedPositions = Map.of();
-    }
-  }
-
-  /// Where nodes of clusters were put, not those of a recording.
-  private Map<String, double[]> ownPositions() {
-    return recording.property().get().isEmpty() ? positions : stashedPositions;
   }
 
   /// Writes the journal shown as text for other programs, in the background.

@@ -26,8 +26,8 @@ public record ShownSetup(
     return new ShownSetup(
         running.ruleProperty().get(),
         running.mistakeProperty().get(),
-        running.topologyProperty().get().words(),
-        running.nodesProperty().get(),
+        running.shape().topologyProperty().get().words(),
+        running.shape().nodesProperty().get(),
         running.loggedProperty().get());
   }
 

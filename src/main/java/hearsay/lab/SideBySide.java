@@ -31,12 +31,7 @@ public record SideBySide(LabViewModel lab) {
       compare.run();
       return;
     }
-    Runnable yes =
-        () -> {
-          lab.choice().keep();
-          compare.run();
-        };
-    lab.choice().ask(() -> TEXTS.say("beside.instead"), () -> TEXTS.say("beside.yes"), yes);
+    lab.choice().ask(() -> TEXTS.say("beside.instead"), () -> TEXTS.say("beside.yes"), compare);
   }
 
   private void keepNow() {

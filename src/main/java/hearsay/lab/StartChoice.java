@@ -41,6 +41,15 @@ public final class StartChoice {
     lab.captions().say(isAsNow(size) ? TEXTS.say("start.as_now") : TEXTS.say("start.as_first"));
   }
 
+  /// Forgets all choices: another cluster starts as it would for somebody new, and looks so.
+  public void asAtFirstStart() {
+    chosen.set(LabSettings.FIRST.start());
+    lab.appearance().reset();
+    lab.panes().reset();
+    lab.positions().clear();
+    lab.choice().startAsFirst();
+  }
+
   LabSettings.Start now(LabSettings.WindowSize size) {
     var looks = lab.appearance();
     var choice = lab.choice();
@@ -50,9 +59,9 @@ public final class StartChoice {
         looks.projectorProperty().get(),
         size,
         new LabSettings.Nodes(
-            Math.clamp(choice.nodesProperty().get(), 1, ClusterSettings.MAX_NODES),
+            Math.clamp(choice.shape().nodesProperty().get(), 1, ClusterSettings.MAX_NODES),
             choice.ruleProperty().get(),
-            choice.topologyProperty().get(),
+            choice.shape().topologyProperty().get(),
             lab.pace().hopNanos(),
             choice.loggedProperty().get()),
         looks.sightProperty().get());

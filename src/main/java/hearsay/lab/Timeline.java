@@ -327,8 +327,7 @@ public final class Timeline {
   ///
   /// @param reading what is new in the running cluster
   /// @param wallNow nanoseconds since the epoch
-  ShownMoment pulsed(
-      RunningCluster.Reading reading, long clusterNow, long wallNow, long realNanos) {
+  ShownMoment pulsed(JournalReader.Reading reading, long clusterNow, long wallNow, long realNanos) {
     var source = journal();
     begin.set(source.begin());
     end.set(source.end());
@@ -347,7 +346,7 @@ public final class Timeline {
     return showing;
   }
 
-  private ShownMoment now(RunningCluster.Reading reading, long clusterNow, long wallNow) {
+  private ShownMoment now(JournalReader.Reading reading, long clusterNow, long wallNow) {
     var snapshot = reading.snapshot();
     if (isJumping || reading.isJump()) {
       return jumped(snapshot, true, clusterNow, wallNow);

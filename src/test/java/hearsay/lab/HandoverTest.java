@@ -92,12 +92,12 @@ class HandoverTest {
     isRefused(() -> model.links().applyFaults(Map.of(LINK, LinkFaults.SEVERED), "Cut"));
     isRefused(() -> model.nodes().crash("n1"));
     isRefused(() -> model.nodes().remove("n1"));
-    isRefused(() -> model.choice().addOne());
-    isRefused(() -> model.choice().setTopology(Topology.RING));
+    isRefused(() -> model.choice().shape().addOne());
+    isRefused(() -> model.choice().shape().setTopology(Topology.RING));
     isRefused(() -> model.choice().startOver());
     isRefused(() -> model.choice().askForLog(true));
     isRefused(() -> model.amnesia().toggle());
-    assertThat(model.choice().questionProperty().get()).isEmpty();
+    assertThat(model.gate().confirmation().questionProperty().get()).isEmpty();
   }
 
   @Test

@@ -131,27 +131,27 @@ class LabViewModelTest {
   void whoJoinsBothSidesOfACutIsSaidToDoSo() {
     viewModel.links().isolate("n1");
 
-    viewModel.choice().addOne();
+    viewModel.choice().shape().addOne();
 
     lab.until(() -> lab.caption().text().equals("n4 joined: a way around the cut"));
   }
 
   @Test
   void whoComesAndWhoIsRemovedIsSaid() {
-    viewModel.choice().addOne();
+    viewModel.choice().shape().addOne();
     lab.until(() -> lab.caption().text().equals("n4 joined"));
 
-    viewModel.choice().removeOne();
+    viewModel.choice().shape().removeOne();
     lab.until(() -> lab.caption().text().equals("n4 removed"));
 
-    viewModel.choice().setNodes(1);
+    viewModel.choice().shape().setNodes(1);
     lab.until(() -> lab.caption().text().equals("2 nodes removed"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"abc", "5000", "0", ""})
   void whatIsNoNumberOfNodesIsAnsweredByWhatIs(String written) {
-    assertThat(viewModel.choice().setNodes(written)).isFalse();
+    assertThat(viewModel.choice().shape().setNodes(written)).isFalse();
 
     assertThat(lab.caption().text()).isEqualTo("Write a number of nodes from 1 to 1000");
   }
@@ -173,12 +173,12 @@ class LabViewModelTest {
     viewModel.operations().operate("n1", 1);
     viewModel.choice().askFor(CounterRule.PART0);
 
-    assertThat(viewModel.choice().questionProperty().get())
+    assertThat(viewModel.gate().confirmation().questionProperty().get())
         .isEqualTo("Restart with Part 0? Counters go to 0");
 
-    viewModel.choice().keep();
+    viewModel.gate().confirmation().dismiss();
 
-    assertThat(viewModel.choice().questionProperty().get()).isEmpty();
+    assertThat(viewModel.gate().confirmation().questionProperty().get()).isEmpty();
     lab.until(() -> lab.value("n1") == 1);
   }
 
@@ -186,7 +186,7 @@ class LabViewModelTest {
   void restartingWithAnotherRuleKeepsTheNumberOfNodesAndStartsAtZero() {
     viewModel.operations().operate("n1", 1);
     viewModel.choice().askFor(CounterRule.PART0);
-    viewModel.choice().restart();
+    viewModel.gate().confirmation().confirm();
 
     assertThat(viewModel.gate().progressProperty().get()).isEqualTo("Starting 3 nodes …");
     assertThat(lab.caption().text()).as("not before it did").isEmpty();
@@ -239,7 +239,7 @@ class LabViewModelTest {
   @Test
   void numberOfNodesChangesWhileTheOthersRunOn() {
     viewModel.operations().operate("n1", 1);
-    viewModel.choice().setNodes(5);
+    viewModel.choice().shape().setNodes(5);
 
     lab.until(() -> viewModel.snapshotProperty().get().nodes().size() == 5 && lab.value("n5") == 1);
   }
@@ -279,14 +279,14 @@ class LabViewModelTest {
   void asAtFirstStartThereAreFiveNodesThatSay0InALecture() {
     viewModel.appearance().levelProperty().set(LabViewModel.Level.EXPERT);
     viewModel.appearance().projectorProperty().set(true);
-    viewModel.choice().setTopology(Topology.RING);
+    viewModel.choice().shape().setTopology(Topology.RING);
     viewModel.operations().operate("n1", 1);
     lab.until(() -> lab.value("n1") == 1);
 
-    viewModel.asAtFirstStart();
+    viewModel.start().asAtFirstStart();
 
     lab.until(() -> lab.value("n5") == 0 && lab.value("n1") == 0);
-    assertThat(viewModel.choice().topologyProperty().get()).isEqualTo(Topology.MESH);
+    assertThat(viewModel.choice().shape().topologyProperty().get()).isEqualTo(Topology.MESH);
     assertThat(viewModel.appearance().levelProperty().get()).isEqualTo(LabViewModel.Level.LECTURE);
     assertThat(viewModel.appearance().projectorProperty().get()).isFalse();
     assertThat(viewModel.sessions().hasLastRun()).isTrue();

@@ -44,7 +44,7 @@ class LastingWordsTest {
         model.story().textProperty().get().words(),
         model.story().costProperty().get(),
         model.pace().textProperty().get(),
-        model.choice().questionProperty().get(),
-        model.choice().answerProperty().get());
+        model.gate().confirmation().questionProperty().get(),
+        model.gate().confirmation().answerProperty().get());
   }
 }

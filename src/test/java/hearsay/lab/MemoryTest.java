@@ -32,7 +32,7 @@ class MemoryTest {
     assertThat(question()).isEqualTo("Start over with a log? Counters go to 0");
     assertThat(isLogged()).isFalse();
 
-    lab.model().choice().keep();
+    lab.model().gate().confirmation().dismiss();
     lab.model().choice().askForLog(false);
 
     assertThat(question()).as("it is so already").isEmpty();
@@ -59,7 +59,7 @@ class MemoryTest {
     startOverWithLog();
 
     lab.model().choice().askFor(CounterRule.PART0);
-    lab.model().choice().restart();
+    lab.model().gate().confirmation().confirm();
 
     lab.until(() -> lab.now().rule() == CounterRule.PART0);
     assertThat(isLogged()).isTrue();
@@ -95,7 +95,7 @@ class MemoryTest {
 
   private void startOverWithLog() {
     lab.model().choice().askForLog(true);
-    lab.model().choice().restart();
+    lab.model().gate().confirmation().confirm();
     lab.until(() -> lab.now().environment().isLogged() && lab.now().nodes().size() == 3);
     lab.until(this::isLogged);
   }
@@ -105,7 +105,7 @@ class MemoryTest {
   }
 
   private String question() {
-    return lab.model().choice().questionProperty().get();
+    return lab.model().gate().confirmation().questionProperty().get();
   }
 
   private static ClusterSettings settings() {

@@ -78,8 +78,8 @@ class SessionsTest {
   @Test
   void theBarTellsOfTheRecordingThatIsShownAndNotOfTheClusterBehindIt() {
     var file = save();
-    lab.model().choice().setTopology(Topology.RING);
-    lab.model().choice().setNodes(6);
+    lab.model().choice().shape().setTopology(Topology.RING);
+    lab.model().choice().shape().setNodes(6);
     var running = new ShownSetup(CounterRule.PN, Mistake.NONE, "ring", 6, false);
     lab.until(() -> lab.model().setupProperty().get().equals(running));
 
@@ -99,7 +99,7 @@ class SessionsTest {
     var before = lab.model().cluster();
 
     lab.model().choice().askForFork(lab.now(), "0:01");
-    lab.model().choice().restart();
+    lab.model().gate().confirmation().confirm();
     lab.until(() -> !lab.model().cluster().equals(before));
 
     assertThat(lab.caption().action()).isEqualTo(new Caption.BringBack());
@@ -225,7 +225,7 @@ class SessionsTest {
     lab.model().timeline().backToLive();
     lab.pulse();
     lab.model().choice().askForFork(lab.now(), "0:00");
-    lab.model().choice().restart();
+    lab.model().gate().confirmation().confirm();
 
     lab.until(() -> lab.caption().text().startsWith("Forked from 0:00"));
 

@@ -117,7 +117,7 @@ class TimelineTest {
     lab.model().links().healAll();
     lab.model().nodes().runRound("");
     lab.model().pace().togglePause();
-    lab.model().choice().setNodes(4);
+    lab.model().choice().shape().setNodes(4);
 
     assertThat(lab.caption().text()).isEqualTo("You look at the past: back to live first (End)");
     assertThat(lab.model().operations().armed()).isEmpty();
@@ -313,10 +313,10 @@ class TimelineTest {
     assertThat(lab.value("n1")).isEqualTo(1);
 
     lab.model().choice().askForFork(lab.now(), timeline.timeText());
-    assertThat(lab.model().choice().questionProperty().get())
+    assertThat(lab.model().gate().confirmation().questionProperty().get())
         .startsWith("Fork from 0:0")
         .endsWith("What runs now ends");
-    lab.model().choice().restart();
+    lab.model().gate().confirmation().confirm();
     lab.until(() -> lab.caption().text().startsWith("Forked from 0:0"));
 
     lab.until(() -> lab.value("n1") == 1 && lab.value("n2") == 1 && lab.value("n3") == 1);
@@ -328,10 +328,10 @@ class TimelineTest {
     lab.model().engine().begin(TinyEngine.in(directory), ClusterSettings.of(2));
     lab.until(() -> !lab.model().engine().words().isEmpty());
     lab.model().choice().askForFork(lab.now(), "0:42");
-    assertThat(lab.model().choice().questionProperty().get())
+    assertThat(lab.model().gate().confirmation().questionProperty().get())
         .isEqualTo("Fork from 0:42 with Hearsay’s own nodes? What runs now ends");
 
-    lab.model().choice().restart();
+    lab.model().gate().confirmation().confirm();
 
     lab.until(() -> lab.caption().text().startsWith("Forked from 0:42 with Hearsay’s own nodes"));
     assertThat(lab.model().engine().words()).isEmpty();
@@ -377,7 +377,7 @@ class TimelineTest {
 
   @Test
   void aQuestionIsAnsweredWithNoByWhoGoesOnOrClosesWhatItIsAbout() {
-    var question = lab.model().choice().questionProperty();
+    var question = lab.model().gate().confirmation().questionProperty();
     lab.model().choice().askFor(CounterRule.PART0);
     assertThat(question.get()).isNotEmpty();
 

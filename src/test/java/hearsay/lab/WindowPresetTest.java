@@ -96,8 +96,8 @@ class WindowPresetTest {
       lab.until(() -> !presets.known().isEmpty());
       model.appearance().hiddenProperty().set(Set.of());
       model.appearance().levelProperty().set(LabViewModel.Level.EXPERT);
-      model.choice().addOne();
-      lab.until(() -> model.choice().nodesProperty().get() == 4);
+      model.choice().shape().addOne();
+      lab.until(() -> model.choice().shape().nodesProperty().get() == 4);
 
       presets.open(presets.known().getFirst());
 

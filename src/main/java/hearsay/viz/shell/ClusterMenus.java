@@ -86,18 +86,22 @@ record ClusterMenus(
   List<MenuItem> topologies() {
     return choices(
         List.of(Topology.values()),
-        choice.topologyProperty().get(),
+        choice.shape().topologyProperty().get(),
         ClusterChoice::name,
-        choice::setTopology);
+        choice.shape()::setTopology);
   }
 
   List<MenuItem> nodes() {
     var items = new ArrayList<MenuItem>();
-    items.add(item(TEXTS.say("nodes.more"), choice::addOne));
-    items.add(item(TEXTS.say("nodes.less"), choice::removeOne));
+    items.add(item(TEXTS.say("nodes.more"), choice.shape()::addOne));
+    items.add(item(TEXTS.say("nodes.less"), choice.shape()::removeOne));
     items.add(new SeparatorMenuItem());
     items.addAll(
-        choices(NODE_COUNTS, choice.nodesProperty().get(), Object::toString, choice::setNodes));
+        choices(
+            NODE_COUNTS,
+            choice.shape().nodesProperty().get(),
+            Object::toString,
+            choice.shape()::setNodes));
     items.add(anyNumber());
     return items;
   }
@@ -113,7 +117,7 @@ record ClusterMenus(
     var item = new CustomMenuItem(new VBox(field, allowed), false);
     field.setOnAction(
         event -> {
-          if (choice.setNodes(field.getText())) {
+          if (choice.shape().setNodes(field.getText())) {
             item.getParentPopup().hide();
           } else {
             allowed.getStyleClass().setAll("label", "refusal");

@@ -273,8 +273,8 @@ final class LabKeys {
     }
     if (judgement.whyAskedProperty().get()) {
       judgement.whyAskedProperty().set(false);
-    } else if (!viewModel.choice().questionProperty().get().isEmpty()) {
-      viewModel.choice().keep();
+    } else if (!viewModel.gate().confirmation().questionProperty().get().isEmpty()) {
+      viewModel.gate().confirmation().dismiss();
     } else if (!viewModel.operations().armed().isEmpty()) {
       viewModel.operations().disarm();
     } else if (viewModel.insight().lightsOff()

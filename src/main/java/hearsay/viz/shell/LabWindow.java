@@ -136,9 +136,7 @@ public final class LabWindow {
             VerdictController.class, () -> new VerdictController(viewModel),
             NoticesController.class, () -> new NoticesController(viewModel.notices()),
             QuestionController.class,
-                () ->
-                    new QuestionController(
-                        viewModel.sessions(), viewModel.gate(), viewModel.choice(), files),
+                () -> new QuestionController(viewModel.sessions(), viewModel.gate(), files),
             WhyController.class, () -> new WhyController(viewModel),
             PartitionController.class,
                 () ->

@@ -39,7 +39,7 @@ record Panes(LabViewModel model, FileMenu files) {
     var frame = new PaneFrame(middle, this::right, this::bottom, model.panes());
     model.appearance().textSize().subscribe(size -> frame.fit(size.doubleValue()));
     // What must be read or answered lies below the graph.
-    var question = model.choice().questionProperty();
+    var question = model.gate().confirmation().questionProperty();
     question.subscribe(words -> leaveWholeIf(!words.isEmpty()));
     model.notices().shown().subscribe(() -> leaveWholeIf(!model.notices().shown().isEmpty()));
     return frame;

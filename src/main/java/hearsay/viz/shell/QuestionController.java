@@ -2,6 +2,7 @@ package hearsay.viz.shell;
 
 import hearsay.lab.ClusterChoice;
 import hearsay.lab.CommandGate;
+import hearsay.lab.Confirmation;
 import hearsay.lab.Sessions;
 import hearsay.text.Texts;
 import hearsay.viz.control.Presence;
@@ -21,7 +22,7 @@ public final class QuestionController {
 
   private final Sessions sessions;
   private final CommandGate gate;
-  private final ClusterChoice choice;
+  private final Confirmation confirmation;
   private final FileMenu files;
 
   @FXML private HBox root;
@@ -34,10 +35,10 @@ public final class QuestionController {
   @FXML private Button keep;
   @FXML private Button cancel;
 
-  QuestionController(Sessions sessions, CommandGate gate, ClusterChoice choice, FileMenu files) {
+  QuestionController(Sessions sessions, CommandGate gate, FileMenu files) {
     this.sessions = sessions;
     this.gate = gate;
-    this.choice = choice;
+    confirmation = gate.confirmation();
     this.files = files;
   }
 
@@ -55,13 +56,13 @@ public final class QuestionController {
                 .otherwise(work));
     Presence.bind(progress, gate.progressProperty().isNotEmpty().or(work.isNotEmpty()));
     Presence.bind(cancel, work.isNotEmpty().and(gate.progressProperty().isEmpty()));
-    var answer = choice.answerProperty();
+    var answer = confirmation.answerProperty();
     restart.textProperty().bind(answer);
     Presence.bind(
         save,
         Bindings.createBooleanBinding(() -> answer.get().equals(ClusterChoice.fork()), answer));
-    questionText.textProperty().bind(choice.questionProperty());
-    Presence.bind(question, choice.questionProperty().isNotEmpty());
+    questionText.textProperty().bind(confirmation.questionProperty());
+    Presence.bind(question, confirmation.questionProperty().isNotEmpty());
     question.visibleProperty().subscribe(isAsked -> Platform.runLater(this::awaitAnswer));
     Presence.bind(root, progress.visibleProperty().or(question.visibleProperty()));
   }
@@ -75,12 +76,12 @@ public final class QuestionController {
 
   @FXML
   private void restart() {
-    choice.restart();
+    confirmation.confirm();
   }
 
   @FXML
   private void keep() {
-    choice.keep();
+    confirmation.dismiss();
   }
 
   /// The question stays: saving is no answer.

@@ -89,7 +89,7 @@ final class TwinFrame extends HBox {
                 NoticesController.class,
                 () -> new NoticesController(model.notices()),
                 QuestionController.class,
-                () -> new QuestionController(model.sessions(), model.gate(), model.choice(), files),
+                () -> new QuestionController(model.sessions(), model.gate(), files),
                 WhyController.class,
                 () -> new WhyController(model))));
     var end = FormParts.button(() -> TEXTS.say("beside.end"), "endComparison", twin::end);

@@ -179,7 +179,8 @@ public final class VerdictController {
   /// goes on.
   static BooleanBinding isBusy(LabViewModel viewModel) {
     return viewModel
-        .choice()
+        .gate()
+        .confirmation()
         .questionProperty()
         .isNotEmpty()
         .or(viewModel.gate().progressProperty().isNotEmpty())

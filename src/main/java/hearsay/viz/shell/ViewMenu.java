@@ -115,6 +115,6 @@ final class ViewMenu {
     stage.setMaximized(false);
     stage.setWidth(LabSettings.FIRST.start().size().width());
     stage.setHeight(LabSettings.FIRST.start().size().height());
-    lab.asAtFirstStart();
+    lab.start().asAtFirstStart();
   }
 }

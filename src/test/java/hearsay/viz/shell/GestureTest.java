@@ -54,7 +54,7 @@ class GestureTest {
 
   @Test
   void theKnifeCutsWhatItCrossesAndOneUndoTakesThatBack() {
-    lab.run(() -> lab.viewModel().choice().setTopology(Topology.RING));
+    lab.run(() -> lab.viewModel().choice().shape().setTopology(Topology.RING));
     lab.untilSnapshot(now -> now.links().size() == 10);
     var one = lab.middle(LINK);
     var other = lab.middle(NEXT);

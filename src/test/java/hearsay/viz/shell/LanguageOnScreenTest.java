@@ -106,7 +106,7 @@ class LanguageOnScreenTest {
       lab.run(() -> press("#" + panel));
     }
     see("a question", () -> model.choice().askFor(Difference.of(CounterRule.PART0)));
-    lab.run(model.choice()::keep);
+    lab.run(model.gate().confirmation()::dismiss);
     lab.run(model.lessons()::choose);
     lab.until(() -> lab.isShown("#lesson-one-click"));
     see("lessons", () -> {});

@@ -144,6 +144,26 @@ class TwinOnScreenTest {
   }
 
   @Test
+  void whatIsClickedAndCutOnEitherSideWhileBothRestartIsDoneOnBoth() {
+    var before = twin();
+
+    lab.run(
+        () -> {
+          lab.viewModel().choice().gossip(new Gossip(2, 500, 1));
+          lab.viewModel().operations().operate("n1", 1);
+          before.operations().operate("n1", 2);
+          lab.viewModel().links().isolate("n5");
+        });
+
+    lab.until(() -> !before.equals(lab.viewModel().twin().shownProperty().get()));
+    var cut = new Link("n5", "n1");
+    lab.until(() -> there().operations().value().longValueExact() == 3);
+    lab.until(() -> there().severedLinks().contains(cut));
+    lab.untilSnapshot(now -> now.operations().value().longValueExact() == 3);
+    lab.untilSnapshot(now -> now.severedLinks().contains(cut));
+  }
+
+  @Test
   void headingsFollowWhenBothAreRewired() {
     lab.run(() -> lab.viewModel().twin().end());
     var twin = lab.viewModel().twin();
@@ -154,7 +174,7 @@ class TwinOnScreenTest {
     lab.click("#restart");
     lab.until(() -> lab.isShown("#twin") && lab.text("#twinThere").equals("Ring"));
 
-    lab.run(() -> lab.viewModel().choice().setTopology(Topology.LINE));
+    lab.run(() -> lab.viewModel().choice().shape().setTopology(Topology.LINE));
 
     lab.until(() -> lab.text("#twinHere").equals("Line") && lab.text("#twinThere").equals("Line"));
   }
@@ -224,7 +244,8 @@ class TwinOnScreenTest {
 
     lab.run(() -> choice.askForFork(lab.viewModel().snapshotProperty().get(), "0:01"));
 
-    assertThat(lab.onFx(() -> choice.questionProperty().get())).endsWith("Both clusters end");
+    assertThat(lab.onFx(() -> lab.viewModel().gate().confirmation().questionProperty().get()))
+        .endsWith("Both clusters end");
   }
 
   @Test

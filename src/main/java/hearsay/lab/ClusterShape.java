@@ -1,0 +1,140 @@
+package hearsay.lab;
+
+import static hearsay.contract.Contract.require;
+
+import hearsay.cluster.ClusterSettings;
+import hearsay.cluster.Engine;
+import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.lesson.Page.Control;
+import hearsay.text.Texts;
+import java.io.IOException;
+import java.util.function.IntUnaryOperator;
+import javafx.beans.property.ReadOnlyIntegerProperty;
+import javafx.beans.property.ReadOnlyIntegerWrapper;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+/// How many nodes run, and how they are linked. Both change while the nodes count on, so nothing is
+/// asked first. Application thread only.
+public final class ClusterShape {
+  private static final Texts TEXTS = Texts.of(ClusterShape.class);
+
+  private final RunningCluster running;
+  private final CommandGate gate;
+  private final CommandGate sizeGate;
+  private final Captions captions;
+  private final Notices notices;
+  private final ReadOnlyObjectWrapper<Topology> topology;
+  private final ReadOnlyIntegerWrapper nodes;
+
+  ClusterShape(RunningCluster running, CommandGate gate, Captions captions, Notices notices) {
+    this.running = running;
+    this.gate = gate.of(Control.EVERYTHING);
+    sizeGate = gate.of(Control.NODES);
+    this.captions = captions;
+    this.notices = notices;
+    topology = new ReadOnlyObjectWrapper<>(running.settings().topology());
+    nodes = new ReadOnlyIntegerWrapper(running.settings().nodes());
+  }
+
+  public ReadOnlyObjectProperty<Topology> topologyProperty() {
+    return topology.getReadOnlyProperty();
+  }
+
+  /// Of this process, crashed ones too; foreign nodes come and go by themselves.
+  public ReadOnlyIntegerProperty nodesProperty() {
+    return nodes.getReadOnlyProperty();
+  }
+
+  /// Rewires live.
+  public void setTopology(Topology wanted) {
+    if (wanted != topology.get()) {
+      gate.command(
+          TEXTS.say("choice.rewiring"),
+          cluster -> {
+            cluster.own().setTopology(wanted);
+            return wanted;
+          },
+          present -> {
+            topology.set(present);
+            captions.say(TEXTS.say("choice.topology", ClusterChoice.name(present)));
+          });
+    }
+  }
+
+  public void addOne() {
+    resize(TEXTS.say("nodes.adding"), present -> Math.min(present + 1, ClusterSettings.MAX_NODES));
+  }
+
+  public void removeOne() {
+    resize(TEXTS.say("nodes.removing"), present -> Math.max(present - 1, 1));
+  }
+
+  /// Adds nodes, or removes those added last, while the others run on.
+  ///
+  /// @param wanted 1 to [ClusterSettings#MAX_NODES]
+  public void setNodes(int wanted) {
+    require(wanted >= 1 && wanted <= ClusterSettings.MAX_NODES, "a cluster has 1 to 1000 nodes");
+    setTopology(running.abilities().isOurs() ? topology.get().grownTo(wanted) : topology.get());
+    resize(TEXTS.say("nodes.changing", wanted), present -> wanted);
+  }
+
+  /// The same for what somebody wrote; says so if that is no such number.
+  ///
+  /// @return whether it is one
+  public boolean setNodes(String written) {
+    var text = written.strip();
+    var wanted = text.matches("[0-9]{1,4}") ? Integer.parseInt(text) : 0;
+    if (wanted < 1 || wanted > ClusterSettings.MAX_NODES) {
+      captions.say(TEXTS.say("nodes.count", "" + ClusterSettings.MAX_NODES));
+      return false;
+    }
+    setNodes(wanted);
+    return true;
+  }
+
+  private void resize(String words, IntUnaryOperator size) {
+    sizeGate.command(
+        words,
+        cluster -> resized(cluster, size.applyAsInt(cluster.nodes().size())),
+        captions::say,
+        reason ->
+            notices.add(
+                Notice.advising(TEXTS.say("nodes.failed", reason), TEXTS.say("nodes.remedy"))));
+  }
+
+  /// Off the application thread.
+  ///
+  /// @return "n6 joined", "n60 removed", "3 nodes removed"; empty if nothing changed
+  private static String resized(Engine cluster, int wanted) throws IOException {
+    var names = cluster.nodes();
+    if (wanted > names.size()) {
+      int groups = cluster.journal().latest().groups().size();
+      var joined = cluster.addNodes(wanted - names.size());
+      var words = TEXTS.say("nodes.joined", joined.size(), joined.getFirst());
+      var now = cluster.journal().latest();
+      if (now.groups().size() < groups) {
+        return TEXTS.say("nodes.bridging", words);
+      }
+      var server = now.environment().discovery();
+      return server == null || server.isRunning() ? words : TEXTS.say("nodes.introduced", words);
+    }
+    if (wanted < names.size()) {
+      var removed = names.subList(wanted, names.size()).reversed();
+      cluster.removeNodes(removed);
+      return TEXTS.say("nodes.removed", removed.size(), removed.getFirst());
+    }
+    return "";
+  }
+
+  /// @param snapshot of the running cluster
+  void pulsed(ClusterSnapshot snapshot) {
+    nodes.set((int) snapshot.nodes().values().stream().filter(node -> !node.isForeign()).count());
+  }
+
+  /// The cluster was replaced; it has the topology that was asked for then.
+  void adopted() {
+    topology.set(running.settings().topology());
+  }
+}

@@ -1,0 +1,97 @@
+package hearsay.lab;
+
+import hearsay.journal.Bookmark;
+import hearsay.journal.file.Session;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import javafx.beans.property.ReadOnlyStringProperty;
+import javafx.collections.ObservableMap;
+
+/// What a session holds of the window: journal, bookmarks, where nodes were put and the order of
+/// their lines. A recording takes the place of all that, and gives it back. Application thread
+/// only.
+final class ShownSession {
+  private final Timeline timeline;
+  private final Appearance appearance;
+  private final ObservableMap<String, double[]> positions;
+  private final LineChoice lines;
+  private final LastingWords recording = new LastingWords();
+
+  /// Where the running cluster's nodes were put, while a recording is shown.
+  private Map<String, double[]> stashedPositions = Map.of();
+
+  ShownSession(
+      Timeline timeline,
+      Appearance appearance,
+      ObservableMap<String, double[]> positions,
+      LineChoice lines) {
+    this.timeline = timeline;
+    this.appearance = appearance;
+    this.positions = positions;
+    this.lines = lines;
+  }
+
+  /// The title of the recording that is shown; empty if none is.
+  ReadOnlyStringProperty titleProperty() {
+    return recording.property();
+  }
+
+  /// What is shown, as a session.
+  Session present() {
+    return new Session(
+        timeline.journal(),
+        timeline.bookmarks(),
+        places(positions),
+        lines.order(),
+        System.currentTimeMillis());
+  }
+
+  /// Where nodes were put in what is shown.
+  Map<String, Session.Place> layout() {
+    return places(positions);
+  }
+
+  private static Map<String, Session.Place> places(Map<String, double[]> positions) {
+    var places = new HashMap<String, Session.Place>();
+    positions.forEach(
+        (node, at) ->
+            places.put(node, new Session.Place(Math.clamp(at[0], 0, 1), Math.clamp(at[1], 0, 1))));
+    return places;
+  }
+
+  /// Makes a session of a cluster that has just ended, as it was laid out.
+  Supplier<Session> keep(EndedRun run, List<Bookmark> bookmarks) {
+    var own = recording.property().get().isEmpty() ? positions : stashedPositions;
+    return run.kept(bookmarks, places(own), lines);
+  }
+
+  void show(Supplier<String> title, Session session) {
+    if (!timeline.isRecording()) {
+      stashedPositions = Map.copyOf(positions);
+    }
+    positions.clear();
+    session.layout().forEach((node, at) -> positions.put(node, new double[] {at.x(), at.y()}));
+    lines.adopt(session.journal(), session.lines());
+    timeline.open(session.journal(), session.bookmarks());
+    recording.say(title);
+  }
+
+  /// In a lecture there is no way to look around in the past.
+  void explore() {
+    if (appearance.levelProperty().get() == LabViewModel.Level.LECTURE) {
+      appearance.levelProperty().set(LabViewModel.Level.EXPLORE);
+    }
+  }
+
+  /// The running cluster has its layout again.
+  void forgetRecording() {
+    if (!recording.property().get().isEmpty()) {
+      recording.clear();
+      positions.clear();
+      positions.putAll(stashedPositions);
+      stashedPositions = Map.of();
+    }
+  }
+}
