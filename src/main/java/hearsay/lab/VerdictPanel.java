@@ -76,6 +76,7 @@ public final class VerdictPanel {
   public static VerdictText judge(ClusterSnapshot snapshot) {
     var judged = verdict(snapshot);
     return VerdictText.of(judged, snapshot.operations().value(), lost(snapshot))
+        .unlessOutranked(judged, snapshot)
         .after(snapshot.reunion(), judged)
         .joining(judged instanceof Verdict.Spreading ? snapshot.joining() : List.of())
         .noting(dissent(snapshot))

@@ -1,9 +1,11 @@
 package hearsay.lab;
 
 import hearsay.crdt.Tally;
+import hearsay.crdt.VersionedCounter;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.MistakeWords;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.snapshot.Reunion;
 import hearsay.journal.verdict.Verdict;
@@ -122,6 +124,21 @@ public record VerdictText(Shape shape, Tone tone, String words, String detail, L
             words,
             joined(TEXTS.say("verdict.broken", MistakeWords.name(mistake)), detail),
             heal);
+  }
+
+  /// The same, without the advice to restart where that would not help: under Part 0 only a higher
+  /// version is adopted, whatever a log holds.
+  VerdictText unlessOutranked(Verdict verdict, ClusterSnapshot snapshot) {
+    if (!(verdict instanceof Verdict.HeldOnlyByCrashed(var held, _))
+        || !(snapshot.running().getFirst().state() instanceof VersionedCounter agreed)) {
+      return this;
+    }
+    var isAnyHigher =
+        snapshot.logged().stream()
+            .filter(node -> held.containsKey(node.name()))
+            .anyMatch(node -> node.state() instanceof VersionedCounter its && agreed.adopts(its));
+    var why = TEXTS.say("verdict.outranked", agreed.version().toString());
+    return isAnyHigher ? this : new VerdictText(shape, tone, words, why, heal);
   }
 
   /// The same while news spreads and some have yet to connect.

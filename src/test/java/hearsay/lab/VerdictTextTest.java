@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -181,5 +182,20 @@ class VerdictTextTest {
 
   private static BigInteger number(long value) {
     return BigInteger.valueOf(value);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, a restart won’t help: only a version above 2 is adopted",
+    "2, a restart won’t help: only a version above 2 is adopted",
+    "3, its log holds it: restart n1"
+  })
+  void underPart0ARestartIsAdvisedOnlyIfTheLogHoldsAHigherVersion(int clicks, String detail) {
+    var story = Story.logged(CounterRule.PART0, "n1", "n2").click("n2", 1).click("n2", -1);
+    for (var i = 0; i < clicks; i++) {
+      story.click("n1", 1);
+    }
+
+    assertThat(VerdictPanel.judge(story.crash("n1").snapshot()).detail()).isEqualTo(detail);
   }
 }
