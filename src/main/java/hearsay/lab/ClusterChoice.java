@@ -1,6 +1,5 @@
 package hearsay.lab;
 
-
 import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterSettings;
 import hearsay.cluster.DiscoveryChoice;

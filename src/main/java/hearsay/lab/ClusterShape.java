@@ -9,6 +9,8 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.lesson.Page.Control;
 import hearsay.text.Texts;
 import java.io.IOException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntUnaryOperator;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
@@ -20,6 +22,14 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 public final class ClusterShape {
   private static final Texts TEXTS = Texts.of(ClusterShape.class);
 
+  /// So many more or fewer nodes hold the picture up for a moment that can be felt.
+  private static final int MANY = 10;
+
+  /// The first pulse lays words out, and by the second they are being drawn.
+  private static final int PULSES_TO_BE_SEEN = 2;
+
+  private static final long MAX_WAIT_MILLIS = 500;
+
   private final RunningCluster running;
   private final CommandGate gate;
   private final CommandGate sizeGate;
@@ -27,6 +37,9 @@ public final class ClusterShape {
   private final Notices notices;
   private final ReadOnlyObjectWrapper<Topology> topology;
   private final ReadOnlyIntegerWrapper nodes;
+
+  /// Open once it can be read what is about to happen.
+  private CountDownLatch announced = new CountDownLatch(0);
 
   ClusterShape(RunningCluster running, CommandGate gate, Captions captions, Notices notices) {
     this.running = running;
@@ -77,7 +90,13 @@ public final class ClusterShape {
   public void setNodes(int wanted) {
     require(wanted >= 1 && wanted <= ClusterSettings.MAX_NODES, "a cluster has 1 to 1000 nodes");
     setTopology(running.abilities().isOurs() ? topology.get().grownTo(wanted) : topology.get());
-    resize(TEXTS.say("nodes.changing", wanted), present -> wanted);
+    var words = TEXTS.say("nodes.changing", wanted);
+    if (Math.abs(wanted - nodes.get()) >= MANY && announced.getCount() == 0) {
+      // Afterwards the window is too busy to say so.
+      captions.say(words);
+      announced = new CountDownLatch(PULSES_TO_BE_SEEN);
+    }
+    resize(words, present -> wanted);
   }
 
   /// The same for what somebody wrote; says so if that is no such number.
@@ -95,13 +114,19 @@ public final class ClusterShape {
   }
 
   private void resize(String words, IntUnaryOperator size) {
+    var seen = announced;
     sizeGate.command(
         words,
-        cluster -> resized(cluster, size.applyAsInt(cluster.nodes().size())),
+        cluster -> {
+          var _ = seen.await(MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+          return resized(cluster, size.applyAsInt(cluster.nodes().size()));
+        },
         captions::say,
-        reason ->
-            notices.add(
-                Notice.advising(TEXTS.say("nodes.failed", reason), TEXTS.say("nodes.remedy"))));
+        reason -> {
+          captions.withdraw(words);
+          notices.add(
+              Notice.advising(TEXTS.say("nodes.failed", reason), TEXTS.say("nodes.remedy")));
+        });
   }
 
   /// Off the application thread.
@@ -130,6 +155,7 @@ public final class ClusterShape {
 
   /// @param snapshot of the running cluster
   void pulsed(ClusterSnapshot snapshot) {
+    announced.countDown();
     nodes.set((int) snapshot.nodes().values().stream().filter(node -> !node.isForeign()).count());
   }
 

@@ -64,6 +64,18 @@ class DiscoveryInTheLabTest {
   }
 
   @Test
+  void whoJoinsWhileTheServerIsStoppedIsSaidToBeIntroducedByTheLab() throws IOException {
+    lab = new PulsedLab(settings(new DiscoveryChoice.Embedded(0)));
+    lab.until(() -> registered() == 3);
+    lab.model().discovery().toggleDiscovery();
+    lab.until(() -> lab.caption().hasAction());
+
+    lab.model().choice().shape().addOne();
+
+    lab.until(() -> lab.caption().text().equals("n4 joined, introduced by the lab"));
+  }
+
+  @Test
   void startingOverLeavesThePortToTheNewServer() throws IOException {
     lab = new PulsedLab(settings(new DiscoveryChoice.Embedded(0)));
     lab.until(() -> !place().isEmpty());

@@ -148,6 +148,14 @@ class LabViewModelTest {
     lab.until(() -> lab.caption().text().equals("2 nodes removed"));
   }
 
+  @Test
+  void thatManyWillComeIsSaidBeforeTheyDo() {
+    viewModel.choice().shape().setNodes(13);
+
+    assertThat(lab.caption().text()).isEqualTo("Changing to 13 nodes …");
+    lab.until(() -> lab.caption().text().equals("10 nodes joined"));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"abc", "5000", "0", ""})
   void whatIsNoNumberOfNodesIsAnsweredByWhatIs(String written) {
