@@ -1,6 +1,7 @@
 package hearsay.viz.control;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -15,7 +16,7 @@ public class FoldingBar extends HBox {
   private final List<Foldable> foldables = new ArrayList<>();
   private MenuButton more = new MenuButton();
 
-  /// What stands in the menu now.
+  /// What stands in the menu now, in the order of the bar.
   private List<Foldable> folded = List.of();
 
   private Predicate<Node> isHidden = control -> false;
@@ -94,7 +95,10 @@ public class FoldingBar extends HBox {
       Presence.set(more, true);
       count++;
     }
-    folded = wanted.subList(0, count).reversed();
+    folded =
+        wanted.subList(0, count).stream()
+            .sorted(Comparator.comparingInt(one -> getChildren().indexOf(one.control())))
+            .toList();
     if (!more.isShowing()) {
       fillMenu();
     }

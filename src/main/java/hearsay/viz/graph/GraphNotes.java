@@ -42,6 +42,9 @@ final class GraphNotes extends Pane {
   private final Legend legend = new Legend();
   private final LightLegend lights = new LightLegend();
 
+  /// Where the names of sides stand.
+  private List<Box> titles = List.of();
+
   GraphNotes() {
     setMouseTransparent(true);
     setManaged(false);
@@ -97,12 +100,19 @@ final class GraphNotes extends Pane {
     }
   }
 
+  /// Keeps what is said of lights off the names of sides, where there is another place.
+  void avoid(List<Box> titles, Box area, Collection<Box> cards) {
+    this.titles = titles;
+    placeLights(area, cards);
+  }
+
   /// Along the lower edge or below what signs there are at the upper one; where it would cover a
   /// card, the badges of cards speak for themselves.
   private void placeLights(Box area, Collection<Box> cards) {
     var width = lights.getWidth();
     var left = area.x() + EDGE;
     var right = Math.max(left, area.right() - EDGE - width);
+    var hard = Stream.concat(cards.stream(), taken().stream()).toList();
     var spot =
         Stream.of(
                 area.y() + 4 + 1.2 * lights.getHeight(), area.bottom() - EDGE - lights.getHeight())
@@ -110,14 +120,16 @@ final class GraphNotes extends Pane {
                 y ->
                     Stream.of(left, (left + right) / 2, right)
                         .map(x -> new Box(x, y, width, lights.getHeight())))
-            .min(Comparator.comparingDouble(box -> covered(box, cards)))
+            .min(
+                Comparator.<Box>comparingDouble(box -> covered(box, hard))
+                    .thenComparingDouble(box -> covered(box, titles)))
             .orElseThrow();
     lights.relocate(spot.x(), spot.y());
-    lights.setOpacity(covered(spot, cards) > 0 ? 0 : 1);
+    lights.setOpacity(covered(spot, hard) > 0 ? 0 : 1);
   }
 
-  private double covered(Box box, Collection<Box> cards) {
-    return Stream.concat(cards.stream(), taken().stream())
+  private static double covered(Box box, Collection<Box> others) {
+    return others.stream()
         .mapToDouble(
             other ->
                 Math.max(0, Math.min(box.right(), other.right()) - Math.max(box.x(), other.x()))
@@ -154,7 +166,6 @@ final class GraphNotes extends Pane {
     var isHintWanted = hint.isVisible();
     put(hint, free(hint, area.center(), area, cards));
     hasRoomForHint = !isHintWanted || hint.isVisible();
-    placeLights(area, cards);
   }
 
   /// Into a corner where it covers no card; where there is none, the legend is what can be missed.

@@ -251,6 +251,10 @@ public final class GraphView extends Region {
     var around = new HullLayout.Surroundings(plan, linkFrame, area, label, notes.taken());
     var found = HullLayout.hulls(groups, around);
     groupWords = found.stream().flatMap(hull -> hull.words(label.width(), label.height())).toList();
+    notes.avoid(
+        groupWords,
+        area,
+        Stream.concat(plan.boxes().values().stream(), Stream.of(sights.taken())).toList());
     hulls.show(found, now.isJump());
   }
 
@@ -302,17 +306,9 @@ public final class GraphView extends Region {
     cards.show(models, plan, lens.area());
     answers.show(plan);
     popover.show(models, plan, textSize().preferred());
-    hulls.say(this::says, now.snapshot().groups().size() == 1);
+    hulls.say(now.snapshot(), groups);
     pseudoClassStateChanged(AGREED, StateMark.areAgreed(now.snapshot()));
     notes.light(lighting, lens.area(), plan.boxes().values());
-  }
-
-  private String says(int group) {
-    return groups.stream()
-        .filter(candidate -> candidate.index() == group)
-        .findFirst()
-        .map(found -> GroupWords.says(now.snapshot(), found))
-        .orElse("");
   }
 
   private void paintDots() {

@@ -1,7 +1,8 @@
 package hearsay.viz.graph;
 
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.Group;
 import java.util.List;
-import java.util.function.IntFunction;
 import javafx.animation.KeyFrame;
 import javafx.animation.KeyValue;
 import javafx.animation.Timeline;
@@ -69,12 +70,14 @@ final class HullPane extends Pane {
   }
 
   /// What the members of each shown group say now.
-  ///
-  /// @param isMeeting whether that is what they bring to each other
-  void say(IntFunction<String> saysOfGroup, boolean isMeeting) {
+  void say(ClusterSnapshot snapshot, List<Group> sides) {
+    // That is what they bring to each other, then.
+    var isMeeting = snapshot.groups().size() == 1;
     for (var i = 0; i < shown.size(); i++) {
       var label = (Label) ((VBox) words.getChildren().get(i)).getChildren().getLast();
-      label.setText(saysOfGroup.apply(shown.get(i).group()));
+      var index = shown.get(i).group();
+      var side = sides.stream().filter(each -> each.index() == index).findFirst();
+      label.setText(side.map(found -> GroupWords.says(snapshot, found)).orElse(""));
       label.pseudoClassStateChanged(MEETING, isMeeting);
     }
   }

@@ -122,10 +122,14 @@ final class NodeSearch extends HBox {
     onward.accept("");
   }
 
-  /// The keyboard goes on where the eye is.
+  /// The keyboard goes on where the eye is, by way of the graph: from a field that has gone it is
+  /// always sent there.
   private void leave() {
     open.set(false);
-    onward.accept(found.isEmpty() ? "" : found.get(chosen));
+    onward.accept("");
+    if (!found.isEmpty()) {
+      onward.accept(found.get(chosen));
+    }
   }
 
   private void look() {

@@ -17,6 +17,8 @@ import javafx.beans.binding.Bindings;
 import javafx.scene.Scene;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,14 @@ final class ScaleWindow {
     Said.again(export, () -> export.getItems().setAll(exports(opened, scale, pane)));
     var scene = new Scene(new StackPane(pane), WIDTH, HEIGHT);
     LabTheme.dress(scene, lab.appearance());
+    // A filter: the list of sizes keeps that key to itself.
+    scene.addEventFilter(
+        KeyEvent.KEY_PRESSED,
+        key -> {
+          if (key.getCode() == KeyCode.ESCAPE) {
+            opened.close();
+          }
+        });
     opened.setScene(scene);
     Said.by(opened.titleProperty(), () -> TEXTS.say("scale.title"));
     opened.getIcons().setAll(AppIcon.sizes());

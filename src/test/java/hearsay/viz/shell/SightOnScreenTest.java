@@ -65,6 +65,20 @@ class SightOnScreenTest {
     lab.until(() -> sight().equals(before) && !lab.isShown("#nodeSearch"));
   }
 
+  @Test
+  void enterLeavesTheKeyboardOnTheOnlyNodeFoundAndCountsNothing() {
+    lab.robot().press(KeyCode.SHORTCUT).press(KeyCode.F).release(KeyCode.F);
+    lab.robot().release(KeyCode.SHORTCUT);
+    lab.until(() -> lab.isShown("#nodeSearch"));
+
+    lab.robot().write("4").type(KeyCode.ENTER);
+
+    lab.until(() -> !lab.isShown("#nodeSearch") && lab.node("#node-n4").isFocusWithin());
+    lab.click("#plus-n1");
+    lab.until(() -> lab.text("#value-n4").equals("1"));
+    assertThat(lab.now().operations().value()).isOne();
+  }
+
   /// Nothing else in the picture changes then.
   @Test
   void thatNoNodeIsFoundIsSaidInWholeWords() {

@@ -1,0 +1,57 @@
+package hearsay.viz.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import javafx.event.Event;
+import javafx.scene.Scene;
+import javafx.scene.control.Button;
+import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.Label;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.stage.Window;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class ScaleWindowTest {
+  @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
+
+  @Test
+  void whatWasCountedIsSaidInWordsAndIsThereAgainAfterEscapeClosedTheWindow() {
+    var model = lab.viewModel();
+    var window = lab.onFx(() -> new ScaleWindow(model, new FileMenu(model), lab.stage()));
+    var first = open(window);
+    lab.run(
+        () -> {
+          ((ChoiceBox<?>) first.lookup("#scaleEnd")).getSelectionModel().selectFirst();
+          ((Button) first.lookup("#scaleStart")).fire();
+        });
+    lab.until(() -> words(first).contains("theory"));
+
+    var escape =
+        new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ESCAPE, false, false, false, false);
+    lab.run(() -> Event.fireEvent(first.getFocusOwner(), escape));
+
+    assertThat(lab.onFx(ScaleWindowTest::scene)).isEmpty();
+    var second = open(window);
+    assertThat(lab.onFx(() -> words(second))).isEqualTo(lab.onFx(() -> words(first)));
+    lab.run(second.getWindow()::hide);
+  }
+
+  private Scene open(ScaleWindow window) {
+    lab.run(window::open);
+    return lab.onFx(() -> scene().orElseThrow());
+  }
+
+  private static String words(Scene scene) {
+    return ((Label) scene.lookup(".words")).getText();
+  }
+
+  private static Optional<Scene> scene() {
+    return Window.getWindows().stream()
+        .map(Window::getScene)
+        .filter(scene -> scene.lookup("#scalePane") != null)
+        .findFirst();
+  }
+}
