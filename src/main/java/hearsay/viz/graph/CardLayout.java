@@ -29,6 +29,11 @@ final class CardLayout {
   private static final double MAX_GROWN_COVERAGE = 0.27;
 
   private static final double MAX_SMALL_COVERAGE = 0.40;
+
+  /// Of so few the words below the picture speak by name: a small one is better than none.
+  private static final int NAMED = 12;
+
+  private static final double SMALLEST_NAME = 12;
   private static final double SMALLEST_DISC = 5;
   private static final double MARGIN = 14;
 
@@ -64,11 +69,12 @@ final class CardLayout {
   ///
   /// @param pixels of the area that so many cards have
   static Stream<CardMetrics> sizes(int count, double pixels, TextSize text) {
-    return candidates(text)
+    return candidates(text, count)
         .filter(metrics -> count * metrics.area() <= maxCoverage(metrics, text, count) * pixels);
   }
 
-  private static Stream<CardMetrics> candidates(TextSize text) {
+  private static Stream<CardMetrics> candidates(TextSize text, int count) {
+    var name = count <= NAMED ? Math.min(SMALLEST_NAME, text.smallestName()) : text.smallestName();
     var full = steps(text.largest(), text.smallest(), 0.96).mapToObj(CardMetrics::full);
     var tight = Stream.of(CardMetrics.tight(text.smallest()));
     var dense =
@@ -77,7 +83,7 @@ final class CardLayout {
     var small = steps(text.preferred(), text.smallest(), 0.96).mapToObj(CardMetrics::small);
     var discs =
         steps(3.7 * text.preferred(), SMALLEST_DISC, 0.95)
-            .mapToObj(diameter -> CardMetrics.dot(diameter, text.smallestName()));
+            .mapToObj(diameter -> CardMetrics.dot(diameter, name));
     return Stream.of(full, tight, dense, small, discs).flatMap(sizes -> sizes);
   }
 

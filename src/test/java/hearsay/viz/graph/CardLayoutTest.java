@@ -43,6 +43,14 @@ class CardLayoutTest {
     }
   }
 
+  @Test
+  void aFewDiscsKeepTheirNamesInHalfOfASmallProjector() {
+    var metrics = plan(new Area(400, 260), 7, "mesh", Map.of(), PROJECTOR).metrics();
+
+    assertThat(metrics.size()).isEqualTo(CardSize.DOT);
+    assertThat(metrics.fit()).isEqualTo(CardFit.ROOMY);
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void cardsNeverOverlapWhereverTheUserDragsThem(long seed) {
