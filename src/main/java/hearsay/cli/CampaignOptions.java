@@ -265,7 +265,7 @@ final class CampaignOptions {
     if (violation.isEmpty()) {
       return List.of(new Bookmark(end, "All laws held"));
     }
-    var words = "Broken: " + violation.get().law().words();
+    var words = "No longer true: " + violation.get().law().words();
     var name = words.substring(0, Math.min(words.length(), Bookmark.MAX_NAME));
     var broken = new Bookmark(violation.get().position(), name);
     return broken.position() < end

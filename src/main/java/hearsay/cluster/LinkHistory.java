@@ -14,14 +14,22 @@ final class LinkHistory {
   private final Deque<LinkStep> done = new ArrayDeque<>();
   private final Deque<LinkStep> undone = new ArrayDeque<>();
 
+  private long added;
+
   /// Remembers a step just taken. What was taken back can't be done again from here; the oldest
   /// step is forgotten at the bound.
   synchronized void add(LinkStep step) {
+    added++;
     undone.clear();
     done.addLast(step);
     if (done.size() > MAX_STEPS) {
       done.removeFirst();
     }
+  }
+
+  /// How many steps were ever remembered.
+  synchronized long added() {
+    return added;
   }
 
   /// The step to take back now; empty if there is none.

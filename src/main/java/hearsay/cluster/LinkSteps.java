@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// What somebody does to links and to frames on their way, step by step, each of which can be taken
@@ -123,6 +124,21 @@ public final class LinkSteps {
     var frame = links.held(id).filter(action);
     frame.ifPresent(stepped -> history.add(step.apply(TEXTS.say(done, stepped.words()), stepped)));
     return frame.isPresent();
+  }
+
+  /// Does something that may be a step, and makes it one if it is none, so that two clusters which
+  /// are told the same also take the same back. No other step may be taken meanwhile.
+  ///
+  /// @param caption of the step if it changed nothing
+  public <T> T inStep(String caption, Supplier<T> action) {
+    var before = history.added();
+    try {
+      return action.get();
+    } finally {
+      if (history.added() == before) {
+        history.add(new LinkStep.FaultsSet(caption, Map.of(), Map.of()));
+      }
+    }
   }
 
   /// Takes back the last step.

@@ -22,10 +22,27 @@ public final class Partitions {
   private Partitions() {}
 
   /// What to sever, and what to call it.
-  public record Cut(Set<Link> links, String caption) {
+  ///
+  /// @param links of the cluster that it was made for
+  /// @param rule by which they were chosen
+  public record Cut(Set<Link> links, String caption, Predicate<Link> rule) {
     public Cut {
       links = Set.copyOf(links);
     }
+
+    /// These links and no others.
+    public Cut(Set<Link> links, String caption) {
+      this(links, caption, Set.copyOf(links)::contains);
+    }
+
+    /// The same for nodes that are linked like this.
+    public Cut among(Collection<Link> others) {
+      return cut(others, rule, caption);
+    }
+  }
+
+  private static Cut cut(Collection<Link> links, Predicate<Link> rule, String caption) {
+    return new Cut(where(links, rule), caption, rule);
   }
 
   /// The left half from the right half, in both directions. With an odd number the left is smaller.
@@ -35,22 +52,22 @@ public final class Partitions {
     var middle = leftToRight.size() / 2;
     var left = Set.copyOf(leftToRight.subList(0, middle));
     var right = Set.copyOf(leftToRight.subList(middle, leftToRight.size()));
-    return new Cut(between(List.of(left, right), links), TEXTS.say("cut.halves"));
+    return cut(links, crossing(List.of(left, right)), TEXTS.say("cut.halves"));
   }
 
   /// One node from all others, in both directions.
   public static Cut isolate(String node, Collection<Link> links) {
-    return new Cut(where(links, link -> touches(link, node)), TEXTS.say("cut.isolated", node));
+    return cut(links, link -> touches(link, node), TEXTS.say("cut.isolated", node));
   }
 
   /// Nobody hears this node; it hears the others.
   public static Cut mute(String node, Collection<Link> links) {
-    return new Cut(where(links, link -> link.from().equals(node)), TEXTS.say("cut.muted", node));
+    return cut(links, link -> link.from().equals(node), TEXTS.say("cut.muted", node));
   }
 
   /// This node hears nobody; the others hear it.
   public static Cut deafen(String node, Collection<Link> links) {
-    return new Cut(where(links, link -> link.to().equals(node)), TEXTS.say("cut.deafened", node));
+    return cut(links, link -> link.to().equals(node), TEXTS.say("cut.deafened", node));
   }
 
   /// The right half hears the left half, not the other way round.
@@ -58,8 +75,9 @@ public final class Partitions {
   /// @param leftToRight the nodes as they stand on the screen
   public static Cut oneWay(List<String> leftToRight, Collection<Link> links) {
     var left = Set.copyOf(leftToRight.subList(0, leftToRight.size() / 2));
-    return new Cut(
-        where(links, link -> !left.contains(link.from()) && left.contains(link.to())),
+    return cut(
+        links,
+        link -> !left.contains(link.from()) && left.contains(link.to()),
         TEXTS.say("cut.one_way"));
   }
 
@@ -78,13 +96,17 @@ public final class Partitions {
     for (var i = 0; i < shuffled.size(); i++) {
       groups.get(i < count ? i : random.nextInt(count)).add(shuffled.get(i));
     }
-    return new Cut(between(groups, links), TEXTS.say("cut.random", count));
+    return cut(links, crossing(groups), TEXTS.say("cut.random", count));
   }
 
   /// The links between different groups; the nodes in no group form one more.
   ///
   /// @throws IllegalArgumentException if a node is in two groups
   public static Set<Link> between(List<Set<String>> groups, Collection<Link> links) {
+    return where(links, crossing(groups));
+  }
+
+  private static Predicate<Link> crossing(List<Set<String>> groups) {
     Map<String, Integer> groupOf = new LinkedHashMap<>();
     for (var i = 0; i < groups.size(); i++) {
       for (var node : groups.get(i)) {
@@ -94,10 +116,8 @@ public final class Partitions {
       }
     }
     var rest = groups.size();
-    return where(
-        links,
-        link ->
-            !groupOf.getOrDefault(link.from(), rest).equals(groupOf.getOrDefault(link.to(), rest)));
+    return link ->
+        !groupOf.getOrDefault(link.from(), rest).equals(groupOf.getOrDefault(link.to(), rest));
   }
 
   private static boolean touches(Link link, String node) {

@@ -4,21 +4,26 @@ import static hearsay.contract.Contract.require;
 
 import hearsay.cluster.ClusterSettings;
 import hearsay.cluster.Engine;
+import hearsay.crdt.Tally;
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.lesson.Page.Control;
 import hearsay.text.Texts;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/// How many nodes run, and how they are linked. Both change while the nodes count on, so nothing is
-/// asked first. Application thread only.
+/// How many nodes run, and how they are linked. Both change while the nodes count on, so a question
+/// comes only if clicks would be lost. Application thread only.
 public final class ClusterShape {
   private static final Texts TEXTS = Texts.of(ClusterShape.class);
 
@@ -66,12 +71,15 @@ public final class ClusterShape {
       gate.command(
           TEXTS.say("choice.rewiring"),
           cluster -> {
+            var groups = cluster.journal().latest().groups().size();
             cluster.own().setTopology(wanted);
-            return wanted;
+            return cluster.journal().latest().groups().size() < groups;
           },
-          present -> {
-            topology.set(present);
-            captions.say(TEXTS.say("choice.topology", ClusterChoice.name(present)));
+          isBridged -> {
+            topology.set(wanted);
+            var key = gate.both().size() > 1 ? "choice.topology.both" : "choice.topology";
+            var words = TEXTS.say(key, ClusterChoice.name(wanted));
+            captions.say(isBridged ? TEXTS.say("choice.bridging", words) : words);
           });
     }
   }
@@ -81,7 +89,9 @@ public final class ClusterShape {
   }
 
   public void removeOne() {
-    resize(TEXTS.say("nodes.removing"), present -> Math.max(present - 1, 1));
+    unlessLost(
+        Math.max(nodes.get() - 1, 1),
+        () -> resize(TEXTS.say("nodes.removing"), present -> Math.max(present - 1, 1)));
   }
 
   /// Adds nodes, or removes those added last, while the others run on.
@@ -89,6 +99,34 @@ public final class ClusterShape {
   /// @param wanted 1 to [ClusterSettings#MAX_NODES]
   public void setNodes(int wanted) {
     require(wanted >= 1 && wanted <= ClusterSettings.MAX_NODES, "a cluster has 1 to 1000 nodes");
+    unlessLost(wanted, () -> change(wanted));
+  }
+
+  /// Does it at once, or asks first if those who would go hold what nobody else does.
+  private void unlessLost(int wanted, Runnable change) {
+    var own =
+        gate.latest().nodes().values().stream()
+            .filter(node -> !node.isForeign())
+            .map(NodeSnapshot::name)
+            .toList();
+    var going = NodeNames.sorted(own).stream().skip(wanted).collect(Collectors.toSet());
+    var held = going.isEmpty() ? Optional.<Tally>empty() : gate.heldOnlyBy(going);
+    if (held.isEmpty()) {
+      change.run();
+    } else if (sizeGate.isOpen()) {
+      gate.confirmation()
+          .ask(
+              () ->
+                  TEXTS.say(
+                      "nodes.losing",
+                      NodeNames.few(going, TEXTS.say("nodes")),
+                      NodeNames.signed(held.get())),
+              () -> TEXTS.say("nodes.losing.yes"),
+              change);
+    }
+  }
+
+  private void change(int wanted) {
     setTopology(running.abilities().isOurs() ? topology.get().grownTo(wanted) : topology.get());
     var words = TEXTS.say("nodes.changing", wanted);
     if (Math.abs(wanted - nodes.get()) >= MANY && announced.getCount() == 0) {

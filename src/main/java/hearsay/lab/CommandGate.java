@@ -2,9 +2,11 @@ package hearsay.lab;
 
 import hearsay.cluster.Ability;
 import hearsay.cluster.Engine;
+import hearsay.crdt.Tally;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.lesson.Page.Control;
 import hearsay.text.Texts;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -92,6 +94,16 @@ public final class CommandGate {
     return isOpen;
   }
 
+  /// The same for a click on a node, which a key may name although there is none.
+  boolean isOpenFor(String node) {
+    if (!isOpen()) {
+      return false;
+    }
+    var isAbsent = !running.isBusy() && latest().node(node).isEmpty();
+    captions.say(isAbsent ? TEXTS.say("gate.no_node", node) : "");
+    return !isAbsent;
+  }
+
   /// Has the running cluster do something, once all is done that was asked for before. A refusal
   /// becomes a caption.
   ///
@@ -133,6 +145,19 @@ public final class CommandGate {
   /// must see what that did.
   ClusterSnapshot latest() {
     return running.latest();
+  }
+
+  /// The same for each cluster that a command reaches: this one first, and its twin if one runs.
+  List<ClusterSnapshot> both() {
+    return running.both();
+  }
+
+  /// What would be lost with these nodes now, here or else in the twin; empty if nothing.
+  Optional<Tally> heldOnlyBy(Set<String> nodes) {
+    return both().stream()
+        .map(cluster -> cluster.heldOnlyBy(nodes))
+        .filter(held -> !held.equals(Tally.ZERO))
+        .findFirst();
   }
 
   /// The running cluster, for reading what is in no journal.

@@ -343,7 +343,7 @@ public final class LabViewModel implements AutoCloseable {
     timeline.clusterChanged();
     choice.adopted();
     pace.adopted(running.settings().hopNanos());
-    twin.clusterChanged();
+    twin.clusterChanged(captions);
     foreignReports.clusterChanged();
     lessons.clusterChanged();
   }

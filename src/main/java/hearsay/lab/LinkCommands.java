@@ -13,8 +13,9 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.lesson.Page.Control;
 import hearsay.text.Texts;
 import java.util.Collection;
-import java.util.Map;
+import java.util.LinkedHashMap;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -175,17 +176,23 @@ public final class LinkCommands {
     command(heals, TEXTS.say("links.healing"), cluster -> heal(cluster, links));
   }
 
-  /// Sets faults of directed links, one step; none of them: nothing happens.
-  public void applyFaults(Map<Link, LinkFaults> faults, String caption) {
-    if (!faults.isEmpty()) {
-      command(
-          tampering,
-          caption,
-          cluster -> {
-            cluster.steps().setFaults(faults, caption);
-            return undoable(caption);
-          });
-    }
+  /// Sets faults of directed links, one step.
+  ///
+  /// @param change what each link is to have, given what it has; asked on another thread
+  public void applyFaults(BiFunction<Link, LinkFaults, LinkFaults> change, String caption) {
+    command(
+        tampering,
+        caption,
+        cluster -> {
+          var faults = new LinkedHashMap<Link, LinkFaults>();
+          cluster
+              .journal()
+              .latest()
+              .links()
+              .forEach((link, now) -> faults.put(link, change.apply(link, now.faults())));
+          cluster.steps().setFaults(faults, caption);
+          return undoable(caption);
+        });
   }
 
   /// Loses a frame that is on its way.
@@ -234,10 +241,10 @@ public final class LinkCommands {
   }
 
   public void undo() {
-    command(
-        links,
-        TEXTS.say("undoing"),
-        cluster -> cluster.steps().undo().map(LinkCommands::undone).orElse(Caption.NONE));
+    links.command(
+        TEXTS.say("undoing") + " …",
+        cluster -> cluster.steps().undo().map(LinkCommands::undone).orElse(Caption.NONE),
+        captions::show);
   }
 
   private static Caption undone(LinkSteps.Retaken step) {
@@ -248,10 +255,10 @@ public final class LinkCommands {
   }
 
   public void redo() {
-    command(
-        links,
-        TEXTS.say("redoing"),
-        cluster -> cluster.steps().redo().map(LinkCommands::redone).orElse(Caption.NONE));
+    links.command(
+        TEXTS.say("redoing") + " …",
+        cluster -> cluster.steps().redo().map(LinkCommands::redone).orElse(Caption.NONE),
+        captions::show);
   }
 
   private static Caption redone(LinkSteps.Retaken step) {
@@ -260,9 +267,17 @@ public final class LinkCommands {
         : undoable(TEXTS.say("redone", step.caption()));
   }
 
-  /// Has the cluster do it, and shows the caption that it returns, if any.
-  private void command(CommandGate way, String words, RunningCluster.Command<Caption> command) {
-    way.command(words + " …", command, captions::show);
+  /// Has the cluster do it, and shows the caption that it returns, if any. Of twins it is a step of
+  /// both, even if it changes only one.
+  private void command(CommandGate way, String words, Function<Engine, Caption> step) {
+    var isTwinned = gate.both().size() > 1;
+    way.command(
+        words + " …",
+        cluster ->
+            isTwinned
+                ? cluster.steps().inStep(words, () -> step.apply(cluster))
+                : step.apply(cluster),
+        captions::show);
   }
 
   void pulsed(JournalReader.Reading reading) {
@@ -299,10 +314,12 @@ public final class LinkCommands {
   }
 
   private static Caption sever(Engine cluster, Cut cut) {
-    if (cut.links().isEmpty()) {
+    // A twin may be linked otherwise than the cluster that it was chosen in.
+    var severed = cut.among(links(cluster)).links();
+    if (severed.isEmpty()) {
       return Caption.of(TEXTS.say("links.nothing"));
     }
-    cluster.steps().sever(cut.links(), cut.caption());
+    cluster.steps().sever(severed, cut.caption());
     return undoable(cut.caption());
   }
 
@@ -312,7 +329,7 @@ public final class LinkCommands {
   }
 
   private static Caption heal(Engine cluster, Set<Link> links, String caption) {
-    if (links.isEmpty()) {
+    if (links.isEmpty() || !links(cluster).containsAll(links)) {
       return Caption.NONE;
     }
     cluster.steps().heal(links, caption);

@@ -1,10 +1,10 @@
 package hearsay.lab;
 
-import hearsay.crdt.Tally;
 import hearsay.journal.event.NodeNames;
 import hearsay.lesson.Page.Control;
 import hearsay.text.Texts;
 import java.util.List;
+import java.util.Set;
 
 /// What can be done to nodes as a whole. Application thread only.
 public final class NodeCommands {
@@ -56,8 +56,9 @@ public final class NodeCommands {
   /// What would be lost with this node now, for the confirmation of Remove and Crash: "+3 held by
   /// n2 alone"; empty if nothing.
   public String heldOnlyBy(String node) {
-    var held = gate.latest().heldOnlyBy(node);
-    return held.equals(Tally.ZERO) ? "" : TEXTS.say("held.alone", NodeNames.signed(held), node);
+    return gate.heldOnlyBy(Set.of(node))
+        .map(held -> TEXTS.say("held.alone", NodeNames.signed(held), node))
+        .orElse("");
   }
 
   /// Starts a round on every running node, or on the given one.

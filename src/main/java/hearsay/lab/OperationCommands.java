@@ -38,12 +38,14 @@ public final class OperationCommands {
   /// + or − on a card: +1 or -1.
   public void operate(String node, int amount) {
     refusals.forget(node);
-    gate.operate(cluster -> cluster.operate(node, amount));
+    if (gate.isOpenFor(node)) {
+      gate.operate(cluster -> cluster.operate(node, amount));
+    }
   }
 
   /// Ctrl/⌘-click or long press on + or −. Arming the same again disarms it.
   public void arm(String node, int amount) {
-    if (gate.isOpen()) {
+    if (gate.isOpenFor(node)) {
       armed.toggle(node, amount);
     }
   }

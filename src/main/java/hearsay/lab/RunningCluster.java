@@ -69,6 +69,9 @@ final class RunningCluster implements AutoCloseable {
   /// One beside this one, that does whatever this one is told to; null if there is none.
   private @Nullable RunningCluster twin;
 
+  /// Told why this one could not do what its twin was told to.
+  private Consumer<String> refused = reason -> {};
+
   /// Something to do with a cluster that may take a while.
   interface Command<T> {
     T run(Engine cluster) throws Exception;
@@ -116,6 +119,11 @@ final class RunningCluster implements AutoCloseable {
     return cluster == null ? ClusterSnapshot.EMPTY : cluster.journal().latest();
   }
 
+  /// The same for this one and for a twin that runs.
+  List<ClusterSnapshot> both() {
+    return twin == null ? List.of(latest()) : List.of(latest(), twin.latest());
+  }
+
   /// "Starting 5 nodes …" while something takes a while; else empty.
   ReadOnlyStringProperty progressProperty() {
     return progress.getReadOnlyProperty();
@@ -139,14 +147,16 @@ final class RunningCluster implements AutoCloseable {
     }
     if (twin != null && twin.cluster != null) {
       var other = twin.cluster;
-      twin.submit(words, PATIENCE_NANOS, () -> command.run(other), any -> {}, reason -> {});
+      twin.submit(words, PATIENCE_NANOS, () -> command.run(other), any -> {}, twin.refused);
     }
   }
 
-  /// From now on each does what the other is told to.
-  void pair(RunningCluster other) {
+  /// From now on the other does what this one is told to.
+  ///
+  /// @param refused told why this one could not
+  void pair(RunningCluster other, Consumer<String> refused) {
     twin = other;
-    other.twin = this;
+    this.refused = refused;
   }
 
   /// From now on there is nobody beside this one.

@@ -200,7 +200,9 @@ public final class Twin implements AutoCloseable {
   }
 
   /// The running cluster is another one now.
-  void clusterChanged() {
+  ///
+  /// @param captions of the first cluster
+  void clusterChanged(Captions captions) {
     var beside = arriving.getAndSet(null);
     leave();
     if (beside == null) {
@@ -208,10 +210,11 @@ public final class Twin implements AutoCloseable {
       return;
     }
     var paired = new RunningCluster(beside);
-    running.pair(paired);
     var difference = Objects.requireNonNull(wanted);
     var own = running.cluster();
     var model = new LabViewModel(paired, LabSettings.FIRST);
+    running.pair(paired, captions::say);
+    paired.pair(running, model.captions()::say);
     show(
         paired,
         model,

@@ -77,6 +77,7 @@ public final class VerdictPanel {
     var judged = verdict(snapshot);
     return VerdictText.of(judged, snapshot.operations().value(), lost(snapshot))
         .unlessOutranked(judged, snapshot)
+        .removing(judged, snapshot.nodes().keySet())
         .after(snapshot.reunion(), judged)
         .joining(judged instanceof Verdict.Spreading ? snapshot.joining() : List.of())
         .noting(dissent(snapshot))

@@ -13,8 +13,10 @@ import hearsay.node.Mistake;
 import hearsay.text.Texts;
 import java.math.BigInteger;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -141,6 +143,17 @@ public record VerdictText(Shape shape, Tone tone, String words, String detail, L
     return isAnyHigher ? this : new VerdictText(shape, tone, words, why, heal);
   }
 
+  /// The same; a crash is not blamed for what was lost by a node that is there no more.
+  VerdictText removing(Verdict verdict, Set<String> present) {
+    if (!(verdict instanceof Verdict.LostWithCrash(var lost))
+        || present.containsAll(lost.keySet())) {
+      return this;
+    }
+    var isAllRemoved = Collections.disjoint(present, lost.keySet());
+    var said = TEXTS.say(isAllRemoved ? "verdict.removed" : "verdict.gone", whose(lost));
+    return new VerdictText(shape, tone, said, detail, heal);
+  }
+
   /// The same while news spreads and some have yet to connect.
   VerdictText joining(List<String> nodes) {
     if (nodes.isEmpty()) {
@@ -209,15 +222,18 @@ public record VerdictText(Shape shape, Tone tone, String words, String detail, L
 
   /// "lost: +1 of n4"; empty if none is, or if there were too many to be named.
   private static String lost(Map<String, Tally> lost) {
-    return lost.entrySet().stream()
+    return lost.isEmpty() ? "" : TEXTS.say("verdict.lost", whose(lost));
+  }
+
+  /// "+1 of n4, +2 of n5".
+  private static String whose(Map<String, Tally> operations) {
+    return operations.entrySet().stream()
         .map(
             entry ->
                 TEXTS.say(
                     "verdict.lost.of",
                     NodeNames.signed(entry.getValue()),
                     NodeNames.plain(entry.getKey())))
-        .reduce((one, other) -> one + ", " + other)
-        .map(all -> TEXTS.say("verdict.lost", all))
-        .orElse("");
+        .collect(Collectors.joining(", "));
   }
 }

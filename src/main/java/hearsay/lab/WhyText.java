@@ -13,6 +13,7 @@ import hearsay.node.Mistake;
 import hearsay.text.Texts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Why the verdict is what it is, in lines. Pure.
 ///
@@ -50,6 +51,7 @@ public record WhyText(List<String> lines) {
         .forEach(lines::add);
     if (lacks.isEmpty()) {
       lines.add(withoutLacks(verdict));
+      beyond(verdict, snapshot).ifPresent(lines::add);
     } else if (lacks.size() > MAX_LINES - 1) {
       lines.set(lines.size() - 1, TEXTS.say("why.more", lacks.size() - MAX_LINES + 2));
     }
@@ -97,6 +99,14 @@ public record WhyText(List<String> lines) {
     return seconds < 60
         ? TEXTS.say("ago.seconds", seconds)
         : TEXTS.say("ago.minutes", "%d:%02d".formatted(seconds / 60, seconds % 60));
+  }
+
+  /// Why all may rightly say another number than was acknowledged.
+  private static Optional<String> beyond(Verdict verdict, ClusterSnapshot snapshot) {
+    var acknowledged = snapshot.operations().value();
+    return verdict instanceof Verdict.Converged(_, var value) && !value.equals(acknowledged)
+        ? Optional.of(TEXTS.say("why.beyond", NodeNames.number(value.subtract(acknowledged))))
+        : Optional.empty();
   }
 
   /// What is so although no running node is known to lack an operation.

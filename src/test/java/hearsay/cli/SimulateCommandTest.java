@@ -110,7 +110,7 @@ class SimulateCommandTest {
         .containsPattern("Again: hearsay simulate --seed [0-9]+ --mistake sums --open")
         .contains("The smallest that was found:");
     var session = SessionFile.read(file, part -> {});
-    assertThat(session.bookmarks().getFirst().name()).startsWith("Broken: ");
+    assertThat(session.bookmarks().getFirst().name()).startsWith("No longer true: ");
     assertThat(session.bookmarks().getLast().position())
         .as("where it opens")
         .isEqualTo(session.journal().end());

@@ -61,7 +61,7 @@ class PartitionsTest {
     var open = new HashSet<>(MESH);
     open.removeAll(cut.links());
     assertThat(Clusters.areConnected(NODES, open)).as("seed %d", seed).isFalse();
-    assertThat(cut).isEqualTo(Partitions.random(NODES, MESH, seed));
+    assertThat(cut.links()).isEqualTo(Partitions.random(NODES, MESH, seed).links());
   }
 
   @Test

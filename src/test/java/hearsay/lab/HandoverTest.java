@@ -9,7 +9,6 @@ import hearsay.lesson.play.Phase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,7 +88,7 @@ class HandoverTest {
     isRefused(() -> model.links().cut(Set.of(LINK)));
     isRefused(() -> model.links().isolate("n1"));
     isRefused(() -> model.links().apply(model.partitions().halves().cut()));
-    isRefused(() -> model.links().applyFaults(Map.of(LINK, LinkFaults.SEVERED), "Cut"));
+    isRefused(() -> model.links().applyFaults((_, _) -> LinkFaults.SEVERED, "Cut"));
     isRefused(() -> model.nodes().crash("n1"));
     isRefused(() -> model.nodes().remove("n1"));
     isRefused(() -> model.choice().shape().addOne());

@@ -149,6 +149,33 @@ class LabViewModelTest {
   }
 
   @Test
+  void nodesThatHoldWhatNobodyElseHasHeardGoOnlyAfterAYesAndNoCrashIsBlamed() {
+    viewModel.links().isolate("n1");
+    viewModel.operations().operate("n3", 1);
+    lab.until(() -> lab.value("n2") == 1);
+    var confirmation = viewModel.gate().confirmation();
+
+    viewModel.choice().shape().setNodes(1);
+    lab.pulse();
+
+    assertThat(confirmation.questionProperty().get())
+        .isEqualTo("Remove n2 and n3? +1 would be lost: nobody else has heard it");
+    assertThat(lab.now().nodes()).hasSize(3);
+
+    confirmation.confirm();
+
+    var verdict = viewModel.judgement().verdictProperty();
+    lab.until(() -> verdict.get().words().equals("Lost with a removed node: +1 of n3"));
+  }
+
+  @Test
+  void aKeyForANodeThatIsNotThereSaysSo() {
+    viewModel.operations().arm("n7", 1);
+
+    assertThat(lab.caption().text()).isEqualTo("There is no n7");
+  }
+
+  @Test
   void thatManyWillComeIsSaidBeforeTheyDo() {
     viewModel.choice().shape().setNodes(13);
 

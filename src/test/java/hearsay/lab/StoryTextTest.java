@@ -54,6 +54,22 @@ class StoryTextTest {
   }
 
   @Test
+  void whoComesAfterAllHaveHeardIsNoPartOfTheStory() {
+    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
+
+    assertThat(told(story.crash("n2").start("n2"))).isNotEmpty();
+    assertThat(told(story.start("n3"))).isEmpty();
+  }
+
+  @Test
+  void ofWhoWasRemovedUnheardNothingIsTold() {
+    var story = Story.of(CounterRule.PN, "n1", "n2").cut("n1", "n2").click("n2", 1);
+
+    assertThat(told(story)).startsWith("Nobody can hear n2");
+    assertThat(told(story.remove("n2"))).isEmpty();
+  }
+
+  @Test
   void whatDiedWithACrashIsNotCalledConcurrentWithALaterClick() {
     var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1).crash("n1").start("n1");
 
@@ -123,7 +139,7 @@ class StoryTextTest {
   @ParameterizedTest
   @EnumSource
   void whoHasJustStartedIsNotCutOff(CounterRule rule) {
-    var story = Story.of(rule, "n1", "n2").click("n1", 1).tell("n1", "n2").start("n3");
+    var story = Story.of(rule, "n1", "n2").click("n1", 1).start("n3").tell("n1", "n2");
 
     assertThat(told(story)).isEqualTo("n1 told n2; n2 passes it on");
   }

@@ -6,6 +6,7 @@ import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.PnCounter;
 import hearsay.journal.Journal;
+import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.MistakeWords;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -30,6 +31,15 @@ class WhyTextTest {
 
     assertThat(why().lines())
         .containsExactly("Every running node holds every acknowledged operation.");
+  }
+
+  @Test
+  void whatAllHoldBeyondWhatWasAcknowledgedIsExplained() {
+    var past = PnCounter.empty().plus(new ActorId("n0", 1), 153, 0);
+    var story = Story.logged(CounterRule.PN, "n1").crash("n1").recover("n1", past);
+    story.entries().forEach(entry -> journal.append(entry.event()));
+
+    assertThat(why().lines().getLast()).startsWith("They hold another 153 that nobody");
   }
 
   @Test

@@ -1,7 +1,6 @@
 package hearsay.journal.snapshot;
 
 import hearsay.crdt.CounterRule;
-import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
 import hearsay.crdt.VersionedCounter;
 import hearsay.journal.event.FrameKey;
@@ -9,6 +8,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationLedger;
+import hearsay.journal.event.OperationSet;
 import hearsay.node.Mistake;
 import java.util.Comparator;
 import java.util.List;
@@ -228,27 +228,35 @@ public record ClusterSnapshot(
   /// What this node's state holds and no other running node's does: what removing or crashing it
   /// would lose. Nothing if it is down and has no log.
   public Tally heldOnlyBy(String name) {
-    var node = nodes.get(name);
-    if (node == null || (node.isDown() && !logged().contains(node))) {
-      return Tally.ZERO;
-    }
+    return heldOnlyBy(Set.of(name));
+  }
+
+  /// The same for several that go together.
+  public Tally heldOnlyBy(Set<String> names) {
+    var logged = logged();
+    var holders =
+        nodes.values().stream()
+            .filter(
+                node -> names.contains(node.name()) && (!node.isDown() || logged.contains(node)))
+            .toList();
     var others =
         nodes.values().stream()
-            .filter(other -> other.isRunning() && !other.name().equals(name))
+            .filter(other -> other.isRunning() && !names.contains(other.name()))
             .toList();
-    return switch (node.state()) {
-      case PnCounter state ->
-          PnOperations.missing(PnOperations.join(others), state).values().stream()
+    return switch (rule()) {
+      case PN ->
+          PnOperations.missing(PnOperations.join(others), PnOperations.join(holders))
+              .values()
+              .stream()
               .reduce(Tally.ZERO, PnOperations::plus);
-      case VersionedCounter _ -> {
-        var lineages = operations.lineages();
-        var held = lineages.heldBy(name);
-        for (var other : others) {
-          held = held.minus(lineages.heldBy(other.name()));
-        }
-        yield lineages.tally(held);
-      }
+      case PART0 -> operations.lineages().tally(lineageOf(holders).minus(lineageOf(others)));
     };
+  }
+
+  private OperationSet lineageOf(List<NodeSnapshot> holders) {
+    return holders.stream()
+        .map(node -> operations.lineages().heldBy(node.name()))
+        .reduce(OperationSet.EMPTY, OperationSet::union);
   }
 
   /// Which running nodes can hear each other (strongly connected components of open links), by

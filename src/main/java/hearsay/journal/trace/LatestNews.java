@@ -43,6 +43,7 @@ public final class LatestNews {
 
   /// @param now the cluster after the entry; looked at only if that is an operation
   public void take(JournalEntry entry, ClusterSnapshot now) {
+    followed.removeIf(spread -> spread.isEndedBy(entry.event()));
     followed.forEach(spread -> spread.take(entry));
     switch (entry.event()) {
       case JournalEvent.ClusterStarted _ -> followed.clear();

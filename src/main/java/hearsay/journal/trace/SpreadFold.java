@@ -28,6 +28,7 @@ final class SpreadFold {
   private final Set<String> told = new HashSet<>();
   private final Set<FrameKey> flying = new HashSet<>();
   private final Map<String, Integer> again = new HashMap<>();
+  private final Set<String> present;
   private long frames;
   private long bytes;
 
@@ -36,6 +37,7 @@ final class SpreadFold {
     this.entry = entry;
     this.operation = operation;
     click = now.operations().applied(operation.node(), operation.before()).orElse(null);
+    present = now.nodes().keySet();
     var foreign =
         now.nodes().values().stream()
             .filter(NodeSnapshot::isForeign)
@@ -58,6 +60,17 @@ final class SpreadFold {
                 .anyMatch(
                     members ->
                         members.contains(click.node()) && members.contains(other.click.node())));
+  }
+
+  /// Whether this leaves nothing true to be told: somebody new comes after all had heard it, or its
+  /// node is removed before anybody has.
+  boolean isEndedBy(JournalEvent event) {
+    var heard = rumour.heard().keySet();
+    return event instanceof JournalEvent.NodeStarted started
+        ? !present.contains(started.node()) && heard.containsAll(present)
+        : event instanceof JournalEvent.NodeRemoved removed
+            && heard.equals(Set.of(removed.node()))
+            && flying.isEmpty();
   }
 
   private boolean hasHeard(String node) {

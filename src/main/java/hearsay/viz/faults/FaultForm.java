@@ -4,8 +4,10 @@ import hearsay.fault.LinkFaults;
 import hearsay.journal.trace.FaultWords;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -120,24 +122,32 @@ final class FaultForm {
     isCutMixedNow = cutMixed.get();
   }
 
-  /// What a link would have that has `now`; of a valid form.
+  /// What a link would have, given what it has; of a valid form as it is now. The answer may be
+  /// asked on any thread.
   ///
   /// @param clockRate as for [#present]
-  LinkFaults wanted(LinkFaults now, double clockRate) {
-    return new LinkFaults(
-        (isCutTouched() && !cutMixed.get()) ? cut.get() : now.isSevered(),
-        nanos(latency, now.latencyNanos(), clockRate),
-        nanos(jitter, now.jitterNanos(), clockRate),
-        chance(loss, now.loss()),
-        chance(duplication, now.duplication()),
-        chance(reordering, now.reordering()));
+  UnaryOperator<LinkFaults> change(double clockRate) {
+    var isCut = Optional.of(cut.get()).filter(_ -> isCutTouched() && !cutMixed.get());
+    var latencyNanos = typed(latency).map(millis -> FaultWords.clusterNanos(millis, clockRate));
+    var jitterNanos = typed(jitter).map(millis -> FaultWords.clusterNanos(millis, clockRate));
+    var lost = chance(loss);
+    var doubled = chance(duplication);
+    var overtaken = chance(reordering);
+    return now ->
+        new LinkFaults(
+            isCut.orElse(now.isSevered()),
+            latencyNanos.orElse(now.latencyNanos()),
+            jitterNanos.orElse(now.jitterNanos()),
+            lost.orElse(now.loss()),
+            doubled.orElse(now.duplication()),
+            overtaken.orElse(now.reordering()));
   }
 
-  private static long nanos(FaultField field, long now, double clockRate) {
-    return field.isTouched() ? FaultWords.clusterNanos(field.value(), clockRate) : now;
+  private static Optional<Double> typed(FaultField field) {
+    return field.isTouched() ? Optional.of(field.value()) : Optional.empty();
   }
 
-  private static double chance(FaultField field, double now) {
-    return field.isTouched() ? field.value() / PERCENT : now;
+  private static Optional<Double> chance(FaultField field) {
+    return typed(field).map(percent -> percent / PERCENT);
   }
 }

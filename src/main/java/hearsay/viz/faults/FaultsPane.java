@@ -6,11 +6,7 @@ import static hearsay.viz.control.FormParts.label;
 import static hearsay.viz.control.FormParts.section;
 import static hearsay.viz.control.FormParts.sections;
 
-import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.lab.CommandGate;
-import hearsay.lab.Insight;
-import hearsay.lab.LinkCommands;
-import hearsay.lab.PulseListeners;
+import hearsay.lab.LabViewModel;
 import hearsay.text.Texts;
 import hearsay.viz.control.Presence;
 import hearsay.viz.control.Said;
@@ -19,7 +15,6 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
-import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -47,13 +42,8 @@ public final class FaultsPane extends StackPane {
 
   private final FaultsViewModel model;
 
-  public FaultsPane(
-      LinkCommands links,
-      CommandGate gate,
-      Insight insight,
-      ReadOnlyObjectProperty<ClusterSnapshot> snapshot,
-      PulseListeners pulses) {
-    model = new FaultsViewModel(links, gate, insight, snapshot, pulses);
+  public FaultsPane(LabViewModel lab) {
+    model = new FaultsViewModel(lab);
     setId("faultsPane");
     getStyleClass().add("faults");
     // What comes and goes with what is typed stands last, so that nothing moves under the mouse.

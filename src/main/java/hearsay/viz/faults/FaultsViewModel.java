@@ -1,6 +1,7 @@
 package hearsay.viz.faults;
 
 import hearsay.cluster.FaultsPreview;
+import hearsay.cluster.Partitions.Cut;
 import hearsay.fault.LinkFaults;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -8,10 +9,8 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.trace.FaultWords;
-import hearsay.lab.CommandGate;
-import hearsay.lab.Insight;
+import hearsay.lab.LabViewModel;
 import hearsay.lab.LinkCommands;
-import hearsay.lab.PulseListeners;
 import hearsay.lab.Selection;
 import hearsay.lab.ShownMoment;
 import hearsay.text.Language;
@@ -22,10 +21,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
-import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.property.SimpleObjectProperty;
@@ -39,6 +39,7 @@ final class FaultsViewModel {
   private static final Texts TEXTS = Texts.of(FaultsViewModel.class);
 
   private final LinkCommands commands;
+  private final Supplier<Cut> halves;
   private final ObjectProperty<Selection> selection;
   private final ReadOnlyStringProperty obstacle;
   private final FaultForm form = new FaultForm();
@@ -54,23 +55,19 @@ final class FaultsViewModel {
   private boolean isStale = true;
   private FaultsPreview previewed = new FaultsPreview("", List.of());
 
-  FaultsViewModel(
-      LinkCommands links,
-      CommandGate gate,
-      Insight insight,
-      ReadOnlyObjectProperty<ClusterSnapshot> snapshot,
-      PulseListeners pulses) {
-    commands = links;
-    obstacle = gate.obstacleProperty();
-    selection = insight.selectionProperty();
+  FaultsViewModel(LabViewModel lab) {
+    commands = lab.links();
+    halves = () -> lab.partitions().halves().cut();
+    obstacle = lab.gate().obstacleProperty();
+    selection = lab.insight().selectionProperty();
     frame = new PickedFrame(commands);
-    now = snapshot.get();
+    now = lab.snapshotProperty().get();
     takeStock();
     selection.subscribe(this::follow);
     scope.subscribe((before, after) -> show());
     form.onChange(() -> isStale = true);
     obstacle.subscribe((before, after) -> isStale = true);
-    pulses.add(this::pulsed);
+    lab.pulses().add(this::pulsed);
   }
 
   FaultForm form() {
@@ -125,11 +122,16 @@ final class FaultsViewModel {
   }
 
   void apply() {
+    apply("");
+  }
+
+  /// @param title stands before the caption
+  private void apply(String title) {
     foresee();
     if (applicable.get()) {
-      var wanted = wanted();
+      var change = change();
       form.settle();
-      commands.applyFaults(wanted, previewed.caption());
+      commands.applyFaults(change, title + previewed.caption());
     }
   }
 
@@ -138,10 +140,23 @@ final class FaultsViewModel {
     form.reset();
   }
 
-  /// Gives the links these faults at once, instead of what they had.
+  /// Gives the links these faults at once, instead of what they had. Of all links, only those
+  /// between the halves cross an ocean.
   void apply(Preset preset) {
-    form.fill(preset.faults(), now.clockRate());
-    apply();
+    var title = preset.title() + " · ";
+    if (preset != Preset.CONTINENTS || scope.get() != Scope.ALL) {
+      form.fill(preset.faults(), now.clockRate());
+      apply(preset == Preset.NONE ? "" : title);
+      return;
+    }
+    form.reset();
+    var isOcean = halves.get().rule();
+    BiFunction<Link, LinkFaults, LinkFaults> change =
+        (link, _) -> isOcean.test(link) ? preset.faults() : LinkFaults.NONE;
+    var caption = FaultsPreview.of(now, wanted(change)).caption();
+    if (!caption.isEmpty()) {
+      commands.applyFaults(change, title + caption);
+    }
   }
 
   void undo() {
@@ -239,9 +254,17 @@ final class FaultsViewModel {
     isStale = true;
   }
 
-  private Map<Link, LinkFaults> wanted() {
+  /// All links are those of a twin, too, however it is linked.
+  private BiFunction<Link, LinkFaults, LinkFaults> change() {
+    var typed = form.change(now.clockRate());
+    var isAll = scope.get() == Scope.ALL;
+    var meant = links();
+    return (link, had) -> isAll || meant.contains(link) ? typed.apply(had) : had;
+  }
+
+  private Map<Link, LinkFaults> wanted(BiFunction<Link, LinkFaults, LinkFaults> change) {
     var wanted = new LinkedHashMap<Link, LinkFaults>();
-    links().forEach(it -> wanted.put(it, form.wanted(faults(it), now.clockRate())));
+    links().forEach(it -> wanted.put(it, change.apply(it, faults(it))));
     return wanted;
   }
 
@@ -250,7 +273,7 @@ final class FaultsViewModel {
     isStale = false;
     previewed =
         form.isTouched() && form.isValid()
-            ? FaultsPreview.of(now, wanted())
+            ? FaultsPreview.of(now, wanted(change()))
             : new FaultsPreview("", List.of());
     preview.set(String.join("\n", previewed.lines()));
     applicable.set(!previewed.caption().isEmpty() && obstacle.get().isEmpty());

@@ -69,8 +69,10 @@ public final class LabController {
         new SignFrame(
             "dropped", () -> TEXTS.say("drop"), "down-icon", panels.dropHoveredProperty());
     dropped.getStyleClass().add("offer");
-    var framed =
-        new StackPane(new TwinFrame(middle, viewModel, files), paused, frame, banner, dropped);
+    var twins = new TwinFrame(middle, viewModel, files);
+    twins.keepOffHeading(banner);
+    twins.keepOffHeading(paused.words());
+    var framed = new StackPane(twins, paused, frame, banner, dropped);
     Presence.keepVisible(framed.getChildren());
     graphArea.getChildren().add(new PlayButton(viewModel.timeline(), viewModel.pulses()));
     framed.setMinSize(0, 0);

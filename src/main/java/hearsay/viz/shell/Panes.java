@@ -147,13 +147,7 @@ record Panes(LabViewModel model, FileMenu files) {
                 new Tab(
                     () -> TEXTS.say("tab.faults"),
                     "faults",
-                    () ->
-                        new FaultsPane(
-                            model.links(),
-                            model.gate(),
-                            model.insight(),
-                            model.snapshotProperty(),
-                            model.pulses()),
+                    () -> new FaultsPane(model),
                     isExpert.flatMap(is -> is ? hasFaults : isExpert)),
                 new Tab(
                     () -> TEXTS.say("tab.measure"),

@@ -11,11 +11,13 @@ import javafx.scene.layout.StackPane;
 /// Says to the last row how things are: that time stands still, say. It lies over the margin, in a
 /// corner, so that nothing moves or is covered when it comes, and lets every click through.
 final class SignFrame extends StackPane {
+  private final Label words = new Label();
+
   /// @param id of the words, @param icon style class of the picture before them
   SignFrame(String id, Supplier<String> text, String icon, ObservableValue<Boolean> isShown) {
     var picture = new Region();
     picture.getStyleClass().addAll("icon", icon);
-    var words = new Label("", picture);
+    words.setGraphic(picture);
     Said.by(words.textProperty(), text);
     words.setId(id);
     words.getStyleClass().add("sign-words");
@@ -24,5 +26,9 @@ final class SignFrame extends StackPane {
     getStyleClass().add("sign-frame");
     setMouseTransparent(true);
     visibleProperty().bind(isShown);
+  }
+
+  Region words() {
+    return words;
   }
 }

@@ -1,7 +1,6 @@
 package hearsay.viz.shell;
 
 import hearsay.lab.LabViewModel;
-import hearsay.lab.Timeline;
 import hearsay.lab.Twin;
 import hearsay.text.Texts;
 import hearsay.viz.control.FormParts;
@@ -9,6 +8,7 @@ import hearsay.viz.control.Presence;
 import hearsay.viz.control.Said;
 import hearsay.viz.graph.GraphView;
 import java.util.Map;
+import javafx.beans.binding.Bindings;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -27,25 +27,40 @@ final class TwinFrame extends HBox {
   private final ClusterMenus menus;
   private final FileMenu files;
 
-  private final Timeline timeline;
+  private final LabViewModel first;
 
   private final Label here = new Label();
   private @Nullable Region there;
 
-  /// @param first all that shows the first cluster
-  TwinFrame(Region first, LabViewModel viewModel, FileMenu files) {
+  /// @param view all that shows the first cluster
+  TwinFrame(Region view, LabViewModel viewModel, FileMenu files) {
     this.twin = viewModel.twin();
     this.menus = ClusterMenus.of(viewModel);
     this.files = files;
-    this.timeline = viewModel.timeline();
+    first = viewModel;
     here.setId("twinHere");
     here.getStyleClass().add("twin-name");
     Presence.bind(here, twin.shownProperty().isNotNull().and(twin.seenProperty()));
-    var side = new VBox(here, first);
-    VBox.setVgrow(first, Priority.ALWAYS);
+    var side = new VBox(here, view);
+    VBox.setVgrow(view, Priority.ALWAYS);
     add(side);
     getStyleClass().add("twins");
     twin.shownProperty().subscribe(this::show);
+  }
+
+  /// Moves a sign of the upper left corner below the headings while it would cover the first.
+  void keepOffHeading(Region sign) {
+    sign.translateYProperty()
+        .bind(
+            Bindings.createDoubleBinding(
+                () ->
+                    here.isVisible() && sign.getWidth() + here.prefWidth(-1) > here.getWidth()
+                        ? here.getHeight()
+                        : 0,
+                here.visibleProperty(),
+                here.textProperty(),
+                here.layoutBoundsProperty(),
+                sign.widthProperty()));
   }
 
   private void add(Region side) {
@@ -60,7 +75,10 @@ final class TwinFrame extends HBox {
     there = null;
     if (model != null) {
       Said.by(
-          here.textProperty(), twin::here, timeline.liveProperty(), timeline.positionProperty());
+          here.textProperty(),
+          twin::here,
+          first.timeline().liveProperty(),
+          first.snapshotProperty());
       there = side(model);
       add(there);
     }

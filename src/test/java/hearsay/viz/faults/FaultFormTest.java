@@ -32,7 +32,7 @@ class FaultFormTest {
 
     field("Loss").textProperty().set("50");
 
-    assertThat(form.wanted(ROUGH, 1))
+    assertThat(form.change(1).apply(ROUGH))
         .isEqualTo(new LinkFaults(false, 10_000_000, 333_333, 0.5, 0.1, 0.2));
   }
 
@@ -44,10 +44,10 @@ class FaultFormTest {
 
     field("Latency").textProperty().set("7");
 
-    assertThat(form.wanted(ROUGH, 1).latencyNanos()).isEqualTo(7_000_000);
-    assertThat(form.wanted(ROUGH, 1).loss()).isEqualTo(1 / 3.0);
-    assertThat(form.wanted(ROUGH, 1).isSevered()).isFalse();
-    assertThat(form.wanted(LinkFaults.SEVERED, 1).isSevered()).isTrue();
+    assertThat(form.change(1).apply(ROUGH).latencyNanos()).isEqualTo(7_000_000);
+    assertThat(form.change(1).apply(ROUGH).loss()).isEqualTo(1 / 3.0);
+    assertThat(form.change(1).apply(ROUGH).isSevered()).isFalse();
+    assertThat(form.change(1).apply(LinkFaults.SEVERED).isSevered()).isTrue();
   }
 
   @Test
@@ -57,8 +57,8 @@ class FaultFormTest {
     for (var preset : Preset.values()) {
       form.fill(preset.faults(), 1);
 
-      assertThat(form.wanted(ROUGH, 1)).isEqualTo(preset.faults());
-      assertThat(form.wanted(LinkFaults.SEVERED, 1)).isEqualTo(preset.faults());
+      assertThat(form.change(1).apply(ROUGH)).isEqualTo(preset.faults());
+      assertThat(form.change(1).apply(LinkFaults.SEVERED)).isEqualTo(preset.faults());
     }
   }
 

@@ -37,9 +37,7 @@ class FaultsPaneTest {
   void start(Stage stage) throws IOException {
     pulsed = new PulsedLab();
     lab = pulsed.model();
-    pane =
-        new FaultsPane(
-            lab.links(), lab.gate(), lab.insight(), lab.snapshotProperty(), lab.pulses());
+    pane = new FaultsPane(lab);
     pulsed.pulse();
     stage.setScene(new Scene(pane, 340, 700));
     stage.setX(0);

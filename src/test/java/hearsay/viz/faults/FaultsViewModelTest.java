@@ -25,9 +25,7 @@ class FaultsViewModelTest {
   void start() throws IOException {
     pulsed = new PulsedLab();
     lab = pulsed.model();
-    faults =
-        new FaultsViewModel(
-            lab.links(), lab.gate(), lab.insight(), lab.snapshotProperty(), lab.pulses());
+    faults = new FaultsViewModel(lab);
     pulsed.pulse();
   }
 
@@ -107,15 +105,25 @@ class FaultsViewModelTest {
 
   @Test
   void presetsApplyAtOnceAndNoFaultsIsOneOfThem() {
-    faults.apply(Preset.CONTINENTS);
+    faults.apply(Preset.WIFI);
     pulsed.pulse();
-    assertThat(lab.cluster().faults(LINK)).isEqualTo(Preset.CONTINENTS.faults());
+    assertThat(lab.cluster().faults(LINK)).isEqualTo(Preset.WIFI.faults());
+    assertThat(lab.captions().currentProperty().get().text()).startsWith("Lecture-hall Wi-Fi · ");
 
     faults.apply(Preset.NONE);
     pulsed.pulse();
 
     assertThat(faults.faultyLinks()).isEmpty();
     assertThat(faults.applicableProperty().get()).isFalse();
+  }
+
+  @Test
+  void ofAllLinksOnlyThoseBetweenTheHalvesJoinTwoContinents() {
+    faults.apply(Preset.CONTINENTS);
+    pulsed.pulse();
+
+    assertThat(lab.cluster().faults(new Link("n1", "n3"))).isEqualTo(Preset.CONTINENTS.faults());
+    assertThat(lab.cluster().faults(new Link("n2", "n3"))).isEqualTo(LinkFaults.NONE);
   }
 
   @Test

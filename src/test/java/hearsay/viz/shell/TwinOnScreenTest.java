@@ -164,6 +164,18 @@ class TwinOnScreenTest {
   }
 
   @Test
+  void whereTheSignOfAPauseWouldCoverAHeadingItStandsBelow() {
+    lab.run(
+        () -> {
+          lab.stage().setWidth(800);
+          lab.viewModel().appearance().projectorProperty().set(true);
+          lab.viewModel().pace().togglePause();
+        });
+
+    lab.until(() -> lab.isShown("#paused") && lab.areApart("#paused", "#twinHere"));
+  }
+
+  @Test
   void headingsFollowWhenBothAreRewired() {
     lab.run(() -> lab.viewModel().twin().end());
     var twin = lab.viewModel().twin();

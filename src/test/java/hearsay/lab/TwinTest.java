@@ -1,0 +1,116 @@
+package hearsay.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.cluster.ClusterSettings;
+import hearsay.crdt.CounterRule;
+import hearsay.fault.LinkFaults;
+import hearsay.journal.event.Link;
+import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// A ring of four beside a star around n1: each has links that the other has not.
+class TwinTest {
+  private static final Link OF_BOTH = new Link("n1", "n2");
+  private static final Link OF_RING = new Link("n2", "n3");
+  private static final Link OF_STAR = new Link("n1", "n3");
+
+  private PulsedLab lab;
+  private LabViewModel ring;
+  private LabViewModel star;
+
+  @BeforeEach
+  void start() throws IOException {
+    lab = new PulsedLab(new ClusterSettings(4, CounterRule.PN, Topology.RING, 0, 1));
+    ring = lab.model();
+    ring.choice().askFor(Difference.of(Topology.STAR));
+    ring.gate().confirmation().confirm();
+    lab.until(() -> ring.twin().shownProperty().get() != null);
+    star = Objects.requireNonNull(ring.twin().shownProperty().get());
+  }
+
+  @AfterEach
+  void stop() {
+    lab.close();
+  }
+
+  @Test
+  void theSameHalvesAreApartInBoth() {
+    ring.links().apply(ring.partitions().halves().cut());
+    settle();
+
+    assertThat(of(ring).severedLinks()).isEqualTo(bothWays(OF_RING, new Link("n1", "n4")));
+    assertThat(of(star).severedLinks()).isEqualTo(bothWays(OF_STAR, new Link("n1", "n4")));
+  }
+
+  @Test
+  void thatBothAreRewiredIsSaidAndThatAPartitionEndsByIt() {
+    ring.links().isolate("n3");
+
+    ring.choice().shape().setTopology(Topology.MESH);
+    settle();
+
+    assertThat(lab.caption().text())
+        .isEqualTo("Topology of both: Mesh · its new links lead around the cut");
+  }
+
+  @Test
+  void faultsOfAllLinksReachThoseThatOnlyTheOtherHas() {
+    var lossy = new LinkFaults(false, 0, 0, 0.5, 0, 0);
+
+    ring.links().applyFaults((_, _) -> lossy, "Lossy");
+    settle();
+
+    assertThat(star.cluster().faults(OF_STAR)).isEqualTo(lossy);
+  }
+
+  @Test
+  void undoingACutThatOnlyOneCouldMakeTakesNothingBackInTheOther() {
+    ring.links().toggle(OF_BOTH);
+    ring.links().toggleDirection(OF_RING);
+    star.links().toggle(OF_STAR);
+
+    ring.links().undo();
+    ring.links().undo();
+    settle();
+
+    assertThat(of(ring).severedLinks()).isEqualTo(Set.of(OF_BOTH, OF_BOTH.reversed()));
+    assertThat(of(star).severedLinks()).isEqualTo(Set.of(OF_BOTH, OF_BOTH.reversed()));
+  }
+
+  @Test
+  void whatOnlyTheOtherWouldLoseWithANodeIsNamedToo() {
+    star.links().toggle(OF_STAR);
+    ring.operations().operate("n3", 1);
+    lab.until(() -> lab.value("n1") == 1 && of(star).operations().value().signum() > 0);
+
+    assertThat(ring.nodes().heldOnlyBy("n3")).isEqualTo("+1 held by n3 alone");
+  }
+
+  @Test
+  void whatOnlyTheOtherCannotDoIsSaidOnItsSide() {
+    star.cluster().removeNode("n4");
+
+    ring.nodes().crash("n4");
+
+    lab.until(() -> star.captions().currentProperty().get().text().contains("n4"));
+  }
+
+  private void settle() {
+    lab.until(() -> !ring.isBusy() && !star.isBusy());
+  }
+
+  private static ClusterSnapshot of(LabViewModel side) {
+    return side.cluster().journal().latest();
+  }
+
+  private static Set<Link> bothWays(Link one, Link other) {
+    return Set.of(one, one.reversed(), other, other.reversed());
+  }
+}
