@@ -57,7 +57,7 @@ public final class LinkCommands {
     this.captions = captions;
   }
 
-  /// Whether any link is cut or otherwise at fault.
+  /// Whether any link of this cluster is cut or otherwise at fault.
   public ReadOnlyBooleanProperty somethingToHealProperty() {
     return somethingToHeal.getReadOnlyProperty();
   }

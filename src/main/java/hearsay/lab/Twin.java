@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
+import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -109,6 +110,12 @@ public final class Twin implements AutoCloseable {
   /// Whether a recording is beside whatever moment is shown here, for as long as somebody likes.
   public ReadOnlyBooleanProperty keptProperty() {
     return kept.getReadOnlyProperty();
+  }
+
+  /// Whether a link of it is at fault.
+  public BooleanExpression somethingToHeal() {
+    return BooleanExpression.booleanExpression(
+        shown.flatMap(model -> model.links().somethingToHealProperty()).orElse(false));
   }
 
   /// What can be seen beside the running cluster.

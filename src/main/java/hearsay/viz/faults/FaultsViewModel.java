@@ -151,12 +151,10 @@ final class FaultsViewModel {
     }
     form.reset();
     var isOcean = halves.get().rule();
-    BiFunction<Link, LinkFaults, LinkFaults> change =
-        (link, _) -> isOcean.test(link) ? preset.faults() : LinkFaults.NONE;
-    var caption = FaultsPreview.of(now, wanted(change)).caption();
-    if (!caption.isEmpty()) {
-      commands.applyFaults(change, title + caption);
-    }
+    var words = FaultWords.of(preset.faults(), now.clockRate());
+    commands.applyFaults(
+        (link, _) -> isOcean.test(link) ? preset.faults() : LinkFaults.NONE,
+        title + TEXTS.say("preset.between", words));
   }
 
   void undo() {
@@ -262,7 +260,8 @@ final class FaultsViewModel {
     return (link, had) -> isAll || meant.contains(link) ? typed.apply(had) : had;
   }
 
-  private Map<Link, LinkFaults> wanted(BiFunction<Link, LinkFaults, LinkFaults> change) {
+  private Map<Link, LinkFaults> wanted() {
+    var change = change();
     var wanted = new LinkedHashMap<Link, LinkFaults>();
     links().forEach(it -> wanted.put(it, change.apply(it, faults(it))));
     return wanted;
@@ -273,7 +272,7 @@ final class FaultsViewModel {
     isStale = false;
     previewed =
         form.isTouched() && form.isValid()
-            ? FaultsPreview.of(now, wanted(change()))
+            ? FaultsPreview.of(now, wanted())
             : new FaultsPreview("", List.of());
     preview.set(String.join("\n", previewed.lines()));
     applicable.set(!previewed.caption().isEmpty() && obstacle.get().isEmpty());

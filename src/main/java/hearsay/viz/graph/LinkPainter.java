@@ -59,6 +59,14 @@ public final class LinkPainter {
         .filter(LinkLine::isStrong)
         .filter(line -> !frame.walled().contains(line.pair()))
         .forEach(line -> surface.named(() -> name(line), () -> line(surface, line, eager)));
+    // Above all lines: another one would strike a figure through.
+    frame.lines().stream()
+        .filter(line -> line.wear().ways() == LinkWear.Ways.BOTH && line.isStrong())
+        .filter(line -> !line.isCut() && !line.isDown() && !line.isOpening())
+        .forEach(
+            line ->
+                new LinkStrokes(surface, line.wear(), thickness)
+                    .tellDelay(line.segment(), palette));
     frame.walls().forEach(wall -> wall(surface, wall));
   }
 
@@ -105,12 +113,15 @@ public final class LinkPainter {
     }
     switch (line.weight()) {
       case FAINT -> {}
-      case LAZY -> strokes.draw(line.segment(), 0.7, Argb.faded(palette.link(), LAZY_STRENGTH));
+      case LAZY -> {
+        // Gaps take ink away, and faults are what somebody wants to see.
+        var strength = line.wear().equals(LinkWear.NONE) ? LAZY_STRENGTH : 0.85;
+        strokes.draw(line.segment(), 0.7, Argb.faded(palette.link(), strength));
+      }
       case EAGER -> strokes.draw(line.segment(), 1, eager);
       case SELECTED -> strokes.draw(line.segment(), 1, palette.link());
       case NEXT -> strokes.draw(line.segment(), 1.25, palette.accent());
     }
-    strokes.tellDelay(line.segment(), palette);
     if (line.isEncrypted()) {
       new Padlock(surface, thickness).draw(line.segment(), palette);
     }

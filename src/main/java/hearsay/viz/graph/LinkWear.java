@@ -8,7 +8,8 @@ import hearsay.journal.trace.FaultWords;
 /// of both directions.
 ///
 /// @param loss probability that a frame is lost, @param duplication that it arrives twice
-/// @param delay how much longer a frame takes, in words ("+300 ms"); empty if it does not
+/// @param delay how much longer a frame takes, in words ("+300 ms"; "≤ +2 s" if most of it is
+///   jitter); empty if it does not
 /// @param ways which directions have it
 public record LinkWear(double loss, double duplication, String delay, Ways ways) {
   /// Seen from the start of the link as it is drawn.
@@ -30,11 +31,18 @@ public record LinkWear(double loss, double duplication, String delay, Ways ways)
     if (one.equals(LinkFaults.NONE) && other.equals(LinkFaults.NONE)) {
       return NONE;
     }
-    var nanos = Math.max(one.latencyNanos(), other.latencyNanos());
+    var least = Math.max(one.latencyNanos(), other.latencyNanos());
+    var most =
+        Math.max(
+            one.latencyNanos() + one.jitterNanos(), other.latencyNanos() + other.jitterNanos());
+    var isUneven = most > 2 * least;
+    var nanos = isUneven ? most : least;
     return new LinkWear(
         Math.max(one.loss(), other.loss()),
         Math.max(one.duplication(), other.duplication()),
-        nanos == 0 ? "" : delay(FaultWords.realMillis(nanos, snapshot.clockRate())),
+        nanos == 0
+            ? ""
+            : (isUneven ? "≤ " : "") + delay(FaultWords.realMillis(nanos, snapshot.clockRate())),
         one.equals(LinkFaults.NONE)
             ? Ways.BACKWARD
             : other.equals(LinkFaults.NONE) ? Ways.FORWARD : Ways.BOTH);

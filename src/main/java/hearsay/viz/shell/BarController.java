@@ -125,7 +125,8 @@ public final class BarController {
   private void bindLinks() {
     var links = viewModel.links();
     var isShut = viewModel.gate().obstacleProperty().isNotEmpty();
-    healAll.disableProperty().bind(links.somethingToHealProperty().not().or(isShut));
+    var isBroken = links.somethingToHealProperty().or(viewModel.twin().somethingToHeal());
+    healAll.disableProperty().bind(isBroken.not().or(isShut));
     undo.disableProperty().bind(links.undoableProperty().isEmpty().or(isShut));
     redo.disableProperty().bind(links.redoableProperty().isEmpty().or(isShut));
     for (var control :

@@ -20,6 +20,9 @@ import javafx.scene.text.TextAlignment;
 ///
 /// @param em pixels of its text
 record ScrubberPainter(GraphicsContext pen, Colors colors, ScrubberAxis axis, double em) {
+  /// The name of a flag lies over marks; all of a longer one is read at the flag.
+  private static final double MAX_NAME_EMS = 14;
+
   /// The colours of a theme; a canvas can't read a style sheet.
   record Colors(
       Color ink,
@@ -179,8 +182,8 @@ record ScrubberPainter(GraphicsContext pen, Colors colors, ScrubberAxis axis, do
       pen.fillRect(x - 0.75, 0, 1.5, trackY() + TRACK);
       pen.fillPolygon(
           new double[] {x, x + 0.65 * em, x}, new double[] {0, 0.33 * em, 0.66 * em}, 3);
-      var right = next - x - 1.2 * em;
-      var left = x - taken - 0.6 * em;
+      var right = Math.min(MAX_NAME_EMS * em, next - x - 1.2 * em);
+      var left = Math.min(MAX_NAME_EMS * em, x - taken - 0.6 * em);
       // Behind its flag; before it where there is more room.
       var isBefore = width(mark.name()) > right && left > right;
       var letters = (int) ((isBefore ? left : right) / (0.56 * em));

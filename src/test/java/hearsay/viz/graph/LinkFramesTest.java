@@ -110,6 +110,14 @@ class LinkFramesTest {
   }
 
   @Test
+  void aDelayThatIsMostlyJitterIsToldByItsMost() {
+    var world = GraphWorld.mesh(2);
+    world.fault("n1", "n2", new LinkFaults(false, 5_000_000, 65_000_000, 0, 0, 0));
+
+    assertThat(frame(world, "").lines().getFirst().wear().delay()).isEqualTo("≤ +2.1 s");
+  }
+
+  @Test
   void linkWearsTheWorseOfItsDirections() {
     var world = GraphWorld.mesh(2);
     world.fault("n1", "n2", new LinkFaults(false, 10_000_000, 0, 0.2, 0, 0));

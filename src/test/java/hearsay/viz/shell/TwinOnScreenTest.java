@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import javafx.scene.input.KeyCode;
@@ -173,6 +174,16 @@ class TwinOnScreenTest {
         });
 
     lab.until(() -> lab.isShown("#paused") && lab.areApart("#paused", "#twinHere"));
+  }
+
+  @Test
+  void healAllIsThereForWhatIsCutInTheOtherAlone() {
+    twin().cluster().steps().sever(Set.of(new Link("n1", "n2")), "Cut");
+
+    lab.until(() -> !lab.node("#healAll").isDisabled());
+    lab.click("#healAll");
+
+    lab.until(() -> there().severedLinks().isEmpty());
   }
 
   @Test
