@@ -28,7 +28,7 @@ public final class Main {
       return BAD_USAGE;
     }
     var out = writer(System.out);
-    if (args.length > 0 && args[0].startsWith(SpokenArgument.NAME)) {
+    if (args.length > 0 && SpokenArgument.is(args[0])) {
       return SpokenArgument.read(args, err)
           .map(rest -> rest.length == 0 ? openLab(out, err) : RootCommand.execute(out, err, rest))
           .orElse(BAD_USAGE);

@@ -14,6 +14,11 @@ final class SpokenArgument {
 
   private SpokenArgument() {}
 
+  /// Whether this argument names it, with its tag or without.
+  static boolean is(String argument) {
+    return argument.equals(NAME) || argument.startsWith(NAME + "=");
+  }
+
   /// Speaks the language that is asked for.
   ///
   /// @param args begin with [#NAME]
@@ -23,7 +28,7 @@ final class SpokenArgument {
     boolean isOneWord = args[0].startsWith(NAME + "=");
     var tag = isOneWord ? args[0].substring(NAME.length() + 1) : args.length > 1 ? args[1] : "";
     var language = Language.find(tag);
-    if (language.isEmpty() || !(isOneWord || args[0].equals(NAME))) {
+    if (language.isEmpty()) {
       err.println(
           "hearsay: " + CommandTexts.say("lang.unknown", known(), Printable.shortened(tag)));
       return Optional.empty();

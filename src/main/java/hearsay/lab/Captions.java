@@ -45,6 +45,13 @@ public final class Captions {
     }
   }
 
+  /// Something was done since: an Undo that stands there would take that back instead.
+  void withdrawUndo() {
+    if (current.get().action() instanceof Caption.Undo) {
+      clear();
+    }
+  }
+
   void clear() {
     current.set(Caption.NONE);
   }

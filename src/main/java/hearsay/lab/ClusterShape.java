@@ -4,7 +4,6 @@ import static hearsay.contract.Contract.require;
 
 import hearsay.cluster.ClusterSettings;
 import hearsay.cluster.Engine;
-import hearsay.crdt.Tally;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -65,23 +64,26 @@ public final class ClusterShape {
     return nodes.getReadOnlyProperty();
   }
 
-  /// Rewires live.
+  /// Rewires live; a twin too, unless its topology is what it differs in.
   public void setTopology(Topology wanted) {
-    if (wanted != topology.get()) {
-      gate.command(
-          TEXTS.say("choice.rewiring"),
-          cluster -> {
-            var groups = cluster.journal().latest().groups().size();
-            cluster.own().setTopology(wanted);
-            return cluster.journal().latest().groups().size() < groups;
-          },
-          isBridged -> {
-            topology.set(wanted);
-            var key = gate.both().size() > 1 ? "choice.topology.both" : "choice.topology";
-            var words = TEXTS.say(key, ClusterChoice.name(wanted));
-            captions.say(isBridged ? TEXTS.say("choice.bridging", words) : words);
-          });
+    if (wanted == topology.get()) {
+      return;
     }
+    var started = running.settings().topology();
+    gate.command(
+        TEXTS.say("choice.rewiring"),
+        cluster -> {
+          var before = cluster.journal().latest();
+          if (cluster.settings().topology() == started) {
+            cluster.own().setTopology(wanted);
+          }
+          return cluster.journal().latest().groups().size() < before.groups().size();
+        },
+        isBridged -> {
+          topology.set(wanted);
+          var words = TEXTS.say("choice.topology", ClusterChoice.name(wanted));
+          captions.say(isBridged ? TEXTS.say("choice.bridging", words) : words);
+        });
   }
 
   public void addOne() {
@@ -110,7 +112,7 @@ public final class ClusterShape {
             .map(NodeSnapshot::name)
             .toList();
     var going = NodeNames.sorted(own).stream().skip(wanted).collect(Collectors.toSet());
-    var held = going.isEmpty() ? Optional.<Tally>empty() : gate.heldOnlyBy(going);
+    var held = going.isEmpty() ? Optional.<Loss>empty() : Loss.with(going, gate.both());
     if (held.isEmpty()) {
       change.run();
     } else if (sizeGate.isOpen()) {
@@ -118,16 +120,17 @@ public final class ClusterShape {
           .ask(
               () ->
                   TEXTS.say(
-                      "nodes.losing",
-                      NodeNames.few(going, TEXTS.say("nodes")),
-                      NodeNames.signed(held.get())),
+                      "nodes.losing", NodeNames.few(going, TEXTS.say("nodes")), held.get().words()),
               () -> TEXTS.say("nodes.losing.yes"),
               change);
     }
   }
 
   private void change(int wanted) {
-    setTopology(running.abilities().isOurs() ? topology.get().grownTo(wanted) : topology.get());
+    if (running.abilities().isOurs()) {
+      setTopology(topology.get().grownTo(wanted));
+      thinTwin(wanted);
+    }
     var words = TEXTS.say("nodes.changing", wanted);
     if (Math.abs(wanted - nodes.get()) >= MANY && announced.getCount() == 0) {
       // Afterwards the window is too busy to say so.
@@ -135,6 +138,21 @@ public final class ClusterShape {
       announced = new CountDownLatch(PULSES_TO_BE_SEEN);
     }
     resize(words, present -> wanted);
+  }
+
+  /// A twin may be a mesh although this one is none.
+  private void thinTwin(int wanted) {
+    var started = running.settings().topology();
+    if (gate.both().size() > 1 && Topology.MESH.grownTo(wanted) != Topology.MESH) {
+      gate.command(
+          TEXTS.say("choice.rewiring"),
+          cluster -> {
+            var its = cluster.settings().topology();
+            if (its != started) {
+              cluster.own().setTopology(its.grownTo(wanted));
+            }
+          });
+    }
   }
 
   /// The same for what somebody wrote; says so if that is no such number.

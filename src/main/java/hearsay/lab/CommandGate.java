@@ -2,7 +2,6 @@ package hearsay.lab;
 
 import hearsay.cluster.Ability;
 import hearsay.cluster.Engine;
-import hearsay.crdt.Tally;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.lesson.Page.Control;
 import hearsay.text.Texts;
@@ -150,14 +149,6 @@ public final class CommandGate {
   /// The same for each cluster that a command reaches: this one first, and its twin if one runs.
   List<ClusterSnapshot> both() {
     return running.both();
-  }
-
-  /// What would be lost with these nodes now, here or else in the twin; empty if nothing.
-  Optional<Tally> heldOnlyBy(Set<String> nodes) {
-    return both().stream()
-        .map(cluster -> cluster.heldOnlyBy(nodes))
-        .filter(held -> !held.equals(Tally.ZERO))
-        .findFirst();
   }
 
   /// The running cluster, for reading what is in no journal.

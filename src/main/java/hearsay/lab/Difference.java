@@ -101,8 +101,9 @@ public record Difference(
 
   /// What can be compared with a cluster that has these settings.
   ///
+  /// @param nodes that it has now
   /// @param isExpert whether laws may be broken
-  static List<Difference> offers(ClusterSettings settings, boolean isExpert) {
+  static List<Difference> offers(ClusterSettings settings, int nodes, boolean isExpert) {
     var rules = Stream.of(CounterRule.values()).map(Difference::of);
     var mistakes =
         isExpert
@@ -121,7 +122,7 @@ public record Difference(
             mistakes,
             Stream.of(log),
             topologies,
-            settings.nodes() > NodeSettings.FEW_PEERS ? Stream.of(fanout) : Stream.<Difference>of())
+            nodes > NodeSettings.FEW_PEERS ? Stream.of(fanout) : Stream.<Difference>of())
         .flatMap(each -> each)
         .filter(offer -> !offer.change().apply(settings).equals(settings))
         .toList();

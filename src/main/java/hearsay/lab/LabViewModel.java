@@ -343,7 +343,7 @@ public final class LabViewModel implements AutoCloseable {
     timeline.clusterChanged();
     choice.adopted();
     pace.adopted(running.settings().hopNanos());
-    twin.clusterChanged(captions);
+    twin.clusterChanged(this);
     foreignReports.clusterChanged();
     lessons.clusterChanged();
   }

@@ -1,6 +1,5 @@
 package hearsay.lab;
 
-import hearsay.journal.event.NodeNames;
 import hearsay.lesson.Page.Control;
 import hearsay.text.Texts;
 import java.util.List;
@@ -56,9 +55,14 @@ public final class NodeCommands {
   /// What would be lost with this node now, for the confirmation of Remove and Crash: "+3 held by
   /// n2 alone"; empty if nothing.
   public String heldOnlyBy(String node) {
-    return gate.heldOnlyBy(Set.of(node))
-        .map(held -> TEXTS.say("held.alone", NodeNames.signed(held), node))
+    return Loss.with(Set.of(node), gate.both())
+        .map(loss -> TEXTS.say("held.alone", loss.words(), node))
         .orElse("");
+  }
+
+  /// Whether a log keeps what [#heldOnlyBy] names, in a twin as well.
+  public boolean isKeptByLog(String node) {
+    return Loss.with(Set.of(node), gate.both()).filter(Loss::isLogged).isPresent();
   }
 
   /// Starts a round on every running node, or on the given one.

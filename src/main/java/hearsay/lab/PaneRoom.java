@@ -11,6 +11,9 @@ public record PaneRoom(double rightWidth, double bottomHeight) {
 
   private static final double LEAST_GRAPH_HEIGHT = 420;
 
+  /// What two graphs need more than one, so that each can still ask a question.
+  public static final double SECOND_GRAPH_WIDTH = 260;
+
   /// Less could not be read.
   public static final double LEAST_RIGHT = 240;
 

@@ -69,8 +69,8 @@ final class RunningCluster implements AutoCloseable {
   /// One beside this one, that does whatever this one is told to; null if there is none.
   private @Nullable RunningCluster twin;
 
-  /// Told why this one could not do what its twin was told to.
-  private Consumer<String> refused = reason -> {};
+  /// Those below this one, while it has a twin.
+  private Captions captions = new Captions();
 
   /// Something to do with a cluster that may take a while.
   interface Command<T> {
@@ -147,16 +147,18 @@ final class RunningCluster implements AutoCloseable {
     }
     if (twin != null && twin.cluster != null) {
       var other = twin.cluster;
-      twin.submit(words, PATIENCE_NANOS, () -> command.run(other), any -> {}, twin.refused);
+      var there = twin.captions;
+      twin.submit(
+          words, PATIENCE_NANOS, () -> command.run(other), _ -> there.withdrawUndo(), there::say);
     }
   }
 
   /// From now on the other does what this one is told to.
   ///
-  /// @param refused told why this one could not
-  void pair(RunningCluster other, Consumer<String> refused) {
+  /// @param captions where it is said why this one could not do what the other was told to
+  void pair(RunningCluster other, Captions captions) {
     twin = other;
-    this.refused = refused;
+    this.captions = captions;
   }
 
   /// From now on there is nobody beside this one.

@@ -125,6 +125,7 @@ public final class Twin implements AutoCloseable {
         ? Stream.concat(
                 Difference.offers(
                     running.settings(),
+                    running.latest().nodes().size(),
                     appearance.levelProperty().get() == LabViewModel.Level.EXPERT)
                     .stream(),
                 others)
@@ -208,8 +209,8 @@ public final class Twin implements AutoCloseable {
 
   /// The running cluster is another one now.
   ///
-  /// @param captions of the first cluster
-  void clusterChanged(Captions captions) {
+  /// @param first shows it
+  void clusterChanged(LabViewModel first) {
     var beside = arriving.getAndSet(null);
     leave();
     if (beside == null) {
@@ -220,8 +221,9 @@ public final class Twin implements AutoCloseable {
     var difference = Objects.requireNonNull(wanted);
     var own = running.cluster();
     var model = new LabViewModel(paired, LabSettings.FIRST);
-    running.pair(paired, captions::say);
-    paired.pair(running, model.captions()::say);
+    running.pair(paired, first.captions());
+    paired.pair(running, model.captions());
+    Bindings.bindContentBidirectional(model.operations().armed(), first.operations().armed());
     show(
         paired,
         model,
@@ -317,49 +319,13 @@ public final class Twin implements AutoCloseable {
       var areBothRunning = !timeline.isRecording() && !model.timeline().isRecording();
       seen.set(areBothRunning || timeline.isLive() || kept.get());
       if (areBothRunning) {
-        accompany(model.timeline(), showing);
+        new TwinTime(timeline).accompany(model.timeline(), showing);
       } else if (isFollowing && timeline.isRecording()) {
-        follow(model.timeline());
+        new TwinTime(timeline).follow(model.timeline());
       }
       model.pulse(realNanos);
       differing.set(
           seen.get() ? differing(timeline.shown(), model.snapshotProperty().get()) : Set.of());
-    }
-  }
-
-  /// Two that run together have one past.
-  private void accompany(Timeline beside, ShownMoment showing) {
-    if (showing.isLive()) {
-      beside.backToLive();
-      return;
-    }
-    var to = beside.positionAt(showing.wallNanos() / 1_000_000);
-    var at = beside.positionProperty().get();
-    var isPlaying = timeline.playingProperty().get();
-    // While both play it may be a picture ahead.
-    if (beside.isLive() || to > at || (to < at && (showing.isJump() || !isPlaying))) {
-      beside.seek(to);
-    }
-    beside.speedProperty().set(timeline.speedProperty().get());
-    if (isPlaying && beside.positionProperty().get() < beside.journal().end()) {
-      beside.play();
-    } else {
-      beside.stopPlaying();
-    }
-  }
-
-  /// Two runs are compared by the clock, and how they ended by their ends.
-  private void follow(Timeline beside) {
-    var position = timeline.positionProperty().get();
-    var journal = timeline.journal();
-    var to = beside.journal().end();
-    if (position < journal.end()) {
-      var before = journal.read(Math.max(0, position - 1), 1).getFirst();
-      var elapsed = before.wallMillis() - timeline.originMillis();
-      to = beside.positionAt(beside.originMillis() + elapsed);
-    }
-    if (to != beside.positionProperty().get()) {
-      beside.seek(to);
     }
   }
 

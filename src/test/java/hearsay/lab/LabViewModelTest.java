@@ -176,6 +176,14 @@ class LabViewModelTest {
   }
 
   @Test
+  void anotherFanoutIsOfferedBesideAClusterThatHasGrown() {
+    viewModel.choice().shape().setNodes(17);
+    lab.until(() -> lab.caption().text().equals("14 nodes joined"));
+
+    assertThat(viewModel.twin().offers()).map(viewModel.twin()::words).contains("fan-out 1");
+  }
+
+  @Test
   void thatManyWillComeIsSaidBeforeTheyDo() {
     viewModel.choice().shape().setNodes(13);
 

@@ -50,14 +50,38 @@ class TwinTest {
   }
 
   @Test
-  void thatBothAreRewiredIsSaidAndThatAPartitionEndsByIt() {
+  void onlyTheFirstIsRewiredAndThatAPartitionEndsByItIsSaid() {
     ring.links().isolate("n3");
 
     ring.choice().shape().setTopology(Topology.MESH);
     settle();
 
     assertThat(lab.caption().text())
-        .isEqualTo("Topology of both: Mesh · its new links lead around the cut");
+        .isEqualTo("Topology: Mesh · its new links lead around the cut");
+    assertThat(of(star).topology()).isEqualTo(Topology.STAR.words());
+  }
+
+  @Test
+  void whatIsArmedOnEitherSideIsFiredTogether() {
+    star.operations().arm("n2", 1);
+    ring.operations().arm("n4", 1);
+
+    ring.operations().fireArmed();
+
+    lab.until(() -> lab.value("n1") == 2);
+    assertThat(star.operations().armed()).isEmpty();
+  }
+
+  @Test
+  void anUndoGoesOnceTheOtherSideHasDoneSomething() {
+    star.links().toggle(OF_STAR);
+    settle();
+    assertThat(star.captions().currentProperty().get().hasAction()).isTrue();
+
+    ring.links().toggle(OF_RING);
+    settle();
+
+    assertThat(star.captions().currentProperty().get()).isEqualTo(Caption.NONE);
   }
 
   @Test
@@ -90,7 +114,7 @@ class TwinTest {
     ring.operations().operate("n3", 1);
     lab.until(() -> lab.value("n1") == 1 && of(star).operations().value().signum() > 0);
 
-    assertThat(ring.nodes().heldOnlyBy("n3")).isEqualTo("+1 held by n3 alone");
+    assertThat(ring.nodes().heldOnlyBy("n3")).isEqualTo("+1 on the other side held by n3 alone");
   }
 
   @Test

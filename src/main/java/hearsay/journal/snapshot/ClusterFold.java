@@ -165,7 +165,7 @@ final class ClusterFold {
     if (!event.isOwn()) {
       return;
     }
-    operations.started(event);
+    operations.started(event, environment.environment().mistake());
     if (reachability.knows(event.node())) {
       reachability = reachability.withRunning(event.node(), true);
     } else if (!links.links().isEmpty()) {

@@ -12,6 +12,7 @@ import hearsay.journal.event.Lineage;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationSet;
+import hearsay.node.Mistake;
 import hearsay.protocol.Message;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -54,12 +55,14 @@ final class OperationFold {
   }
 
   /// A node that comes with a history brings operations that it acknowledged before.
-  void started(JournalEvent.NodeStarted event) {
+  ///
+  /// @param mistake who merges by addition holds more of itself than it ever counted
+  void started(JournalEvent.NodeStarted event, Mistake mistake) {
     switch (event.state()) {
       case PnCounter state -> {
         var own = state.tally(event.actor());
         var known = ledger().acknowledged().getOrDefault(event.actor(), Tally.ZERO);
-        if (!known.covers(own)) {
+        if (!known.covers(own) && mistake != Mistake.ADDITION) {
           var more =
               new Tally(
                   Math.max(0, own.increments() - known.increments()),

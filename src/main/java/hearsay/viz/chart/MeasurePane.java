@@ -105,6 +105,7 @@ public final class MeasurePane extends StackPane {
     var isRunning = trials.progressProperty().isNotEmpty();
     Presence.bind(start, isRunning.not());
     var cancel = button(() -> TEXTS.say("cancel"), "cancelTrials", trials::cancel);
+    cancel.setMinWidth(USE_PREF_SIZE);
     Presence.bind(cancel, isRunning);
     var progress = label("", "quiet");
     progress.textProperty().bind(trials.progressProperty());

@@ -30,8 +30,10 @@ public class FoldingBar extends HBox {
 
   /// A control that may fold, whether it belongs in the bar at all now, and what stands for it in
   /// the menu.
+  ///
+  /// @param place among all controls; later those that are folded are no children
   private record Foldable(
-      Node control, Supplier<Boolean> isWanted, Supplier<MenuItem> substitute) {}
+      Node control, int place, Supplier<Boolean> isWanted, Supplier<MenuItem> substitute) {}
 
   /// Names the menu, which is one of the bar's children.
   public void foldInto(MenuButton menu) {
@@ -43,7 +45,7 @@ public class FoldingBar extends HBox {
   ///
   /// @param isWanted whether it belongs in the bar now
   public void foldable(Node control, Supplier<Boolean> isWanted, Supplier<MenuItem> substitute) {
-    foldables.add(new Foldable(control, isWanted, substitute));
+    foldables.add(new Foldable(control, getChildren().indexOf(control), isWanted, substitute));
     Presence.set(control, isWanted.get());
   }
 
@@ -96,9 +98,7 @@ public class FoldingBar extends HBox {
       count++;
     }
     folded =
-        wanted.subList(0, count).stream()
-            .sorted(Comparator.comparingInt(one -> getChildren().indexOf(one.control())))
-            .toList();
+        wanted.subList(0, count).stream().sorted(Comparator.comparingInt(Foldable::place)).toList();
     if (!more.isShowing()) {
       fillMenu();
     }

@@ -2,6 +2,7 @@ package hearsay.viz.control;
 
 import hearsay.lab.KeyChoice;
 import hearsay.lab.SpokenLanguage;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.InvalidationListener;
@@ -9,6 +10,7 @@ import javafx.beans.Observable;
 import javafx.beans.WeakInvalidationListener;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.Property;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.MenuButton;
 
@@ -22,9 +24,17 @@ public final class Said {
   /// @param causes what else they depend on
   public static void by(Property<String> property, Supplier<String> words, Observable... causes) {
     var all = Stream.concat(Stream.of(causes), Stream.of(SpokenLanguage.property()));
-    property.bind(
-        Bindings.createStringBinding(
-            () -> KeyChoice.name(words.get()), all.toArray(Observable[]::new)));
+    Callable<String> saying =
+        () -> {
+          // A property tells of a change only if somebody has read it since the last one.
+          for (var cause : causes) {
+            if (cause instanceof ObservableValue<?> value) {
+              value.getValue();
+            }
+          }
+          return KeyChoice.name(words.get());
+        };
+    property.bind(Bindings.createStringBinding(saying, all.toArray(Observable[]::new)));
   }
 
   /// Lets a screen reader say what is written on a menu's button: the toolkit keeps it to itself.

@@ -154,7 +154,7 @@ final class CardMenu {
 
   private static MenuItem crash(LabViewModel model, String node) {
     var held = model.nodes().heldOnlyBy(node);
-    var isLogged = model.snapshotProperty().get().environment().isLogged();
+    var isLogged = model.nodes().isKeptByLog(node);
     return afterNaming(
         TEXTS.say("menu.crash", node),
         isLogged ? TEXTS.say("menu.crash.sure") : TEXTS.say("menu.crash.anyway"),

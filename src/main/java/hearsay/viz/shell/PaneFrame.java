@@ -11,7 +11,9 @@ import java.util.function.DoubleConsumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import javafx.beans.binding.BooleanExpression;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.DoubleProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.geometry.Insets;
 import javafx.geometry.Orientation;
 import javafx.scene.AccessibleRole;
@@ -32,6 +34,14 @@ final class PaneFrame extends Region {
 
   /// What an arrow key moves a divider.
   private static final double KEY_STEP = 16;
+
+  private final BooleanProperty twinned =
+      new SimpleBooleanProperty() {
+        @Override
+        protected void invalidated() {
+          requestLayout();
+        }
+      };
 
   private final Region center;
   private final PaneChoice choice;
@@ -89,6 +99,11 @@ final class PaneFrame extends Region {
   void fit(double textSize) {
     zoom = textSize / Appearance.DESK_TEXT;
     requestLayout();
+  }
+
+  /// Whether two graphs share the middle.
+  BooleanProperty twinnedProperty() {
+    return twinned;
   }
 
   /// @param size of the pane now, in pixels
@@ -149,7 +164,7 @@ final class PaneFrame extends Region {
       case BOTTOM -> new PaneRoom(0, getHeight());
       case NONE ->
           PaneRoom.of(
-              getWidth(),
+              getWidth() - (twinned.get() ? PaneRoom.SECOND_GRAPH_WIDTH * zoom : 0),
               getHeight(),
               isAllowed.get() && choice.rightProperty().get()
                   ? choice.rightWidthProperty().get()

@@ -13,6 +13,7 @@ import hearsay.viz.control.Presence;
 import hearsay.viz.control.Said;
 import hearsay.viz.control.Tips;
 import hearsay.viz.faults.FaultsPane;
+import hearsay.viz.inspector.InspectorPane;
 import hearsay.viz.spacetime.SpaceTimeView;
 import hearsay.viz.timeline.EventList;
 import hearsay.viz.timeline.TimelinePane;
@@ -38,6 +39,8 @@ record Panes(LabViewModel model, FileMenu files) {
   Region around(Region middle) {
     var frame = new PaneFrame(middle, this::right, this::bottom, model.panes());
     model.appearance().textSize().subscribe(size -> frame.fit(size.doubleValue()));
+    var twin = model.twin();
+    frame.twinnedProperty().bind(twin.shownProperty().isNotNull().and(twin.seenProperty()));
     // What must be read or answered lies below the graph.
     var question = model.gate().confirmation().questionProperty();
     question.subscribe(words -> leaveWholeIf(!words.isEmpty()));
@@ -135,6 +138,11 @@ record Panes(LabViewModel model, FileMenu files) {
     return new Tab(name, id, view, ALWAYS);
   }
 
+  private static Region inspector(LabViewModel side) {
+    return new InspectorPane(
+        side.nodes(), side.links(), side.insight(), side.timeline(), side.twin(), side.pulses());
+  }
+
   /// Only experts have a choice here; without one nothing need be named.
   private Region right() {
     var isExpert =
@@ -143,11 +151,14 @@ record Panes(LabViewModel model, FileMenu files) {
     var tabs =
         new PaneTabs(
             List.of(
-                tab(() -> TEXTS.say("tab.inspector"), "inspector", () -> new SideInspector(model)),
+                tab(
+                    () -> TEXTS.say("tab.inspector"),
+                    "inspector",
+                    () -> new SidePane(model, "inspectedSide", Panes::inspector)),
                 new Tab(
                     () -> TEXTS.say("tab.faults"),
                     "faults",
-                    () -> new FaultsPane(model),
+                    () -> new SidePane(model, "faultySide", FaultsPane::new),
                     isExpert.flatMap(is -> is ? hasFaults : isExpert)),
                 new Tab(
                     () -> TEXTS.say("tab.measure"),

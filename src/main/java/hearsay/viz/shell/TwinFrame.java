@@ -78,6 +78,7 @@ final class TwinFrame extends HBox {
           here.textProperty(),
           twin::here,
           first.timeline().liveProperty(),
+          first.timeline().positionProperty(),
           first.snapshotProperty());
       there = side(model);
       add(there);

@@ -8,6 +8,8 @@ import hearsay.crdt.Tally;
 import hearsay.crdt.VersionedCounter;
 import hearsay.journal.Story;
 import hearsay.journal.event.Click;
+import hearsay.journal.event.JournalEvent;
+import hearsay.node.Mistake;
 import java.math.BigInteger;
 import java.util.Map;
 import java.util.Set;
@@ -142,5 +144,17 @@ class ForkedTest {
 
     assertThat(story.node("n1").state()).isNotEqualTo(PnCounter.empty());
     assertThat(story.verdict()).isEqualTo(new Verdict.Converged(1, BigInteger.valueOf(3)));
+  }
+
+  @Test
+  void whatMergingByAdditionMadeOfAClickIsNotAcknowledgedByARestart() {
+    var started =
+        new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 0, 1, true, Mistake.ADDITION);
+    var story = Story.logged(CounterRule.PN).happens(started).start("n1").click("n1", 1);
+    var inflated = PnCounter.empty().plus(story.node("n1").actor(), 619, 0);
+
+    story.crash("n1").recover("n1", inflated);
+
+    assertThat(story.snapshot().operations().value()).isOne();
   }
 }

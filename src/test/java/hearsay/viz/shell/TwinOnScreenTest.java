@@ -16,6 +16,7 @@ import hearsay.lab.Difference;
 import hearsay.lab.LabSettings;
 import hearsay.lab.LabViewModel;
 import hearsay.lab.LabViewModel.Level;
+import hearsay.lab.Selection;
 import hearsay.lab.SideBySide;
 import hearsay.node.Mistake;
 import hearsay.protocol.MessageKind;
@@ -86,6 +87,7 @@ class TwinOnScreenTest {
     lab.until(() -> lab.isShown("#detail"));
 
     lab.run(() -> lab.stage().setWidth(LabSettings.MIN_WIDTH));
+    lab.run(() -> lab.viewModel().appearance().projectorProperty().set(true));
 
     lab.until(() -> !lab.isShown("#detail"));
     assertThat(lab.isShown("#words")).isTrue();
@@ -187,7 +189,25 @@ class TwinOnScreenTest {
   }
 
   @Test
-  void headingsFollowWhenBothAreRewired() {
+  void faultsAreOfTheSideOnWhichALinkIsSelectedAndMakeWayWhereTwoHaveNoRoom() {
+    lab.fillScreen();
+    lab.run(
+        () -> {
+          lab.viewModel().appearance().levelProperty().set(Level.EXPERT);
+          lab.viewModel().panes().rightProperty().set(true);
+          twin().insight().selectionProperty().set(new Selection.Direction(new Link("n2", "n3")));
+        });
+    lab.until(() -> lab.isShown("#tab-faults"));
+    lab.click("#tab-faults");
+    lab.until(() -> lab.text("#faultySide").equals("Part 0"));
+
+    lab.run(() -> lab.stage().setWidth(800));
+
+    lab.until(() -> !lab.isShown("#rightPane"));
+  }
+
+  @Test
+  void theHeadingFollowsWhenTheFirstIsRewired() {
     lab.run(() -> lab.viewModel().twin().end());
     var twin = lab.viewModel().twin();
     var ring =
@@ -199,7 +219,7 @@ class TwinOnScreenTest {
 
     lab.run(() -> lab.viewModel().choice().shape().setTopology(Topology.LINE));
 
-    lab.until(() -> lab.text("#twinHere").equals("Line") && lab.text("#twinThere").equals("Line"));
+    lab.until(() -> lab.text("#twinHere").equals("Line") && lab.text("#twinThere").equals("Ring"));
   }
 
   @Test

@@ -10,8 +10,11 @@ import hearsay.lab.LabViewModel;
 import hearsay.lab.Notices;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
 import javafx.event.Event;
 import javafx.event.EventType;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.junit.jupiter.api.Test;
@@ -257,5 +260,20 @@ class WindowTest {
 
   private static List<Long> all(long value) {
     return Collections.nCopies(5, value);
+  }
+
+  @Test
+  void whatIsFoldedAwayStandsInTheOrderOfTheBar() {
+    lab.run(
+        () -> {
+          lab.viewModel().appearance().levelProperty().set(LabViewModel.Level.EXPLORE);
+          lab.stage().setWidth(800);
+        });
+    var more = (MenuButton) lab.node("#more");
+    Callable<List<String>> words = () -> more.getItems().stream().map(MenuItem::getText).toList();
+
+    lab.until(() -> words.call().contains("Undo"));
+
+    assertThat(lab.onFx(words)).containsSubsequence("Undo", "Redo", "Architecture");
   }
 }

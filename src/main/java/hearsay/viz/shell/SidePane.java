@@ -3,31 +3,35 @@ package hearsay.viz.shell;
 import hearsay.lab.LabViewModel;
 import hearsay.lab.Selection;
 import hearsay.viz.control.Said;
-import hearsay.viz.inspector.InspectorPane;
+import java.util.function.Function;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
-/// The inspector of the cluster, or of the one beside it: of the side on which something was
-/// selected last. Only one side has a selection at a time. Application thread only.
-final class SideInspector extends VBox {
+/// A pane of the cluster, or the same of the one beside it: of the side on which something is
+/// selected. Only one side has a selection at a time. Application thread only.
+final class SidePane extends VBox {
   private final LabViewModel model;
-  private final InspectorPane own;
+  private final Function<LabViewModel, Region> making;
+  private final Region own;
   private final Label name = new Label();
   private Subscription listening = Subscription.EMPTY;
 
   /// Made when it is first looked into.
-  private @Nullable InspectorPane other;
+  private @Nullable Region other;
 
-  SideInspector(LabViewModel model) {
+  /// @param nameId of the heading that says that it is the other side's
+  SidePane(LabViewModel model, String nameId, Function<LabViewModel, Region> making) {
     this.model = model;
-    own = inspector(model);
-    name.setId("inspectedSide");
+    this.making = making;
+    own = make(model);
+    name.setId(nameId);
     name.getStyleClass().addAll("twin-name", "other");
-    model.twin().shownProperty().subscribe(this::beside);
     model.twin().seenProperty().subscribe(any -> getChildren().setAll(own));
+    model.twin().shownProperty().subscribe(this::beside);
   }
 
   private void beside(@Nullable LabViewModel twin) {
@@ -37,6 +41,7 @@ final class SideInspector extends VBox {
     if (twin != null) {
       Said.by(name.textProperty(), model.twin()::there, twin.snapshotProperty());
       listening = selecting(model, twin).and(selecting(twin, model));
+      show(twin);
     }
   }
 
@@ -45,28 +50,24 @@ final class SideInspector extends VBox {
         .selectionProperty()
         .subscribe(
             (before, now) -> {
-              var isSome = !(now instanceof Selection.None);
-              if (isSome) {
+              if (!(now instanceof Selection.None)) {
                 opposite.insight().selectionProperty().set(Selection.NONE);
               }
-              if (isSome && !side.equals(model)) {
-                other = other == null ? inspector(side) : other;
-                getChildren().setAll(name, other);
-              } else {
-                getChildren().setAll(own);
-              }
+              show(side.equals(model) ? opposite : side);
             });
   }
 
-  private static InspectorPane inspector(LabViewModel side) {
-    var pane =
-        new InspectorPane(
-            side.nodes(),
-            side.links(),
-            side.insight(),
-            side.timeline(),
-            side.twin(),
-            side.pulses());
+  private void show(LabViewModel twin) {
+    if (twin.insight().selectionProperty().get() instanceof Selection.None) {
+      getChildren().setAll(own);
+    } else {
+      other = other == null ? make(twin) : other;
+      getChildren().setAll(name, other);
+    }
+  }
+
+  private Region make(LabViewModel side) {
+    var pane = making.apply(side);
     VBox.setVgrow(pane, Priority.ALWAYS);
     return pane;
   }
