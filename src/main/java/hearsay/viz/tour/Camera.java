@@ -11,6 +11,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Supplier;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
@@ -57,16 +58,27 @@ final class Camera {
   }
 
   /// The window as it is now.
+  void take(String name) {
+    take(name, FxThread.get(() -> window.stage().getScene()));
+  }
+
+  /// The same, and what `looking` finds in the very moment of the picture: writing it takes so long
+  /// that frames arrive meanwhile.
   ///
-  /// @return the name of the file
-  String take(String name) {
-    return take(name, FxThread.get(() -> window.stage().getScene()));
+  /// @param looking is asked on the application thread
+  <T> T take(String name, Supplier<T> looking) {
+    record Seen<T>(Image image, T found) {}
+    FxThread.nextPulses();
+    var seen =
+        FxThread.get(() -> new Seen<>(whole(window.stage().getScene().getRoot()), looking.get()));
+    keep(name, seen.image());
+    return seen.found();
   }
 
   /// Another window as it is now.
-  String take(String name, Scene scene) {
+  void take(String name, Scene scene) {
     FxThread.nextPulses();
-    return keep(name, FxThread.get(() -> whole(scene.getRoot())));
+    keep(name, FxThread.get(() -> whole(scene.getRoot())));
   }
 
   /// Also where it is larger than its window.
@@ -85,14 +97,17 @@ final class Camera {
     keep(name, new FilmStrip(window.stage().getScene()).take(step.toNanos()));
   }
 
-  private String keep(String name, Image image) {
-    var file = name + ".png";
+  static String file(String name) {
+    return name + ".png";
+  }
+
+  private void keep(String name, Image image) {
+    var file = file(name);
     try {
       WholeFile.write(directory.resolve(file), out -> out.write(PngWriter.bytes(image)));
     } catch (IOException e) {
       throw new UncheckedIOException(
           "The picture " + directory.resolve(file) + " could not be written", e);
     }
-    return file;
   }
 }

@@ -50,10 +50,15 @@ final class Guide {
   /// is the check.
   void show(String picture, String done, Predicate<ClusterSnapshot> expected) {
     until(done, expected);
-    var file = camera.take(picture);
-    var seen = FxThread.get(() -> viewModel().snapshotProperty().get());
-    var verdict = FxThread.get(() -> viewModel().judgement().verdictProperty().get().words());
-    var step = new Step(done, values(seen), verdict, expected.test(seen), file);
+    var step =
+        camera.take(
+            picture,
+            () -> {
+              var seen = viewModel().snapshotProperty().get();
+              var verdict = viewModel().judgement().verdictProperty().get().words();
+              return new Step(
+                  done, values(seen), verdict, expected.test(seen), Camera.file(picture));
+            });
     isAllAsExpected &= step.isAsExpected();
     out.accept(step.line());
   }
