@@ -6,6 +6,7 @@ import hearsay.text.Texts;
 import hearsay.viz.control.Presence;
 import hearsay.viz.timeline.PastBanner;
 import hearsay.viz.timeline.PlayButton;
+import java.util.function.Supplier;
 import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
 import javafx.geometry.Pos;
@@ -64,7 +65,10 @@ public final class LabController {
             .pausedProperty()
             .and(viewModel.gate().obstacleProperty().isEmpty())
             .and(banner.visibleProperty().not());
-    var paused = new SignFrame("paused", () -> TEXTS.say("paused"), "pause-icon", isPaused);
+    // Beside the heading of a twin there is room for one word.
+    var twin = viewModel.twin().shownProperty();
+    Supplier<String> words = () -> TEXTS.say(twin.get() == null ? "paused" : "paused.short");
+    var paused = new SignFrame("paused", words, "pause-icon", isPaused, twin);
     var dropped =
         new SignFrame(
             "dropped", () -> TEXTS.say("drop"), "down-icon", panels.dropHoveredProperty());

@@ -2,6 +2,7 @@ package hearsay.viz.shell;
 
 import hearsay.viz.control.Said;
 import java.util.function.Supplier;
+import javafx.beans.Observable;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
@@ -14,11 +15,17 @@ final class SignFrame extends StackPane {
   private final Label words = new Label();
 
   /// @param id of the words, @param icon style class of the picture before them
-  SignFrame(String id, Supplier<String> text, String icon, ObservableValue<Boolean> isShown) {
+  /// @param causes what the words depend on
+  SignFrame(
+      String id,
+      Supplier<String> text,
+      String icon,
+      ObservableValue<Boolean> isShown,
+      Observable... causes) {
     var picture = new Region();
     picture.getStyleClass().addAll("icon", icon);
     words.setGraphic(picture);
-    Said.by(words.textProperty(), text);
+    Said.by(words.textProperty(), text, causes);
     words.setId(id);
     words.getStyleClass().add("sign-words");
     setAlignment(words, Pos.TOP_LEFT);

@@ -167,7 +167,7 @@ class TwinOnScreenTest {
   }
 
   @Test
-  void whereTheSignOfAPauseWouldCoverAHeadingItStandsBelow() {
+  void theSignOfAPauseCoversNoHeading() {
     lab.run(
         () -> {
           lab.stage().setWidth(800);
@@ -175,7 +175,7 @@ class TwinOnScreenTest {
           lab.viewModel().pace().togglePause();
         });
 
-    lab.until(() -> lab.isShown("#paused") && lab.areApart("#paused", "#twinHere"));
+    lab.until(() -> lab.isShown("#paused") && lab.areApart("#paused", "#twinHere .text"));
   }
 
   @Test
