@@ -151,10 +151,12 @@ final class FaultsViewModel {
     }
     form.reset();
     var isOcean = halves.get().rule();
-    var words = FaultWords.of(preset.faults(), now.clockRate());
-    commands.applyFaults(
-        (link, _) -> isOcean.test(link) ? preset.faults() : LinkFaults.NONE,
-        title + TEXTS.say("preset.between", words));
+    BiFunction<Link, LinkFaults, LinkFaults> change =
+        (link, _) -> isOcean.test(link) ? preset.faults() : LinkFaults.NONE;
+    if (links().stream().anyMatch(it -> !change.apply(it, faults(it)).equals(faults(it)))) {
+      var words = FaultWords.of(preset.faults(), now.clockRate());
+      commands.applyFaults(change, title + TEXTS.say("preset.between", words));
+    }
   }
 
   void undo() {

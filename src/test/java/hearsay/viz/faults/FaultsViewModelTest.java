@@ -127,6 +127,17 @@ class FaultsViewModelTest {
   }
 
   @Test
+  void aSingleNodeIsNotSaidToBeTwoContinents() {
+    lab.choice().shape().setNodes(1);
+    pulsed.until(() -> lab.snapshotProperty().get().links().isEmpty() && !lab.isBusy());
+
+    faults.apply(Preset.CONTINENTS);
+    pulsed.pulse();
+
+    assertThat(lab.captions().currentProperty().get().text()).isEqualTo("2 nodes removed");
+  }
+
+  @Test
   void bothWaysCutsBothWays() {
     select(LINK);
     faults.scopeProperty().set(Scope.BOTH_WAYS);
