@@ -43,6 +43,9 @@ class KeptWordsTest {
     "refused: peer unreachable,abgelehnt: Nachbar nicht erreichbar",
     "refused n2's state,lehnte Zustand von n2 ab",
     "'6 peers, unchanged','6 Nachbarn, unverändert'",
+    "'Can''t decrement: the version is at its top, 9','Die Version ist an ihrer Obergrenze, 9'",
+    "'Can''t add 2: a has made 7 increments, and an entry ends at 2^62','2 passt nicht mehr: a hat"
+        + " 7 solche Operationen gemacht, und ein Eintrag endet bei 2^62'",
     "what nobody foresaw,what nobody foresaw"
   })
   void whatWasKeptInEnglishIsSaidInTheLanguageThatIsSpoken(String kept, String said) {
