@@ -102,7 +102,7 @@ final class FaultForm {
     cutMixed.set(isCutMixedNow);
   }
 
-  /// Asks for these faults.
+  /// Asks for these faults in place of others. What is cut stays cut, unless none is wished.
   ///
   /// @param clockRate as for [#present]
   void fill(LinkFaults wished, double clockRate) {
@@ -111,8 +111,12 @@ final class FaultForm {
     loss.type(wished.loss() * PERCENT);
     duplication.type(wished.duplication() * PERCENT);
     reordering.type(wished.reordering() * PERCENT);
-    cut.set(wished.isSevered());
-    cutMixed.set(false);
+    if (wished.equals(LinkFaults.NONE)) {
+      cut.set(false);
+      cutMixed.set(false);
+    } else {
+      resetCut();
+    }
   }
 
   /// What stands here is being made the case.

@@ -140,8 +140,8 @@ final class FaultsViewModel {
     form.reset();
   }
 
-  /// Gives the links these faults at once, instead of what they had. Of all links, only those
-  /// between the halves cross an ocean.
+  /// Gives the links these faults at once, instead of what they had but for cuts. Of all links,
+  /// only those between the halves cross an ocean.
   void apply(Preset preset) {
     var title = preset.title() + " · ";
     if (preset != Preset.CONTINENTS || scope.get() != Scope.ALL) {
@@ -152,7 +152,8 @@ final class FaultsViewModel {
     form.reset();
     var isOcean = halves.get().rule();
     BiFunction<Link, LinkFaults, LinkFaults> change =
-        (link, _) -> isOcean.test(link) ? preset.faults() : LinkFaults.NONE;
+        (link, had) ->
+            (isOcean.test(link) ? preset.faults() : LinkFaults.NONE).withSevered(had.isSevered());
     if (links().stream().anyMatch(it -> !change.apply(it, faults(it)).equals(faults(it)))) {
       var words = FaultWords.of(preset.faults(), now.clockRate());
       commands.applyFaults(change, title + TEXTS.say("preset.between", words));

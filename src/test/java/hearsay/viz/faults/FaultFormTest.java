@@ -51,14 +51,15 @@ class FaultFormTest {
   }
 
   @Test
-  void presetReplacesWhateverWasWrong() {
+  void presetReplacesWhateverWasWrongAndOnlyNoFaultsHealsACut() {
     form.present(List.of(ROUGH, LinkFaults.SEVERED), 1);
 
     for (var preset : Preset.values()) {
       form.fill(preset.faults(), 1);
 
       assertThat(form.change(1).apply(ROUGH)).isEqualTo(preset.faults());
-      assertThat(form.change(1).apply(LinkFaults.SEVERED)).isEqualTo(preset.faults());
+      assertThat(form.change(1).apply(LinkFaults.SEVERED))
+          .isEqualTo(preset.faults().withSevered(preset != Preset.NONE));
     }
   }
 

@@ -13,6 +13,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class FaultsViewModelTest {
   private static final Link LINK = new Link("n1", "n2");
@@ -124,6 +126,20 @@ class FaultsViewModelTest {
 
     assertThat(lab.cluster().faults(new Link("n1", "n3"))).isEqualTo(Preset.CONTINENTS.faults());
     assertThat(lab.cluster().faults(new Link("n2", "n3"))).isEqualTo(LinkFaults.NONE);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+  void aPartitionOutlastsBadWeather(Preset preset) {
+    lab.links().isolate("n1");
+    pulsed.until(() -> !faults.faultyLinks().isEmpty());
+
+    faults.apply(preset);
+    pulsed.until(() -> !lab.isBusy());
+
+    assertThat(lab.cluster().faults(new Link("n1", "n3")))
+        .isEqualTo(preset.faults().withSevered(true));
+    assertThat(lab.cluster().faults(new Link("n2", "n3")).isSevered()).isFalse();
   }
 
   @Test
