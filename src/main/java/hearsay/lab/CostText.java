@@ -16,14 +16,16 @@ final class CostText {
   private CostText() {}
 
   /// "all 60 in 3 hops, 3.9 s · 214 frames, 17 KB · 72 % taught nothing"; empty until all have
-  /// heard it, and of operations that crossed. Time is real, as at the pace of now.
+  /// heard it, if it reached nobody, and of operations that crossed. Time is real, as at the pace
+  /// of now.
   static String of(List<Spread> news, ClusterSnapshot now) {
     if (news.size() != 1 || !isOver(news.getFirst().cost())) {
       return "";
     }
     var spread = news.getFirst();
-    if (now.nodes().values().stream()
-        .anyMatch(node -> !node.isDown() && !spread.heard().containsKey(node.name()))) {
+    if (spread.heard().size() == 1
+        || now.nodes().values().stream()
+            .anyMatch(node -> !node.isDown() && !spread.heard().containsKey(node.name()))) {
       return "";
     }
     var hearings = spread.heard().values();

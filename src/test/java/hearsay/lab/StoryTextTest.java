@@ -205,6 +205,15 @@ class StoryTextTest {
   }
 
   @Test
+  void whatReachedNobodyIsNotSaidToHaveReachedAll() {
+    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+
+    story.lose(story.send("n1", "n2")).remove("n2");
+
+    assertThat(CostText.of(news(story), story.snapshot())).isEmpty();
+  }
+
+  @Test
   void whatIsRepeatedLaterCostsNothing() {
     var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
     var cost = CostText.of(news(story), story.snapshot());
