@@ -4,6 +4,7 @@ import static hearsay.contract.Contract.require;
 
 import hearsay.cluster.ClusterSettings;
 import hearsay.cluster.Engine;
+import hearsay.fault.LinkFaults;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -11,6 +12,7 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.lesson.Page.Control;
 import hearsay.text.Texts;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -45,6 +47,9 @@ public final class ClusterShape {
   /// Open once it can be read what is about to happen.
   private CountDownLatch announced = new CountDownLatch(0);
 
+  /// At most so many will be left when the removals that wait for their turn are done.
+  private int staying = ClusterSettings.MAX_NODES;
+
   ClusterShape(RunningCluster running, CommandGate gate, Captions captions, Notices notices) {
     this.running = running;
     this.gate = gate.of(Control.EVERYTHING);
@@ -77,13 +82,24 @@ public final class ClusterShape {
           if (cluster.settings().topology() == started) {
             cluster.own().setTopology(wanted);
           }
-          return cluster.journal().latest().groups().size() < before.groups().size();
-        },
-        isBridged -> {
-          topology.set(wanted);
+          var now = cluster.journal().latest();
           var words = TEXTS.say("choice.topology", ClusterChoice.name(wanted));
-          captions.say(isBridged ? TEXTS.say("choice.bridging", words) : words);
+          if (now.groups().size() < before.groups().size()) {
+            return TEXTS.say("choice.bridging", words);
+          }
+          return isSpared(before, now) ? TEXTS.say("links.spared", words) : words;
+        },
+        words -> {
+          topology.set(wanted);
+          captions.say(words);
         });
+  }
+
+  /// Whether links have come to others that are slow or lose frames: new ones are well.
+  private static boolean isSpared(ClusterSnapshot before, ClusterSnapshot now) {
+    return !before.links().keySet().containsAll(now.links().keySet())
+        && before.links().values().stream()
+            .anyMatch(link -> !link.faults().withSevered(false).equals(LinkFaults.NONE));
   }
 
   public void addOne() {
@@ -91,9 +107,9 @@ public final class ClusterShape {
   }
 
   public void removeOne() {
+    var wanted = Math.max(Math.min(ownNodes().size(), staying) - 1, 1);
     unlessLost(
-        Math.max(nodes.get() - 1, 1),
-        () -> resize(TEXTS.say("nodes.removing"), present -> Math.max(present - 1, 1)));
+        wanted, () -> resize(TEXTS.say("nodes.removing"), present -> Math.max(present - 1, 1)));
   }
 
   /// Adds nodes, or removes those added last, while the others run on.
@@ -106,12 +122,7 @@ public final class ClusterShape {
 
   /// Does it at once, or asks first if those who would go hold what nobody else does.
   private void unlessLost(int wanted, Runnable change) {
-    var own =
-        gate.latest().nodes().values().stream()
-            .filter(node -> !node.isForeign())
-            .map(NodeSnapshot::name)
-            .toList();
-    var going = NodeNames.sorted(own).stream().skip(wanted).collect(Collectors.toSet());
+    var going = NodeNames.sorted(ownNodes()).stream().skip(wanted).collect(Collectors.toSet());
     var held = going.isEmpty() ? Optional.<Loss>empty() : Loss.with(going, gate.both());
     if (held.isEmpty()) {
       change.run();
@@ -124,6 +135,13 @@ public final class ClusterShape {
               () -> TEXTS.say("nodes.losing.yes"),
               change);
     }
+  }
+
+  private List<String> ownNodes() {
+    return gate.latest().nodes().values().stream()
+        .filter(node -> !node.isForeign())
+        .map(NodeSnapshot::name)
+        .toList();
   }
 
   private void change(int wanted) {
@@ -171,6 +189,7 @@ public final class ClusterShape {
 
   private void resize(String words, IntUnaryOperator size) {
     var seen = announced;
+    staying = size.applyAsInt(Math.min(ownNodes().size(), staying));
     sizeGate.command(
         words,
         cluster -> {
@@ -191,12 +210,15 @@ public final class ClusterShape {
   private static String resized(Engine cluster, int wanted) throws IOException {
     var names = cluster.nodes();
     if (wanted > names.size()) {
-      int groups = cluster.journal().latest().groups().size();
+      var before = cluster.journal().latest();
       var joined = cluster.addNodes(wanted - names.size());
       var words = TEXTS.say("nodes.joined", joined.size(), joined.getFirst());
       var now = cluster.journal().latest();
-      if (now.groups().size() < groups) {
+      if (now.groups().size() < before.groups().size()) {
         return TEXTS.say("nodes.bridging", words);
+      }
+      if (isSpared(before, now)) {
+        return TEXTS.say("links.spared", words);
       }
       var server = now.environment().discovery();
       return server == null || server.isRunning() ? words : TEXTS.say("nodes.introduced", words);
@@ -212,6 +234,9 @@ public final class ClusterShape {
   /// @param snapshot of the running cluster
   void pulsed(ClusterSnapshot snapshot) {
     announced.countDown();
+    if (!running.isBusy()) {
+      staying = ClusterSettings.MAX_NODES;
+    }
     nodes.set((int) snapshot.nodes().values().stream().filter(node -> !node.isForeign()).count());
   }
 

@@ -1,0 +1,56 @@
+package hearsay.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.cluster.ClusterSettings;
+import hearsay.crdt.CounterRule;
+import hearsay.fault.LinkFaults;
+import hearsay.journal.event.Topology;
+import java.io.IOException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ClusterShapeTest {
+  private PulsedLab lab;
+  private LabViewModel model;
+  private ClusterShape shape;
+
+  @BeforeEach
+  void start() throws IOException {
+    lab = new PulsedLab(new ClusterSettings(4, CounterRule.PN, Topology.RING, 0, 1));
+    model = lab.model();
+    shape = model.choice().shape();
+  }
+
+  @AfterEach
+  void stop() {
+    lab.close();
+  }
+
+  @Test
+  void oneLessAsksBeforeAClickIsLostEvenIfTheLastOneLessIsNotShownYet() {
+    model.links().isolate("n3");
+    lab.until(() -> !model.isBusy());
+    model.operations().operate("n3", 1);
+    lab.until(() -> lab.value("n3") == 1);
+
+    shape.removeOne();
+    shape.removeOne();
+    lab.until(() -> !model.isBusy());
+
+    assertThat(model.gate().confirmation().questionProperty().get()).contains("+1 would be lost");
+    assertThat(model.cluster().nodes()).containsExactly("n1", "n2", "n3");
+  }
+
+  @Test
+  void newLinksAreSaidToBeSparedWhatOthersSuffer() {
+    model.links().applyFaults((_, _) -> new LinkFaults(false, 0, 0, 0.1, 0, 0), "Loss");
+
+    shape.addOne();
+    lab.until(() -> lab.caption().text().equals("n5 joined · new links have no faults"));
+
+    shape.setTopology(Topology.MESH);
+    lab.until(() -> lab.caption().text().equals("Topology: Mesh · new links have no faults"));
+  }
+}
