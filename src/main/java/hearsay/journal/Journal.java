@@ -42,8 +42,9 @@ public final class Journal {
   /// Makes room when told to.
   private final Executor housekeeper;
 
-  /// Guards `store`, `lastNanos` and `isRoomWanted`.
-  private final ReentrantLock appendLock = new ReentrantLock();
+  /// Guards `store`, `lastNanos` and `isRoomWanted`. A monitor, as who waits for one spins before
+  /// it sleeps: falling asleep takes much longer than an append.
+  private final Object appendLock = new Object();
 
   private final EntryStore store;
   private long lastNanos = Long.MIN_VALUE;
@@ -165,11 +166,8 @@ public final class Journal {
   /// The position just after the last entry whose cluster time is not above `atNanos`, within what
   /// is kept. Found by halving.
   public long positionAt(long atNanos) {
-    appendLock.lock();
-    try {
+    synchronized (appendLock) {
       return store.positionAt(atNanos);
-    } finally {
-      appendLock.unlock();
     }
   }
 
@@ -182,8 +180,7 @@ public final class Journal {
     double fill;
     long position;
     boolean isFirstToWantRoom;
-    appendLock.lock();
-    try {
+    synchronized (appendLock) {
       // Threads that asked the clock one after the other may come here the other way round.
       lastNanos = Math.max(lastNanos, now);
       position = store.end();
@@ -191,8 +188,6 @@ public final class Journal {
       fill = store.fill();
       isFirstToWantRoom = fill > 1 && !isRoomWanted;
       isRoomWanted |= isFirstToWantRoom;
-    } finally {
-      appendLock.unlock();
     }
     if (isFirstToWantRoom) {
       housekeeper.execute(this::makeRoom);
@@ -215,11 +210,8 @@ public final class Journal {
       if (fill() > maxFill) { // somebody else may have made room meanwhile
         // Only this thread forgets: it holds the lock for that.
         history.forgetBefore(afterFirstSegment(), this::read);
-        appendLock.lock();
-        try {
+        synchronized (appendLock) {
           store.forgetSegment();
-        } finally {
-          appendLock.unlock();
         }
       }
     } finally {
@@ -228,52 +220,37 @@ public final class Journal {
   }
 
   private double fill() {
-    appendLock.lock();
-    try {
+    synchronized (appendLock) {
       return store.fill();
-    } finally {
-      appendLock.unlock();
     }
   }
 
   /// Whether there is room to make; if not, the next who finds the journal full tells the
   /// housekeeper again.
   private boolean isFull() {
-    appendLock.lock();
-    try {
+    synchronized (appendLock) {
       isRoomWanted = store.fill() > 1;
       return isRoomWanted;
-    } finally {
-      appendLock.unlock();
     }
   }
 
   private long afterFirstSegment() {
-    appendLock.lock();
-    try {
+    synchronized (appendLock) {
       return store.afterFirstSegment();
-    } finally {
-      appendLock.unlock();
     }
   }
 
   /// Position of the next entry to come.
   public long end() {
-    appendLock.lock();
-    try {
+    synchronized (appendLock) {
       return store.end();
-    } finally {
-      appendLock.unlock();
     }
   }
 
   /// Oldest position still kept.
   public long begin() {
-    appendLock.lock();
-    try {
+    synchronized (appendLock) {
       return store.begin();
-    } finally {
-      appendLock.unlock();
     }
   }
 
@@ -281,11 +258,8 @@ public final class Journal {
   /// [#begin] starts at it.
   public List<JournalEntry> read(long position, int max) {
     require(max >= 0, "a reader takes no negative number of entries");
-    appendLock.lock();
-    try {
+    synchronized (appendLock) {
       return store.read(position, max);
-    } finally {
-      appendLock.unlock();
     }
   }
 

@@ -68,8 +68,7 @@ public final class SystemClock implements Clock {
         if (waitNanos <= 0) {
           return tasks.removeFirst();
         }
-        // A wait of 0 would last for ever; what is left below a millisecond is waited out in
-        // nanoseconds.
+        // A wait of 0 would last for ever. Java rounds the nanoseconds up to a millisecond.
         var millis = Math.min(waitNanos / 1_000_000, 60_000);
         tasks.wait(millis, millis == 60_000 ? 0 : (int) (waitNanos % 1_000_000));
       }
