@@ -122,6 +122,30 @@ class HandoverTest {
   }
 
   @Test
+  void aCutThatAQuestionIsAboutStaysUntilItIsAnswered() throws IOException {
+    var question =
+        "- {say: {en: Later.}, ask: {form: number, answer: value(n1), reveal: {until: settled, say:"
+            + " {en: So.}}}}";
+    model.lessons().close();
+    played.open(
+        LESSON.replace("- say: {en: Yours.}", question + "\n  - say: {en: Yours.}"), Phase.READY);
+    model.lessons().next();
+    played.until(Phase.TURN);
+    model.links().toggle(LINK);
+    played.until(Phase.READY);
+
+    isRefused(model.links()::undo);
+    model.lessons().next();
+    played.until(Phase.ASKING);
+    isRefused(model.links()::healAll);
+
+    model.lessons().reveal();
+    played.until(Phase.REVEALED);
+    model.links().healAll();
+    lab.until(() -> !isCut());
+  }
+
+  @Test
   void whoeverCanOnlyHealHealsALinkByAClickThatIsCutOneWay() throws IOException {
     model.lessons().close();
     played.open(LESSON.replace("do: [", "unlock: [heal]\n    do: [cut n1->n2, "), Phase.READY);

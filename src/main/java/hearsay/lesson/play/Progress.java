@@ -1,7 +1,9 @@
 package hearsay.lesson.play;
 
 import hearsay.lesson.Lesson;
+import hearsay.lesson.Page;
 import hearsay.lesson.Page.Control;
+import hearsay.lesson.Page.Task;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -13,6 +15,9 @@ import java.util.Set;
 /// @param visits of all pages that were entered, in their order
 /// @param isOverdue whether the cluster should have done long ago what the page waits for
 public record Progress(int shown, Phase phase, List<Visit> visits, boolean isOverdue) {
+  private static final Set<Control> STAGING =
+      Set.of(Control.CUT, Control.PARTITION, Control.HEAL, Control.CRASH, Control.NODES);
+
   public Progress {
     visits = List.copyOf(visits);
   }
@@ -24,11 +29,16 @@ public record Progress(int shown, Phase phase, List<Visit> visits, boolean isOve
   }
 
   /// Which parts of the window can be used: those that a page up to the furthest one unlocks, and
-  /// all of them once the last page is done.
+  /// all of them once the last page is done. What a turn has set up for a question stays as it is
+  /// until that is answered: who healed a cut before would find a wrong answer come true.
   public Set<Control> unlocked(Lesson lesson) {
     var pages = lesson.pages();
     var unlocked = EnumSet.noneOf(Control.class);
-    pages.subList(0, visits.size()).forEach(page -> unlocked.addAll(page.unlocks()));
+    var isStaged = isQuestionAhead(pages);
+    for (var page : pages.subList(0, visits.size())) {
+      var isHeld = isStaged && page.task() instanceof Task.Turn;
+      page.unlocks().stream().filter(it -> !isHeld || !STAGING.contains(it)).forEach(unlocked::add);
+    }
     if (unlocked.contains(Control.CUT)) {
       unlocked.add(Control.HEAL); // who may cut may mend a wrong cut
     }
@@ -36,6 +46,18 @@ public record Progress(int shown, Phase phase, List<Visit> visits, boolean isOve
     return isOver || unlocked.contains(Control.EVERYTHING)
         ? EnumSet.allOf(Control.class)
         : unlocked;
+  }
+
+  /// Whether the next that is asked of whoever plays is a prediction, or the cluster answers one.
+  private boolean isQuestionAhead(List<Page> pages) {
+    return phase != Phase.FINISHED
+        && pages.stream()
+            .skip(visits.size() - (phase.isDone() ? 0 : 1))
+            .map(Page::task)
+            .filter(task -> !(task instanceof Task.Read))
+            .findFirst()
+            .filter(Task.Question.class::isInstance)
+            .isPresent();
   }
 
   /// Whether there is something to show after this.
