@@ -10,6 +10,7 @@ import hearsay.viz.control.Said;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javafx.application.Platform;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -68,6 +69,11 @@ public final class LessonPane extends BorderPane {
     header.getStyleClass().add("lesson-header");
     middle.setFitToWidth(true);
     middle.getStyleClass().add("lesson-middle");
+    // Later: the scroll pane has its own idea of where to stand when what it shows has grown.
+    middle
+        .contentProperty()
+        .flatMap(Node::layoutBoundsProperty)
+        .subscribe(any -> Platform.runLater(this::showOutcome));
     setTop(new VBox(header, new DraftProblems(lessons)));
     setCenter(middle);
     Runnable showAgain = () -> show(lessons.viewProperty().get());
@@ -110,6 +116,15 @@ public final class LessonPane extends BorderPane {
       first(isStuck ? HELP : List.of()).ifPresent(Node::requestFocus);
     } else if (lookup(".answer-number") instanceof Node number) {
       number.requestFocus(); // else digits would count at nodes
+    }
+  }
+
+  /// Where there is no room for all, what came of a prediction is worth more than the question.
+  private void showOutcome() {
+    if (middle.getContent() instanceof Region page
+        && page.lookup("#lessonHappened") instanceof Node outcome) {
+      var hidden = page.getHeight() - middle.getViewportBounds().getHeight();
+      middle.setVvalue(hidden > 0 ? Math.min(1, outcome.getLayoutY() / hidden) : 0);
     }
   }
 

@@ -118,14 +118,15 @@ record PageView(Lessons lessons, View.Playing playing, Runnable saveVotes) {
       column.getChildren().add(quiet("locked"));
       return;
     }
+    // Of several right answers the one that was given.
+    var truth = outcome.isRight() ? answer.prediction() : outcome.key().right();
+    var happened =
+        compared("happened", values.of(truth), "", outcome.isRight() ? "right" : "wrong");
+    happened.setId("lessonHappened");
     column
         .getChildren()
         .addAll(
-            compared(
-                "happened",
-                values.of(outcome.key().right()),
-                "",
-                outcome.isRight() ? "right" : "wrong"),
+            happened,
             label(TEXTS.say(outcome.isRight() ? "right" : "wrong"), "lesson-turn"),
             label(lessons.say(question.reveal().say()), "lesson-say"));
     addOtherWorld(column);

@@ -8,6 +8,7 @@ import hearsay.lesson.play.Phase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import javafx.geometry.Bounds;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -64,5 +65,28 @@ class OtherWorldOnScreenTest {
     lab.robot().type(KeyCode.ESCAPE);
 
     lab.until(() -> lab.isShown("#worldShow") && !lab.isShown("#twin"));
+  }
+
+  @Test
+  void whatHappenedIsInSightThoughThePageIsLongerThanItsPane() throws IOException {
+    var words = "Unquestionably interminable ".repeat(19);
+    var file =
+        Files.writeString(
+            directory.resolve("long.yaml"),
+            LESSON.replace("n1 is clicked. What does n2 say?", words));
+    lab.run(() -> lab.viewModel().appearance().projectorProperty().set(true));
+    lab.run(() -> lab.viewModel().lessons().open(file));
+    until(Phase.ASKING);
+    lab.run(() -> lab.viewModel().lessons().answer().press(1));
+
+    lab.click("#lessonCommit");
+    until(Phase.REVEALED);
+
+    lab.until(() -> inScene(".lesson-middle").contains(inScene("#lessonHappened")));
+  }
+
+  private Bounds inScene(String query) {
+    var node = lab.stage().getScene().lookup(query);
+    return node.localToScene(node.getLayoutBounds());
   }
 }
