@@ -58,4 +58,11 @@ public record JournalTimes(Journal journal, long originMillis) {
     var ahead = clusterNanos - last.getFirst().atNanos();
     return last.getFirst().wallMillis() + (long) (ahead / journal.latest().clockRate() / 1e6);
   }
+
+  /// When the moment at a position was, as "0:42"; of one that is not kept, of the nearest.
+  String textAt(long position) {
+    var last = Math.max(journal.begin(), journal.end() - 1);
+    var entries = journal.read(Math.clamp(position - 1, journal.begin(), last), 1);
+    return entries.isEmpty() ? "0:00" : text(entries.getFirst().wallMillis());
+  }
 }

@@ -70,6 +70,9 @@ public final class Lessons {
   private @Nullable LessonPlayer player;
   private boolean isPutAway;
 
+  /// Whether the running cluster was started for a lesson.
+  private boolean isStage;
+
   /// Of the last pulse, and of the last one at which the page had no answer to show.
   private long pulseNanos = System.nanoTime();
 
@@ -227,6 +230,7 @@ public final class Lessons {
   /// Plays a lesson on the running cluster, which is the one that it needs.
   public void play(Lesson wanted) {
     lesson = wanted;
+    isStage = true;
     player = new LessonPlayer(wanted, stage, pulseNanos);
     show(player);
   }
@@ -235,9 +239,13 @@ public final class Lessons {
   /// asked for it.
   void clusterChanged() {
     var wasAsked = stage.clusterChanged();
+    var wasStage = isStage;
+    isStage = wasAsked;
     if (view.get() instanceof View.Starting(var wanted) && stage.isSetFor(wanted)) {
-      // Nobody asked for another cluster, but for a lesson.
-      captions.clear();
+      // Nobody asked for another cluster, but for a lesson: only work of one's own is worth a word.
+      if (wasStage || running.ended().filter(run -> !run.isBlank()).isEmpty()) {
+        captions.clear();
+      }
       play(wanted);
     } else if (player != null && !wasAsked) {
       leave(new View.Closed());

@@ -129,6 +129,9 @@ public final class OtherWorld {
   /// Shows the running cluster; for an earlier page as it was when that was left.
   void follow(Progress progress) {
     leave();
+    if (timeline.isRecording()) {
+      sessions.close();
+    }
     if (progress.isPast()) {
       timeline.seek(progress.visits().get(progress.shown()).leftAt());
     } else if (!timeline.isLive()) {

@@ -155,11 +155,7 @@ public final class Timeline {
 
   /// When the moment at a position was, as "0:42"; of one that is not kept, of the nearest.
   public String timeTextAt(long at) {
-    var source = journal();
-    var entries =
-        source.read(
-            Math.clamp(at - 1, source.begin(), Math.max(source.begin(), source.end() - 1)), 1);
-    return entries.isEmpty() ? "0:00" : timeText(entries.getFirst().wallMillis());
+    return times().textAt(at);
   }
 
   /// The moment shown, as of the last pulse.
@@ -386,7 +382,9 @@ public final class Timeline {
 
   private ShownMoment jumped(ClusterSnapshot snapshot, boolean isNow, long cluster, long wall) {
     var to = snapshot.position();
-    var from = Math.max(journal().begin(), to - MAX_AFTERGLOW);
+    // The end of a recording stands for good: what fades has faded.
+    var isEnd = recording != null && to == recording.end();
+    var from = isEnd ? to : Math.max(journal().begin(), to - MAX_AFTERGLOW);
     var since = wall / 1_000_000 - AFTERGLOW_MILLIS;
     var glow =
         journal().read(from, (int) Math.max(0, to - from)).stream()

@@ -3,6 +3,7 @@ package hearsay.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.CounterRule;
+import hearsay.journal.event.JournalEntry;
 import hearsay.lab.Lessons.View;
 import hearsay.lesson.expression.Value;
 import hearsay.lesson.file.Problem;
@@ -187,6 +188,31 @@ class LessonsTest {
   }
 
   @Test
+  void workThatALessonEndsCanBeBroughtBackButNotWhatALessonDid() throws IOException {
+    lab.model().operations().operate("n1", 7);
+    lab.until(() -> lab.value("n1") == 7);
+
+    playToItsQuestion();
+    assertThat(lab.caption().action()).isInstanceOf(Caption.BringBack.class);
+
+    lessons.again();
+    played.until(Phase.TURN);
+    assertThat(lab.caption().isShown()).isFalse();
+  }
+
+  @Test
+  void anAnswerIsGivenInSightAlthoughARecordingWasShown() throws IOException {
+    playToItsQuestion();
+    lab.model().sessions().bringBack();
+    lab.until(lab.model().timeline()::isRecording);
+
+    lessons.answer().press(2);
+    lessons.commit();
+
+    assertThat(lab.model().timeline().isLive()).isTrue();
+  }
+
+  @Test
   void whoStartsOverLeavesTheLesson() throws IOException {
     play();
 
@@ -260,6 +286,11 @@ class LessonsTest {
     assertThat(there.snapshotProperty().get().operations().value()).isEqualTo(BigInteger.ONE);
     assertThat(lab.now().rule()).isEqualTo(CounterRule.PART0);
     assertThat(lab.model().twin().differingProperty().get()).contains("n1");
+    var glow = new ArrayList<JournalEntry>();
+    there.pulses().add(showing -> glow.addAll(showing.fresh()));
+    there.timeline().backToLive();
+    lab.pulse();
+    assertThat(glow).as("at its end all has faded").isEmpty();
 
     lessons.otherWorld().leave();
     assertThat(lab.model().twin().shownProperty().get()).isNull();
