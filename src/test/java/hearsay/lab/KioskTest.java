@@ -15,7 +15,10 @@ class KioskTest {
   @Test
   void aloneItPlaysOnTheRunningClusterUntilATouchGivesAFreshOneToAVisitor() throws IOException {
     try (var lab = new PulsedLab()) {
+      var level = lab.model().appearance().levelProperty();
+      level.set(LabViewModel.Level.EXPLORE);
       var kiosk = new Kiosk(lab.model());
+      assertThat(level.get()).as("where a touch cuts").isEqualTo(LabViewModel.Level.LECTURE);
       var said = new LinkedHashSet<String>();
       lab.until(
           () -> {
