@@ -3,9 +3,11 @@ package hearsay.lab;
 import hearsay.crdt.CounterRule;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.MistakeWords;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.node.Mistake;
+import hearsay.node.Reception;
 import hearsay.simulation.Counterexample;
 import hearsay.simulation.Simulation;
 import hearsay.simulation.Violation;
@@ -22,13 +24,18 @@ import java.util.function.Supplier;
 public final class Demonstration {
   private static final Texts TEXTS = Texts.of(Demonstration.class);
 
+  /// So many changes of state still leave the first one in the diagram.
+  private static final int MAX_FOLLOWING = 12;
+
+  private final Timeline timeline;
   private final Sessions sessions;
   private final Captions captions;
 
   /// Of which the recording speaks that is being made, or shown.
   private Supplier<String> shown = () -> "";
 
-  Demonstration(Sessions sessions, Captions captions) {
+  Demonstration(Timeline timeline, Sessions sessions, Captions captions) {
+    this.timeline = timeline;
     this.sessions = sessions;
     this.captions = captions;
     sessions.recordingProperty().subscribe(any -> offer());
@@ -38,7 +45,8 @@ public final class Demonstration {
   /// Stands there for as long as somebody looks at the recording, and nothing else is said.
   private void offer() {
     var simulated = TEXTS.say("simulation");
-    var isShown = sessions.recordingProperty().get().equals(title(shown));
+    var title = sessions.recordingProperty().get();
+    var isShown = !title.isEmpty() && title.equals(shown.get());
     if (!isShown) {
       captions.withdraw(simulated);
     } else if (!captions.currentProperty().get().isShown()) {
@@ -69,12 +77,24 @@ public final class Demonstration {
           broken.set(violation.map(Violation::position).orElse(Long.MAX_VALUE));
           return Journal.recorded(ClusterSnapshot.EMPTY, Simulation.demonstrate(found.schedule()));
         },
-        journal -> sessions.showEnd(() -> title(name), journal, flag(broken.get(), journal)),
+        journal -> {
+          sessions.showEnd(name, journal, flag(broken.get(), journal));
+          if (isSnowball(broken.get(), journal)) {
+            timeline.seek(broken.get());
+          }
+        },
         TEXTS.say("simulation.failed"));
   }
 
-  private static String title(Supplier<String> name) {
-    return TEXTS.say("simulation.title", name.get());
+  /// Whether so much follows from what went wrong that the end shows nothing of it.
+  private static boolean isSnowball(long position, Journal journal) {
+    return journal.read(position, Integer.MAX_VALUE).stream()
+            .filter(
+                entry ->
+                    entry.event() instanceof JournalEvent.FrameDelivered frame
+                        && frame.reception() == Reception.TAUGHT)
+            .count()
+        > MAX_FOLLOWING;
   }
 
   /// Where it first goes wrong, unless that shows only in the end.

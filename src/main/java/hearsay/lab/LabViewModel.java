@@ -95,7 +95,7 @@ public final class LabViewModel implements AutoCloseable {
     amnesia = new Amnesia(gate, captions);
     var shown = new ShownSession(timeline, appearance, positions, insight.lines());
     sessions = new Sessions(timeline, choice, twin, shown, captions, notices);
-    demonstration = new Demonstration(sessions, captions);
+    demonstration = new Demonstration(timeline, sessions, captions);
     restartReports = new RestartReports(captions, notices);
     foreignReports = new ForeignReports(captions);
     snapshot = new ReadOnlyObjectWrapper<>(running.latest());

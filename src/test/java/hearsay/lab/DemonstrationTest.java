@@ -59,4 +59,16 @@ class DemonstrationTest {
       assertThat(lab.model().sessions().recordingProperty().get()).endsWith("the same end");
     }
   }
+
+  @Test
+  void whatGrowsWithoutEndIsShownWhereItBegan() throws IOException {
+    try (var lab = new PulsedLab()) {
+      lab.model().demonstration().show(Mistake.ADDITION);
+      lab.until(() -> lab.caption().action() instanceof Caption.DoAgain);
+      lab.pulse();
+
+      assertThat(lab.now().running().stream().map(node -> node.state().value().intValueExact()))
+          .containsExactlyInAnyOrder(1, 1, 2);
+    }
+  }
 }
