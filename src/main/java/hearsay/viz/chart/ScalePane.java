@@ -14,7 +14,9 @@ import hearsay.viz.draw.Surface;
 import hearsay.viz.draw.SvgSurface;
 import hearsay.viz.draw.TextSize;
 import java.util.List;
+import java.util.stream.Stream;
 import javafx.beans.InvalidationListener;
+import javafx.beans.binding.Bindings;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.ChoiceBox;
@@ -22,6 +24,7 @@ import javafx.scene.image.Image;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 
@@ -30,6 +33,14 @@ import javafx.util.StringConverter;
 public final class ScalePane extends VBox {
   private static final Texts TEXTS = Texts.of(ScalePane.class);
 
+  /// The pane is at least so many letters wide and high, or its words would leave the plot no room.
+  private static final double WIDTH_EMS = 56;
+
+  private static final double HEIGHT_EMS = 38;
+
+  /// Pixels; smaller letters are not read.
+  private static final double LEAST_EM = 12;
+
   private final ScaleLab lab;
   private final Appearance appearance;
   private final PixelLayer pixels = new PixelLayer();
@@ -37,7 +48,7 @@ public final class ScalePane extends VBox {
   private final ChoiceBox<Integer> end = new ChoiceBox<>();
 
   /// @param export what stands at the right of the buttons
-  public ScalePane(ScaleLab lab, Appearance appearance, Node export) {
+  public ScalePane(ScaleLab lab, Appearance appearance, Region export) {
     this.lab = lab;
     this.appearance = appearance;
     setId("scalePane");
@@ -57,6 +68,14 @@ public final class ScalePane extends VBox {
     VBox.setVgrow(chart, Priority.ALWAYS);
     chart.setMinSize(0, 0);
     chart.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
+    var size = appearance.textSize();
+    styleProperty()
+        .bind(
+            Bindings.createStringBinding(
+                () -> "-fx-font-size: " + fitting(size.get()) + "px;",
+                size,
+                widthProperty(),
+                heightProperty()));
     InvalidationListener changed = any -> draw();
     lab.points().addListener(changed);
     for (var sign :
@@ -69,6 +88,12 @@ public final class ScalePane extends VBox {
       sign.addListener(changed);
     }
     Said.again(chart, this::draw);
+  }
+
+  /// A size of letters in pixels, or a smaller one for which there is room.
+  private double fitting(double wanted) {
+    var room = Math.floor(Math.min(getWidth() / WIDTH_EMS, getHeight() / HEIGHT_EMS));
+    return Math.min(wanted, Math.max(LEAST_EM, room));
   }
 
   private void nameEnds() {
@@ -86,7 +111,7 @@ public final class ScalePane extends VBox {
         });
   }
 
-  private Node actions(Node export) {
+  private Node actions(Region export) {
     end.setId("scaleEnd");
     var isRunning = lab.progressProperty().greaterThanOrEqualTo(0);
     end.disableProperty().bind(isRunning);
@@ -106,9 +131,9 @@ public final class ScalePane extends VBox {
                 : end.getItems().contains(ScaleSweep.MAX_NODES) ? "" : TEXTS.say("scale.memory"),
         lab.progressProperty());
     HBox.setHgrow(progress, Priority.ALWAYS);
-    var actions =
-        new HBox(
-            label(() -> TEXTS.say("scale.up_to"), "name"), end, start, cancel, progress, export);
+    var upTo = label(() -> TEXTS.say("scale.up_to"), "name");
+    Stream.of(upTo, start, cancel, export).forEach(it -> it.setMinWidth(USE_PREF_SIZE));
+    var actions = new HBox(upTo, end, start, cancel, progress, export);
     actions.getStyleClass().add("field");
     return actions;
   }
@@ -136,7 +161,7 @@ public final class ScalePane extends VBox {
   }
 
   private ChartSurface sheet(Surface surface) {
-    double em = TextSize.of(appearance).smallest();
+    double em = fitting(TextSize.of(appearance).smallest());
     return new ChartSurface(surface, chart.getWidth(), chart.getHeight(), em);
   }
 

@@ -2,6 +2,7 @@ package hearsay.viz.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.lab.LabSettings;
 import java.util.Optional;
 import javafx.event.Event;
 import javafx.scene.Scene;
@@ -37,6 +38,19 @@ class ScaleWindowTest {
     var second = open(window);
     assertThat(lab.onFx(() -> words(second))).isEqualTo(lab.onFx(() -> words(first)));
     lab.run(second.getWindow()::hide);
+  }
+
+  @Test
+  void aProjectorsLettersShrinkToLeaveThePlotItsRoom() {
+    var model = lab.viewModel();
+    lab.run(() -> model.appearance().projectorProperty().set(true));
+    var scene = open(lab.onFx(() -> new ScaleWindow(model, new FileMenu(model), lab.stage())));
+
+    lab.run(() -> scene.getWindow().setHeight(LabSettings.MIN_HEIGHT));
+
+    var start = (Button) scene.lookup("#scaleStart");
+    lab.until(() -> start.getFont().getSize() < 16 && start.getWidth() >= start.prefWidth(-1));
+    lab.run(scene.getWindow()::hide);
   }
 
   private Scene open(ScaleWindow window) {
