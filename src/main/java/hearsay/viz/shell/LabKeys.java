@@ -318,12 +318,13 @@ final class LabKeys {
     return true;
   }
 
-  /// Panes and their dividers have a use of their own for arrows.
+  /// Panes, their dividers and a question have a use of their own for arrows.
   private static boolean isInPane(@Nullable Node node) {
     return node != null
         && (node.getStyleClass().contains("right-pane")
             || node.getStyleClass().contains("lesson-pane")
             || node.getStyleClass().contains("timeline")
+            || "question".equals(node.getId())
             || node.getStyleClass().contains("pane-divider")
             || isInPane(node.getParent()));
   }

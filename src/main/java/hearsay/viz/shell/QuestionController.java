@@ -13,6 +13,8 @@ import javafx.fxml.FXML;
 import javafx.scene.TraversalDirection;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 
 /// Binds what is asked before nodes are replaced, and what is said meanwhile. It has its place in
@@ -64,6 +66,7 @@ public final class QuestionController {
     questionText.textProperty().bind(confirmation.questionProperty());
     Presence.bind(question, confirmation.questionProperty().isNotEmpty());
     question.visibleProperty().subscribe(isAsked -> Platform.runLater(this::awaitAnswer));
+    question.addEventFilter(KeyEvent.KEY_PRESSED, this::walk);
     Presence.bind(root, progress.visibleProperty().or(question.visibleProperty()));
   }
 
@@ -71,6 +74,17 @@ public final class QuestionController {
   private void awaitAnswer() {
     if (question.isVisible()) {
       (save.isVisible() ? save : restart).requestFocusTraversal(TraversalDirection.NEXT);
+    }
+  }
+
+  /// Arrows stay among the answers: beyond them Enter would count at a node.
+  private void walk(KeyEvent key) {
+    if (key.getCode().isArrowKey()) {
+      var isBack = key.getCode() == KeyCode.LEFT || key.getCode() == KeyCode.UP;
+      if (key.getTarget() instanceof Button from && !from.equals(isBack ? restart : keep)) {
+        from.requestFocusTraversal(isBack ? TraversalDirection.PREVIOUS : TraversalDirection.NEXT);
+      }
+      key.consume();
     }
   }
 

@@ -30,14 +30,17 @@ final class TwinFrame extends HBox {
   private final LabViewModel first;
 
   private final Label here = new Label();
+  private final Region verdictHere;
   private @Nullable Region there;
+  private @Nullable Region verdictThere;
 
   /// @param view all that shows the first cluster
-  TwinFrame(Region view, LabViewModel viewModel, FileMenu files) {
+  TwinFrame(BorderPane view, LabViewModel viewModel, FileMenu files) {
     this.twin = viewModel.twin();
     this.menus = ClusterMenus.of(viewModel);
     this.files = files;
     first = viewModel;
+    verdictHere = (Region) view.getBottom();
     here.setId("twinHere");
     here.getStyleClass().add("twin-name");
     Presence.bind(here, twin.shownProperty().isNotNull().and(twin.seenProperty()));
@@ -63,6 +66,26 @@ final class TwinFrame extends HBox {
                 sign.widthProperty()));
   }
 
+  /// Both graphs get the same room to the pixel, whatever is said below either: else one would be
+  /// drawn smaller, or with other cards.
+  @Override
+  protected void layoutChildren() {
+    var right = there;
+    var verdict = verdictThere;
+    if (right == null || verdict == null || !twin.seenProperty().get()) {
+      verdictHere.setMinHeight(USE_COMPUTED_SIZE);
+      super.layoutChildren();
+      return;
+    }
+    var line = right.snappedLeftInset();
+    var half = Math.floor((getWidth() - line) / 2);
+    var below = Math.max(verdictHere.prefHeight(half), verdict.prefHeight(half));
+    verdictHere.setMinHeight(below);
+    verdict.setMinHeight(below);
+    getChildren().getFirst().resizeRelocate(0, 0, half, getHeight());
+    right.resizeRelocate(half, 0, half + line, getHeight());
+  }
+
   private void add(Region side) {
     side.setMinWidth(0);
     side.setPrefWidth(1);
@@ -73,6 +96,7 @@ final class TwinFrame extends HBox {
   private void show(@Nullable LabViewModel model) {
     getChildren().remove(there);
     there = null;
+    verdictThere = null;
     if (model != null) {
       Said.by(
           here.textProperty(),
@@ -99,18 +123,20 @@ final class TwinFrame extends HBox {
                 side.pseudoClassStateChanged(LabController.PAST, !isLive && !time.isRecording()));
     side.setMinSize(0, 0);
     side.setTop(new EngineLine(model.engine(), menus));
-    side.setBottom(
-        LabWindow.load(
-            "verdict.fxml",
-            Map.of(
-                VerdictController.class,
-                () -> new VerdictController(model),
-                NoticesController.class,
-                () -> new NoticesController(model.notices()),
-                QuestionController.class,
-                () -> new QuestionController(model.sessions(), model.gate(), files),
-                WhyController.class,
-                () -> new WhyController(model))));
+    verdictThere =
+        (Region)
+            LabWindow.load(
+                "verdict.fxml",
+                Map.of(
+                    VerdictController.class,
+                    () -> new VerdictController(model),
+                    NoticesController.class,
+                    () -> new NoticesController(model.notices()),
+                    QuestionController.class,
+                    () -> new QuestionController(model.sessions(), model.gate(), files),
+                    WhyController.class,
+                    () -> new WhyController(model)));
+    side.setBottom(verdictThere);
     var end = FormParts.button(() -> TEXTS.say("beside.end"), "endComparison", twin::end);
     end.getStyleClass().addAll("flat", "link");
     end.setMinWidth(USE_PREF_SIZE);

@@ -20,6 +20,7 @@ import hearsay.lab.Selection;
 import hearsay.lab.SideBySide;
 import hearsay.node.Mistake;
 import hearsay.protocol.MessageKind;
+import hearsay.viz.graph.GraphView;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,6 +81,32 @@ class TwinOnScreenTest {
     lab.until(() -> lab.viewModel().twin().differingProperty().get().size() == 5);
     assertThat(lab.onFx(() -> lab.stage().getScene().getRoot().lookupAll(".card:differs")))
         .hasSize(10);
+  }
+
+  @Test
+  void bothGraphsHaveTheSameRoomThoughOneVerdictTakesMore() {
+    lab.run(() -> lab.stage().setWidth(1_281));
+    lab.run(() -> twin().judgement().whyAskedProperty().set(true));
+
+    lab.until(
+        () ->
+            lab.isShown("#twin #whyPanel")
+                && lab.stage().getScene().getRoot().lookupAll("*").stream()
+                        .filter(GraphView.class::isInstance)
+                        .map(Node::getLayoutBounds)
+                        .distinct()
+                        .count()
+                    == 1);
+  }
+
+  @Test
+  void arrowsStayAmongTheAnswersToAQuestion() {
+    lab.run(() -> lab.viewModel().choice().askForLog(true));
+    lab.until(() -> "keep".equals(lab.stage().getScene().getFocusOwner().getId()));
+
+    lab.robot().type(KeyCode.RIGHT, KeyCode.LEFT, KeyCode.LEFT, KeyCode.ENTER);
+
+    lab.until(() -> lab.viewModel().choice().loggedProperty().get());
   }
 
   @Test
