@@ -6,6 +6,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.MistakeWords;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Verdict;
 import hearsay.node.Mistake;
 import hearsay.node.Reception;
 import hearsay.simulation.Counterexample;
@@ -78,9 +79,12 @@ public final class Demonstration {
           return Journal.recorded(ClusterSnapshot.EMPTY, Simulation.demonstrate(found.schedule()));
         },
         journal -> {
-          sessions.showEnd(name, journal, flag(broken.get(), journal));
-          if (isSnowball(broken.get(), journal)) {
-            timeline.seek(broken.get());
+          var isSeenLate = broken.get() >= journal.end();
+          var flag = isSeenLate ? lastVerdict(journal) : broken.get();
+          var marks = List.of(new Bookmark(flag, TEXTS.say("simulation.broken")));
+          sessions.showEnd(name, journal, marks);
+          if (isSeenLate || isSnowball(flag, journal)) {
+            timeline.seek(flag);
           }
         },
         TEXTS.say("simulation.failed"));
@@ -97,10 +101,15 @@ public final class Demonstration {
         > MAX_FOLLOWING;
   }
 
-  /// Where it first goes wrong, unless that shows only in the end.
-  private static List<Bookmark> flag(long position, Journal journal) {
-    return position < journal.end()
-        ? List.of(new Bookmark(position, TEXTS.say("simulation.broken")))
-        : List.of();
+  /// From where on the verdict is what it is in the end. That nodes never agree is found only by
+  /// waiting, and what happens meanwhile would fill the diagram.
+  private static long lastVerdict(Journal journal) {
+    var last = Verdict.of(journal.latest()).words();
+    var from = journal.end();
+    while (from > journal.begin()
+        && Verdict.of(journal.snapshotAt(from - 1)).words().equals(last)) {
+      from--;
+    }
+    return from;
   }
 }

@@ -71,4 +71,17 @@ class DemonstrationTest {
           .containsExactlyInAnyOrder(1, 1, 2);
     }
   }
+
+  @Test
+  void whoNeverAgreesIsShownFromWhenItIsSoNotAfterALongWait() throws IOException {
+    try (var lab = new PulsedLab()) {
+      lab.model().demonstration().show(Mistake.SILENCE);
+      lab.until(() -> lab.caption().action() instanceof Caption.DoAgain);
+      lab.pulse();
+
+      var before = lab.model().timeline().journal().snapshotAt(lab.now().position() - 1);
+      assertThat(Verdict.of(lab.now()).words()).startsWith("Differ for good");
+      assertThat(Verdict.of(before).words()).doesNotStartWith("Differ for good");
+    }
+  }
 }
