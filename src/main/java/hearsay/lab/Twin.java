@@ -6,6 +6,7 @@ import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterSettings;
 import hearsay.cluster.DiscoveryChoice;
 import hearsay.cluster.Engine;
+import hearsay.cluster.Partitions;
 import hearsay.cluster.Starter;
 import hearsay.journal.Journal;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -290,6 +291,18 @@ public final class Twin implements AutoCloseable {
     var wasSelected = !(selection.get() instanceof Selection.None);
     selection.set(Selection.NONE);
     return model.insight().lightsOff() || wasSelected;
+  }
+
+  /// Marks the links that a partition would cut there, which may be others than here.
+  ///
+  /// @param cut null while none is looked at
+  public void preview(Partitions.@Nullable Cut cut) {
+    var model = shown.get();
+    if (model != null && cut != null && isRunning()) {
+      model.links().showPreview(cut.among(model.snapshotProperty().get().links().keySet()));
+    } else if (model != null) {
+      model.links().clearPreview();
+    }
   }
 
   /// Ends the second cluster; the first runs on.

@@ -50,6 +50,18 @@ class TwinTest {
   }
 
   @Test
+  void aPartitionIsPreviewedOnTheLinksThatTheOtherHas() {
+    lab.pulse();
+
+    ring.twin().preview(ring.partitions().halves().cut());
+    assertThat(star.links().previewProperty().get())
+        .isEqualTo(bothWays(OF_STAR, new Link("n1", "n4")));
+
+    ring.twin().preview(null);
+    assertThat(star.links().previewProperty().get()).isEmpty();
+  }
+
+  @Test
   void onlyTheFirstIsRewiredAndThatAPartitionEndsByItIsSaid() {
     ring.links().isolate("n3");
 

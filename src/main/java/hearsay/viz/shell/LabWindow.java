@@ -142,6 +142,7 @@ public final class LabWindow {
                 () ->
                     new PartitionController(
                         viewModel.links(),
+                        viewModel.twin(),
                         viewModel.partitions(),
                         viewModel.engine().offers(Ability.FAULTS),
                         panels),

@@ -4,6 +4,7 @@ import hearsay.cluster.Partitions.Cut;
 import hearsay.lab.LinkCommands;
 import hearsay.lab.PartitionOffer;
 import hearsay.lab.PartitionOffers;
+import hearsay.lab.Twin;
 import hearsay.text.Texts;
 import hearsay.viz.control.Presence;
 import hearsay.viz.control.Said;
@@ -28,6 +29,7 @@ public final class PartitionController {
   private static final double ROW_EM = 16;
 
   private final LinkCommands links;
+  private final Twin twin;
   private final PartitionOffers partitions;
   private final ObservableValue<Boolean> isOneWay;
   private final Panels panels;
@@ -43,11 +45,13 @@ public final class PartitionController {
   /// @param isOneWay whether links can be cut one way
   PartitionController(
       LinkCommands links,
+      Twin twin,
       PartitionOffers partitions,
       ObservableValue<Boolean> isOneWay,
       Panels panels) {
     this.isOneWay = isOneWay;
     this.links = links;
+    this.twin = twin;
     this.partitions = partitions;
     this.panels = panels;
   }
@@ -75,7 +79,7 @@ public final class PartitionController {
   }
 
   private void opened(boolean isOpen) {
-    links.clearPreview();
+    clearPreview();
     if (isOpen) {
       offer(halves, partitions.halves());
       offer(oneWay, partitions.oneWay());
@@ -122,7 +126,7 @@ public final class PartitionController {
           button.requestFocus();
           preview(button);
         });
-    button.setOnMouseExited(event -> links.clearPreview());
+    button.setOnMouseExited(event -> clearPreview());
     button.setOnAction(event -> choose(button));
     button
         .focusedProperty()
@@ -137,7 +141,13 @@ public final class PartitionController {
   private void preview(Button button) {
     if (button.getUserData() instanceof Cut cut) {
       links.showPreview(cut);
+      twin.preview(cut);
     }
+  }
+
+  private void clearPreview() {
+    links.clearPreview();
+    twin.preview(null);
   }
 
   private void choose(Button button) {
