@@ -26,6 +26,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import javafx.scene.text.Text;
 
 /// Binds the row of captions and the verdict below the graph.
 public final class VerdictController {
@@ -162,10 +163,17 @@ public final class VerdictController {
     Presence.bind(
         storyMore,
         Bindings.createBooleanBinding(
-            () -> storyWords.prefWidth(-1) + storyMore.prefWidth(-1) < 0.96 * root.getWidth(),
+            () -> width(text.get()) < 0.98 * messages.getWidth(),
             text,
-            root.widthProperty(),
+            messages.widthProperty(),
             storyWords.fontProperty()));
+  }
+
+  /// In one line. The labels can't say: they hear of another font only after this does.
+  private double width(StoryText told) {
+    var line = new Text(told.words() + told.more());
+    line.setFont(storyWords.getFont());
+    return line.getLayoutBounds().getWidth();
   }
 
   /// One that would take two lines of large text is set smaller: the row has no room for those.
