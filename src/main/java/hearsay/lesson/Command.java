@@ -194,6 +194,14 @@ public sealed interface Command {
     }
   }
 
+  /// `wait`: until nobody will learn anything more.
+  record Wait() implements Command {
+    @Override
+    public String toString() {
+      return "wait";
+    }
+  }
+
   /// `remember before`: keeps the moment for `value(n1) at before`.
   record Remember(String moment) implements Command {
     @Override

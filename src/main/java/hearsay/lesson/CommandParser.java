@@ -41,6 +41,7 @@ final class CommandParser {
           "start",
           "pause",
           "play",
+          "wait",
           "remember");
 
   private static final List<String> RULES =
@@ -86,6 +87,7 @@ final class CommandParser {
       case "start" -> startOver();
       case "pause" -> new Command.Pause();
       case "play" -> new Command.Play();
+      case "wait" -> new Command.Wait();
       default -> new Command.Remember(line.word("a name for the moment").text());
     };
   }

@@ -146,7 +146,7 @@ class CommandTest {
   }
 
   private static Command any(Random random) {
-    return switch (random.nextInt(18)) {
+    return switch (random.nextInt(19)) {
       case 0 -> new Command.Operate(node(random), amount(random));
       case 1 -> {
         var amounts = new HashMap<String, Integer>();
@@ -168,6 +168,7 @@ class CommandTest {
       case 14 -> new Command.Isolate(node(random));
       case 15 -> new Command.StartOver(random.nextBoolean() ? CounterRule.PART0 : null);
       case 16 -> new Command.Visit();
+      case 17 -> new Command.Wait();
       default -> new Command.Remember("m" + random.nextInt(100));
     };
   }

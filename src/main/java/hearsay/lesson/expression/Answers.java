@@ -61,6 +61,11 @@ final class Answers {
     return new Value.Count(cluster.operations().value());
   }
 
+  static Value clicks(ClusterSnapshot cluster, List<String> node) {
+    var byNode = PnOperations.byNode(cluster.operations().acknowledged());
+    return count(size(byNode.getOrDefault(node.getFirst(), Tally.ZERO)));
+  }
+
   static Value lost(ClusterSnapshot cluster) {
     return count(lostByNode(cluster).values().stream().mapToLong(Answers::size).sum());
   }

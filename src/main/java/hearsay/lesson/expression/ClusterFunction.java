@@ -20,6 +20,7 @@ enum ClusterFunction {
   ACTORS_OF("actors(n1)", COUNT, Answers::actorsOf),
   ACTORS("actors", COUNT, (all, _) -> Answers.actors(all)),
   TOTAL("total", COUNT, (all, _) -> Answers.total(all)),
+  CLICKS("clicks(n1)", COUNT, Answers::clicks),
   LOST_OF("lost(n1)", COUNT, Answers::lostOf),
   LOST("lost", COUNT, (all, _) -> Answers.lost(all)),
   NODES_RUNNING("nodes", COUNT, (all, _) -> count(all.running().size())),

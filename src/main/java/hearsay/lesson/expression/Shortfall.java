@@ -69,9 +69,7 @@ record Shortfall(String language, boolean isTold) {
 
   private String ofComparison(Term.Comparison comparison, Evaluation asked) {
     var sentence =
-        found(comparison.left(), asked)
-            + " "
-            + wanted(comparison.relation(), asked.of(comparison.right()));
+        found(comparison.left(), asked) + " " + wanted(comparison, asked.of(comparison.right()));
     return withLack(sentence, asked.cluster(), shown(comparison, asked));
   }
 
@@ -88,15 +86,28 @@ record Shortfall(String language, boolean isTold) {
   }
 
   /// Numbers are whole: more than 0 is at least 1.
-  private String wanted(Relation relation, Value value) {
-    return switch (relation) {
-      case EQUAL -> say("equal", value.words());
-      case DIFFERENT -> say("different", value.words());
-      case LESS -> say("at_most", number(value).subtract(BigInteger.ONE));
-      case AT_MOST -> say("at_most", number(value));
-      case MORE -> say("at_least", number(value).add(BigInteger.ONE));
-      case AT_LEAST -> say("at_least", number(value));
+  private String wanted(Term.Comparison comparison, Value value) {
+    var of = comparison.left();
+    return switch (comparison.relation()) {
+      case EQUAL -> say("equal", named(of, number(value), value.words()));
+      case DIFFERENT -> say("different", named(of, number(value), value.words()));
+      case LESS -> say("at_most", named(of, number(value).subtract(BigInteger.ONE)));
+      case AT_MOST -> say("at_most", named(of, number(value)));
+      case MORE -> say("at_least", named(of, number(value).add(BigInteger.ONE)));
+      case AT_LEAST -> say("at_least", named(of, number(value)));
     };
+  }
+
+  private Object named(Term of, BigInteger number) {
+    return named(of, number, number);
+  }
+
+  /// With what it counts, where a bare number would be taken for what a node is to show.
+  private Object named(Term of, BigInteger number, Object bare) {
+    return of instanceof Term.Call(var function, _)
+            && texts().containsKey(key(function) + ".wanted")
+        ? say(key(function) + ".wanted", number)
+        : bare;
   }
 
   private static BigInteger number(Value value) {

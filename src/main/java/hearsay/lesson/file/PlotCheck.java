@@ -106,7 +106,8 @@ final class PlotCheck {
           Command.StartOver _,
           Command.Visit _,
           Command.Pause _,
-          Command.Play _ -> {}
+          Command.Play _,
+          Command.Wait _ -> {}
     }
   }
 
@@ -173,7 +174,8 @@ final class PlotCheck {
       case Command.Join _, Command.Leave _ -> Optional.of(Control.NODES);
       case Command.Lose _, Command.Amnesia _, Command.Rewire _, Command.StartOver _ ->
           Optional.of(Control.EVERYTHING);
-      case Command.Visit _, Command.Pause _, Command.Play _, Command.Remember _ -> Optional.empty();
+      case Command.Visit _, Command.Pause _, Command.Play _, Command.Wait _, Command.Remember _ ->
+          Optional.empty();
     };
   }
 }

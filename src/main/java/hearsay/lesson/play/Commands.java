@@ -50,7 +50,8 @@ public final class Commands {
       case Command.Rewire(var topology) -> cluster.own().setTopology(topology);
       case Command.Pause _ -> cluster.own().time().pause();
       case Command.Play _ -> cluster.own().time().resume();
-      case Command.StartOver _, Command.Remember _ -> require(false, "no cluster does that itself");
+      case Command.StartOver _, Command.Wait _, Command.Remember _ ->
+          require(false, "no cluster does that itself");
     }
   }
 

@@ -27,6 +27,8 @@ public final class LessonPlayer {
   /// Under this name the moment is remembered in which the lesson, or its present cluster, began.
   public static final String START = "start";
 
+  private static final Expression SETTLED = Expression.parse("settled");
+
   private Lesson lesson;
   private final Stage stage;
 
@@ -95,7 +97,12 @@ public final class LessonPlayer {
   /// Hands over what can be done by now. A moment is remembered once all before it is done.
   private void perform() {
     while (!script.isEmpty()) {
-      if (!(script.element() instanceof Command.Remember(var name))) {
+      if (script.element() instanceof Command.Wait) {
+        if (!stage.isIdle() || !SETTLED.holds(moments.at(stage.now()))) {
+          return;
+        }
+        script.remove();
+      } else if (!(script.element() instanceof Command.Remember(var name))) {
         stage.perform(script.remove());
       } else if (stage.isIdle()) {
         moments = moments.at(stage.now()).remembering(name);

@@ -8,8 +8,8 @@ public interface Stage {
   /// The cluster as the journal tells it. Once [#isIdle], that includes all that was performed.
   ClusterSnapshot now();
 
-  /// Has the cluster do this after all that was asked before. Never a [Command.Remember]: the
-  /// player does that itself.
+  /// Has the cluster do this after all that was asked before. Never a [Command.Remember] or a
+  /// [Command.Wait]: the player does that itself.
   void perform(Command command);
 
   /// Whether all that was asked is done, or could not be done.

@@ -65,6 +65,7 @@ final class Phrases {
           Command.StartOver _,
           Command.Pause _,
           Command.Play _,
+          Command.Wait _,
           Command.Remember _ ->
           "hint.cluster";
     };
@@ -89,6 +90,7 @@ final class Phrases {
           Command.StartOver _,
           Command.Pause _,
           Command.Play _,
+          Command.Wait _,
           Command.Remember _ ->
           List.of();
     };
