@@ -112,8 +112,13 @@ public final class LessonAnswer {
     return lessons.votes().vote(lessons.shown()).isBegun();
   }
 
-  /// What is to be marked in the picture; null for nothing.
+  /// What is to be marked in the picture; null for nothing. Once the cluster has answered, what is
+  /// right.
   public @Nullable Value marked() {
+    var outcome = new ShownPage(lessons.viewProperty().get()).outcome();
+    if (outcome.isPresent()) {
+      return outcome.get().key().right();
+    }
     if (isVotedOn()) {
       return null;
     }

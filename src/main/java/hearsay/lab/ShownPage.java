@@ -4,6 +4,7 @@ import hearsay.lab.Lessons.View;
 import hearsay.lesson.Lesson;
 import hearsay.lesson.Page.Task.Question;
 import hearsay.lesson.play.Phase;
+import hearsay.lesson.play.Visit;
 import java.util.Optional;
 
 /// What a lesson's page, as it is shown, asks of whoever plays.
@@ -15,6 +16,15 @@ record ShownPage(View view) {
             && progress.phase() == Phase.ASKING
             && playing.pages().get(progress.shown()).task() instanceof Question question
         ? Optional.of(question)
+        : Optional.empty();
+  }
+
+  /// How the cluster has just answered it.
+  Optional<Visit.Outcome> outcome() {
+    return view instanceof View.Playing(_, var progress)
+            && !progress.isPast()
+            && progress.phase() == Phase.REVEALED
+        ? Optional.ofNullable(progress.visits().getLast().outcome())
         : Optional.empty();
   }
 

@@ -213,6 +213,13 @@ class LessonsTest {
   }
 
   @Test
+  void onceTheClusterHasAnsweredWhatIsRightIsMarkedNotWhatWasGuessed() throws IOException {
+    answerWrongly();
+
+    assertThat(lessons.answer().marked()).isEqualTo(new Value.Count(BigInteger.TWO));
+  }
+
+  @Test
   void whoStartsOverLeavesTheLesson() throws IOException {
     play();
 

@@ -37,6 +37,7 @@ final class AnswerPane extends Pane {
     getChildren().addAll(marks, loop);
     lessons.answer().draftProperty().subscribe(any -> show(plan));
     lessons.answer().firstEndProperty().subscribe(any -> show(plan));
+    lessons.viewProperty().subscribe(any -> show(plan));
     lessons.votes().stateProperty().subscribe(any -> show(plan));
   }
 
