@@ -70,9 +70,6 @@ public final class Lessons {
   private @Nullable LessonPlayer player;
   private boolean isPutAway;
 
-  /// Whether the running cluster was started for a lesson.
-  private boolean isStage;
-
   /// Of the last pulse, and of the last one at which the page had no answer to show.
   private long pulseNanos = System.nanoTime();
 
@@ -91,7 +88,7 @@ public final class Lessons {
     this.otherWorld = otherWorld;
     this.captions = captions;
     shelf = new LessonShelf(notices::add);
-    stage = new LessonStage(running, choice);
+    stage = new LessonStage(running, choice, captions);
     known.set(areKnown);
   }
 
@@ -170,6 +167,8 @@ public final class Lessons {
       close();
     } else if (player == null) {
       choose();
+    } else if (stage.isSpoiltFor(requireNonNull(lesson), player.progress())) {
+      again();
     } else {
       isPutAway = false;
       show(player);
@@ -197,6 +196,7 @@ public final class Lessons {
       leave(new View.Closed());
     } else {
       isPutAway = true;
+      stage.lookAway();
       view.set(new View.Closed());
     }
   }
@@ -205,7 +205,7 @@ public final class Lessons {
     known.set(known.get() || view.get() instanceof View.Choice);
     player = null;
     isPutAway = false;
-    otherWorld.leave();
+    otherWorld.forget();
     missing.set("");
     votes.reset();
     view.set(next);
@@ -230,7 +230,7 @@ public final class Lessons {
   /// Plays a lesson on the running cluster, which is the one that it needs.
   public void play(Lesson wanted) {
     lesson = wanted;
-    isStage = true;
+    stage.taken();
     player = new LessonPlayer(wanted, stage, pulseNanos);
     show(player);
   }
@@ -239,13 +239,8 @@ public final class Lessons {
   /// asked for it.
   void clusterChanged() {
     var wasAsked = stage.clusterChanged();
-    var wasStage = isStage;
-    isStage = wasAsked;
     if (view.get() instanceof View.Starting(var wanted) && stage.isSetFor(wanted)) {
-      // Nobody asked for another cluster, but for a lesson: only work of one's own is worth a word.
-      if (wasStage || running.ended().filter(run -> !run.isBlank()).isEmpty()) {
-        captions.clear();
-      }
+      stage.announce();
       play(wanted);
     } else if (player != null && !wasAsked) {
       leave(new View.Closed());

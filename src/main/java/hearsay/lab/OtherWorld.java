@@ -1,5 +1,6 @@
 package hearsay.lab;
 
+import hearsay.journal.Journal;
 import hearsay.lab.Lessons.View;
 import hearsay.lesson.Page.Form;
 import hearsay.lesson.Page.Option;
@@ -13,6 +14,7 @@ import hearsay.lesson.play.Visit;
 import hearsay.lesson.vote.ClassVote;
 import hearsay.text.Texts;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +37,9 @@ public final class OtherWorld {
   private final Sessions sessions;
   private final Twin twin;
   private final ReadOnlyObjectWrapper<@Nullable Option> shown = new ReadOnlyObjectWrapper<>();
+
+  /// For each page that was left, of the cluster that ran then.
+  private final List<Journal> journals = new ArrayList<>();
 
   /// What is said while it is being made.
   private String making = "";
@@ -132,10 +137,29 @@ public final class OtherWorld {
     if (timeline.isRecording()) {
       sessions.close();
     }
+    while (journals.size() < progress.pagesLeft()) {
+      journals.add(timeline.journal());
+    }
     if (progress.isPast()) {
-      timeline.seek(progress.visits().get(progress.shown()).leftAt());
+      showAgain(journals.get(progress.shown()), progress.visits().get(progress.shown()).leftAt());
     } else if (!timeline.isLive()) {
       timeline.backToLive();
     }
+  }
+
+  /// A later page may have started over.
+  private void showAgain(Journal journal, long position) {
+    if (journal.equals(timeline.journal())) {
+      timeline.seek(position);
+    } else {
+      sessions.showEnd(
+          () -> TEXTS.say("world.earlier"), journal.recordedUntil(position), List.of());
+    }
+  }
+
+  /// The lesson is over.
+  void forget() {
+    leave();
+    journals.clear();
   }
 }

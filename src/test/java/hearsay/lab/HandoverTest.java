@@ -121,14 +121,18 @@ class HandoverTest {
     isRefused(() -> model.operations().operate("n1", 1));
   }
 
-  @Test
-  void aCutThatAQuestionIsAboutStaysUntilItIsAnswered() throws IOException {
+  private void playWithAQuestion() throws IOException {
     var question =
         "- {say: {en: Later.}, ask: {form: number, answer: value(n1), reveal: {until: settled, say:"
             + " {en: So.}}}}";
     model.lessons().close();
     played.open(
         LESSON.replace("- say: {en: Yours.}", question + "\n  - say: {en: Yours.}"), Phase.READY);
+  }
+
+  @Test
+  void aCutThatAQuestionIsAboutStaysUntilItIsAnswered() throws IOException {
+    playWithAQuestion();
     model.lessons().next();
     played.until(Phase.TURN);
     model.links().toggle(LINK);
@@ -143,6 +147,37 @@ class HandoverTest {
     played.until(Phase.REVEALED);
     model.links().healAll();
     lab.until(() -> !isCut());
+  }
+
+  @Test
+  void aLessonBeginsAgainIfItsQuestionWasMeddledWithWhileItWasPutAway() throws IOException {
+    playWithAQuestion();
+    model.lessons().toggle();
+    model.lessons().toggle();
+    assertThat(played.phase()).as("nothing was done").isEqualTo(Phase.READY);
+
+    model.lessons().toggle();
+    model.operations().operate("n2", 5);
+    lab.until(() -> lab.value("n1") == 6);
+    model.lessons().toggle();
+
+    lab.until(() -> lab.caption().text().endsWith("the lesson begins again"));
+    played.until(Phase.READY);
+    assertThat(lab.value("n1")).isEqualTo(1);
+  }
+
+  @Test
+  void anEarlierPageIsShownWithItsOwnClusterThoughALaterOneStartedOver() throws IOException {
+    model.lessons().close();
+    played.open(LESSON.replace("unlock: [cut]", "do: [start over]"), Phase.READY);
+    model.lessons().next();
+    played.until(Phase.TURN);
+
+    model.lessons().back();
+    lab.until(() -> model.timeline().isRecording() && lab.value("n1") == 1);
+
+    model.lessons().next();
+    lab.until(() -> model.timeline().isLive() && lab.value("n1") == 0);
   }
 
   @Test

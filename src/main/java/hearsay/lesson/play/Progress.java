@@ -7,6 +7,7 @@ import hearsay.lesson.Page.Task;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Where a lesson is.
 ///
@@ -25,7 +26,12 @@ public record Progress(int shown, Phase phase, List<Visit> visits, boolean isOve
   /// Whether an earlier page is shown again: then the cluster is to be shown as it was when that
   /// page was left.
   public boolean isPast() {
-    return shown < visits.size() - (phase == Phase.FINISHED ? 0 : 1);
+    return shown < pagesLeft();
+  }
+
+  /// How many pages lie behind whoever plays.
+  public int pagesLeft() {
+    return visits.size() - (phase == Phase.FINISHED ? 0 : 1);
   }
 
   /// Which parts of the window can be used: those that a page up to the furthest one unlocks, and
@@ -34,7 +40,7 @@ public record Progress(int shown, Phase phase, List<Visit> visits, boolean isOve
   public Set<Control> unlocked(Lesson lesson) {
     var pages = lesson.pages();
     var unlocked = EnumSet.noneOf(Control.class);
-    var isStaged = isQuestionAhead(pages);
+    var isStaged = tasksLeft(lesson).limit(1).anyMatch(Task.Question.class::isInstance);
     for (var page : pages.subList(0, visits.size())) {
       var isHeld = isStaged && page.task() instanceof Task.Turn;
       page.unlocks().stream().filter(it -> !isHeld || !STAGING.contains(it)).forEach(unlocked::add);
@@ -48,16 +54,16 @@ public record Progress(int shown, Phase phase, List<Visit> visits, boolean isOve
         : unlocked;
   }
 
-  /// Whether the next that is asked of whoever plays is a prediction, or the cluster answers one.
-  private boolean isQuestionAhead(List<Page> pages) {
-    return phase != Phase.FINISHED
-        && pages.stream()
-            .skip(visits.size() - (phase.isDone() ? 0 : 1))
-            .map(Page::task)
-            .filter(task -> !(task instanceof Task.Read))
-            .findFirst()
-            .filter(Task.Question.class::isInstance)
-            .isPresent();
+  /// Whether the cluster has still to answer a question.
+  public boolean hasQuestionLeft(Lesson lesson) {
+    return tasksLeft(lesson).anyMatch(Task.Question.class::isInstance);
+  }
+
+  private Stream<Task> tasksLeft(Lesson lesson) {
+    return lesson.pages().stream()
+        .skip(phase.isDone() ? visits.size() : pagesLeft())
+        .map(Page::task)
+        .filter(task -> !(task instanceof Task.Read));
   }
 
   /// Whether there is something to show after this.
