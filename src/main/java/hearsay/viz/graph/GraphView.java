@@ -314,7 +314,7 @@ public final class GraphView extends Region {
   private void paintDots() {
     var clusterNanos = now.clusterNanos();
     var wallNanos = now.wallNanos();
-    var ended = marks.visible(now.snapshot().position(), wallNanos);
+    var ended = ways.told(marks.visible(now.snapshot().position(), wallNanos), flights);
     var showsWays = linkFrame.isThinned() && flights.size() <= DotPainter.MAX_WAYS;
     pixels.draw(
         surface -> {

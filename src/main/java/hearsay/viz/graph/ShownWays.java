@@ -5,6 +5,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.lab.LabViewModel;
 import hearsay.lab.ShownMoment;
 import hearsay.viz.draw.Surface;
+import java.util.List;
 
 /// Whose news the links show the ways of: of the node whose + is pointed at, else of who clicked
 /// last.
@@ -56,6 +57,14 @@ final class ShownWays {
   private static String latestOrigin(ShownMoment now) {
     var clicks = now.snapshot().operations().recentClicks();
     return clicks.isEmpty() ? "" : clicks.get(clicks.size() - 1).node();
+  }
+
+  /// The marks that may be seen. A hunt is not given away before anybody has counted: until then
+  /// nothing that gets lost is missed by anybody.
+  List<Mark> told(List<Mark> marks, FlightTable flights) {
+    return flights.isPrelude() && model.lessons().isHunt()
+        ? marks.stream().filter(mark -> mark.kind() != Mark.Kind.LOST).toList()
+        : marks;
   }
 
   /// Links that open just now.

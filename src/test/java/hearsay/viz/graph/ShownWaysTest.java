@@ -2,6 +2,7 @@ package hearsay.viz.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.lab.Lessons.View;
 import hearsay.lab.PulsedLab;
@@ -46,6 +47,26 @@ class ShownWaysTest {
     assertThat(worn()).hasSize(1);
   }
 
+  @Test
+  void aHuntMarksLossesOnlyOnceSomebodyHasCounted() {
+    var lost = List.of(new Mark(Mark.Kind.LOST, new Link("n1", "n2"), DotKind.DIGEST, 1, "", 0, 0));
+    var ways = new ShownWays(lab.model());
+    assertThat(ways.told(lost, FlightTable.of(now(), plan()))).isEqualTo(lost);
+
+    var hunt = LessonLibrary.open().find("dead-link", 1).orElseThrow().lesson().orElseThrow();
+    lab.model().lessons().start(hunt);
+    lab.until(this::isAsking);
+    assertThat(ways.told(lost, FlightTable.of(now(), plan()))).isEmpty();
+
+    lab.model().operations().operate("n1", 1);
+    lab.until(() -> ways.told(lost, FlightTable.of(now(), plan())).equals(lost));
+  }
+
+  private CardPlan plan() {
+    var size = TextSize.of(lab.model().appearance());
+    return CardLayout.plan(1280, 650, now().nodes().keySet(), now().topology(), Map.of(), size);
+  }
+
   private ClusterSnapshot now() {
     return lab.model().snapshotProperty().get();
   }
@@ -63,15 +84,7 @@ class ShownWaysTest {
   private List<LinkLine> worn() {
     var now = now();
     var moment = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), 0);
-    var plan =
-        CardLayout.plan(
-            1280,
-            650,
-            now.nodes().keySet(),
-            now.topology(),
-            Map.of(),
-            TextSize.of(lab.model().appearance()));
-    return LinkFrames.of(now, plan, List.of(), new ShownWays(lab.model()).look(moment))
+    return LinkFrames.of(now, plan(), List.of(), new ShownWays(lab.model()).look(moment))
         .lines()
         .stream()
         .filter(line -> !line.wear().equals(LinkWear.NONE))
