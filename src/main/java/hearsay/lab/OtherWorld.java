@@ -61,10 +61,10 @@ public final class OtherWorld {
   /// @param vote of the class on that page
   public Optional<Option> find(View.Playing playing, ClassVote vote) {
     var progress = playing.progress();
-    if (progress.isPast() || progress.shown() == playing.lesson().pages().size()) {
+    if (progress.shown() == playing.lesson().pages().size()) {
       return Optional.empty();
     }
-    var visit = progress.visits().getLast();
+    var visit = progress.visits().get(progress.shown());
     return playing.lesson().pages().get(progress.shown()).task() instanceof Question question
             && question.form() == Form.CHOICE
             && visit.outcome() != null

@@ -56,6 +56,9 @@ public final class Twin implements AutoCloseable {
   /// Whether it shows the same time since the beginning as the first.
   private boolean isFollowing;
 
+  /// Whether the other one is a recording that was put beside a moment of the past.
+  private boolean isBesidePast;
+
   /// Started together with the first one's successor, and not shown yet.
   private final AtomicReference<@Nullable Engine> arriving = new AtomicReference<>();
 
@@ -241,6 +244,7 @@ public final class Twin implements AutoCloseable {
     var model = new LabViewModel(nobody, LabSettings.FIRST);
     model.sessions().showEnd(name, recording, List.of());
     show(nobody, model, hereWords, name);
+    isBesidePast = !timeline.isLive();
   }
 
   /// Keeps a recording beside whatever is shown here.
@@ -322,6 +326,7 @@ public final class Twin implements AutoCloseable {
       other = null;
       kept.set(false);
       isFollowing = false;
+      isBesidePast = false;
     }
   }
 
@@ -330,7 +335,7 @@ public final class Twin implements AutoCloseable {
     var model = shown.get();
     if (model != null) {
       var areBothRunning = !timeline.isRecording() && !model.timeline().isRecording();
-      seen.set(areBothRunning || timeline.isLive() || kept.get());
+      seen.set(areBothRunning || timeline.isLive() || isBesidePast || kept.get());
       if (areBothRunning) {
         new TwinTime(timeline).accompany(model.timeline(), showing);
       } else if (isFollowing && timeline.isRecording()) {
