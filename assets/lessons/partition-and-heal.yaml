@@ -59,8 +59,8 @@ steps:
       en: "Both sides go on counting: n5 adds {some}, n1 adds {some} and then 3 more. Neither side hears the other."
       de: "Beide Seiten zählen weiter: n5 um {some}, n1 um {some} und dann noch um 3. Keine hört die andere."
       tr: "İki taraf da saymayı sürdürüyor: n5 {some} ekliyor, n1 önce {some}, sonra 3 daha. Taraflar birbirini duymuyor."
-    do: [remember before, "add {some} at n5", "add {some} at n1", add 3 at n1]
-    until: value(n4) >= value(n4) at before + {some} and value(n2) >= value(n2) at before + {some} + 3
+    do: ["add {some} at n5", "add {some} at n1", add 3 at n1]
+    until: settled
 
   - say:
       en: What will the nodes show once all links are healed?

@@ -198,8 +198,10 @@ public final class ClusterChoice {
   /// Same nodes, layout and settings; counters 0. Nothing happens while another change is under
   /// way.
   public void startOver() {
-    if (isReplaceable()) {
+    if (gate.refusal().isEmpty()) {
       startOver(present());
+    } else {
+      captions.say(TEXTS.say("lesson.again"));
     }
   }
 

@@ -93,10 +93,20 @@ class HandoverTest {
     isRefused(() -> model.nodes().remove("n1"));
     isRefused(() -> model.choice().shape().addOne());
     isRefused(() -> model.choice().shape().setTopology(Topology.RING));
-    isRefused(() -> model.choice().startOver());
     isRefused(() -> model.choice().askForLog(true));
     isRefused(() -> model.amnesia().toggle());
     assertThat(model.gate().confirmation().questionProperty().get()).isEmpty();
+  }
+
+  @Test
+  void whoWantsToStartOverIsShownHowTheLessonDoes() {
+    var before = cluster();
+
+    model.choice().startOver();
+    lab.pulse();
+
+    assertThat(lab.caption().text()).endsWith("↻ beside its title begins it again");
+    assertThat(cluster()).isEqualTo(before);
   }
 
   @Test

@@ -112,7 +112,7 @@ class ExpressionTest {
         "value(every) = 7 | n1 shows 3. It takes exactly 7. n1, n2 lack +4 of n3. Heal n1–n3.",
         "truths = 3 | 2 different numbers are shown. It takes exactly 3 different ones.",
         "clicks(n2) = 1 | n2 was not clicked yet. It takes exactly 1.",
-        "groups = 1 | The nodes are 2 groups. It takes exactly 1.",
+        "groups = 1 | The nodes are 2 groups. It takes exactly one group.",
         "side(n1) = only(n1, n3) | In the group of n1: n1, n2. It takes exactly n1, n3.",
         "value(n1) at start = 3 | value(n1) at start is 0. It takes exactly 3.",
         "nodes > 3 | 3 nodes run. It takes at least 4.",
