@@ -1,8 +1,10 @@
 package hearsay.cli;
 
 import hearsay.runtime.api.PatientOutput;
+import java.io.FilterOutputStream;
 import java.io.PrintStream;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /// Standard output and standard error of this process. What is logged or said by a server holds
 /// nobody up when it is not read; what a command was asked for waits for its reader.
@@ -17,6 +19,22 @@ final class Console {
     if (args.length > 0 && SERVERS.contains(args[0])) {
       System.setOut(patient(System.out));
     }
+  }
+
+  /// Drops what this thread prints as an error from now on. The toolkit of a process that is told
+  /// to stop ends its renderer first, and then complains that it can't draw.
+  static void ignoreErrorsOf(BooleanSupplier isThatThread) {
+    var heard = System.err;
+    var filter =
+        new FilterOutputStream(heard) {
+          @Override
+          public void write(byte[] bytes, int from, int count) {
+            if (!isThatThread.getAsBoolean()) {
+              heard.write(bytes, from, count);
+            }
+          }
+        };
+    System.setErr(new PrintStream(filter, true, heard.charset()));
   }
 
   /// Gives readers a moment for what was said last. Nothing is printed afterwards.

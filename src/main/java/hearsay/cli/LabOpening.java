@@ -40,6 +40,7 @@ record LabOpening(LabOptions options, PrintWriter out, PrintWriter err) {
     var revoke =
         Stop.gracefully(
             () -> {
+              Console.ignoreErrorsOf(LabApplication::isItsThread);
               LabApplication.end();
               return 0;
             });

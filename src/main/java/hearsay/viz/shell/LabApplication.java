@@ -9,6 +9,7 @@ import hearsay.text.Texts;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
@@ -64,6 +65,10 @@ public final class LabApplication extends Application {
     } catch (UnsupportedOperationException e) {
       started(starting).viewModel().close();
       throw e;
+    } catch (RuntimeException e) {
+      // The toolkit's own words only say in which method it happened.
+      var cause = Objects.requireNonNullElse(e.getCause(), e);
+      throw new IllegalStateException(TEXTS.say("window.failed", cause), e);
     }
     started(starting);
   }
@@ -139,6 +144,11 @@ public final class LabApplication extends Application {
   @Override
   public void stop() {
     end();
+  }
+
+  /// Whether whoever asks is the thread that draws.
+  public static boolean isItsThread() {
+    return Platform.isFxApplicationThread();
   }
 
   /// Ends what the window shows, as if it was closed: for a process that is told to stop, which
