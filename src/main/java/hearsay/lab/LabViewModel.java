@@ -82,6 +82,7 @@ public final class LabViewModel implements AutoCloseable {
     insight = new Insight(timeline::journal);
     story = new StoryLine(timeline::journal);
     appearance = new Appearance(settings);
+    appearance.languageProperty().subscribe((_, _) -> captions.clear());
     panes = new PaneChoice(settings, appearance.levelProperty());
     links = new LinkCommands(gate, captions);
     nodes = new NodeCommands(gate, captions, notices);

@@ -120,6 +120,8 @@ public final class MeasurePane extends StackPane {
     chart.widthProperty().addListener((property, before, now) -> draw());
     chart.heightProperty().addListener((property, before, now) -> draw());
     appearance.darkProperty().addListener((property, before, now) -> draw());
+    appearance.textSize().addListener((property, before, now) -> draw());
+    Said.again(chart, this::draw);
     return section(
         label(() -> TEXTS.say("trials"), "heading"),
         label(() -> TEXTS.say("trials.about"), "quiet"),
