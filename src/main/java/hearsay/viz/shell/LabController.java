@@ -7,6 +7,7 @@ import hearsay.viz.control.Presence;
 import hearsay.viz.timeline.PastBanner;
 import hearsay.viz.timeline.PlayButton;
 import java.util.function.Supplier;
+import javafx.beans.binding.Bindings;
 import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
 import javafx.geometry.Pos;
@@ -21,6 +22,9 @@ import javafx.scene.layout.VBox;
 /// screen reader speaks.
 public final class LabController {
   private static final Texts TEXTS = Texts.of(LabController.class);
+
+  /// From this width of the graph on, a sentence in its corner ends before the card in its middle.
+  private static final int SIGN_ROOM_EM = 48;
 
   static final PseudoClass PAST = PseudoClass.getPseudoClass("past");
 
@@ -65,10 +69,16 @@ public final class LabController {
             .pausedProperty()
             .and(viewModel.gate().obstacleProperty().isEmpty())
             .and(banner.visibleProperty().not());
-    // Beside the heading of a twin there is room for one word.
-    var twin = viewModel.twin().shownProperty();
-    Supplier<String> words = () -> TEXTS.say(twin.get() == null ? "paused" : "paused.short");
-    var paused = new SignFrame("paused", words, "pause-icon", isPaused, twin);
+    // Beside the heading of a twin, or a card in the middle of a narrow graph, there is room for
+    // one
+    // word.
+    var em = viewModel.appearance().textSize();
+    var isWide =
+        Bindings.createBooleanBinding(
+                () -> middle.getWidth() >= SIGN_ROOM_EM * em.get(), middle.widthProperty(), em)
+            .and(viewModel.twin().shownProperty().isNull());
+    Supplier<String> words = () -> TEXTS.say(isWide.get() ? "paused" : "paused.short");
+    var paused = new SignFrame("paused", words, "pause-icon", isPaused, isWide);
     var dropped =
         new SignFrame(
             "dropped", () -> TEXTS.say("drop"), "down-icon", panels.dropHoveredProperty());

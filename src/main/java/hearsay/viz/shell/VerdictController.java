@@ -45,8 +45,9 @@ public final class VerdictController {
   /// About what a character of the story takes, by the size of the verdict's words.
   private static final double CHARACTER_EM = 0.55;
 
-  /// Pixels; narrower, a word of the verdict would be broken unless it is written smaller.
-  private static final double MIN_WIDTH = 260;
+  /// By the window's text size; narrower, "Converged on 5" would be broken unless it is written
+  /// smaller.
+  private static final double MIN_WIDTH_EM = 19;
 
   /// So much wider than those of the story are a caption's letters.
   private static final double BOLD = 1.25;
@@ -207,8 +208,10 @@ public final class VerdictController {
             () -> root.getWidth() >= MIN_DETAIL_EM * words.getFont().getSize(),
             root.widthProperty(),
             words.fontProperty());
-    root.widthProperty()
-        .addListener(any -> pill.pseudoClassStateChanged(NARROW, root.getWidth() < MIN_WIDTH));
+    var em = viewModel.appearance().textSize();
+    Runnable fit =
+        () -> pill.pseudoClassStateChanged(NARROW, root.getWidth() < MIN_WIDTH_EM * em.get());
+    Stream.of(em, root.widthProperty()).forEach(cause -> cause.subscribe(fit));
     Presence.bind(shape, isRoomy);
     Presence.bind(detail, isRoomy);
     text.prefWrapLengthProperty()
@@ -240,11 +243,12 @@ public final class VerdictController {
                         MIN_LINE,
                         root.getWidth()
                             - why.getWidth()
-                            - (isRoomy.get() ? 6 : 3.5) * words.getFont().getSize()),
+                            - (isRoomy.get() ? 7.5 : 5.2)
+                                * viewModel.appearance().textSize().get()),
                 isRoomy,
                 why.widthProperty(),
                 root.widthProperty(),
-                words.fontProperty()));
+                viewModel.appearance().textSize()));
   }
 
   private void mark(VerdictText verdict) {

@@ -6,11 +6,14 @@ import hearsay.lab.VerdictPanel;
 import hearsay.text.Texts;
 import hearsay.viz.control.Presence;
 import hearsay.viz.control.Said;
+import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
+import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
@@ -19,11 +22,17 @@ import javafx.scene.layout.VBox;
 public final class WhyController {
   private static final Texts TEXTS = Texts.of(WhyController.class);
 
+  /// Narrower, buttons beside the lines would leave them room for a word or two.
+  private static final int MIN_BESIDE_EM = 28;
+
+  private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
+
   private final LabViewModel viewModel;
   private final VerdictPanel judgement;
 
   @FXML private HBox whyArea;
-  @FXML private HBox whyPanel;
+  @FXML private BorderPane whyPanel;
+  @FXML private HBox whyActions;
   @FXML private ScrollPane whyScroll;
   @FXML private VBox whyLines;
   @FXML private Button heal;
@@ -42,6 +51,9 @@ public final class WhyController {
         .visibleProperty()
         .bind(Bindings.createBooleanBinding(() -> asked.get() && !isBusy.get(), asked, isBusy));
     Presence.keepVisible(whyArea.getChildren());
+    var em = viewModel.appearance().textSize();
+    Runnable fit = () -> arrange(whyArea.getWidth() < MIN_BESIDE_EM * em.get());
+    Stream.of(em, whyArea.widthProperty()).forEach(cause -> cause.subscribe(fit));
     judgement
         .whyProperty()
         .addListener(
@@ -63,6 +75,16 @@ public final class WhyController {
         heal,
         Bindings.createBooleanBinding(
             () -> !verdict.get().heal().isEmpty() && obstacle.get().isEmpty(), verdict, obstacle));
+  }
+
+  /// Where there is little width, the buttons stand below the lines, and these may be more.
+  private void arrange(boolean isNarrow) {
+    if (isNarrow != (whyPanel.getBottom() != null)) {
+      whyPanel.setRight(null);
+      whyPanel.setBottom(isNarrow ? whyActions : null);
+      whyPanel.setRight(isNarrow ? null : whyActions);
+      whyPanel.pseudoClassStateChanged(NARROW, isNarrow);
+    }
   }
 
   private static Label line(String text) {

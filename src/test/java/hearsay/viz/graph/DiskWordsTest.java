@@ -9,7 +9,7 @@ class DiskWordsTest {
   void logKeepsTheNodesOwnOperations() {
     var node = GraphWorld.mesh(2).crash("n1").snapshot().node("n1").orElseThrow();
 
-    assertThat(DiskWords.of(node, true)).isEqualTo("its log may keep what it heard");
+    assertThat(DiskWords.of(node, true)).isEqualTo("may be in its log");
     assertThat(DiskWords.of(node, false)).isEqualTo("no log: returns empty");
   }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javafx.geometry.Bounds;
+import javafx.scene.control.Button;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -83,6 +84,50 @@ class OtherWorldOnScreenTest {
     until(Phase.REVEALED);
 
     lab.until(() -> inScene(".lesson-middle").contains(inScene("#lessonHappened")));
+  }
+
+  @Test
+  void theOtherWorldOfAPageThatWasLeftLiesBesideTheClusterOfThen() throws IOException {
+    var more = "  - {say: {en: More.}, do: [add 4 at n2], until: settled}\nclaims:";
+    var file = Files.writeString(directory.resolve("on.yaml"), LESSON.replace("claims:", more));
+    var lessons = lab.viewModel().lessons();
+    lab.run(() -> lessons.open(file));
+    until(Phase.ASKING);
+    lab.run(() -> lessons.answer().press(1));
+    lab.click("#lessonCommit");
+    until(Phase.REVEALED);
+    lab.until(
+        () -> {
+          if (lab.isShown("#worldShow")) {
+            lessons.next();
+          }
+          return lab.text("#value-n1").equals("5");
+        });
+
+    lab.run(lessons::back);
+    lab.click("#worldShow");
+
+    lab.until(() -> lab.isShown("#twin") && lab.text("#twin #value-n2").equals("0"));
+    assertThat(lab.text("#value-n2")).isEqualTo("1");
+  }
+
+  @Test
+  void onAProjectorTheOtherWorldHasRoomForItsVerdictAndForWhy() throws IOException {
+    var file = Files.writeString(directory.resolve("apart.yaml"), LESSON);
+    lab.run(() -> lab.viewModel().appearance().projectorProperty().set(true));
+    lab.run(() -> lab.viewModel().lessons().open(file));
+    until(Phase.ASKING);
+    lab.run(() -> lab.viewModel().lessons().answer().press(1));
+    lab.click("#lessonCommit");
+    until(Phase.REVEALED);
+    lab.run(() -> ((Button) lab.node("#worldShow")).fire());
+    lab.until(() -> lab.isShown("#twin #why"));
+
+    lab.click("#twin #why");
+
+    lab.until(() -> lab.isShown("#twin #whyPanel"));
+    lab.until(() -> inScene("#twin #closeWhy").getMinY() >= inScene("#twin #whyScroll").getMaxY());
+    lab.until(() -> lab.areApart("#twin #words", "#twin #why"));
   }
 
   private Bounds inScene(String query) {

@@ -34,6 +34,18 @@ class PresenterTest {
   }
 
   @Test
+  void onAProjectorBesideALessonThePauseCoversNoCard() {
+    lab.run(() -> lab.viewModel().appearance().projectorProperty().set(true));
+    lab.run(() -> lab.viewModel().lessons().choose());
+    lab.until(() -> lab.isShown("#justPlay"));
+
+    lab.run(() -> lab.viewModel().pace().togglePause());
+
+    lab.until(() -> lab.isShown("#paused") && lab.text("#paused").equals("Paused"));
+    lab.until(() -> lab.areApart("#paused", "#node-n1"));
+  }
+
+  @Test
   void theRemoteWorksWhileABookmarkIsBeingNamed() {
     lab.run(() -> lab.viewModel().appearance().levelProperty().set(LabViewModel.Level.EXPLORE));
     lab.robot().type(KeyCode.B);
