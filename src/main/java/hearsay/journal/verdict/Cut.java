@@ -14,12 +14,13 @@ import java.util.function.Predicate;
 final class Cut {
   private static final Texts TEXTS = Texts.of(Cut.class);
 
-  /// With more groups the lines "A lacks 1 of B" are more than anybody reads.
+  /// With more groups the lines "A lacks 1" are more than anybody reads.
   private static final int MAX_COMPARED_GROUPS = 6;
 
-  /// Counts the operations that one group lacks of another, both by their place in the list.
+  /// Counts the operations that one group lacks of what others hold, all by their place in the
+  /// list.
   interface Comparison {
-    long lacks(int group, int other);
+    long lacks(int group, BitSet others);
   }
 
   private final List<Group> groups;
@@ -60,13 +61,17 @@ final class Cut {
       return lines;
     }
     for (int one = 0; one < groups.size(); one++) {
-      for (int other = 0; other < groups.size(); other++) {
-        long count = heard.get(one).get(other) ? 0 : comparison.lacks(one, other);
-        if (count > 0) {
-          lines.add(
-              TEXTS.say(
-                  "group.lacks", groups.get(one).letter(), count, groups.get(other).letter()));
-        }
+      var unheard = (BitSet) heard.get(one).clone();
+      unheard.flip(0, groups.size());
+      long count = comparison.lacks(one, unheard);
+      if (count > 0) {
+        // Several may hold the same operation: by pairs it would be counted more than once.
+        var letter = groups.get(one).letter();
+        lines.add(
+            unheard.cardinality() > 1
+                ? TEXTS.say("group.lacks.all", letter, count)
+                : TEXTS.say(
+                    "group.lacks", letter, count, groups.get(unheard.nextSetBit(0)).letter()));
       }
     }
     return lines;

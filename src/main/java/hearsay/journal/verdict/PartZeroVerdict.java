@@ -82,7 +82,13 @@ final class PartZeroVerdict {
       var cut = new Cut(snapshot, heardGroups -> hearsTheTop(heardGroups, topGroups));
       if (cut.isCut()) {
         var held = groups.stream().map(this::heldBy).toList();
-        return cut.verdict((one, other) -> held.get(other).minus(held.get(one)).size());
+        return cut.verdict(
+            (one, others) ->
+                others.stream()
+                    .mapToObj(held::get)
+                    .reduce(OperationSet.EMPTY, OperationSet::union)
+                    .minus(held.get(one))
+                    .size());
       }
     }
     return top.size() > 1

@@ -71,7 +71,8 @@ final class PnVerdict {
           snapshot.groups().stream().map(group -> PnOperations.join(members(group))).toList();
       var cut = new Cut(snapshot, groups -> isSame(joined(held, groups), total));
       if (cut.isCut()) {
-        return cut.verdict((one, other) -> PnOperations.lacks(held.get(one), held.get(other)));
+        return cut.verdict(
+            (one, others) -> PnOperations.lacks(held.get(one), joined(held, others)));
       }
     }
     var full =

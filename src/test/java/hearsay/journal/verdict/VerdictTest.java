@@ -62,6 +62,19 @@ class VerdictTest {
   }
 
   @Test
+  void whatSeveralSidesHoldIsLackedOnce() {
+    var story =
+        pn("n1", "n2", "n3")
+            .click("n1", 1)
+            .tell("n1", "n2")
+            .cut("n1", "n2")
+            .cut("n1", "n3")
+            .cut("n2", "n3");
+
+    assertThat(((Verdict.CutOff) story.verdict()).lacks()).containsExactly("C lacks 1");
+  }
+
+  @Test
   void aCutThatKeepsNewsApartNamesTheLinkToHealAndWhoLacksWhat() {
     var story =
         pn("n1", "n2", "n3", "n4", "n5")
