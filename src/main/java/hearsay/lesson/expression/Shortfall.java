@@ -81,7 +81,7 @@ record Shortfall(String language, boolean isTold) {
     }
     var parts = new ArrayList<Object>();
     parts.add(value instanceof Value.Count(var number) ? number : value.words());
-    parts.addAll(asked.names(nodes));
+    asked.names(nodes).forEach(node -> parts.add(asked.cluster().title(node)));
     return say(key(function), parts.toArray());
   }
 

@@ -133,7 +133,7 @@ class ExpressionTest {
       delimiter = '|',
       value = {
         "en | converged | n1, n2 still lack something that n3 counted.",
-        "de | converged | n1, n2 fehlt noch etwas, das n3 gezählt hat.",
+        "de | converged | n1, n2 vermissen noch etwas, das n3 gezählt hat.",
         "en | value(n2) = 7 | n2 shows 3. It takes exactly 7.",
         "de | value(n2) = 7 | n2 zeigt 3. Es braucht genau 7.",
         "en | total = 0 | All clicks make 7 so far. It takes exactly 0.",

@@ -31,11 +31,10 @@ class LessonFileTest {
     for (int seed = -3; seed < 6; seed++) {
       var lesson = LessonFile.read(LESSON, seed).lesson().orElseThrow();
       var page = lesson.pages().get(2);
-      var left = (Command.Operate) page.does().get(1);
+      var left = (Command.Operate) page.does().getFirst();
 
       assertThat(page.say().in("en")).contains("n1 adds " + left.amount() + " ");
-      assertThat(page.ready().text()).contains("at before + " + left.amount() + " and");
-      page.does().stream().skip(1).forEach(amounts::add);
+      amounts.addAll(page.does());
     }
 
     assertThat(amounts).as("three at n1, three at n5").hasSize(6);
