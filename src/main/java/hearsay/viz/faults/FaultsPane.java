@@ -59,6 +59,7 @@ public final class FaultsPane extends StackPane {
   private Node obstacle() {
     var words = text(model.obstacleProperty(), "obstacle");
     words.setId("faultsObstacle");
+    words.setMinHeight(USE_PREF_SIZE);
     return words;
   }
 

@@ -90,7 +90,11 @@ final class ViewMenu {
   private List<MenuItem> languages() {
     var tags = Stream.concat(Stream.of(""), Language.ALL.stream().map(Locale::toLanguageTag));
     var looks = lab.appearance();
-    return choices(tags.toList(), looks.languageProperty().get(), ViewMenu::language, looks::speak);
+    // The command line may have asked for another one than was chosen.
+    var isSystem =
+        looks.languageProperty().get().isEmpty() && Language.spoken().equals(Language.ofSystem());
+    var spoken = isSystem ? "" : Language.spoken().toLanguageTag();
+    return choices(tags.toList(), spoken, ViewMenu::language, looks::speak);
   }
 
   private static String language(String tag) {
