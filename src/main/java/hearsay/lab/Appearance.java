@@ -1,5 +1,6 @@
 package hearsay.lab;
 
+import hearsay.lesson.Lesson;
 import hearsay.text.Language;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -128,10 +129,14 @@ public final class Appearance {
     return keysShown;
   }
 
-  /// A lesson begins with the whole graph in view.
+  /// A lesson begins with the whole graph in view, and a hunt without the panes that would tell
+  /// what is to be found.
   void follow(Lessons.View lesson) {
-    if (lesson instanceof Lessons.View.Starting) {
+    if (lesson instanceof Lessons.View.Starting(var begun)) {
       sight.set(Sight.ALL);
+      if (begun.kind() == Lesson.Kind.HUNT) {
+        level.set(LabViewModel.Level.LECTURE);
+      }
     }
   }
 

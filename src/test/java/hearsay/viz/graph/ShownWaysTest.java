@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.lab.LabViewModel;
 import hearsay.lab.Lessons.View;
 import hearsay.lab.PulsedLab;
 import hearsay.lab.ShownMoment;
@@ -60,6 +61,17 @@ class ShownWaysTest {
 
     lab.model().operations().operate("n1", 1);
     lab.until(() -> ways.told(lost, FlightTable.of(now(), plan())).equals(lost));
+  }
+
+  @Test
+  void aHuntBeginsWithoutThePanesThatWouldGiveItAway() {
+    var level = lab.model().appearance().levelProperty();
+    level.set(LabViewModel.Level.EXPERT);
+
+    var hunt = LessonLibrary.open().find("which-rule", 1).orElseThrow().lesson().orElseThrow();
+    lab.model().lessons().start(hunt);
+
+    assertThat(level.get()).isEqualTo(LabViewModel.Level.LECTURE);
   }
 
   private CardPlan plan() {
