@@ -198,10 +198,8 @@ public final class ClusterChoice {
   /// Same nodes, layout and settings; counters 0. Nothing happens while another change is under
   /// way.
   public void startOver() {
-    if (gate.refusal().isEmpty()) {
+    if (isReplaceable()) {
       startOver(present());
-    } else {
-      captions.say(TEXTS.say("lesson.again"));
     }
   }
 

@@ -1,5 +1,6 @@
 package hearsay.lab;
 
+import hearsay.crdt.CounterRule;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.text.Texts;
@@ -37,10 +38,20 @@ final class ForeignReports {
     gone.keySet().removeAll(here.keySet());
     if (!gone.isEmpty()) {
       captions.say(TEXTS.say("foreign.left", gone.size(), gone.firstEntry().getValue()));
+    } else if (come.keySet().stream().anyMatch(node -> isOfOtherRule(snapshot, node))) {
+      come.keySet().removeIf(node -> !isOfOtherRule(snapshot, node));
+      var rule = ClusterChoice.name(snapshot.rule());
+      captions.say(TEXTS.say("foreign.rule", come.firstEntry().getValue(), rule));
     } else {
       captions.mention(
           Caption.of(TEXTS.say("foreign.joined", come.size(), come.firstEntry().getValue())));
     }
+  }
+
+  /// Only PN-counters send digests.
+  private static boolean isOfOtherRule(ClusterSnapshot snapshot, String node) {
+    return snapshot.rule() != CounterRule.PN
+        && snapshot.node(node).filter(it -> it.told() != null).isPresent();
   }
 
   /// A node is here once it has said who it is.

@@ -41,6 +41,20 @@ public final class StartChoice {
     lab.captions().say(isAsNow(size) ? TEXTS.say("start.as_now") : TEXTS.say("start.as_first"));
   }
 
+  /// Fresh nodes; in a lesson those are the lesson's, which begins again if somebody says so.
+  public void startOver() {
+    if (lab.lessons().isPlaying()) {
+      lab.gate()
+          .confirmation()
+          .ask(
+              () -> TEXTS.say("lesson.again"),
+              () -> TEXTS.say("lesson.again.yes"),
+              lab.lessons()::again);
+    } else {
+      lab.choice().startOver();
+    }
+  }
+
   /// Forgets all choices: another cluster starts as it would for somebody new, and looks so.
   public void asAtFirstStart() {
     chosen.set(LabSettings.FIRST.start());

@@ -179,8 +179,8 @@ public record StoryText(String words, String more) {
       if (hops > 2 || direct.isEmpty()) {
         var told = names(direct.isEmpty() ? spread.told() : direct);
         return new StoryText(
-            TEXTS.say("story.reached", now.title(origin), told, names(heard), all(heard)),
-            TEXTS.say("story.reached.more", hops));
+            TEXTS.say("story.reached", now.title(origin), names(heard), all(heard), hops),
+            TEXTS.say("story.reached.more", told));
       }
       var later = new HashSet<>(heard);
       later.removeAll(direct);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.PnCounter;
+import hearsay.crdt.VersionedCounter;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -39,6 +40,23 @@ class ForeignReportsTest {
     story.happens(new JournalEvent.SocketClosed(IN, 1, "reset"));
 
     assertThat(said()).isEqualTo("visitor left: no socket is open any more");
+  }
+
+  @Test
+  void whoCountsByAnotherRuleIsNotSaidToHaveJoined() {
+    var part0 =
+        Story.of(CounterRule.PART0, "n1")
+            .happens(
+                new JournalEvent.NodeStarted(
+                    STRANGER, PeerAddress.parse(STRANGER), VISITOR, VersionedCounter.ZERO, true))
+            .heal(STRANGER, "n1")
+            .happens(new JournalEvent.SocketOpened(IN, 1, 7000));
+    part0.send(STRANGER, "n1", new Message.Digest(Summary.of(VISITOR, PnCounter.empty())));
+
+    reports.pulsed(part0.snapshot());
+
+    assertThat(captions.currentProperty().get().text())
+        .isEqualTo("visitor counts by another rule: here only Part 0 is understood");
   }
 
   @Test

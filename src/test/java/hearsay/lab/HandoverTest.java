@@ -93,20 +93,25 @@ class HandoverTest {
     isRefused(() -> model.nodes().remove("n1"));
     isRefused(() -> model.choice().shape().addOne());
     isRefused(() -> model.choice().shape().setTopology(Topology.RING));
+    isRefused(() -> model.choice().startOver());
     isRefused(() -> model.choice().askForLog(true));
     isRefused(() -> model.amnesia().toggle());
     assertThat(model.gate().confirmation().questionProperty().get()).isEmpty();
   }
 
   @Test
-  void whoWantsToStartOverIsShownHowTheLessonDoes() {
-    var before = cluster();
+  void toStartOverInALessonIsToBeginItAgainAndIsAskedFirst() {
+    model.lessons().next();
+    played.until(Phase.TURN);
 
-    model.choice().startOver();
+    model.start().startOver();
     lab.pulse();
+    assertThat(model.gate().confirmation().questionProperty().get()).startsWith("Begin the lesson");
+    assertThat(played.view().progress().shown()).isEqualTo(1);
 
-    assertThat(lab.caption().text()).endsWith("↻ beside its title begins it again");
-    assertThat(cluster()).isEqualTo(before);
+    model.gate().confirmation().confirm();
+    played.until(Phase.READY);
+    assertThat(played.view().progress().visits()).hasSize(1);
   }
 
   @Test

@@ -123,7 +123,7 @@ class StoryTextTest {
     story.tell("n1", "n2").tell("n2", "n3").tell("n3", "n4");
 
     assertThat(told(story))
-        .isEqualTo("n1 told n2; from node to node it reached all 3 others in 3 hops");
+        .isEqualTo("From n1 it reached all 3 others in 3 hops; n2 heard it first");
   }
 
   @ParameterizedTest

@@ -360,7 +360,7 @@ public final class BarController {
 
   @FXML
   private void startOver() {
-    viewModel.choice().startOver();
+    viewModel.start().startOver();
   }
 
   @FXML
