@@ -42,6 +42,14 @@ record Word(
     return new Word(x, y, anchor, text, Role.MUTED, size, false);
   }
 
+  /// Whether it would be written over something that reaches so many pixels around this point.
+  boolean covers(double atX, double atY, double reach) {
+    return atX + reach > left()
+        && atX - reach < left() + width()
+        && atY - reach < y
+        && atY + reach > y - 0.7 * size;
+  }
+
   /// Whether this and the other would be written over each other.
   boolean overlaps(Word other) {
     return Math.abs(y - other.y) < 0.9 * Math.max(size, other.size)

@@ -29,6 +29,9 @@ final class WordLayout {
   /// Of plain text: the least that is still read.
   private static final double SMALLEST = 0.75;
 
+  /// How far a mark reaches from its point.
+  private static final double MARK_EM = 0.4;
+
   private final Plot plot;
   private final Lanes lanes;
   private final DiagramLighting lighting;
@@ -58,8 +61,11 @@ final class WordLayout {
 
   private boolean put(
       double x, double y, Anchor anchor, String text, Word.Role role, double size, boolean isBold) {
-    var word = new Word(x, y, anchor, text, role, size, isBold);
-    if (text.isEmpty()
+    return put(new Word(x, y, anchor, text, role, size, isBold));
+  }
+
+  private boolean put(Word word) {
+    if (word.text().isEmpty()
         || word.left() + word.width() > plot.width()
         || words.stream().anyMatch(word::overlaps)) {
       return false;
@@ -220,11 +226,25 @@ final class WordLayout {
       var kind = shape.mark().kind();
       if (kind != NodeMark.Kind.OPERATION
           && !shape.isSelected()
-          && (kind != NodeMark.Kind.STARTED || kind != before)) {
+          && (kind != NodeMark.Kind.STARTED || kind != before)
+          && !wouldCover(shape, marks)) {
         mark(shape);
       }
       before = kind;
     }
+  }
+
+  /// Whether its word would be written over another mark: one on the line above, where lines lie
+  /// close.
+  private boolean wouldCover(MarkShape shape, List<MarkShape> marks) {
+    var word = beside(shape, Word.Role.MUTED);
+    return marks.stream().anyMatch(other -> word.covers(other.x(), other.y(), MARK_EM * em));
+  }
+
+  private Word beside(MarkShape shape, Word.Role role) {
+    var text = shape.mark().words();
+    return new Word(
+        shape.x() + 0.45 * em, shape.y() - 0.5 * em, Anchor.START, text, role, 0.9 * em, false);
   }
 
   private void mark(MarkShape shape) {
@@ -242,8 +262,7 @@ final class WordLayout {
           case STARTED, REMOVED -> Word.Role.MUTED;
         };
     if (kind != NodeMark.Kind.OPERATION) {
-      var y = shape.y() - 0.5 * em;
-      put(shape.x() + 0.45 * em, y, Anchor.START, shape.mark().words(), role, 0.9 * em, false);
+      put(beside(shape, role));
       return;
     }
     var text = shape.mark().words();

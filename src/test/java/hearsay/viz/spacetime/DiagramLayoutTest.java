@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.ActorId;
 import hearsay.crdt.PnCounter;
+import hearsay.crdt.Tally;
 import hearsay.journal.LineOrder;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
@@ -194,6 +195,25 @@ class DiagramLayoutTest {
     for (var one : words) {
       assertThat(words).noneMatch(other -> other != one && other.overlaps(one));
     }
+  }
+
+  @Test
+  void aWordIsNotWrittenOverTheMarkOfTheLineAbove() {
+    var plot = Plot.of(800, 300, 12, 2);
+    var above = crash("n1", 120, 100);
+    var below = crash("n2", 100, 112);
+    var lanes =
+        frame(index(5, 100, 1), new Viewport(Axis.TIME, 0, 1e9, false), Selection.NONE).lanes();
+    var layout = new WordLayout(plot, lanes, new DiagramLighting(Insight.Light.NONE), Double.NaN);
+
+    layout.marks(List.of(below, above));
+
+    assertThat(layout.words(800)).singleElement().matches(word -> word.y() < above.y());
+  }
+
+  private static DiagramFrame.MarkShape crash(String node, double x, double y) {
+    var mark = new NodeMark(0, 0, node, NodeMark.Kind.CRASHED, Tally.ZERO, null);
+    return new DiagramFrame.MarkShape(mark, x, y, DiagramFrame.Emphasis.PLAIN, false);
   }
 
   @Test
