@@ -22,11 +22,12 @@ public enum Dissemination {
     }
   },
   /// Whoever has heard calls one at random each round: the rumour doubles, and then the last ones
-  /// are hard to hit (Pittel: On spreading a rumor, 1987).
+  /// are hard to hit (Pittel: On spreading a rumor, 1987; the constant by Daknama, Panagiotou,
+  /// Reisser: Asymptotics for push on the complete graph, 2020).
   PUSH {
     @Override
     public double theory(double nodes) {
-      return log(2, nodes) + Math.log(nodes);
+      return log(2, nodes) + Math.log(nodes) + 1.18;
     }
   };
 

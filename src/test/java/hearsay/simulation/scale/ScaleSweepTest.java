@@ -44,10 +44,10 @@ class ScaleSweepTest {
 
   @ParameterizedTest
   @CsvSource({
-    "PUSH, 1000000, 33.7",
+    "PUSH, 1000000, 34.9",
     "PUSH_PULL, 1000000, 16.4",
     "HEARSAY, 1000000, 8.4",
-    "PUSH, 1000, 16.9"
+    "PUSH, 1000, 18.1"
   })
   void theorySaysHowManyRoundsItTakes(Dissemination way, int nodes, double rounds) {
     assertThat(way.theory(nodes)).isCloseTo(rounds, within(0.1));
