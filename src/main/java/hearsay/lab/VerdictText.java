@@ -92,6 +92,7 @@ public record VerdictText(Shape shape, Tone tone, String words, String detail, L
           of(verdict, Shape.EXCLAMATION, Tone.APART, restart(held.keySet()));
       case Verdict.LostWithCrash _, Verdict.LostToAmnesia _ ->
           of(verdict, Shape.CROSS, Tone.WRONG, total);
+      case Verdict.CountedTooOften _ -> of(verdict, Shape.CROSS, Tone.WRONG, lost(lost));
       case Verdict.DifferForGood _ -> of(verdict, Shape.NOT_EQUAL, Tone.WRONG, lost(lost));
       case Verdict.Full _ -> of(verdict, Shape.NOT_EQUAL, Tone.WRONG, TEXTS.say("verdict.full"));
       case Verdict.NobodyRuns(var failed) when !failed.isEmpty() ->

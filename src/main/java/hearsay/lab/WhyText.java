@@ -120,7 +120,7 @@ public record WhyText(List<String> lines) {
       case Verdict.HeldOnlyByCrashed _ -> TEXTS.say("why.held");
       case Verdict.LostWithCrash _ -> TEXTS.say("why.gone");
       case Verdict.LostToAmnesia _ -> TEXTS.say("why.amnesia");
-      case Verdict.DifferForGood _ -> TEXTS.say("why.differ");
+      case Verdict.CountedTooOften _, Verdict.DifferForGood _ -> TEXTS.say("why.differ");
       case Verdict.Full _ -> TEXTS.say("why.full", ActorLimit.MAX_ACTORS);
       case Verdict.NobodyRuns _ -> TEXTS.say("why.nobody");
       case Verdict.NotJudged _ -> TEXTS.say("verdict.traced");

@@ -162,6 +162,7 @@ class ClusterPropertyTest {
           Verdict.AgreeWithForeign _,
           Verdict.LostToAmnesia _,
           Verdict.DifferForGood _,
+          Verdict.CountedTooOften _,
           Verdict.LostWithCrash _,
           Verdict.NobodyRuns _,
           Verdict.NotJudged _,

@@ -69,6 +69,7 @@ class DemonstrationTest {
 
       assertThat(lab.now().running().stream().map(node -> node.state().value().intValueExact()))
           .containsExactlyInAnyOrder(1, 1, 2);
+      assertThat(Verdict.of(lab.now()).words()).startsWith("Counted too often");
     }
   }
 

@@ -8,6 +8,7 @@ import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.node.Mistake;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -19,7 +20,10 @@ record MistakenVerdict(ClusterSnapshot snapshot, List<NodeSnapshot> running, Ver
   Verdict judge() {
     boolean isOvercounted = running.stream().anyMatch(this::isOvercounted);
     if (!snapshot.isAgreed()) {
-      return isOvercounted ? differForGood() : judgeDifference();
+      return isOvercounted
+          ? new Verdict.CountedTooOften(
+              said().getFirst(), said().getLast(), snapshot.operations().value())
+          : judgeDifference();
     }
     return switch (lawful) {
       case Verdict.Converged _ when !isOvercounted -> lawful;
@@ -74,8 +78,12 @@ record MistakenVerdict(ClusterSnapshot snapshot, List<NodeSnapshot> running, Ver
   }
 
   private Verdict differForGood() {
-    var said = running.stream().map(node -> node.state().value()).sorted().toList();
     return new Verdict.DifferForGood(
-        said.getFirst(), said.getLast(), snapshot.operations().value());
+        said().getFirst(), said().getLast(), snapshot.operations().value());
+  }
+
+  /// From the lowest to the highest.
+  private List<BigInteger> said() {
+    return running.stream().map(node -> node.state().value()).sorted().toList();
   }
 }

@@ -140,6 +140,15 @@ public sealed interface Verdict {
   record DifferForGood(BigInteger lowest, BigInteger highest, BigInteger acknowledged)
       implements Verdict {}
 
+  /// A law is broken on purpose, and a node counts more than was acknowledged. They may yet agree,
+  /// but never on what is right.
+  ///
+  /// @param lowest of what they say
+  /// @param highest of what they say
+  /// @param acknowledged what all should say
+  record CountedTooOften(BigInteger lowest, BigInteger highest, BigInteger acknowledged)
+      implements Verdict {}
+
   /// PN: states differ for good, as some have no room for more actors ([ActorLimit]): only a fresh
   /// start helps.
   ///

@@ -46,6 +46,12 @@ final class VerdictWords {
               NodeNames.number(lowest),
               NodeNames.number(highest),
               NodeNames.number(acknowledged));
+      case Verdict.CountedTooOften(var lowest, var highest, var acknowledged) ->
+          TEXTS.say(
+              "overcounted",
+              NodeNames.number(lowest),
+              NodeNames.number(highest),
+              NodeNames.number(acknowledged));
       case Verdict.Full(var nodes) -> TEXTS.say("full", nodes.size(), NodeNames.list(nodes));
       case Verdict.NobodyRuns(var failed) ->
           failed.isEmpty()

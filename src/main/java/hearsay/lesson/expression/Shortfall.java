@@ -57,6 +57,7 @@ record Shortfall(String language, boolean isTold) {
     return switch (Verdict.of(cluster)) {
       case Verdict.Converged _, Verdict.Spreading _, Verdict.CutOff _ -> "spreading";
       case Verdict.Stuck _, Verdict.Full _, Verdict.DifferForGood _ -> "stuck";
+      case Verdict.CountedTooOften _ -> "overcounted";
       case Verdict.HeldOnlyByCrashed _, Verdict.StoppedByError _ -> "held_by_crashed";
       case Verdict.AgreeButWrong _,
           Verdict.AgreeWithForeign _,

@@ -35,6 +35,7 @@ class VerdictWordsTest {
         new Verdict.HeldOnlyByCrashed(SOME, SOME),
         new Verdict.LostWithCrash(SOME),
         new Verdict.LostToAmnesia(SOME, SOME),
+        new Verdict.CountedTooOften(BigInteger.ONE, MANY, MANY),
         new Verdict.DifferForGood(BigInteger.ONE, MANY, MANY),
         new Verdict.Full(List.of("n1")),
         new Verdict.Full(List.of("n1", "n2")),
