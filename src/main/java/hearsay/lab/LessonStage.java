@@ -128,12 +128,12 @@ final class LessonStage implements Stage {
   }
 
   /// Whether since [#lookAway] something was done that the lesson would have refused, and it has a
-  /// question left: the cluster would answer another one than is asked.
+  /// task left: the cluster would answer another question than is asked, or meet a goal unfairly.
   boolean isSpoiltFor(Lesson lesson, Progress progress) {
     var free = progress.unlocked(lesson);
     var since = running.cluster().journal().read(unwatchedFrom, Integer.MAX_VALUE);
     isSpoilt =
-        progress.hasQuestionLeft(lesson)
+        progress.hasTaskLeft(lesson)
             && since.stream()
                 .map(entry -> needed(entry.event()))
                 .anyMatch(anyOf -> !anyOf.isEmpty() && Collections.disjoint(free, anyOf));

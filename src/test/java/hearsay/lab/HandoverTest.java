@@ -69,7 +69,7 @@ class HandoverTest {
     model.captions().clear();
     command.run();
     lab.pulse();
-    assertThat(lab.caption().text()).isEqualTo("Later in this lesson");
+    assertThat(lab.caption().text()).isEqualTo("Not at this point of the lesson");
     assertThat(cluster()).isEqualTo(before);
     assertThat(model.lessons().isPlaying()).isTrue();
   }
@@ -179,6 +179,19 @@ class HandoverTest {
     lab.until(() -> lab.caption().text().endsWith("the lesson begins again"));
     played.until(Phase.READY);
     assertThat(lab.value("n1")).isEqualTo(1);
+  }
+
+  @Test
+  void aGoalIsNotReachedByWhatWasLockedWhileTheLessonWasPutAway() {
+    model.lessons().next();
+    played.until(Phase.TURN);
+
+    model.lessons().toggle();
+    model.nodes().crash("n3");
+    lab.until(() -> lab.now().running().size() == 2);
+    model.lessons().toggle();
+
+    lab.until(() -> lab.caption().text().endsWith("the lesson begins again"));
   }
 
   @Test

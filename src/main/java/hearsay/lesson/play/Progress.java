@@ -54,9 +54,9 @@ public record Progress(int shown, Phase phase, List<Visit> visits, boolean isOve
         : unlocked;
   }
 
-  /// Whether the cluster has still to answer a question.
-  public boolean hasQuestionLeft(Lesson lesson) {
-    return tasksLeft(lesson).anyMatch(Task.Question.class::isInstance);
+  /// Whether a question has still to be answered, or a goal to be reached.
+  public boolean hasTaskLeft(Lesson lesson) {
+    return tasksLeft(lesson).findAny().isPresent();
   }
 
   private Stream<Task> tasksLeft(Lesson lesson) {
