@@ -10,15 +10,23 @@ final class Window implements Benchmark {
   private static final int FEW = 5;
   private static final List<Integer> MANY = List.of(60, 150, 1_000);
 
+  /// What the toolkit takes for the dots of one click among few, and for a dot for each of very
+  /// many.
+  private static final Probe FEW_DOTS = new BareWindowProbe(FEW - 1);
+
+  private static final Probe MANY_DOTS = new BareWindowProbe(MANY.getLast());
+
   static List<Probe> probes() {
     var probes = new ArrayList<Probe>(List.of(new WindowProbe(FEW)));
     MANY.forEach(nodes -> probes.add(new WindowProbe(nodes)));
+    probes.addAll(List.of(FEW_DOTS, MANY_DOTS));
     return probes;
   }
 
   @Override
   public List<Figure> run(Effort effort) throws IOException, InterruptedException {
     var few = ProbeRun.of(new WindowProbe(FEW).name(), effort, Graph.HEADLESS);
+    var bare = ProbeRun.of(FEW_DOTS.name(), effort, Graph.HEADLESS);
     var figures = new ArrayList<Figure>();
     figures.add(
         Figure.of(
@@ -27,6 +35,7 @@ final class Window implements Benchmark {
                 Unit.MILLIS,
                 new Budget.AtMost(900),
                 few.millisTo("shown"))
+            .beside(bare.millisTo("shown"))
             .noting("from the start of a process that has no cache of its classes"));
     figures.add(
         Footprint.resident(
@@ -35,7 +44,10 @@ final class Window implements Benchmark {
             new Budget.AtMost(250),
             few.value("resident")));
     figures.add(cpu("Explore, nothing happens", 50, few.value("idle-cpu")));
-    figures.add(cpu("Explore, a click a second", 300, few.value("clicked-cpu")));
+    figures.add(
+        cpu("Explore, a click a second", 300, few.value("clicked-cpu"))
+            .beside(bare.value("moving-cpu"))
+            .noting("floor: four dots move in an empty window"));
     // In a small size all of them are the same few nodes.
     for (var nodes : effort.equals(Effort.QUICK) ? MANY.subList(0, 1) : MANY) {
       var run = ProbeRun.of(new WindowProbe(nodes).name(), effort, Graph.HEADLESS);
@@ -47,6 +59,17 @@ final class Window implements Benchmark {
                   new Budget.AtLeast(60),
                   run.value("clicked-pictures"))
               .noting("%.0f ms of processor time a second".formatted(run.value("clicked-cpu"))));
+    }
+    if (!effort.equals(Effort.QUICK)) {
+      var dots = ProbeRun.of(MANY_DOTS.name(), effort, Graph.HEADLESS).value("moving-pictures");
+      figures.add(
+          Figure.of(
+                  "1,000 dots move in an empty window",
+                  Journalling.OFF,
+                  Unit.FRAMES_PER_SECOND,
+                  Budget.NONE,
+                  dots)
+              .noting("the toolkit alone"));
     }
     return figures;
   }

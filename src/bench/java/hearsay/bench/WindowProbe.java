@@ -22,7 +22,7 @@ import javafx.stage.Stage;
 /// @param nodes of the cluster, at most a few in a small size
 record WindowProbe(int nodes) implements Probe {
   /// After the last change rounds back off, to ten sync intervals at most; by then they have.
-  private static final Duration SETTLING = Duration.ofSeconds(12);
+  static final Duration SETTLING = Duration.ofSeconds(12);
 
   /// So long that every click of a second a click is counted whole.
   private static final int CLICKS = 10;
@@ -88,12 +88,12 @@ record WindowProbe(int nodes) implements Probe {
     return window;
   }
 
-  private interface Play {
+  interface Play {
     void run() throws InterruptedException;
   }
 
   /// Marks what one second of the play costs, and how many pictures it has.
-  private static void watch(String name, Pictures pictures, Marks marks, Play play)
+  static void watch(String name, Pictures pictures, Marks marks, Play play)
       throws InterruptedException {
     var cpuBefore = cpu();
     var picturesBefore = pictures.count();
@@ -108,17 +108,17 @@ record WindowProbe(int nodes) implements Probe {
     return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
   }
 
-  private static void rest(Duration duration) throws InterruptedException {
+  static void rest(Duration duration) throws InterruptedException {
     TimeUnit.MILLISECONDS.sleep(duration.toMillis());
   }
 
-  private static <T> T onScreen(Supplier<T> task) {
+  static <T> T onScreen(Supplier<T> task) {
     return CompletableFuture.supplyAsync(task, Platform::runLater).join();
   }
 
   /// Counts the toolkit's pulses without keeping it awake: what changed since the last one is in
   /// the next picture.
-  private static final class Pictures {
+  static final class Pictures {
     private volatile long count;
 
     Pictures(Scene scene) {
