@@ -33,42 +33,43 @@ record BareWindowProbe(int dots) implements Probe {
     var started = new CompletableFuture<Void>();
     Platform.startup(() -> started.complete(null));
     started.join();
-    var scene = WindowProbe.onScreen(BareWindowProbe::open);
-    var pictures = WindowProbe.onScreen(() -> new WindowProbe.Pictures(scene));
-    var timer = WindowProbe.onScreen(() -> move(scene));
+    var pictures = WindowProbe.onScreen(() -> new Dots(dots).show());
     pictures.await(2);
     marks.mark("shown");
     WindowProbe.rest(effort.equals(Effort.QUICK) ? effort.span() : WindowProbe.SETTLING);
     WindowProbe.watch("moving", pictures, marks, () -> WindowProbe.rest(effort.span()));
-    Platform.runLater(timer::stop);
     Platform.exit();
   }
 
-  private static Scene open() {
-    var size = LabSettings.FIRST.start().size();
-    var scene = new Scene(new Pane(new Button("+")), size.width(), size.height());
-    var stage = new Stage();
-    stage.setScene(scene);
-    stage.show();
-    return scene;
-  }
+  /// A class of its own: probes are listed also in processes that have no toolkit.
+  private static final class Dots extends AnimationTimer {
+    private final List<Circle> circles = new ArrayList<>();
+    private final Scene scene;
 
-  private AnimationTimer move(Scene scene) {
-    var random = new SplittableRandom(1);
-    List<Circle> circles = new ArrayList<>();
-    for (var dot = 0; dot < dots; dot++) {
-      var x = random.nextDouble(scene.getWidth() - WAY);
-      circles.add(new Circle(x, random.nextDouble(scene.getHeight()), RADIUS));
+    Dots(int count) {
+      var size = LabSettings.FIRST.start().size();
+      var random = new SplittableRandom(1);
+      for (var dot = 0; dot < count; dot++) {
+        var x = random.nextDouble(size.width() - WAY);
+        circles.add(new Circle(x, random.nextDouble(size.height()), RADIUS));
+      }
+      var root = new Pane(new Button("+"));
+      root.getChildren().addAll(circles);
+      scene = new Scene(root, size.width(), size.height());
     }
-    ((Pane) scene.getRoot()).getChildren().addAll(circles);
-    var timer =
-        new AnimationTimer() {
-          @Override
-          public void handle(long nanos) {
-            circles.forEach(circle -> circle.setTranslateX(WAY * (nanos / 1e9 % 1)));
-          }
-        };
-    timer.start();
-    return timer;
+
+    /// @return what counts the pictures from now on
+    WindowProbe.Pictures show() {
+      var stage = new Stage();
+      stage.setScene(scene);
+      stage.show();
+      start();
+      return new WindowProbe.Pictures(scene);
+    }
+
+    @Override
+    public void handle(long nanos) {
+      circles.forEach(circle -> circle.setTranslateX(WAY * (nanos / 1e9 % 1)));
+    }
   }
 }
