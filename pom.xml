@@ -292,11 +292,6 @@
             <option>${hearsay.java}</option>
           </options>
           <commandlineArgs>${hearsay.args}</commandlineArgs>
-          <!-- As the launcher does, which says why. -->
-          <environmentVariables>
-            <GDK_BACKEND>x11</GDK_BACKEND>
-            <IBUS_ENABLE_SYNC_MODE>1</IBUS_ENABLE_SYNC_MODE>
-          </environmentVariables>
         </configuration>
         <dependencies>
           <!-- 0.0.8 brings a plexus-java that cannot read class files newer than the JDK that runs Maven. -->

@@ -9,9 +9,12 @@ import hearsay.text.Texts;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import javafx.application.Application;
@@ -26,7 +29,7 @@ public final class LabApplication extends Application {
   private static final Texts TEXTS = Texts.of(LabApplication.class);
 
   /// What is to be shown. JavaFX makes its own instance of this class, which can only look here.
-  private static final AtomicReference<@Nullable Future<StartedLab>> STARTING =
+  private static final AtomicReference<@Nullable FutureTask<StartedLab>> STARTING =
       new AtomicReference<>();
 
   /// The lab that is open, until somebody ends it.
@@ -55,10 +58,10 @@ public final class LabApplication extends Application {
   /// @param visitor gets it once it is shown, on the application thread
   public static void show(LabOptions options, Consumer<LabWindow> visitor) throws IOException {
     VISITOR.set(visitor);
-    // The nodes start while the toolkit does.
-    var starter = new CommandQueue("hearsay-start");
-    var starting = starter.submit(() -> StartedLab.start(options));
-    starter.close();
+    var starting = new FutureTask<>(() -> StartedLab.start(options));
+    if (isEnvironmentStill(System.getenv(), System.getProperty("os.name"))) {
+      begin(starting); // while the toolkit starts; else once it has
+    }
     STARTING.set(starting);
     try {
       Application.launch(LabApplication.class);
@@ -73,7 +76,22 @@ public final class LabApplication extends Application {
     started(starting);
   }
 
-  private static StartedLab started(Future<StartedLab> starting) throws IOException {
+  /// On Linux the toolkit sets two variables as it starts. If they are new, the C library moves the
+  /// environment and frees it under any thread that reads it, which crashes Java.
+  static boolean isEnvironmentStill(Map<String, String> environment, String osName) {
+    return !osName.equals("Linux")
+        || environment.keySet().containsAll(Set.of("GDK_BACKEND", "IBUS_ENABLE_SYNC_MODE"));
+  }
+
+  /// Again, it does nothing.
+  private static void begin(FutureTask<StartedLab> starting) {
+    var starter = new CommandQueue("hearsay-start");
+    var _ = starter.submit(Executors.callable(starting));
+    starter.close();
+  }
+
+  private static StartedLab started(FutureTask<StartedLab> starting) throws IOException {
+    begin(starting);
     try {
       return starting.get();
     } catch (ExecutionException e) {
