@@ -43,11 +43,7 @@ class OtherWorldOnScreenTest {
   @Test
   void oneClickLeadsToTheOtherWorldAndOneClickOrEscapeBackToThePage() throws IOException {
     var file = Files.writeString(directory.resolve("apart.yaml"), LESSON);
-    lab.run(() -> lab.viewModel().lessons().open(file));
-    until(Phase.ASKING);
-    lab.run(() -> lab.viewModel().lessons().answer().press(1));
-    lab.click("#lessonCommit");
-    until(Phase.REVEALED);
+    answerWrongly(file);
 
     lab.click("#worldShow");
 
@@ -76,12 +72,7 @@ class OtherWorldOnScreenTest {
             directory.resolve("long.yaml"),
             LESSON.replace("n1 is clicked. What does n2 say?", words));
     lab.run(() -> lab.viewModel().appearance().projectorProperty().set(true));
-    lab.run(() -> lab.viewModel().lessons().open(file));
-    until(Phase.ASKING);
-    lab.run(() -> lab.viewModel().lessons().answer().press(1));
-
-    lab.click("#lessonCommit");
-    until(Phase.REVEALED);
+    answerWrongly(file);
 
     lab.until(() -> inScene(".lesson-middle").contains(inScene("#lessonHappened")));
   }
@@ -91,11 +82,7 @@ class OtherWorldOnScreenTest {
     var more = "  - {say: {en: More.}, do: [add 4 at n2], until: settled}\nclaims:";
     var file = Files.writeString(directory.resolve("on.yaml"), LESSON.replace("claims:", more));
     var lessons = lab.viewModel().lessons();
-    lab.run(() -> lessons.open(file));
-    until(Phase.ASKING);
-    lab.run(() -> lessons.answer().press(1));
-    lab.click("#lessonCommit");
-    until(Phase.REVEALED);
+    answerWrongly(file);
     lab.until(
         () -> {
           if (lab.isShown("#worldShow")) {
@@ -115,11 +102,7 @@ class OtherWorldOnScreenTest {
   void onAProjectorTheOtherWorldHasRoomForItsVerdictAndForWhy() throws IOException {
     var file = Files.writeString(directory.resolve("apart.yaml"), LESSON);
     lab.run(() -> lab.viewModel().appearance().projectorProperty().set(true));
-    lab.run(() -> lab.viewModel().lessons().open(file));
-    until(Phase.ASKING);
-    lab.run(() -> lab.viewModel().lessons().answer().press(1));
-    lab.click("#lessonCommit");
-    until(Phase.REVEALED);
+    answerWrongly(file);
     lab.run(() -> ((Button) lab.node("#worldShow")).fire());
     lab.until(() -> lab.isShown("#twin #why"));
 
@@ -128,6 +111,14 @@ class OtherWorldOnScreenTest {
     lab.until(() -> lab.isShown("#twin #whyPanel"));
     lab.until(() -> inScene("#twin #closeWhy").getMinY() >= inScene("#twin #whyScroll").getMaxY());
     lab.until(() -> lab.areApart("#twin #words", "#twin #why"));
+  }
+
+  private void answerWrongly(Path file) {
+    lab.run(() -> lab.viewModel().lessons().open(file));
+    until(Phase.ASKING);
+    lab.run(() -> lab.viewModel().lessons().answer().press(1));
+    lab.click("#lessonCommit");
+    until(Phase.REVEALED);
   }
 
   private Bounds inScene(String query) {
