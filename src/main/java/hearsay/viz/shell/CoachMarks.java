@@ -28,8 +28,8 @@ final class CoachMarks extends Pane {
 
   private static final double GAP = 8;
 
-  /// The verdict, the story, and what is dragged, as buttons are.
-  private static final Set<String> KEPT_FREE = Set.of("pill", "storyWords", "scrubber");
+  /// The verdict, and what is dragged, as buttons are.
+  private static final Set<String> KEPT_FREE = Set.of("pill", "scrubber");
 
   private final Label bar = mark(TEXTS.say("coach.bar"));
   private final Label inspector = mark(TEXTS.say("coach.inspector"));
