@@ -23,6 +23,7 @@ public final class Confirmation {
   }
 
   void ask(Supplier<String> words, Supplier<String> yesWords, Runnable whenYes) {
+    dismiss(); // asked twice, it comes twice, and takes the keyboard again
     yes = whenYes;
     answer.say(yesWords);
     question.say(words);
