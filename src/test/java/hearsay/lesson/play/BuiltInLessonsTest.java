@@ -6,6 +6,7 @@ import hearsay.lesson.Lesson;
 import hearsay.lesson.Page;
 import hearsay.lesson.World;
 import hearsay.lesson.file.LessonLibrary;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,20 @@ class BuiltInLessonsTest {
         }
       }
       PLAYED.put(id, new Played(lesson, seeds, wrongs, worlds));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("lessons")
+  void whatIsNotEnoughMeetsNoGoal(String id) throws IOException {
+    var lesson = read(id, 1);
+    for (var page = 0; page < lesson.pages().size(); page++) {
+      if (lesson.pages().get(page).task() instanceof Page.Task.Turn turn
+          && !turn.notEnough().isEmpty()) {
+        assertThat(LessonRun.play(lesson.halfDone(page), 1).unmet())
+            .extracting(unmet -> unmet.page())
+            .contains(page + 1);
+      }
     }
   }
 
