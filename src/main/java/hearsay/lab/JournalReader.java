@@ -1,15 +1,18 @@
 package hearsay.lab;
 
+import hearsay.cluster.CommandQueue;
 import hearsay.journal.Journal;
 import hearsay.journal.JournalCursor;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /// How far the window has read the journal of the running cluster, and how often it reads on.
 /// Application thread only.
-final class JournalReader {
+final class JournalReader implements AutoCloseable {
   /// What is read while no cluster runs.
   static final Reading NOTHING = new Reading(ClusterSnapshot.EMPTY, List.of(), false);
 
@@ -19,7 +22,11 @@ final class JournalReader {
   private final News news = new News();
   private final JournalCursor cursor = new JournalCursor(MAX_ENTRIES_PER_PULSE, news);
   private final ReadingRate rate = new ReadingRate();
+  private final CommandQueue folder = new CommandQueue("hearsay-fold");
   private ClusterSnapshot lastRead = ClusterSnapshot.EMPTY;
+
+  /// What the next reading of a crowd leads to; null if it is not asked for yet.
+  private @Nullable CompletableFuture<ClusterSnapshot> ahead;
 
   /// What is new since the last reading.
   ///
@@ -52,14 +59,27 @@ final class JournalReader {
 
   /// Reads on if it is time; another journal is read from its beginning.
   Reading read(Journal journal) {
-    if (rate.isDue(System.nanoTime())) {
-      cursor.readOn(journal);
-      lastRead = journal.snapshotAt(cursor.position());
-      if (news.fresh.size() < MAX_ENTRIES_PER_PULSE) {
-        rate.read(lastRead.nodes().size());
-      }
+    if (!rate.isDue(System.nanoTime())) {
+      return news.leadingTo(lastRead);
+    }
+    if (!rate.isOfCrowd()) {
+      readOn(journal, Long.MAX_VALUE);
+    } else if (ahead == null) {
+      // Meanwhile dots move on.
+      ahead = folder.submit(journal::latest);
+    } else if (ahead.isDone()) {
+      readOn(journal, ahead.join().position());
     }
     return news.leadingTo(lastRead);
+  }
+
+  private void readOn(Journal journal, long end) {
+    ahead = null;
+    cursor.readOn(journal, end);
+    lastRead = journal.snapshotAt(cursor.position());
+    if (news.fresh.size() < MAX_ENTRIES_PER_PULSE) {
+      rate.read(lastRead.nodes().size());
+    }
   }
 
   /// What the next reading will begin with, `max` entries at most.
@@ -74,5 +94,10 @@ final class JournalReader {
   /// The next reading is due at once.
   void hurry() {
     rate.hurry();
+  }
+
+  @Override
+  public void close() {
+    folder.close();
   }
 }

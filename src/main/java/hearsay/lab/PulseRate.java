@@ -3,6 +3,7 @@ package hearsay.lab;
 import hearsay.journal.WallClock;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.node.Reception;
 import java.util.List;
 
@@ -25,6 +26,9 @@ final class PulseRate {
 
   /// So many entries that show nothing may wait; whoever looks at them looks at no more.
   static final int MAX_UNREAD = 64;
+
+  /// Among more directions of links, sockets come and go with each round.
+  static final int MANY_LINKS = 300;
 
   private static final long SECOND_NANOS = 1_000_000_000L;
 
@@ -99,7 +103,7 @@ final class PulseRate {
     var isFlying = !snapshot.isPaused() && !snapshot.flights().isEmpty();
     if (isAsked
         || showing.isJump()
-        || showing.fresh().stream().anyMatch(PulseRate::isAct)
+        || showing.fresh().stream().anyMatch(entry -> isAct(entry, snapshot))
         || isFlying && snapshot.flights().values().stream().anyMatch(snapshot::isNews)) {
       touched(realNanos);
     }
@@ -114,8 +118,10 @@ final class PulseRate {
   }
 
   /// Whether this is more than nodes speaking to each other.
-  private static boolean isAct(JournalEntry entry) {
+  private static boolean isAct(JournalEntry entry, ClusterSnapshot snapshot) {
     return switch (entry.event()) {
+      case JournalEvent.SocketOpened _, JournalEvent.SocketClosed _ ->
+          snapshot.links().size() <= MANY_LINKS;
       case JournalEvent.ClusterEvent _,
           JournalEvent.NodeEvent _,
           JournalEvent.OperationEvent _,

@@ -29,6 +29,11 @@ final class ReadingRate {
     restNanos = nodes < MANY_NODES ? 0 : REST_NANOS_PER_NODE * nodes;
   }
 
+  /// Whether there is a rest between readings.
+  boolean isOfCrowd() {
+    return restNanos > 0;
+  }
+
   /// The next pulse reads.
   void hurry() {
     restNanos = 0;

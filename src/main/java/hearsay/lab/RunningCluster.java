@@ -161,6 +161,10 @@ final class RunningCluster implements AutoCloseable {
     this.captions = captions;
   }
 
+  boolean isPaired() {
+    return twin != null;
+  }
+
   /// From now on there is nobody beside this one.
   void part() {
     twin = null;
@@ -373,6 +377,7 @@ final class RunningCluster implements AutoCloseable {
     var end = cluster == null ? CompletableFuture.completedFuture(true) : end(cluster);
     commands.close();
     operations.close();
+    reader.close();
     return end;
   }
 

@@ -40,6 +40,14 @@ public record ShownMoment(
     return (long) (Math.rint((clusterNanos - since) / tick) * tick);
   }
 
+  /// Real time between two pictures of a view that looks at all nodes or links, and shows what goes
+  /// on by itself: a millisecond for each node, so that the graph's dots get their turn.
+  ///
+  /// @param leastNanos among few nodes
+  public long calmNanos(long leastNanos) {
+    return Math.max(leastNanos, 1_000_000L * snapshot.nodes().size());
+  }
+
   /// The same for one who did not see the moment before.
   ShownMoment asJump() {
     return isJump

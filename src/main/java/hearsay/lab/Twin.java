@@ -88,6 +88,11 @@ public final class Twin implements AutoCloseable {
     return shown.getReadOnlyProperty();
   }
 
+  /// Whether two clusters are shown, whichever of them this is.
+  public boolean isOneOfTwo() {
+    return shown.get() != null || running.isPaired();
+  }
+
   /// Whether it is a cluster that ends with this one, and no recording.
   boolean isRunning() {
     return other != null && other.find().isPresent();

@@ -6,9 +6,13 @@ import hearsay.crdt.CounterRule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PulseRateTest {
   private static final long LATER = 2 * PulseRate.AFTERGLOW_NANOS;
@@ -142,5 +146,19 @@ class PulseRateTest {
     rate.touched(LATER);
 
     assertThat(rate.pauseMillis(LATER)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, true", "20, false"})
+  void aSocketThatOpensIsWorthEveryFrameOnlyAmongFew(int nodes, boolean isLively) {
+    var names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toArray(String[]::new);
+    var mesh = Story.of(CounterRule.PN, names);
+    var now = mesh.happens(new JournalEvent.SocketOpened(new Link("n1", "n2"), 99, 1)).snapshot();
+    var fresh = List.of(mesh.entries().getLast());
+
+    rate.pulsed(new ShownMoment(now, now, fresh, false, true, 0, LATER), false, false, LATER);
+
+    assertThat(rate.pauseMillis(LATER) == 0).isEqualTo(isLively);
+    assertThat(rate.isDue(LATER + 1, List.of())).isTrue();
   }
 }

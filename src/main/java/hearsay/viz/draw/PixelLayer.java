@@ -8,9 +8,9 @@ import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
 /// Shows painted pixels, as many as the layer has in physical pixels: a base that is painted
-/// seldom, and what moves on top, painted for each frame onto a copy of the base. One picture for
-/// both, because blending a picture of this size costs more than copying it. Lets the mouse
-/// through.
+/// seldom, what moves on it, painted for each frame onto a copy of the base, and perhaps a cover
+/// above both. One picture for all, because blending a picture of this size costs the toolkit more
+/// than copying it. Lets the mouse through.
 public final class PixelLayer extends Region {
   private final TextSprites sprites = new TextSprites();
   private PixelSurface base = new PixelSurface(1, 1, 1);
@@ -22,6 +22,14 @@ public final class PixelLayer extends Region {
 
   /// What the base shows; null if nothing.
   private @Nullable Object painted;
+
+  /// Null while nothing lies above what moves.
+  private @Nullable Cover cover;
+
+  private Consumer<Surface> coverPainter = any -> {};
+
+  /// @param whole all that is shown: what moves is not painted over the cover of an earlier picture
+  private record Cover(PixelSurface alone, PixelSurface whole) {}
 
   public PixelLayer() {
     setMouseTransparent(true);
@@ -46,6 +54,32 @@ public final class PixelLayer extends Region {
     getChildren().setAll(group);
     isBaseNew = true;
     painted = null;
+    if (cover != null) {
+      cover = null;
+      drawCover(coverPainter);
+    }
+  }
+
+  /// Paints anew what lies above all that moves; shown with the next [#draw].
+  public void drawCover(Consumer<Surface> painter) {
+    if (cover == null) {
+      cover = new Cover(empty(), empty());
+    }
+    coverPainter = painter;
+    cover.alone().clear();
+    painter.accept(cover.alone());
+    isBaseNew = true;
+  }
+
+  private PixelSurface empty() {
+    return new PixelSurface(getWidth(), getHeight(), surface.scale(), sprites);
+  }
+
+  /// From the next [#draw] on nothing lies above what moves.
+  public void dropCover() {
+    isBaseNew |= cover != null;
+    cover = null;
+    coverPainter = any -> {};
   }
 
   /// Paints the base anew; shown with the next [#draw].
@@ -76,8 +110,12 @@ public final class PixelLayer extends Region {
       surface.restore(base);
     }
     painter.accept(surface);
+    if (cover != null) {
+      cover.whole().compose(surface, cover.alone());
+    }
+    var whole = cover == null ? surface : cover.whole();
     if (!surface.traces().isEmpty()) {
-      tiles.forEach(tile -> tile.show(surface));
+      tiles.forEach(tile -> tile.show(whole));
     }
     isBaseNew = false;
   }
@@ -86,5 +124,6 @@ public final class PixelLayer extends Region {
   void drawOn(Surface other) {
     basePainter.accept(other);
     painter.accept(other);
+    coverPainter.accept(other);
   }
 }

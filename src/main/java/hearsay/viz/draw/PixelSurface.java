@@ -72,6 +72,22 @@ public final class PixelSurface implements Surface {
     traces.wipe(other.pixels, pixels);
   }
 
+  /// Becomes one surface with another laid over it, all of the same size. Costs by what was wiped
+  /// or painted below for this picture: in the rest it must be that since an earlier one.
+  void compose(PixelSurface below, PixelSurface above) {
+    traces.copy(below.traces);
+    traces.forEach(
+        (from, to) -> {
+          var end = Math.min(to, pixels.length);
+          System.arraycopy(below.pixels, from, pixels, from, end - from);
+          for (var i = from; i < end; i++) {
+            if (above.pixels[i] != 0) {
+              pixels[i] = over(above.pixels[i], pixels[i]);
+            }
+          }
+        });
+  }
+
   /// The commonest shape by far, so that it takes roots only at its edge.
   @Override
   public void disc(double x, double y, double radius, int argb) {
@@ -245,6 +261,12 @@ public final class PixelSurface implements Surface {
     image(sprite.pixels(), sprite.width(), start + sprite.left(), y + sprite.top());
   }
 
+  @Override
+  public void stamp(Stamp stamp, double x, double y) {
+    var painted = stamp.pixels(scale);
+    image(painted.pixels, painted.width, x - stamp.reach(), y - stamp.reach());
+  }
+
   /// A picture of premultiplied pixels, with its upper left corner at the physical pixel nearest to
   /// a place; what lies outside is left out.
   private void image(int[] image, int imageWidth, double x, double y) {
@@ -252,9 +274,8 @@ public final class PixelSurface implements Surface {
     var fromY = (int) Math.round(y * scale);
     var firstX = Math.max(0, -fromX);
     var lastX = Math.min(imageWidth, width - fromX);
-    for (var row = Math.max(0, -fromY);
-        row < image.length / imageWidth && fromY + row < height;
-        row++) {
+    var lastY = Math.min(image.length / imageWidth, height - fromY);
+    for (var row = Math.max(0, -fromY); row < lastY; row++) {
       for (var column = firstX; column < lastX; column++) {
         var above = image[row * imageWidth + column];
         if (above != 0) {
@@ -266,7 +287,11 @@ public final class PixelSurface implements Surface {
 
   private void cover(int index, int premultiplied) {
     traces.painted(index);
-    pixels[index] = premultiplied + scaled(pixels[index], 255 - (premultiplied >>> 24));
+    pixels[index] = over(premultiplied, pixels[index]);
+  }
+
+  private static int over(int above, int below) {
+    return above >>> 24 == 255 ? above : above + scaled(below, 255 - (above >>> 24));
   }
 
   private void blend(int index, int argb, double coverage) {

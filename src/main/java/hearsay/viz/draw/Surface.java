@@ -76,6 +76,11 @@ public interface Surface {
   /// @param x of the part named by `anchor`, @param y of the base line
   void text(String text, double x, double y, Anchor anchor, double size, boolean isBold, int argb);
 
+  /// A shape around a place, or half a pixel beside it where that is quicker.
+  default void stamp(Stamp stamp, double x, double y) {
+    stamp.draw(this, x, y);
+  }
+
   /// Draws shapes that stand for one thing, whose name a file tells who points at it or can't see
   /// it. Pixels have no names.
   default void named(Supplier<String> name, Runnable shapes) {

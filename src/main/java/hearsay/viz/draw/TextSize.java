@@ -17,9 +17,14 @@ public record TextSize(double smallest, double preferred, double largest) {
   /// At a desk the eye is near, and a small name on a disc is better than none.
   private static final double SMALLEST_READABLE = 10;
 
+  /// Farther away a name may be this part of other text: the teacher reads it out.
+  private static final double NAME_PART = 0.8;
+
   /// No name on a disc is smaller, in pixels.
   public double smallestName() {
-    return smallest < LECTURE.smallest ? Math.min(smallest, SMALLEST_READABLE) : smallest;
+    return smallest < LECTURE.smallest
+        ? Math.min(smallest, SMALLEST_READABLE)
+        : NAME_PART * smallest;
   }
 
   /// The size that the window has now.

@@ -41,6 +41,24 @@ final class Traces {
     }
   }
 
+  /// Becomes equal to those of a surface of the same size.
+  void copy(Traces other) {
+    System.arraycopy(other.runs, 0, runs, 0, runs.length);
+  }
+
+  /// Some pixels in a row.
+  interface Run {
+    /// @param to the one after the last; may lie beyond the surface
+    void take(int from, int to);
+  }
+
+  /// Tells of all that may differ.
+  void forEach(Run taker) {
+    for (int run = next(0); run >= 0; run = next(run + 1)) {
+      taker.take(run << RUN_BITS, (run + 1) << RUN_BITS);
+    }
+  }
+
   /// The first run from this one on that may differ; -1 if there is none.
   private int next(int run) {
     int found = Arrays.mismatch(runs, run, runs.length, none, run, runs.length);

@@ -18,6 +18,7 @@ final class CardPlaces {
 
   private final LabViewModel model;
   private final Lens lens;
+  private final SeatedTree tree = new SeatedTree();
   private final CardTravel travel = new CardTravel();
   private @Nullable Occasion occasion;
   private CardPlan whole = new CardPlan(CardMetrics.full(16), Map.of());
@@ -47,12 +48,17 @@ final class CardPlaces {
   /// Where they stand in the window.
   CardPlan at(ShownMoment now, TextSize text) {
     var snapshot = now.snapshot();
-    layOut(snapshot, text);
+    var seating = Seating.of(snapshot, tree.links(snapshot));
+    layOut(snapshot, seating, text);
     var isAtOnce = now.isJump() || !now.isLive();
     var standing =
         travel.toward(
             whole,
-            List.of(snapshot.topology(), snapshot.nodes().keySet(), Seating.of(snapshot).sides()),
+            List.of(
+                snapshot.topology(),
+                snapshot.nodes().keySet(),
+                seating.sides(),
+                tree.links(snapshot)),
             isAtOnce,
             now.wallNanos());
     var zoom = lens.sight().zoom();
@@ -65,6 +71,25 @@ final class CardPlaces {
     return Magnifier.seen(isMotionReduced() ? whole : standing, metrics, zoom, ground);
   }
 
+  /// Takes a moment.
+  ///
+  /// @param isHeld whether the mouse is about to use a card, which must not run away then
+  /// @return whether cards are to stand elsewhere than when they were last asked for
+  boolean areMoving(ShownMoment now, NewsWays ways, boolean isHeld) {
+    // Twins are compared place by place, and a cluster in which nobody has counted has no tree.
+    var isWanted =
+        !model.twin().isOneOfTwo()
+            && !model.timeline().isRecording()
+            && !(now.isLive() && now.snapshot().operations().acknowledged().isEmpty());
+    // Who has put a node somewhere has a picture in mind.
+    var isFree = !isHeld && model.positions().isEmpty();
+    if (isWanted ? tree.follow(now, ways, isFree) : tree.forget()) {
+      model.touched(System.nanoTime());
+      return true;
+    }
+    return travel.isUnderWay();
+  }
+
   /// Of the cards: where they may not travel, they fade in at their new places.
   double opacity() {
     return isMotionReduced() ? FAINTEST + (1 - FAINTEST) * travel.progress() : 1;
@@ -74,7 +99,7 @@ final class CardPlaces {
     return model.appearance().reducedMotionProperty().get();
   }
 
-  private void layOut(ClusterSnapshot snapshot, TextSize text) {
+  private void layOut(ClusterSnapshot snapshot, Seating seating, TextSize text) {
     var area = lens.area();
     var wanted =
         new Occasion(
@@ -84,12 +109,14 @@ final class CardPlaces {
             ForeignCrowd.of(snapshot),
             ForeignCrowd.isAmongFriends(snapshot),
             snapshot.topology(),
-            Seating.of(snapshot),
+            seating,
             Map.copyOf(model.positions()),
             text);
     if (!wanted.equals(occasion)) {
       occasion = wanted;
-      whole = CrowdLayout.plan(area.width(), area.height(), snapshot, model.positions(), text);
+      whole =
+          CrowdLayout.plan(
+              area.width(), area.height(), snapshot, model.positions(), text, tree.links(snapshot));
     }
   }
 
@@ -104,10 +131,6 @@ final class CardPlaces {
       }
     }
     return fromLeft;
-  }
-
-  boolean areTravelling() {
-    return travel.isUnderWay();
   }
 
   /// The plan that shows all, in an area of the size that the lens has, from the origin on.

@@ -1,5 +1,6 @@
 package hearsay.viz.graph;
 
+import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.viz.draw.TextSize;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -20,13 +22,16 @@ public final class CrowdLayout {
   private final ClusterSnapshot snapshot;
   private final Map<String, double[]> positions;
   private final TextSize text;
+  private final Seating seating;
 
   private CrowdLayout(
       double width,
       double height,
       ClusterSnapshot snapshot,
       Map<String, double[]> positions,
-      TextSize text) {
+      TextSize text,
+      Set<Link> tree) {
+    seating = Seating.of(snapshot, tree);
     this.width = width;
     this.height = height;
     this.snapshot = snapshot;
@@ -44,7 +49,20 @@ public final class CrowdLayout {
       ClusterSnapshot snapshot,
       Map<String, double[]> positions,
       TextSize text) {
-    return new CrowdLayout(width, height, snapshot, positions, text).plan();
+    return plan(width, height, snapshot, positions, text, Set.of());
+  }
+
+  /// The same where many stand by a tree.
+  ///
+  /// @param tree from each parent to each child; empty for none
+  static CardPlan plan(
+      double width,
+      double height,
+      ClusterSnapshot snapshot,
+      Map<String, double[]> positions,
+      TextSize text,
+      Set<Link> tree) {
+    return new CrowdLayout(width, height, snapshot, positions, text, tree).plan();
   }
 
   /// A card for each of these nodes, who may not all be there at one moment.
@@ -57,7 +75,7 @@ public final class CrowdLayout {
       ClusterSnapshot snapshot,
       Map<String, double[]> positions,
       TextSize text) {
-    return new CrowdLayout(width, height, snapshot, positions, text).cards(names);
+    return new CrowdLayout(width, height, snapshot, positions, text, Set.of()).cards(names);
   }
 
   private CardPlan plan() {
@@ -88,7 +106,6 @@ public final class CrowdLayout {
 
   /// Who is near whom, where places leave a choice.
   private CardPlan cards(Collection<String> names) {
-    var seating = Seating.of(snapshot);
     if (seating == Seating.AS_COUNTED || names.size() < SunflowerLayout.MIN_COUNT) {
       return plan(names, positions);
     }

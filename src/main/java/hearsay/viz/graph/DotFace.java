@@ -49,8 +49,7 @@ final class DotFace implements CardFace {
 
   @Override
   public void show(CardModel model, CardMetrics metrics) {
-    var isReadable =
-        metrics.em() >= CardMetrics.SMALLEST_VALUE && model.value().length() <= MOST_DIGITS;
+    var isReadable = isReadable(model, metrics);
     name.setText(AddressText.within(model.title(), NAME_CHARACTERS));
     value.setText(model.value());
     Presence.set(name, metrics.fit() == CardFit.ROOMY);
@@ -62,6 +61,11 @@ final class DotFace implements CardFace {
       disc.setGraphic(graphic);
     }
     disc.setAccessibleText(model.spoken());
+  }
+
+  /// Whether a disc has room for the value.
+  static boolean isReadable(CardModel model, CardMetrics metrics) {
+    return metrics.em() >= CardMetrics.SMALLEST_VALUE && model.value().length() <= MOST_DIGITS;
   }
 
   /// Not before the mouse comes by: each tip is a window with a scene of its own.

@@ -1,12 +1,16 @@
 package hearsay.viz.graph;
 
 import hearsay.viz.draw.Argb;
+import hearsay.viz.draw.Stamp;
 import hearsay.viz.draw.Surface;
+import java.util.EnumMap;
+import java.util.Map;
 
 /// Draws the frames on their way at a cluster time: in ink while they are news to their receiver,
 /// else small, grey and hollow. Allocates nothing per dot.
 public final class DotPainter {
-  /// With more dots than this, tails would only be fog.
+  /// With more dots than this, tails would only be fog, and nobody sees that they go from pixel to
+  /// pixel.
   private static final int MAX_TAILS = 160;
 
   private static final double SMALLEST_RADIUS = 2.6;
@@ -17,6 +21,15 @@ public final class DotPainter {
   private final Palette palette;
   private final double radius;
   private final boolean hasTails;
+
+  private final Map<DotKind, Map<Look, Stamp>> stamps = new EnumMap<>(DotKind.class);
+
+  private enum Look {
+    NEWS,
+    MUCH_NEWS,
+    OLD,
+    PRELUDE
+  }
 
   /// @param em the text size of full cards; dots follow it
   /// @param isMotionReduced no tails
@@ -41,16 +54,50 @@ public final class DotPainter {
       }
       var x = flights.x(dot, fraction);
       var y = flights.y(dot, fraction);
-      if (!flights.isNews(dot)) {
-        var color = flights.isPrelude() ? palette.link() : palette.muted();
-        old(surface, flights.kind(dot), x, y, color);
-        continue;
-      }
-      if (isTailed) {
+      if (isTailed && flights.isNews(dot)) {
         tail(surface, flights, dot, fraction, x, y);
       }
-      shape(surface, flights.kind(dot), x, y, flights.count(dot) > 1 ? 1.25 : 1);
+      var stamp = stamp(flights.kind(dot), look(flights, dot));
+      if (dots > MAX_TAILS) {
+        surface.stamp(stamp, x, y);
+      } else {
+        stamp.draw(surface, x, y);
+      }
     }
+  }
+
+  private static Look look(FlightTable flights, int dot) {
+    if (flights.isNews(dot)) {
+      return flights.count(dot) > 1 ? Look.MUCH_NEWS : Look.NEWS;
+    }
+    return flights.isPrelude() ? Look.PRELUDE : Look.OLD;
+  }
+
+  private Stamp stamp(DotKind kind, Look look) {
+    var looks = stamps.computeIfAbsent(kind, any -> new EnumMap<>(Look.class));
+    var stamp = looks.get(look);
+    if (stamp == null) {
+      stamp = newStamp(kind, look);
+      looks.put(look, stamp);
+    }
+    return stamp;
+  }
+
+  private Stamp newStamp(DotKind kind, Look look) {
+    var isNews = look == Look.NEWS || look == Look.MUCH_NEWS;
+    return new Stamp(
+        1.2 * (isNews ? 1.25 * radius(kind) + edge() : oldRadius(kind)),
+        switch (look) {
+          case NEWS -> (surface, x, y) -> shape(surface, kind, x, y, 1);
+          case MUCH_NEWS -> (surface, x, y) -> shape(surface, kind, x, y, 1.25);
+          case OLD -> (surface, x, y) -> old(surface, kind, x, y, palette.muted());
+          case PRELUDE -> (surface, x, y) -> old(surface, kind, x, y, palette.link());
+        });
+  }
+
+  /// Of the background around ink.
+  private double edge() {
+    return Math.max(1, radius * 0.22);
   }
 
   /// The links that carry news, in full strength, for pictures in which links are faint.
@@ -94,8 +141,7 @@ public final class DotPainter {
 
   private void shape(Surface surface, DotKind kind, double x, double y, double factor) {
     var r = radius(kind) * factor;
-    var edge = Math.max(1, radius * 0.22);
-    fill(surface, kind, x, y, r + edge, palette.background());
+    fill(surface, kind, x, y, r + edge(), palette.background());
     fill(surface, kind, x, y, r, palette.ink());
   }
 

@@ -70,7 +70,7 @@ final class GraphFocus {
       if (lens.reveal(places.get().getOrDefault(name, lens.area()))) {
         again.run();
       }
-      cards.find(name).ifPresent(NodeCard::focus);
+      cards.focus(name);
     }
   }
 

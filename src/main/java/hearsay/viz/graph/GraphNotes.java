@@ -83,10 +83,13 @@ final class GraphNotes extends Pane {
   }
 
   /// Says how many links are drawn where that is not all.
-  void count(LinkFrame links) {
+  void count(LinkFrame links, NewsWays ways) {
     if (links.isThinned()) {
       long inUse = links.lines().stream().filter(line -> !line.isSevered()).count();
-      var drawn = TEXTS.say("links.drawn", inUse, links.count());
+      var drawn =
+          ways.isTree()
+              ? TEXTS.say("links.tree", inUse, links.count(), ways.origin())
+              : TEXTS.say("links.drawn", inUse, links.count());
       thinned.setText(hasRoomForHint ? drawn : hint.getText() + " · " + drawn);
     }
   }

@@ -71,7 +71,8 @@ public final class GraphView extends Region {
     popover = new CardPopover(model);
     lens = new Lens(model.appearance());
     places = new CardPlaces(model, lens);
-    cards = new CardPane(model, this::open, lens::ground);
+    cards = new CardPane(model, this::open, lens, pixels);
+    cards.follow(this);
     answers = new AnswerPane(model.lessons());
     server = new ServerView(model, gestures);
     var focus = new GraphFocus(this, cards, server, () -> plan.boxes(), lens, this::again);
@@ -167,15 +168,16 @@ public final class GraphView extends Region {
             .anyMatch(entry -> entry.event() instanceof JournalEvent.OperationClicked)) {
       isFirst = false;
       notes.hideHint();
-      notes.count(linkFrame);
+      notes.count(linkFrame, ways.shown());
     }
     marks.add(showing.before(), fresh);
     var isServerChanged = server.pulsed(showing);
+    var areMoving = places.areMoving(showing, ways.shown(), cards.isHover() || popover.isHover());
     var isStale =
         // Who heard whom at the server's may have changed as well.
         (showing.isJump() && (server.isVisible() || PlanChanges.areBetween(before, next)))
             || wasLive != showing.isLive()
-            || places.areTravelling()
+            || areMoving
             || before.links().size() != next.links().size()
             || before.sides() != next.sides()
             || fresh.stream().anyMatch(entry -> PlanChanges.isOne(entry.event()))
@@ -232,7 +234,7 @@ public final class GraphView extends Region {
     sights.show(snapshot, plan, places.whole(), free, palette(), outputScale());
     setClip(lens.frame(new Box(0, 0, getWidth(), getHeight())));
     cards.setClip(lens.frame(area));
-    cards.setOpacity(places.opacity());
+    cards.fade(places.opacity());
     // The server's ways lead out of the area.
     pixels.setClip(server.isVisible() ? null : lens.frame(area));
     server.connect(plan);
@@ -247,7 +249,7 @@ public final class GraphView extends Region {
     var isHinting = isFirst && now.isLive() && !model.lessons().isPlaying();
     notes.show(groups, linkFrame, level(), isHinting, server.isVisible(), snapshot);
     notes.place(area, plan, sights.taken());
-    notes.count(linkFrame);
+    notes.count(linkFrame, ways.shown());
     var around = new HullLayout.Surroundings(plan, linkFrame, area, label, notes.taken());
     var found = HullLayout.hulls(groups, around);
     groupWords = found.stream().flatMap(hull -> hull.words(label.width(), label.height())).toList();
@@ -260,15 +262,17 @@ public final class GraphView extends Region {
 
   private void planLinks() {
     linkFrame = LinkFrames.of(now.snapshot(), plan, groups, ways.look(now));
-    notes.count(linkFrame);
+    notes.count(linkFrame, ways.shown());
     paintedScale = outputScale();
     pixels.fit(getWidth(), getHeight(), paintedScale);
     linkPainter = new LinkPainter(palette(), GraphPainter.linkEm(plan.metrics()));
     pixels.drawBase(
-        server.isVisible() ? new Object() : List.of(linkFrame, palette(), plan.metrics()),
+        server.isVisible()
+            ? new Object()
+            : List.of(linkFrame.drawn(), ways.shown().origin(), palette(), plan.metrics()),
         surface -> {
           server.paintWays(surface, serverPainter);
-          linkPainter.paint(surface, linkFrame);
+          ways.paintLinks(surface, linkFrame, linkPainter, plan);
         });
     linkGestures.changed();
     ways.correct(gestures, plan, popover);
@@ -303,11 +307,12 @@ public final class GraphView extends Region {
             !now.isLive());
     var models =
         CardModels.of(now.snapshot(), groups, plan.crowd(), wishes, lighting, now.countedNanos());
-    cards.show(models, plan, lens.area());
+    var isAgreed = StateMark.areAgreed(now.snapshot());
+    cards.show(models, plan, isAgreed);
     answers.show(plan);
     popover.show(models, plan, textSize().preferred());
     hulls.say(now.snapshot(), groups);
-    pseudoClassStateChanged(AGREED, StateMark.areAgreed(now.snapshot()));
+    pseudoClassStateChanged(AGREED, isAgreed);
     notes.light(lighting, lens.area(), plan.boxes().values());
   }
 

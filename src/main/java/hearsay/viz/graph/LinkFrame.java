@@ -8,7 +8,8 @@ import java.util.Set;
 /// All links as drawn at one moment; the links layer is redrawn only when this changes.
 ///
 /// @param lines the pairs that are drawn; cuts that a wall stands for are among them
-/// @param idle the other pairs of the topology: among many links those that carry nothing
+/// @param idle the other pairs of the topology: among many links those that carry nothing, among
+///   very many those that carry no news
 /// @param walls instead of many cuts between two groups
 /// @param walled the pairs that a wall stands for: not drawn, but still to be clicked
 public record LinkFrame(List<LinkLine> lines, Set<Link> idle, List<Wall> walls, Set<Link> walled) {
@@ -16,6 +17,10 @@ public record LinkFrame(List<LinkLine> lines, Set<Link> idle, List<Wall> walls, 
 
   /// With more links than this, only those that carry are drawn.
   static final int MAX_STRONG = 150;
+
+  /// More links in use than this would be a fog around the tree, and are left out where there is
+  /// one.
+  static final int MAX_FAINT = 600;
 
   /// More cuts than this between two groups become one wall.
   static final int MAX_CUTS = 12;
@@ -30,6 +35,11 @@ public record LinkFrame(List<LinkLine> lines, Set<Link> idle, List<Wall> walls, 
   /// Whether there are so many links that only those are drawn that carry.
   boolean isThinned() {
     return count() > MAX_STRONG;
+  }
+
+  /// The same without those that are not drawn.
+  LinkFrame drawn() {
+    return new LinkFrame(lines, Set.of(), walls, walled);
   }
 
   /// How many there are, drawn or not.

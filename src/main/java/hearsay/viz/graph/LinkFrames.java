@@ -36,15 +36,22 @@ final class LinkFrames {
 
   static LinkFrame of(
       ClusterSnapshot snapshot, CardPlan plan, List<Group> groups, Interest interest) {
-    var pairs = new HashSet<Link>();
+    var pairs = HashSet.<Link>newHashSet(snapshot.links().size() / 2);
+    var cut = new HashSet<Link>();
     var busy = new HashSet<Link>();
     for (var link : snapshot.links().values()) {
       var pair = plan.crowd().drawn(link.link()).undirected();
       pairs.add(pair);
-      if (link.openSockets() > 0 || link.faults().isSevered()) {
+      if (link.faults().isSevered()) {
+        cut.add(pair);
+      } else if (link.openSockets() > 0) {
         busy.add(pair);
       }
     }
+    if (busy.size() > LinkFrame.MAX_FAINT && interest.ways().isTree()) {
+      busy.removeIf(pair -> thinned(pair, interest) == LinkWeight.FAINT);
+    }
+    busy.addAll(cut);
     var isThinned = pairs.size() > LinkFrame.MAX_STRONG;
     var drawn = isThinned ? busy : pairs;
     var lines = new ArrayList<LinkLine>();
@@ -103,12 +110,11 @@ final class LinkFrames {
   private static LinkWeight thinned(Link pair, Interest interest) {
     var isSelected =
         pair.from().equals(interest.selected()) || pair.to().equals(interest.selected());
-    if (isSelected) {
-      return LinkWeight.SELECTED;
+    if (!interest.ways().isWay(pair)) {
+      return isSelected ? LinkWeight.SELECTED : LinkWeight.FAINT;
     }
-    return interest.ways().isWay(pair)
-        ? interest.ways().weight(pair, interest.isAsked())
-        : LinkWeight.FAINT;
+    var weight = interest.ways().weight(pair, interest.isAsked());
+    return weight == LinkWeight.NEXT ? weight : LinkWeight.TREE;
   }
 
   /// What foreign nodes open is not always told.

@@ -22,7 +22,10 @@ public final class LinkPainter {
   private static final double STRONGER = 3;
 
   /// A tree of more long links than this is drawn paler by as much, or it would be one grey area.
-  private static final double EAGER_IN_ALL = 200;
+  private static final double TREE_IN_ALL = 150;
+
+  /// How much is left of faint links beside a tree.
+  private static final double BESIDE_TREE = 0.55;
 
   /// How much of a link is left over which no news is pushed.
   private static final double LAZY_STRENGTH = 0.5;
@@ -48,17 +51,16 @@ public final class LinkPainter {
     var length =
         frame.lines().stream().mapToDouble(line -> line.segment().length()).average().orElse(SHORT);
     var clear = Math.clamp(SHORT / Math.max(1, length), 1, STRONGER);
-    var faint = Argb.faded(palette.link(), clear * strength);
+    var branches = frame.lines().stream().filter(line -> line.weight() == LinkWeight.TREE).count();
+    var faint = Argb.faded(palette.link(), strength * (branches > 0 ? BESIDE_TREE : clear));
     frame.lines().stream()
         .filter(line -> line.weight() == LinkWeight.FAINT)
         .forEach(line -> line.segment().draw(surface, 1, faint));
-    var strong =
-        frame.lines().stream().filter(LinkLine::isStrong).filter(line -> !line.isCut()).count();
-    var eager = Argb.faded(palette.link(), Math.min(1, clear * EAGER_IN_ALL / Math.max(1, strong)));
+    var tree = Argb.faded(palette.muted(), clear * TREE_IN_ALL / Math.max(1, branches));
     frame.lines().stream()
         .filter(LinkLine::isStrong)
         .filter(line -> !frame.walled().contains(line.pair()))
-        .forEach(line -> surface.named(() -> name(line), () -> line(surface, line, eager)));
+        .forEach(line -> surface.named(() -> name(line), () -> line(surface, line, tree)));
     // Above all lines: another one would strike a figure through.
     frame.lines().stream()
         .filter(line -> line.wear().ways() == LinkWear.Ways.BOTH && line.isStrong())
@@ -70,6 +72,12 @@ public final class LinkPainter {
     frame.walls().forEach(wall -> wall(surface, wall));
   }
 
+  /// A ring around the disc of the node at which a tree begins.
+  void root(Surface surface, Box disc) {
+    var at = disc.center();
+    surface.ring(at.x(), at.y(), disc.width() / 2 + 4, 3, palette.muted());
+  }
+
   private static String name(LinkLine line) {
     return Stream.of(
             line.pair().toString(),
@@ -79,7 +87,7 @@ public final class LinkPainter {
         .collect(Collectors.joining(", "));
   }
 
-  private void line(Surface surface, LinkLine line, int eager) {
+  private void line(Surface surface, LinkLine line, int tree) {
     if (line.segment().length() == 0) {
       return;
     }
@@ -91,11 +99,11 @@ public final class LinkPainter {
     } else if (line.isDown()) {
       line.segment().dashes(surface, thickness * 0.6, 1.5, 5, palette.down());
     } else {
-      open(surface, line, eager);
+      open(surface, line, tree);
     }
   }
 
-  private void open(Surface surface, LinkLine line, int eager) {
+  private void open(Surface surface, LinkLine line, int tree) {
     var strokes = new LinkStrokes(surface, line.wear(), thickness);
     if (line.isOpening()) {
       line.segment().dashes(surface, thickness * 0.6, 1.5, 5, palette.link());
@@ -118,8 +126,8 @@ public final class LinkPainter {
         var strength = line.wear().equals(LinkWear.NONE) ? LAZY_STRENGTH : 0.85;
         strokes.draw(line.segment(), 0.7, Argb.faded(palette.link(), strength));
       }
-      case EAGER -> strokes.draw(line.segment(), 1, eager);
-      case SELECTED -> strokes.draw(line.segment(), 1, palette.link());
+      case EAGER, SELECTED -> strokes.draw(line.segment(), 1, palette.link());
+      case TREE -> strokes.draw(line.segment(), 1.25, tree);
       case NEXT -> strokes.draw(line.segment(), 1.25, palette.accent());
     }
     if (line.isEncrypted()) {

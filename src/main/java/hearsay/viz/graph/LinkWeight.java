@@ -9,6 +9,8 @@ public enum LinkWeight {
   /// News is pushed over it.
   EAGER,
 
+  /// Among many, somebody hears news over it first.
+  TREE,
   /// One of many, of the node that is selected.
   SELECTED,
   /// The first hop of the news that a click would make.

@@ -9,6 +9,9 @@ final class MarkPainter {
   /// How far a refused frame bounces, in dot radii.
   private static final double BOUNCE = 5;
 
+  /// Cards of fewer pixels have a smaller pulse.
+  private static final double FULL_PULSE = 36;
+
   private final Palette palette;
   private final DotPainter dots;
   private final double corner;
@@ -51,14 +54,16 @@ final class MarkPainter {
   }
 
   private void pulse(Surface surface, Box card, double age) {
-    var grown = isMotionReduced ? 5 : 4 + 12 * Math.sqrt(age);
+    // Around the discs of a crowd it stays clear of the neighbours.
+    var part = Math.min(1, card.width() / FULL_PULSE);
+    var grown = part * (isMotionReduced ? 5 : 4 + 12 * Math.sqrt(age));
     surface.box(
         card.center().x(),
         card.center().y(),
         card.width() / 2 + grown,
         card.height() / 2 + grown,
         corner + grown,
-        isMotionReduced ? 3 : 4 * (1 - age) + 1,
+        Math.max(1, part * (isMotionReduced ? 3 : 4 * (1 - age) + 1)),
         Argb.faded(palette.accent(), isMotionReduced ? 0.9 : 1 - age * age));
   }
 

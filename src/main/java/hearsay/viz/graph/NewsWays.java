@@ -36,7 +36,7 @@ record NewsWays(String origin, Set<Link> eager, Map<String, String> heardFrom) {
     if (node == null || !node.isRunning() || snapshot.rule() != CounterRule.PN) {
       return NONE;
     }
-    var passable = new HashMap<String, List<LinkSnapshot>>();
+    var passable = HashMap.<String, List<LinkSnapshot>>newHashMap(snapshot.nodes().size());
     for (var link : snapshot.links().values()) {
       if (link.isPassable()) {
         passable.computeIfAbsent(link.link().from(), any -> new ArrayList<>()).add(link);
@@ -87,6 +87,18 @@ record NewsWays(String origin, Set<Link> eager, Map<String, String> heardFrom) {
 
   private boolean isEager(Link pair) {
     return eager.contains(pair) || eager.contains(pair.reversed());
+  }
+
+  /// Whether the news goes anywhere.
+  boolean isTree() {
+    return !heardFrom.isEmpty();
+  }
+
+  /// The directions in which somebody hears the news first.
+  Set<Link> tree() {
+    return heardFrom.entrySet().stream()
+        .map(heard -> new Link(heard.getValue(), heard.getKey()))
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /// Whether somebody hears the news over this link first.

@@ -6,9 +6,18 @@ package hearsay.viz.graph;
 /// @param ink frames and text, @param background also around dots @param muted small frames
 /// @param link open links, @param down links of a crashed node
 /// @param cut severed links and losses, @param accent pulses and what the mouse is about to do
-/// @param good what is agreed on
+/// @param good what is agreed on, @param surface of a card, @param line around it
 public record Palette(
-    int ink, int background, int muted, int link, int down, int cut, int accent, int good) {
+    int ink,
+    int background,
+    int muted,
+    int link,
+    int down,
+    int cut,
+    int accent,
+    int good,
+    int surface,
+    int line) {
   private static final Palette LIGHT =
       new Palette(
           0xFF1F2328,
@@ -18,7 +27,9 @@ public record Palette(
           0xFFB8C0C8,
           0xFFD55E00,
           0xFF0072B2,
-          0xFF00744F);
+          0xFF00744F,
+          0xFFFFFFFF,
+          0xFFD0D7DE);
 
   private static final Palette DARK =
       new Palette(
@@ -29,7 +40,9 @@ public record Palette(
           0xFF4A525C,
           0xFFF0803C,
           0xFF56B4E9,
-          0xFF3DD6A3);
+          0xFF3DD6A3,
+          0xFF1C232C,
+          0xFF3D444D);
 
   /// From the origin of a rumour outward, each step farther from ink, so that grey tells them apart
   /// too.
@@ -40,6 +53,19 @@ public record Palette(
   private static final int[] HOPS_DARK = {
     0xFFE6F5FF, 0xFF9AD3F4, 0xFF56B4E9, 0xFF2A78AA, 0xFF1F5F8A
   };
+
+  private static final int[] GROUPS_LIGHT = {
+    0xFF0072B2, 0xFFE69F00, 0xFF009E73, 0xFFCC79A7, 0xFF6E7781, 0xFFB8A200
+  };
+
+  private static final int[] GROUPS_DARK = {
+    0xFF56B4E9, 0xFFE69F00, 0xFF2BC79A, 0xFFE29AC3, 0xFFB1BAC4, 0xFFF0E442
+  };
+
+  /// The colour of a group, from 0 on.
+  int group(int group) {
+    return (background == DARK.background ? GROUPS_DARK : GROUPS_LIGHT)[group % GroupStyle.COLOURS];
+  }
 
   public static Palette of(boolean isDark) {
     return isDark ? DARK : LIGHT;

@@ -4,6 +4,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,10 +18,11 @@ import java.util.stream.IntStream;
 /// Who stands where among many places that are as good as each other: linked nodes near each other,
 /// and sides that can't hear each other apart, with a gap between them. Pure.
 ///
-/// @param links that draw nodes together; empty where everybody is linked with everybody
+/// @param links that draw nodes together; empty where none does more than another
+/// @param tree from each parent to each child; where there is one, it says who is near whom
 /// @param sides that stand apart; empty if there are none
-record Seating(Set<Link> links, List<Set<String>> sides) {
-  static final Seating AS_COUNTED = new Seating(Set.of(), List.of());
+record Seating(Set<Link> links, Set<Link> tree, List<Set<String>> sides) {
+  static final Seating AS_COUNTED = new Seating(Set.of(), Set.of(), List.of());
 
   /// A side of fewer nodes is no side but some that are lost: for them nobody moves.
   private static final int SMALLEST_SIDE = 3;
@@ -38,18 +40,24 @@ record Seating(Set<Link> links, List<Set<String>> sides) {
     }
   }
 
-  static Seating of(ClusterSnapshot snapshot) {
-    var topology = snapshot.topology().toLowerCase(Locale.ROOT);
-    var isFree = topology.equals("random");
-    if (snapshot.nodes().size() < SunflowerLayout.MIN_COUNT
-        || (!isFree && !topology.equals("mesh"))) {
+  /// @param tree empty for none
+  static Seating of(ClusterSnapshot snapshot, Set<Link> tree) {
+    if (!isFree(snapshot)) {
       return AS_COUNTED;
     }
     var sides = snapshot.sides().stream().map(Group::members).toList();
     var areApart =
         sides.size() <= MOST_SIDES
             && sides.stream().filter(side -> side.size() >= SMALLEST_SIDE).count() > 1;
-    return new Seating(isFree ? snapshot.links().keySet() : Set.of(), areApart ? sides : List.of());
+    var isSparse = tree.isEmpty() && snapshot.topology().equalsIgnoreCase("random");
+    return new Seating(
+        isSparse ? snapshot.links().keySet() : Set.of(), tree, areApart ? sides : List.of());
+  }
+
+  /// Whether there are many nodes, and their topology has no shape that would give them places.
+  static boolean isFree(ClusterSnapshot snapshot) {
+    return snapshot.nodes().size() >= SunflowerLayout.MIN_COUNT
+        && Set.of("random", "mesh").contains(snapshot.topology().toLowerCase(Locale.ROOT));
   }
 
   /// How many places to lay out for so many nodes, some of which stay empty.
@@ -69,14 +77,10 @@ record Seating(Set<Link> links, List<Set<String>> sides) {
   /// @param seats places by name, as many as [#seats] says
   Map<String, String> taken(CardPlan counted, CardPlan seats) {
     var names = List.copyOf(counted.boxes().keySet());
-    var wishes = links.isEmpty() ? null : StressLayout.points(neighbours(names));
+    var wishes = wishes(names, counted);
     var nodes =
         IntStream.range(0, names.size())
-            .mapToObj(
-                i ->
-                    new Seat(
-                        names.get(i),
-                        wishes == null ? counted.box(names.get(i)).center() : wishes.get(i)))
+            .mapToObj(i -> new Seat(names.get(i), wishes.get(i)))
             .toList();
     var free = new ArrayList<Seat>();
     seats.boxes().forEach((name, box) -> free.add(new Seat(name, box.center())));
@@ -93,11 +97,32 @@ record Seating(Set<Link> links, List<Set<String>> sides) {
     return taken;
   }
 
-  private int[][] neighbours(List<String> names) {
+  /// Where each would like to be.
+  private List<Point> wishes(List<String> names, CardPlan counted) {
     var numbers = new HashMap<String, Integer>();
     names.forEach(name -> numbers.put(name, numbers.size()));
+    var places = counted.boxes().values().stream().map(Box::center).toList();
+    if (!tree.isEmpty()) {
+      return TreeLayout.points(parents(numbers), places);
+    }
+    return links.isEmpty() ? places : StressLayout.points(neighbours(numbers));
+  }
+
+  private int[] parents(Map<String, Integer> numbers) {
+    var parents = new int[numbers.size()];
+    Arrays.fill(parents, -1);
+    for (var link : tree) {
+      var child = numbers.get(link.to());
+      if (child != null) {
+        parents[child] = numbers.getOrDefault(link.from(), -1);
+      }
+    }
+    return parents;
+  }
+
+  private int[][] neighbours(Map<String, Integer> numbers) {
     var neighbours = new ArrayList<List<Integer>>();
-    names.forEach(name -> neighbours.add(new ArrayList<>()));
+    numbers.forEach((_, _) -> neighbours.add(new ArrayList<>()));
     for (var link : links) {
       var from = numbers.get(link.from());
       var to = numbers.get(link.to());
@@ -166,7 +191,6 @@ record Seating(Set<Link> links, List<Set<String>> sides) {
   }
 
   private static double extent(Collection<Seat> seats, ToDoubleFunction<Point> along) {
-    var all = seats.stream().map(Seat::at).mapToDouble(along).summaryStatistics();
-    return all.getMax() - all.getMin();
+    return TreeLayout.extent(seats.stream().map(Seat::at).toList(), along);
   }
 }

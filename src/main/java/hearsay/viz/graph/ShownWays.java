@@ -11,13 +11,13 @@ import java.util.List;
 /// last.
 final class ShownWays {
   /// Many links take long to draw, and a tree finds its shape among them in very many small steps:
-  /// they are drawn when it has been still for so long.
-  private static final long STILL_NANOS = 300_000_000;
+  /// they are drawn at most so often.
+  private static final long CALM_NANOS = 400_000_000;
 
   private final LabViewModel model;
   private final OpeningLinks opening = new OpeningLinks();
   private NewsWays ways = NewsWays.NONE;
-  private long changedAtNanos;
+  private long lookedAtNanos;
   private boolean isStale;
 
   ShownWays(LabViewModel model) {
@@ -31,10 +31,9 @@ final class ShownWays {
     var isOpening = opening.take(now);
     if (isOpening || now.fresh().stream().anyMatch(this::changesWays)) {
       isStale = true;
-      changedAtNanos = now.wallNanos();
     }
-    return now.isJump()
-        || (isStale && (!isThinned || now.wallNanos() - changedAtNanos >= STILL_NANOS));
+    var isDue = Math.abs(now.wallNanos() - lookedAtNanos) >= now.calmNanos(CALM_NANOS);
+    return now.isJump() || (isStale && (!isThinned || isDue));
   }
 
   private boolean changesWays(JournalEntry entry) {
@@ -49,9 +48,15 @@ final class ShownWays {
     var asked = now.isLive() ? model.operations().consideredProperty().get() : "";
     ways = NewsWays.of(now.snapshot(), asked.isEmpty() ? latestOrigin(now) : asked);
     isStale = false;
+    lookedAtNanos = now.wallNanos();
     var selected = model.insight().selectedNodeProperty().get();
     return new LinkFrames.Interest(
         selected, ways, !asked.isEmpty(), opening.links(), model.lessons().isHunt());
+  }
+
+  /// Those that were last looked at.
+  NewsWays shown() {
+    return ways;
   }
 
   private static String latestOrigin(ShownMoment now) {
@@ -65,6 +70,18 @@ final class ShownWays {
     return flights.isPrelude() && model.lessons().isHunt()
         ? marks.stream().filter(mark -> mark.kind() != Mark.Kind.LOST).toList()
         : marks;
+  }
+
+  /// The links, and among many where their tree begins.
+  void paintLinks(Surface surface, LinkFrame frame, LinkPainter painter, CardPlan plan) {
+    painter.paint(surface, frame);
+    var root = plan.boxes().get(ways.origin());
+    if (root != null
+        && frame.isThinned()
+        && ways.isTree()
+        && plan.metrics().size() == CardSize.DOT) {
+      painter.root(surface, root);
+    }
   }
 
   /// Links that open just now.

@@ -3,6 +3,7 @@ package hearsay.viz.graph;
 import hearsay.crdt.StateHash;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
+import hearsay.viz.draw.Surface;
 import java.util.stream.IntStream;
 
 /// A small sign that stands for one full state: a pattern of five by five cells whose left mirrors
@@ -41,6 +42,22 @@ public record StateMark(int cells) {
   /// @param row from the top, @param column from the left, both from 0
   boolean isInked(int row, int column) {
     return (cells >> row * HALF + Math.min(column, SIDE - 1 - column) & 1) == 1;
+  }
+
+  /// Around a point, in cells of whole pixels, or small ones would blur.
+  ///
+  /// @param room for its side, in pixels
+  void paint(Surface surface, Point middle, double room, int argb) {
+    var cell = Math.max(1, Math.floor(room / SIDE));
+    double left = Math.round(middle.x() - cell * SIDE / 2);
+    double top = Math.round(middle.y() - cell * SIDE / 2);
+    for (var row = 0; row < SIDE; row++) {
+      for (var column = 0; column < SIDE; column++) {
+        if (isInked(row, column)) {
+          surface.fill(left + column * cell, top + row * cell, cell, cell, argb);
+        }
+      }
+    }
   }
 
   /// As an SVG path; a cell is 1 wide.

@@ -158,7 +158,8 @@ final class InspectorViewModel implements PulseListener {
             && key.isLive() == said.isLive();
     // The present goes on, so that the last word is said in time; of the past it may come now.
     var isGoingOn = showing.isLive() || !showing.fresh().isEmpty();
-    var isTooSoon = Math.abs(showing.wallNanos() - saidAtNanos) < LEAST_GAP_NANOS;
+    var isTooSoon =
+        Math.abs(showing.wallNanos() - saidAtNanos) < showing.calmNanos(LEAST_GAP_NANOS);
     return !(isSameQuestion && isGoingOn && isTooSoon) && !key.equals(said);
   }
 

@@ -91,7 +91,7 @@ public final class SpaceTimeView extends StackPane {
     if (showing.isLive()
         && !showing.isJump()
         && !isHover()
-        && showing.wallNanos() - shownAtNanos < CALM_NANOS) {
+        && showing.wallNanos() - shownAtNanos < showing.calmNanos(CALM_NANOS)) {
       return;
     }
     shownAtNanos = showing.wallNanos();

@@ -32,6 +32,8 @@ class PixelLayerTest {
       var fresh = new PixelSurface(WIDTH, HEIGHT, scale);
       scribble(fresh, 100 + seed / 10);
       scribble(fresh, seed);
+      var cover = 200 + seed / 7;
+      scribble(fresh, cover);
 
       var shown =
           WaitForAsyncUtils.waitForAsyncFx(
@@ -39,6 +41,11 @@ class PixelLayerTest {
               () -> {
                 layer.fit(WIDTH, HEIGHT, scale);
                 layer.drawBase(seed / 10, base -> scribble(base, 100 + seed / 10));
+                if (cover % 4 == 0) {
+                  layer.dropCover();
+                } else if (seed % 7 == 0) {
+                  layer.drawCover(above -> scribble(above, cover));
+                }
                 layer.draw(surface -> scribble(surface, seed));
                 return pixels(layer, fresh);
               });

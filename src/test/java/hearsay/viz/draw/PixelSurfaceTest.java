@@ -67,4 +67,18 @@ class PixelSurfaceTest {
     }
     assertThat(covered / scale / scale).isCloseTo(area, Percentage.withPercentage(3));
   }
+
+  @Test
+  void aStampIsItsShapeAtTheNearestPixelAlsoAtTheEdge() {
+    var stamp = new Stamp(5, (surface, x, y) -> surface.diamond(x, y, 5, 0xFF336699));
+    var stamped = new PixelSurface(30, 20, 2);
+    var drawn = new PixelSurface(30, 20, 2);
+
+    stamped.stamp(stamp, 10.1, 9.9);
+    stamped.stamp(stamp, 29, 19);
+    stamp.draw(drawn, 10, 10);
+    stamp.draw(drawn, 29, 19);
+
+    assertThat(stamped.pixels()).isEqualTo(drawn.pixels());
+  }
 }

@@ -80,7 +80,7 @@ class LinkFramesTest {
 
     assertThat(LinkFrames.of(world.snapshot(), world.plan(), List.of(), interest).lines())
         .extracting(line -> line.pair() + " " + line.weight())
-        .containsExactlyInAnyOrder("n1→n4 EAGER", "n4→n6 EAGER", "n8→n9 FAINT");
+        .containsExactlyInAnyOrder("n1→n4 TREE", "n4→n6 TREE", "n8→n9 FAINT");
   }
 
   @Test
@@ -160,5 +160,23 @@ class LinkFramesTest {
     var snapshot = world.snapshot();
     var interest = new LinkFrames.Interest(selected, NewsWays.NONE, false, Set.of(), false);
     return LinkFrames.of(snapshot, world.plan(), List.copyOf(snapshot.groups()), interest);
+  }
+
+  @Test
+  void amongVeryManySocketsOnlyTheTreeTheCutsAndTheSelectedAreDrawnOnceThereIsATree() {
+    var world = GraphWorld.mesh(40).openAll().sever("n2", "n3");
+    assertThat(frame(world, "").lines()).hasSize(780);
+
+    world.tree("n1", "n4", "n1", true);
+    var ways = NewsWays.of(world.snapshot(), "n1");
+    var interest = new LinkFrames.Interest("n9", ways, false, Set.of(), false);
+    var frame = LinkFrames.of(world.snapshot(), world.plan(), List.of(), interest);
+
+    assertThat(frame.lines())
+        .filteredOn(line -> line.weight() != LinkWeight.SELECTED)
+        .extracting(line -> line.pair().toString())
+        .containsExactlyInAnyOrder("n1→n4", "n2→n3");
+    assertThat(frame.lines()).hasSize(2 + 39);
+    assertThat(frame.count()).as("the others can be cut still").isEqualTo(780);
   }
 }

@@ -6,8 +6,13 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.lab.LabViewModel.Level;
 import hearsay.viz.draw.TextSize;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,5 +122,29 @@ class SeatingTest {
 
   private static CardPlan plan(GraphWorld world, Map<String, double[]> positions) {
     return CrowdLayout.plan(1280, 560, world.snapshot(), positions, TEXT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {30, 60, 150, 1000})
+  void byATreeEveryNodeHasAPlaceOfItsOwnNearWhomItHearsFrom(int count) {
+    var world = GraphWorld.of(Topology.RANDOM, count);
+    var random = new Random(count);
+    var names = new ArrayList<>(world.names);
+    Collections.shuffle(names, random);
+    var tree = new HashSet<Link>();
+    // The last three heard it otherwise, and one has left.
+    for (var i = 1; i < count - 3; i++) {
+      tree.add(new Link(names.get((i - 1) / (2 + random.nextInt(3))), names.get(i)));
+    }
+    var standing = Set.copyOf(tree);
+    tree.add(new Link("gone", names.getLast()));
+    tree.add(new Link(names.getFirst(), "gone"));
+    var asCounted = CardLayout.plan(1280, 560, world.names, "random", Map.of(), TEXT);
+
+    var plan = CrowdLayout.plan(1280, 560, world.snapshot(), Map.of(), TEXT, tree);
+
+    assertThat(Set.copyOf(plan.boxes().values())).isEqualTo(Set.copyOf(asCounted.boxes().values()));
+    var apart = Math.sqrt(1280.0 * 560 / count);
+    assertThat(length(plan, standing) / standing.size()).isLessThan(1.7 * apart);
   }
 }

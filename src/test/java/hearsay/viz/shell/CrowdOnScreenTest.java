@@ -1,0 +1,102 @@
+package hearsay.viz.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.cluster.ClusterSettings;
+import hearsay.crdt.CounterRule;
+import hearsay.journal.event.Topology;
+import hearsay.lab.LabViewModel.Level;
+import hearsay.viz.graph.GraphView;
+import java.util.Map;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.MouseEvent;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// So many nodes that most are only painted: for mouse and keyboard each is a card all the same.
+class CrowdOnScreenTest {
+  private static final int NODES = 120;
+
+  @RegisterExtension
+  private final LabOnScreen lab =
+      new LabOnScreen(
+          new ClusterSettings(NODES, CounterRule.PN, Topology.RANDOM, 0, 1), Level.LECTURE);
+
+  @Test
+  void aPaintedNodeIsOpenedByAClickAndCounts() {
+    lab.until(() -> lab.isShown("#node-n1"));
+    select("n77");
+    var disc = lab.center("n77");
+    select("");
+    lab.until(() -> !lab.isShown("#node-n77"));
+    assertThat(lab.robot().lookup(".card").queryAll()).hasSizeLessThan(10);
+
+    lab.click(disc);
+    lab.until(() -> lab.isShown("#plus-n77"));
+    lab.click("#plus-n77");
+
+    lab.until(() -> lab.now().isAgreed() && lab.now().operations().value().signum() > 0);
+    assertThat(lab.severed()).isEmpty();
+  }
+
+  @Test
+  void aPressFromNowhereMeansThePaintedNodeAndNoLinkBehindIt() {
+    select("n77");
+    var disc = lab.center("n77");
+    select("");
+    lab.until(() -> !lab.isShown("#node-n77"));
+
+    lab.run(
+        () -> {
+          var graph = lab.node("#graph");
+          var at = graph.localToScene(graph.screenToLocal(disc));
+          graph.fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_PRESSED, at.getX(), at.getY()));
+          graph.fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_RELEASED, at.getX(), at.getY()));
+        });
+
+    lab.until(() -> lab.viewModel().insight().selectedNodeProperty().get().equals("n77"));
+    lab.until(() -> !lab.viewModel().isBusy());
+    assertThat(lab.severed()).isEmpty();
+  }
+
+  @Test
+  void arrowKeysWalkThroughPaintedNodes() {
+    lab.until(() -> lab.isShown("#node-n1"));
+    lab.run(() -> lab.node("#open-n1").requestFocus());
+    var fromLeft = lab.onFx(this::places);
+    var key = fromLeft.get("n1") < 0.5 ? KeyCode.RIGHT : KeyCode.LEFT;
+    var selected = lab.viewModel().insight().selectedNodeProperty();
+
+    var last = "n1";
+    for (var step = 0; step < 3; step++) {
+      var before = last;
+      lab.robot().type(key);
+      lab.until(() -> !selected.get().isEmpty() && !selected.get().equals(before));
+      last = selected.get();
+      assertThat(lab.node("#node-" + last).isFocusWithin()).isTrue();
+    }
+  }
+
+  @Test
+  void whenAllHaveHeardTheyStandAroundWhoToldThemAndANewClusterStandsAsAtFirst() {
+    lab.until(() -> lab.isShown("#node-n1"));
+    lab.robot().moveTo("#startOver");
+    var atFirst = lab.onFx(this::places);
+    var outermost = atFirst.entrySet().stream().min(Map.Entry.comparingByValue()).orElseThrow();
+
+    lab.run(() -> lab.viewModel().operations().operate(outermost.getKey(), 1));
+
+    lab.until(() -> Math.abs(places().get(outermost.getKey()) - 0.5) < 0.15);
+    lab.run(() -> lab.viewModel().start().startOver());
+    lab.until(() -> places().equals(atFirst));
+  }
+
+  private void select(String node) {
+    lab.run(() -> lab.viewModel().insight().selectedNodeProperty().set(node));
+    lab.until(() -> node.isEmpty() || lab.isShown("#node-" + node));
+  }
+
+  private Map<String, Double> places() {
+    return ((GraphView) lab.node("#graph")).fromLeft();
+  }
+}
