@@ -35,7 +35,7 @@ class DemonstrationTest {
       lab.until(
           () -> lab.model().sessions().recordingProperty().get().startsWith("On real sockets"));
 
-      assertThat(lab.model().sessions().recordingProperty().get()).endsWith("the same end");
+      assertThat(lab.model().sessions().recordingProperty().get()).endsWith("the same values");
       assertThat(Verdict.of(lab.now()).words())
           .isEqualTo("Agree, but wrong: all say 1, 2 acknowledged");
     }
@@ -56,7 +56,7 @@ class DemonstrationTest {
       lab.until(
           () -> lab.model().sessions().recordingProperty().get().startsWith("On real sockets"));
 
-      assertThat(lab.model().sessions().recordingProperty().get()).endsWith("the same end");
+      assertThat(lab.model().sessions().recordingProperty().get()).endsWith("the same values");
     }
   }
 

@@ -79,6 +79,15 @@ class StoryTextTest {
   }
 
   @Test
+  void whoForgotAClickInACrashHasNotCrossedIt() {
+    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1).tell("n1", "n2");
+
+    story.crash("n2").start("n2").click("n2", 1);
+
+    assertThat(told(story)).doesNotContain("concurrent").doesNotContain("n1 and n2");
+  }
+
+  @Test
   void whoWasToldStaysInTheStoryWhenItCrashesOrLeaves() {
     var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4").click("n1", 1);
     story.tell("n1", "n2").tell("n1", "n3").tell("n1", "n4");

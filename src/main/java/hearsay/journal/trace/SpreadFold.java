@@ -48,12 +48,13 @@ final class SpreadFold {
 
   /// Whether neither node had heard of the other's operation although they can hear each other, or
   /// were fired together. Of others it goes without saying, and so it does of one whose node has
-  /// crashed since.
+  /// crashed since. Who has heard it and forgotten it in a crash has not crossed it either.
   boolean isCrossedBy(SpreadFold other, ClusterSnapshot now) {
     return !isOriginDown
         && click != null
         && other.click != null
         && click.isConcurrentWith(other.click)
+        && !hasHeard(other.click.node())
         && (click.batch() == other.click.batch()
             || now.groups().stream()
                 .map(Group::members)

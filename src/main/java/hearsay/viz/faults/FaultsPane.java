@@ -53,7 +53,7 @@ public final class FaultsPane extends StackPane {
     body.disableProperty().bind(model.obstacleProperty().isNotEmpty());
     var scroll = sections(body, list());
     VBox.setVgrow(scroll, Priority.ALWAYS);
-    getChildren().add(new VBox(obstacle(), scroll, frame()));
+    getChildren().add(new VBox(scroll, obstacle(), frame()));
   }
 
   private Node obstacle() {

@@ -41,10 +41,11 @@ record LinkStrokes(Surface surface, LinkWear wear, double thickness) {
   void tellDelay(Segment way, Palette palette) {
     var size = 4.6 * thickness;
     var width = 0.7 * size * wear.delay().length();
-    if (wear.delay().isEmpty() || way.length() < 1.5 * width) {
+    if (wear.delay().isEmpty() || way.length() < 2 * size) {
       return;
     }
-    var at = way.at(Math.max(0.2, 0.6 * width / way.length()));
+    // On a link that is too short to show beside it, it stands in the middle.
+    var at = way.at(Math.clamp(0.6 * width / way.length(), 0.2, 0.5));
     surface.box(at.x(), at.y(), width / 2, 0.65 * size, 4, 0, palette.background());
     surface.text(
         wear.delay(),
