@@ -23,7 +23,8 @@ import java.util.SplittableRandom;
 /// differs. Counted, not timed: the nodes run on a clock of their own. Two that never met show each
 /// other all they have; here they have met.
 final class Repair implements Benchmark {
-  private static final int[] ACTORS = {10, 100, 1_000, 10_000};
+  /// The last are more than a node admits from its peers: these two remember them from before.
+  private static final int[] ACTORS = {10, 100, 1_000, 10_000, 100_000};
 
   /// Each side hears of half of them.
   private static final int DIFFERING = 10;
@@ -45,13 +46,6 @@ final class Repair implements Benchmark {
                   (double) sent / DIFFERING)
               .noting("%d differed; both knew the same before".formatted(DIFFERING)));
     }
-    figures.add(
-        Figure.notMeasured(
-            "repair among 100,000 actors",
-            Journalling.OFF,
-            Unit.ENTRIES_PER_DIFFERENCE,
-            new Budget.AtMost(BUDGET),
-            "a node has room for 16,384"));
     return figures;
   }
 
