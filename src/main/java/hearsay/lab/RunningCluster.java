@@ -161,10 +161,6 @@ final class RunningCluster implements AutoCloseable {
     this.captions = captions;
   }
 
-  boolean isPaired() {
-    return twin != null;
-  }
-
   /// From now on there is nobody beside this one.
   void part() {
     twin = null;

@@ -69,6 +69,9 @@ public final class Twin implements AutoCloseable {
   private Supplier<String> here = () -> "";
   private Supplier<String> there = () -> "";
 
+  /// Whether this belongs to the cluster that is shown beside another.
+  private boolean isOther;
+
   /// Behind what is shown.
   private @Nullable RunningCluster other;
 
@@ -90,7 +93,7 @@ public final class Twin implements AutoCloseable {
 
   /// Whether two clusters are shown, whichever of them this is.
   public boolean isOneOfTwo() {
-    return shown.get() != null || running.isPaired();
+    return shown.get() != null || isOther;
   }
 
   /// Whether it is a cluster that ends with this one, and no recording.
@@ -273,6 +276,7 @@ public final class Twin implements AutoCloseable {
       Supplier<String> hereWords,
       Supplier<String> name) {
     model.twin().differing.bind(differing);
+    model.twin().isOther = true;
     other = beside;
     here = hereWords;
     there = name;

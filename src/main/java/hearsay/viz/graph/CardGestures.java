@@ -1,6 +1,7 @@
 package hearsay.viz.graph;
 
 import hearsay.lab.LabViewModel;
+import hearsay.viz.draw.TextSize;
 import java.util.function.Supplier;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ContextMenu;
@@ -140,6 +141,10 @@ final class CardGestures {
   private void openMenu(double screenX, double screenY) {
     hideMenu();
     var opened = CardMenu.of(model, card.name());
+    if (card.getStyleClass().contains("dot")) {
+      // It would take the text size of the disc.
+      opened.setStyle(Styles.fontSize(TextSize.of(model.appearance()).preferred()));
+    }
     opened.show(card, screenX, screenY);
     menu = opened;
   }

@@ -76,18 +76,24 @@ final class CardPlaces {
   /// @param isHeld whether the mouse is about to use a card, which must not run away then
   /// @return whether cards are to stand elsewhere than when they were last asked for
   boolean areMoving(ShownMoment now, NewsWays ways, boolean isHeld) {
-    // Twins are compared place by place, and a cluster in which nobody has counted has no tree.
-    var isWanted =
-        !model.twin().isOneOfTwo()
-            && !model.timeline().isRecording()
-            && !(now.isLive() && now.snapshot().operations().acknowledged().isEmpty());
-    // Who has put a node somewhere has a picture in mind.
-    var isFree = !isHeld && model.positions().isEmpty();
-    if (isWanted ? tree.follow(now, ways, isFree) : tree.forget()) {
+    if (isTreeOther(now, ways, isHeld)) {
       model.touched(System.nanoTime());
       return true;
     }
     return travel.isUnderWay();
+  }
+
+  private boolean isTreeOther(ShownMoment now, NewsWays ways, boolean isHeld) {
+    // Twins are compared place by place.
+    if (model.twin().isOneOfTwo()) {
+      return tree.forget();
+    }
+    if (model.timeline().isRecording()) {
+      return tree.follow(model.timeline().journal());
+    }
+    var isNew = now.isLive() && now.snapshot().operations().acknowledged().isEmpty();
+    // Who has put a node somewhere has a picture in mind.
+    return isNew ? tree.forget() : tree.follow(now, ways, !isHeld && model.positions().isEmpty());
   }
 
   /// Of the cards: where they may not travel, they fade in at their new places.

@@ -2,13 +2,11 @@ package hearsay.viz.graph;
 
 import hearsay.lab.LabViewModel;
 import java.util.Map;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
-/// The full card of a node that is drawn as a disc, opened by a click on it, closed by Escape or a
-/// click beside it.
+/// The full card of a node that is drawn as a disc, opened by a click on it, closed by Escape, by a
+/// click beside it, and when nobody is selected any more.
 final class CardPopover extends Pane {
   private final LabViewModel model;
   private @Nullable NodeCard card;
@@ -17,7 +15,15 @@ final class CardPopover extends Pane {
     this.model = model;
     setManaged(false);
     setPickOnBounds(false);
-    addEventFilter(KeyEvent.KEY_PRESSED, this::key);
+    model
+        .insight()
+        .selectedNodeProperty()
+        .subscribe(
+            (_, selected) -> {
+              if (selected.isEmpty()) {
+                close();
+              }
+            });
   }
 
   void open(String node) {
@@ -34,11 +40,11 @@ final class CardPopover extends Pane {
     card = null;
   }
 
-  private void key(KeyEvent event) {
-    if (event.getCode() == KeyCode.ESCAPE) {
-      close();
-      event.consume();
-    }
+  /// @return whether it was open
+  boolean dismiss() {
+    var wasOpen = card != null;
+    close();
+    return wasOpen;
   }
 
   /// Name of the open node's card; empty while closed.

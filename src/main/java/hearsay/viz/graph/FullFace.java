@@ -149,7 +149,8 @@ final class FullFace implements CardFace {
     // A long one gives way, rather than push the mark off the card.
     var isLong = model.version().length() > SHORT_VERSION;
     version.setMinWidth(isLong ? 0 : Region.USE_PREF_SIZE);
-    Presence.set(version, !model.isDown() || !(isLong || metrics.fit() == CardFit.DENSE));
+    var hasRoom = metrics.fit() == CardFit.ROOMY && model.title().length() <= "n99".length();
+    Presence.set(version, !model.isDown() || (!isLong && hasRoom));
     mark.show(model.mark());
     value.show(model.value());
     disk.setText(model.disk());

@@ -88,7 +88,7 @@ final class GraphNotes extends Pane {
       long inUse = links.lines().stream().filter(line -> !line.isSevered()).count();
       var drawn =
           ways.isTree()
-              ? TEXTS.say("links.tree", inUse, links.count(), ways.origin())
+              ? TEXTS.say("links.tree", links.shown().count(), links.count(), ways.origin())
               : TEXTS.say("links.drawn", inUse, links.count());
       thinned.setText(hasRoomForHint ? drawn : hint.getText() + " · " + drawn);
     }

@@ -105,9 +105,9 @@ public final class GraphView extends Region {
   private void watch() {
     Said.again(this, this::requestLayout);
     var appearance = model.appearance();
-    appearance.levelProperty().addListener(any -> sizeText());
-    appearance.projectorProperty().addListener(any -> sizeText());
-    appearance.scaleProperty().addListener(any -> sizeText());
+    Stream.of(
+            appearance.levelProperty(), appearance.projectorProperty(), appearance.scaleProperty())
+        .forEach(cause -> cause.addListener(any -> sizeText()));
     Stream.of(
             appearance.darkProperty(),
             appearance.reducedMotionProperty(),
@@ -144,11 +144,11 @@ public final class GraphView extends Region {
     sights.search();
   }
 
-  /// Puts a knife that is being drawn away without a cut.
+  /// Puts a knife that is being drawn away without a cut, or else closes the card of a disc.
   ///
   /// @return whether there was one
-  public boolean cancelKnife() {
-    return linkGestures.cancel();
+  public boolean cancel() {
+    return linkGestures.cancel() || popover.dismiss();
   }
 
   /// Shows a moment; once per pulse.
@@ -383,6 +383,11 @@ public final class GraphView extends Region {
     @Override
     public boolean isPast() {
       return !now.isLive();
+    }
+
+    @Override
+    public boolean isCardOpen() {
+      return popover.box() != null;
     }
 
     @Override

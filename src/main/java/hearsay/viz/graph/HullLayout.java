@@ -85,10 +85,21 @@ final class HullLayout {
       var margin = Math.max(10, Math.min(30, 1.5 * plan.metrics().em()));
 
       if (!isTooSmall && !own.isEmpty()) {
-        outlines.put(group, outline(own, boxes(plan, group, false), margin));
+        outlines.put(group, outline(own, strangers(plan, group, groups), margin));
       }
     }
     return outlines;
+  }
+
+  /// The cards that a hull must not enclose. A disc that is on no side, as it is down, stays among
+  /// the others, and may be.
+  private static List<Box> strangers(CardPlan plan, Group group, List<Group> groups) {
+    return plan.metrics().size() == CardSize.DOT
+        ? groups.stream()
+            .filter(other -> other != group)
+            .flatMap(other -> boxes(plan, other, true).stream())
+            .toList()
+        : boxes(plan, group, false);
   }
 
   /// Where cards stand close, a tight one that passes below a foreign corner is better than none.

@@ -4,6 +4,7 @@ import hearsay.journal.event.Link;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// All links as drawn at one moment; the links layer is redrawn only when this changes.
 ///
@@ -18,8 +19,8 @@ public record LinkFrame(List<LinkLine> lines, Set<Link> idle, List<Wall> walls, 
   /// With more links than this, only those that carry are drawn.
   static final int MAX_STRONG = 150;
 
-  /// More links in use than this would be a fog around the tree, and are left out where there is
-  /// one.
+  /// More links in use than this would be a fog around the tree, and are left out as far as it
+  /// reaches.
   static final int MAX_FAINT = 600;
 
   /// More cuts than this between two groups become one wall.
@@ -35,6 +36,11 @@ public record LinkFrame(List<LinkLine> lines, Set<Link> idle, List<Wall> walls, 
   /// Whether there are so many links that only those are drawn that carry.
   boolean isThinned() {
     return count() > MAX_STRONG;
+  }
+
+  /// The lines for which no wall stands.
+  Stream<LinkLine> shown() {
+    return lines.stream().filter(line -> !walled.contains(line.pair()));
   }
 
   /// The same without those that are not drawn.

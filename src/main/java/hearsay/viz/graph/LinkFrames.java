@@ -48,8 +48,9 @@ final class LinkFrames {
         busy.add(pair);
       }
     }
-    if (busy.size() > LinkFrame.MAX_FAINT && interest.ways().isTree()) {
-      busy.removeIf(pair -> thinned(pair, interest) == LinkWeight.FAINT);
+    var ways = interest.ways();
+    if (busy.size() > LinkFrame.MAX_FAINT) {
+      busy.removeIf(pair -> ways.reachesBoth(pair) && thinned(pair, interest) == LinkWeight.FAINT);
     }
     busy.addAll(cut);
     var isThinned = pairs.size() > LinkFrame.MAX_STRONG;
@@ -184,6 +185,14 @@ final class LinkFrames {
           walls.add(new Wall(between(sides, groupOf, plan), links.size()));
           walled.addAll(links);
         });
+    if (!walls.isEmpty()) {
+      // Who is down is on no side, and behind the wall all the same.
+      lines.stream()
+          .filter(LinkLine::isSevered)
+          .map(LinkLine::pair)
+          .filter(pair -> !groupOf.containsKey(pair.from()) || !groupOf.containsKey(pair.to()))
+          .forEach(walled::add);
+    }
     return new LinkFrame(lines, idle, walls, walled);
   }
 

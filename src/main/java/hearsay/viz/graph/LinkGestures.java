@@ -33,6 +33,9 @@ final class LinkGestures {
     /// Whether the past is shown.
     boolean isPast();
 
+    /// Whether the card of a disc is open.
+    boolean isCardOpen();
+
     /// What a click does that hits neither.
     void clickBeside();
   }
@@ -96,6 +99,8 @@ final class LinkGestures {
     this.sights = sights;
     // A filter: cards keep to themselves what the mouse does on them.
     surface.addEventFilter(MouseEvent.MOUSE_MOVED, this::moved);
+    // A card may come to lie under a mouse that rests.
+    surface.addEventFilter(MouseEvent.MOUSE_ENTERED_TARGET, this::entered);
     surface.addEventHandler(MouseEvent.MOUSE_EXITED, any -> leave());
     surface.addEventHandler(MouseEvent.MOUSE_PRESSED, this::press);
     surface.addEventHandler(MouseEvent.MOUSE_DRAGGED, this::drag);
@@ -116,9 +121,19 @@ final class LinkGestures {
     }
   }
 
+  private void entered(MouseEvent event) {
+    if (event.getTarget() != surface && hovering != null) {
+      leave();
+    }
+  }
+
   private Target target(Point mouse) {
     if (isLinkAskedFor()) {
       return way(mouse, Meaning.ANSWER);
+    }
+    // Among many nodes a link lies everywhere, also where somebody clicks to close the card.
+    if (scenery.isCardOpen()) {
+      return Target.NOTHING;
     }
     var handled = shown.handle().at(mouse);
     if (handled != null) {

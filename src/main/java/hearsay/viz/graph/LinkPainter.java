@@ -24,6 +24,9 @@ public final class LinkPainter {
   /// A tree of more long links than this is drawn paler by as much, or it would be one grey area.
   private static final double TREE_IN_ALL = 150;
 
+  /// More cuts than this, for which no wall stands, are thin and ever paler lines without a sign.
+  private static final int CUTS_IN_ALL = LinkFrame.MAX_STRONG;
+
   /// How much is left of faint links beside a tree.
   private static final double BESIDE_TREE = 0.55;
 
@@ -57,9 +60,15 @@ public final class LinkPainter {
         .filter(line -> line.weight() == LinkWeight.FAINT)
         .forEach(line -> line.segment().draw(surface, 1, faint));
     var tree = Argb.faded(palette.muted(), clear * TREE_IN_ALL / Math.max(1, branches));
-    frame.lines().stream()
-        .filter(LinkLine::isStrong)
-        .filter(line -> !frame.walled().contains(line.pair()))
+    var cuts = frame.shown().filter(LinkLine::isSevered).toList();
+    var areCutsMany = cuts.size() > CUTS_IN_ALL;
+    if (areCutsMany) {
+      var pale = Argb.faded(palette.cut(), Math.max(0.03, 0.4 * CUTS_IN_ALL / cuts.size()));
+      cuts.forEach(line -> line.segment().draw(surface, 1, pale));
+    }
+    frame
+        .shown()
+        .filter(line -> line.isStrong() && !(areCutsMany && line.isSevered()))
         .forEach(line -> surface.named(() -> name(line), () -> line(surface, line, tree)));
     // Above all lines: another one would strike a figure through.
     frame.lines().stream()

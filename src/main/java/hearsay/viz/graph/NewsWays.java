@@ -94,6 +94,15 @@ record NewsWays(String origin, Set<Link> eager, Map<String, String> heardFrom) {
     return !heardFrom.isEmpty();
   }
 
+  /// Whether the news gets to both ends of a link.
+  boolean reachesBoth(Link pair) {
+    return reaches(pair.from()) && reaches(pair.to());
+  }
+
+  private boolean reaches(String node) {
+    return node.equals(origin) || heardFrom.containsKey(node);
+  }
+
   /// The directions in which somebody hears the news first.
   Set<Link> tree() {
     return heardFrom.entrySet().stream()

@@ -1,9 +1,14 @@
 package hearsay.viz.graph;
 
+import hearsay.journal.Journal;
+import hearsay.journal.event.Click;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.lab.ShownMoment;
+import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The tree by which many nodes stand: that of the latest news, from when all have heard it and
 /// nothing has happened for a while. As where cards were dragged, it is of who looks and not of the
@@ -13,11 +18,18 @@ final class SeatedTree {
   static final long REST_NANOS = 1_500_000_000;
 
   /// For a tree of which this part is the same nobody moves.
-  private static final double ALIKE = 0.75;
+  private static final double ALIKE = 0.9;
 
+  /// Of so many nodes that counted last in a recording the trees are looked at.
+  private static final int LAST_ORIGINS = 8;
+
+  private @Nullable Journal recording;
   private Set<Link> links = Set.of();
   private String topology = "";
   private long unrestAtNanos;
+
+  /// Whether links were cut or healed since the last click: who does so wants to see where.
+  private boolean isCutSince;
 
   /// Those that were last judged.
   private NewsWays judged = NewsWays.NONE;
@@ -31,8 +43,40 @@ final class SeatedTree {
   boolean forget() {
     var was = !links.isEmpty();
     links = Set.of();
+    recording = null;
+    judged = NewsWays.NONE;
     unrestAtNanos = Long.MAX_VALUE;
     return was;
+  }
+
+  /// Takes a recording: from its beginning nodes stand by the last tree that reaches most of them.
+  ///
+  /// @return whether it is another than before
+  boolean follow(Journal shown) {
+    if (shown == recording) {
+      return false;
+    }
+    forget();
+    recording = shown;
+    var end = shown.latest();
+    if (Seating.isFree(end)) {
+      topology = end.topology();
+      links =
+          List.copyOf(end.operations().recentClicks()).reversed().stream()
+              .map(Click::node)
+              .distinct()
+              .limit(LAST_ORIGINS)
+              .map(origin -> NewsWays.of(end, origin))
+              .filter(ways -> reachesMost(ways, end))
+              .findFirst()
+              .map(NewsWays::tree)
+              .orElse(Set.of());
+    }
+    return true;
+  }
+
+  private static boolean reachesMost(NewsWays ways, ClusterSnapshot snapshot) {
+    return 2 * ways.heardFrom().size() >= snapshot.nodes().size();
   }
 
   /// Takes a moment.
@@ -40,8 +84,18 @@ final class SeatedTree {
   /// @param ways that are drawn in it, @param isFree whether cards may move now
   /// @return whether nodes stand by another tree now
   boolean follow(ShownMoment now, NewsWays ways, boolean isFree) {
+    if (recording != null) {
+      return forget();
+    }
     var snapshot = now.snapshot();
-    if (ways == judged || !Seating.isFree(snapshot)) {
+    if (!Seating.isFree(snapshot)) {
+      return false;
+    }
+    for (var entry : now.fresh()) {
+      isCutSince |= entry.event() instanceof JournalEvent.LinkFaultsChanged;
+      isCutSince &= !(entry.event() instanceof JournalEvent.OperationClicked);
+    }
+    if (ways == judged || isCutSince) {
       return false;
     }
     if (!isFree || !now.isLive() || now.isJump() || !snapshot.isAgreed()) {
@@ -55,7 +109,7 @@ final class SeatedTree {
     judged = ways;
     var tree = ways.tree();
     var kept = tree.stream().filter(links(snapshot)::contains).count();
-    if (2 * ways.heardFrom().size() < snapshot.nodes().size() || kept >= ALIKE * tree.size()) {
+    if (!reachesMost(ways, snapshot) || kept >= ALIKE * tree.size()) {
       return false;
     }
     links = tree;

@@ -55,6 +55,26 @@ class HullLayoutTest {
     }
   }
 
+  @Test
+  void aDiscThatIsDownAmidItsSideTakesNobodyTheHull() {
+    var world = GraphWorld.mesh(60).crash("n1").crash("n2").crash("n9").crash("n40");
+    for (var one : world.names.subList(0, 30)) {
+      world.names.subList(30, 60).forEach(other -> world.severBoth(one, other));
+    }
+    var now = world.snapshot();
+    var text = TextSize.of(Level.LECTURE, false, 1);
+    var plan = CrowdLayout.plan(1280, 560, now, Map.of(), text);
+    var area = new Box(0, 0, 1280, 560);
+    var label = GroupWords.room(now.sides(), 16);
+
+    var hulls =
+        HullLayout.hulls(
+            now.sides(),
+            new HullLayout.Surroundings(plan, LinkFrame.EMPTY, area, label, List.of()));
+
+    assertThat(hulls).hasSize(2).noneMatch(hull -> hull.outline().isEmpty());
+  }
+
   /// Mostly neighbours, as a class cuts them; sometimes anybody.
   private static Map<String, Integer> split(int count, int sides, Random random) {
     var first = random.nextInt(count);

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.crdt.PnCounter;
 import hearsay.fault.LinkFaults;
 import hearsay.journal.event.Link;
+import hearsay.viz.draw.PixelSurface;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LinkFramesTest {
@@ -163,20 +165,51 @@ class LinkFramesTest {
   }
 
   @Test
-  void amongVeryManySocketsOnlyTheTreeTheCutsAndTheSelectedAreDrawnOnceThereIsATree() {
+  void amongVeryManySocketsThoseAreLeftOutThatTheTreeMakesNeedless() {
     var world = GraphWorld.mesh(40).openAll().sever("n2", "n3");
     assertThat(frame(world, "").lines()).hasSize(780);
 
-    world.tree("n1", "n4", "n1", true);
+    world.names.subList(1, 39).forEach(node -> world.tree("n1", node, "n1", true));
     var ways = NewsWays.of(world.snapshot(), "n1");
     var interest = new LinkFrames.Interest("n9", ways, false, Set.of(), false);
     var frame = LinkFrames.of(world.snapshot(), world.plan(), List.of(), interest);
 
+    var kept = Set.of("n1", "n9", "n40");
     assertThat(frame.lines())
-        .filteredOn(line -> line.weight() != LinkWeight.SELECTED)
-        .extracting(line -> line.pair().toString())
-        .containsExactlyInAnyOrder("n1→n4", "n2→n3");
-    assertThat(frame.lines()).hasSize(2 + 39);
+        .as("the tree, the selected node, and who is not on the tree")
+        .hasSize(39 + 38 + 37 + 1)
+        .map(LinkLine::pair)
+        .filteredOn(pair -> !kept.contains(pair.from()) && !kept.contains(pair.to()))
+        .containsExactly(new Link("n2", "n3"));
     assertThat(frame.count()).as("the others can be cut still").isEqualTo(780);
+  }
+
+  @Test
+  void theCutsOfANodeThatIsDownLieBehindTheWallWithTheOthers() {
+    var world = GraphWorld.mesh(20).crash("n3");
+    for (var one : world.names.subList(0, 10)) {
+      world.names.subList(10, 20).forEach(other -> world.severBoth(one, other));
+    }
+    var now = world.snapshot();
+
+    var frame = LinkFrames.of(now, world.plan(), now.sides(), LinkFrames.Interest.NONE);
+
+    assertThat(frame.walls()).hasSize(1);
+    assertThat(frame.shown()).noneMatch(LinkLine::isSevered);
+  }
+
+  @Test
+  void thousandsOfCutsThatPartNobodyLeaveThePictureToBeSeen() {
+    var world = GraphWorld.mesh(100);
+    for (var one : world.names.subList(0, 49)) {
+      world.names.subList(50, 100).forEach(other -> world.severBoth(one, other));
+    }
+    var surface = new PixelSurface(1280, 650, 1);
+
+    new LinkPainter(Palette.of(false), 7).paint(surface, frame(world, ""));
+
+    var alphas =
+        IntStream.of(surface.pixels()).map(pixel -> pixel >>> 24).filter(alpha -> alpha > 0);
+    assertThat(alphas.average().orElse(0)).isBetween(5.0, 50.0);
   }
 }

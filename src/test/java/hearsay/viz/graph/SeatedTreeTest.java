@@ -6,7 +6,6 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.lab.ShownMoment;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +15,7 @@ class SeatedTreeTest {
   private final GraphWorld world = GraphWorld.mesh(30);
   private final SeatedTree seated = new SeatedTree();
   private long nanos;
+  private long read = world.end();
 
   /// All of the first so many hear it from one.
   private NewsWays star(String origin, int nodes) {
@@ -28,8 +28,9 @@ class SeatedTreeTest {
   private boolean after(long passed, NewsWays ways, boolean isLive, boolean isFree) {
     nanos += passed;
     var now = world.snapshot();
-    return seated.follow(
-        new ShownMoment(now, now, List.of(), false, isLive, 0, nanos), ways, isFree);
+    var fresh = world.entriesSince(read);
+    read = world.end();
+    return seated.follow(new ShownMoment(now, now, fresh, false, isLive, 0, nanos), ways, isFree);
   }
 
   @Test
@@ -60,6 +61,14 @@ class SeatedTreeTest {
     world.click("n1");
 
     assertThat(after(REST, star("n1", 30), true, true)).isFalse();
+  }
+
+  @Test
+  void nobodyMovesForWhatACutDoesToTheTree() {
+    world.sever("n1", "n2");
+
+    assertThat(after(REST, star("n1", 30), true, true)).isFalse();
+    assertThat(after(REST, star("n2", 30), true, true)).isFalse();
   }
 
   @Test

@@ -8,6 +8,8 @@ import hearsay.journal.event.Topology;
 import hearsay.lab.LabViewModel.Level;
 import hearsay.viz.graph.GraphView;
 import java.util.Map;
+import javafx.geometry.Point2D;
+import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,45 @@ class CrowdOnScreenTest {
 
     lab.until(() -> lab.now().isAgreed() && lab.now().operations().value().signum() > 0);
     assertThat(lab.severed()).isEmpty();
+  }
+
+  @Test
+  void anOpenCardIsClosedByEscapeAndByAClickThatCutsNoLink() {
+    lab.until(() -> lab.isShown("#node-n1"));
+    lab.click(lab.center("n1"));
+    lab.until(() -> lab.isShown("#plus-n1"));
+    lab.robot().type(KeyCode.ESCAPE);
+    lab.until(() -> !lab.isShown("#plus-n1"));
+
+    lab.click(lab.center("n1"));
+    lab.until(() -> lab.isShown("#plus-n1"));
+    // Where it can't lie: the card opens beside its disc.
+    var graph =
+        lab.onFx(() -> lab.node("#graph").localToScreen(lab.node("#graph").getLayoutBounds()));
+    var part = lab.onFx(this::places).get("n1") < 0.5 ? 0.85 : 0.15;
+    for (var y = graph.getCenterY(); lab.onFx(() -> lab.isShown("#plus-n1")); y += 9) {
+      var at = new Point2D(graph.getMinX() + part * graph.getWidth(), y);
+      lab.robot().moveTo(at);
+      if (!lab.onFx(
+          () -> lab.robot().lookup(".card").match(Node::isHover).tryQuery().isPresent())) {
+        lab.click(at);
+      }
+    }
+
+    lab.until(() -> !lab.viewModel().isBusy());
+    assertThat(lab.severed()).isEmpty();
+  }
+
+  @Test
+  void theMenuOfADiscHasTheTextOfAllMenus() {
+    lab.until(() -> lab.isShown("#node-n1"));
+    lab.run(() -> lab.node("#open-n1").requestFocus());
+
+    lab.robot().type(KeyCode.CONTEXT_MENU);
+
+    lab.until(() -> LabOnScreen.item("Crash n1").isPresent());
+    var label = lab.robot().lookup("Crash n1").queryLabeled();
+    assertThat(label.getFont().getSize()).isGreaterThanOrEqualTo(15);
   }
 
   @Test
@@ -78,7 +119,7 @@ class CrowdOnScreenTest {
   }
 
   @Test
-  void whenAllHaveHeardTheyStandAroundWhoToldThemAndANewClusterStandsAsAtFirst() {
+  void whenAllHaveHeardTheyStandAroundWhoToldThemAlsoInTheRecordingButNotInTheNextCluster() {
     lab.until(() -> lab.isShown("#node-n1"));
     lab.robot().moveTo("#startOver");
     var atFirst = lab.onFx(this::places);
@@ -89,6 +130,9 @@ class CrowdOnScreenTest {
     lab.until(() -> Math.abs(places().get(outermost.getKey()) - 0.5) < 0.15);
     lab.run(() -> lab.viewModel().start().startOver());
     lab.until(() -> places().equals(atFirst));
+
+    lab.run(() -> lab.viewModel().sessions().bringBack());
+    lab.until(() -> Math.abs(places().get(outermost.getKey()) - 0.5) < 0.15);
   }
 
   private void select(String node) {
