@@ -182,7 +182,7 @@ public final class GraphView extends Region {
             || before.sides() != next.sides()
             || fresh.stream().anyMatch(entry -> PlanChanges.isOne(entry.event()))
             || outputScale() != paintedScale;
-    var areWaysOther = ways.areOther(showing, linkFrame.isThinned());
+    var areWaysOther = ways.areOther(showing, linkFrame);
     if (isStale) {
       plan();
     } else if (before.flights() != next.flights()) {

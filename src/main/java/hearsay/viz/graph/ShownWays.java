@@ -11,8 +11,10 @@ import java.util.List;
 /// last.
 final class ShownWays {
   /// Many links take long to draw, and a tree finds its shape among them in very many small steps:
-  /// they are drawn at most so often.
+  /// they are drawn at most so often, and more of them less often by as much.
   private static final long CALM_NANOS = 400_000_000;
+
+  private static final int CALM_LINES = 400;
 
   private final LabViewModel model;
   private final OpeningLinks opening = new OpeningLinks();
@@ -26,14 +28,16 @@ final class ShownWays {
 
   /// Whether they are to be drawn anew.
   ///
-  /// @param isThinned whether there are many links
-  boolean areOther(ShownMoment now, boolean isThinned) {
+  /// @param drawn the links as they are drawn
+  boolean areOther(ShownMoment now, LinkFrame drawn) {
     var isOpening = opening.take(now);
     if (isOpening || now.fresh().stream().anyMatch(this::changesWays)) {
       isStale = true;
     }
-    var isDue = Math.abs(now.wallNanos() - lookedAtNanos) >= now.calmNanos(CALM_NANOS);
-    return now.isJump() || (isStale && (!isThinned || isDue));
+    var calmNanos =
+        CALM_NANOS * Math.clamp(drawn.lines().size(), CALM_LINES, 5 * CALM_LINES) / CALM_LINES;
+    var isDue = Math.abs(now.wallNanos() - lookedAtNanos) >= calmNanos;
+    return now.isJump() || (isStale && (!drawn.isThinned() || isDue));
   }
 
   private boolean changesWays(JournalEntry entry) {

@@ -40,10 +40,15 @@ record FilmChapter(Guide guide) {
     guide.until(
         "sixty nodes agree", now -> now.nodes().size() == CROWD && Guide.isConverged(now, before));
     guide.untilFaded();
+    // Once all have heard a first click, they take their places along its tree.
+    guide.hand().moveTo("pace");
+    guide.hand().type(KeyCode.DIGIT1);
+    guide.until("sixty nodes have heard", now -> Guide.isConverged(now, before + 1));
+    guide.untilFaded();
     guide.slow();
     guide.hand().type(KeyCode.DIGIT1);
     guide.film("33-film-sixty", WHILE_NEWS_SPREADS);
     guide.lively();
-    guide.show("34-sixty", "pressed 1 among sixty", now -> Guide.isConverged(now, before + 1));
+    guide.show("34-sixty", "pressed 1 among sixty", now -> Guide.isConverged(now, before + 2));
   }
 }
