@@ -160,6 +160,7 @@ final class ClusterFold {
   }
 
   private void nodeStarted(JournalEvent.NodeStarted event) {
+    endReunion();
     var lost = operations.ledger().lineages().lostOf(event.node());
     nodes.started(event, startedHow(event), lost, atNanos);
     if (!event.isOwn()) {
@@ -360,7 +361,7 @@ final class ClusterFold {
     }
   }
 
-  /// Once all agree, what is counted next has nothing to do with it.
+  /// Once all agree, what is counted or started next has nothing to do with it.
   private void endReunion() {
     if (reunion != null && NodeSnapshot.areAgreed(nodes.nodes().values())) {
       reunion = null;

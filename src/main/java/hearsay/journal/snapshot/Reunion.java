@@ -12,8 +12,8 @@ import org.pcollections.PMap;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
-/// Groups that could not hear each other and now can. It ends with the next operation after they
-/// agree, or the next cut.
+/// Groups that could not hear each other and now can. It ends with the next operation or start
+/// after they agree, or the next cut.
 ///
 /// @param sides as they were apart
 /// @param brings PN: by the letter of a side, what only its nodes held, by the node that had

@@ -137,7 +137,10 @@ final class LinkGestures {
     }
     var handled = shown.handle().at(mouse);
     if (handled != null) {
-      return new Target.Way(handled, Meaning.CUT);
+      // It may have been cut since the handle came.
+      var same =
+          scenery.links().lines().stream().filter(line -> line.pair().equals(handled.pair()));
+      return new Target.Way(same.findAny().orElse(handled), Meaning.CUT);
     }
     var dot = scenery.dotNear(mouse);
     if (dot.isPresent()) {

@@ -28,7 +28,7 @@ final class SeatedTree {
   private String topology = "";
   private long unrestAtNanos;
 
-  /// Whether links were cut or healed since the last click: who does so wants to see where.
+  /// Whether links were cut or healed since the last news: who does so wants to see where.
   private boolean isCutSince;
 
   /// Those that were last judged.
@@ -44,6 +44,7 @@ final class SeatedTree {
     var was = !links.isEmpty();
     links = Set.of();
     recording = null;
+    isCutSince = false;
     judged = NewsWays.NONE;
     unrestAtNanos = Long.MAX_VALUE;
     return was;
@@ -95,6 +96,7 @@ final class SeatedTree {
       isCutSince |= entry.event() instanceof JournalEvent.LinkFaultsChanged;
       isCutSince &= !(entry.event() instanceof JournalEvent.OperationClicked);
     }
+    isCutSince = isCutSince && snapshot.isAgreed();
     if (ways == judged || isCutSince) {
       return false;
     }

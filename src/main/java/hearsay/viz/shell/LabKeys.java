@@ -268,7 +268,7 @@ final class LabKeys {
 
   private void escape() {
     var judgement = viewModel.judgement();
-    if (graph.cancel() || panels.closeOne() || pen.wipe()) {
+    if (panels.closeOne() || graph.cancel() || pen.wipe()) {
       return;
     }
     if (judgement.whyAskedProperty().get()) {

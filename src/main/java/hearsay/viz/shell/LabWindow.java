@@ -21,6 +21,7 @@ import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.input.InputEvent;
 import javafx.scene.input.KeyCombination;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
@@ -63,6 +64,7 @@ public final class LabWindow {
     scene.addEventFilter(InputEvent.ANY, event -> clock.touched());
     var root = (Region) scene.getRoot();
     viewModel.partitions().seenAt(graph::fromLeft);
+    graph.addEventFilter(MouseEvent.MOUSE_PRESSED, panels::pressedBeside);
     viewModel
         .appearance()
         .roomProperty()

@@ -5,6 +5,7 @@ import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.event.Event;
 import javafx.geometry.Point2D;
 
 /// Which panels lie over the window. They lie in the window, so that they are seen on a projector
@@ -79,5 +80,13 @@ final class Panels {
       partitionShown.set(false);
     }
     return wasShown;
+  }
+
+  /// As with any menu, a press beside that of partitions closes it and does nothing else.
+  void pressedBeside(Event press) {
+    if (partitionShownProperty().get()) {
+      partitionShownProperty().set(false);
+      press.consume();
+    }
   }
 }

@@ -62,4 +62,11 @@ class ReunionTest {
 
     assertThat(three.snapshot().sides()).hasSize(3);
   }
+
+  @Test
+  void sidesThatHaveAgreedDoNotComeBackWithANodeThatStartsEmpty() {
+    healed().tell("n1", "n3").tell("n3", "n1").tell("n3", "n2");
+
+    assertThat(story.crash("n1").start("n1").snapshot().sides()).hasSize(1);
+  }
 }

@@ -130,4 +130,16 @@ class SightOnScreenTest {
                   new PickResult(graph, at.getX(), at.getY())));
         });
   }
+
+  @Test
+  void aClickBesideTheMenuOfPartitionsClosesItAndCutsNoLink() {
+    var link = lab.middle(new Link("n3", "n4"));
+    lab.click("#partition");
+    lab.until(() -> lab.isShown("#isolate-n1"));
+
+    lab.click(link);
+
+    lab.until(() -> !lab.isShown("#isolate-n1") && !lab.viewModel().isBusy());
+    assertThat(lab.severed()).isEmpty();
+  }
 }
