@@ -9,6 +9,11 @@ import java.util.Arrays;
 /// inside. Coordinates and sizes are logical pixels, multiplied by the output scale. Not
 /// thread-safe.
 public final class PixelSurface implements Surface {
+  /// Every other byte of a pixel, and half of one unit in each of them.
+  private static final int EVEN = 0xFF00FF;
+
+  private static final int HALVES = 0x800080;
+
   private final int width;
   private final int height;
   private final double scale;
@@ -79,11 +84,12 @@ public final class PixelSurface implements Surface {
     traces.forEach(
         (from, to) -> {
           var end = Math.min(to, pixels.length);
-          System.arraycopy(below.pixels, from, pixels, from, end - from);
-          for (var i = from; i < end; i++) {
-            if (above.pixels[i] != 0) {
-              pixels[i] = over(above.pixels[i], pixels[i]);
+          if (above.traces.isPainted(from)) {
+            for (var i = from; i < end; i++) {
+              pixels[i] = over(above.pixels[i], below.pixels[i]);
             }
+          } else {
+            System.arraycopy(below.pixels, from, pixels, from, end - from);
           }
         });
   }
@@ -93,39 +99,21 @@ public final class PixelSurface implements Surface {
   public void disc(double x, double y, double radius, int argb) {
     var cx = x * scale;
     var cy = y * scale;
-    var r = radius * scale;
-    var reach = r + 1;
-    var inner = square(Math.max(0, r - 0.5));
-    var outer = square(r + 0.5);
-    int whole = scaled(argb | 0xFF000000, argb >>> 24);
-    for (int py = top(cy - reach), endY = bottom(cy + reach); py < endY; py++) {
+    var outer = radius * scale + 0.5;
+    var inner = square(Math.max(0, outer - 1));
+    for (int py = top(cy - outer), endY = bottom(cy + outer); py < endY; py++) {
       var dySquared = square(py + 0.5 - cy);
+      var reach = Math.sqrt(larger(0, square(outer) - dySquared));
       for (int px = left(cx - reach), endX = right(cx + reach); px < endX; px++) {
         var squared = square(px + 0.5 - cx) + dySquared;
-        if (squared <= inner) {
-          cover(py * width + px, whole);
-        } else if (squared < outer) {
-          blend(py * width + px, argb, 0.5 - (Math.sqrt(squared) - r));
-        }
+        blend(py * width + px, argb, squared <= inner ? 1 : outer - Math.sqrt(squared));
       }
     }
   }
 
   @Override
   public void ring(double x, double y, double radius, double thickness, int argb) {
-    var cx = x * scale;
-    var cy = y * scale;
-    var r = radius * scale;
-    var half = thickness * scale / 2;
-    var reach = r + half + 1;
-    for (int py = top(cy - reach), endY = bottom(cy + reach); py < endY; py++) {
-      var dy = py + 0.5 - cy;
-      for (int px = left(cx - reach), endX = right(cx + reach); px < endX; px++) {
-        var dx = px + 0.5 - cx;
-        var distance = Math.abs(Math.sqrt(dx * dx + dy * dy) - r) - half;
-        blend(py * width + px, argb, 0.5 - distance);
-      }
-    }
+    box(x, y, radius, radius, radius, thickness, argb);
   }
 
   @Override
@@ -133,9 +121,10 @@ public final class PixelSurface implements Surface {
     var cx = x * scale;
     var cy = y * scale;
     var r = radius * scale;
-    for (int py = top(cy - r - 1), endY = bottom(cy + r + 1); py < endY; py++) {
+    var outer = r + 0.7071;
+    for (int py = top(cy - outer), endY = bottom(cy + outer); py < endY; py++) {
       var dy = Math.abs(py + 0.5 - cy);
-      for (int px = left(cx - r - 1), endX = right(cx + r + 1); px < endX; px++) {
+      for (int px = left(cx - outer + dy), endX = right(cx + outer - dy); px < endX; px++) {
         var dx = Math.abs(px + 0.5 - cx);
         blend(py * width + px, argb, 0.5 - (dx + dy - r) * 0.7071);
       }
@@ -158,19 +147,17 @@ public final class PixelSurface implements Surface {
     var innerY = (halfHeight - radius) * scale;
     var r = radius * scale;
     var half = thickness * scale / 2;
-    var reachX = halfWidth * scale + half + 1;
-    var reachY = halfHeight * scale + half + 1;
-    var clear = r - half - 1;
-    for (int py = top(cy - reachY), endY = bottom(cy + reachY); py < endY; py++) {
+    var outer = r + half + 0.5;
+    var clear = r - half - 0.5;
+    for (int py = top(cy - innerY - outer), end = bottom(cy + innerY + outer); py < end; py++) {
       var dy = Math.abs(py + 0.5 - cy) - innerY;
+      var reach = innerX + halfChord(outer, dy);
       // Half of what the outline leaves free in this row.
-      var free =
-          thickness > 0 && dy < clear
-              ? innerX + (dy > 0 ? Math.sqrt(square(clear) - square(dy)) : clear)
-              : 0;
-      for (int px = left(cx - reachX), endX = right(cx + reachX); px < endX; px++) {
-        if (Math.abs(px + 0.5 - cx) < free) {
-          px = Math.max(px, (int) (cx + free - 0.5));
+      var free = thickness > 0 && dy < clear ? innerX + halfChord(clear, dy) : 0;
+      int gap = free > 1 ? left(cx - free) : -1;
+      for (int px = left(cx - reach), endX = right(cx + reach); px < endX; px++) {
+        if (px == gap && left(cx + free) > px) {
+          px = left(cx + free) - 1;
           continue;
         }
         var dx = Math.abs(px + 0.5 - cx) - innerX;
@@ -179,6 +166,11 @@ public final class PixelSurface implements Surface {
         blend(py * width + px, argb, 0.5 - covered);
       }
     }
+  }
+
+  /// Half of how wide a circle is so far from its middle; all of its radius before that.
+  private static double halfChord(double radius, double aside) {
+    return aside > 0 ? Math.sqrt(larger(0, square(radius) - square(aside))) : radius;
   }
 
   /// Cost grows with its length, not with the box around it.
@@ -209,23 +201,28 @@ public final class PixelSurface implements Surface {
       boolean isSteep) {
     var ua = da / length;
     var ub = db / length;
-    var across = (half + 1) / Math.abs(ua);
-    var aLimit = isSteep ? height : width;
+    var slope = db / da;
+    var across = (half + 0.5) / Math.abs(ua);
     var bLimit = isSteep ? width : height;
-    var from = Math.max(0, (int) Math.floor(Math.min(a0, a0 + da) - half - 1));
-    var to = Math.min(aLimit, (int) Math.ceil(Math.max(a0, a0 + da) + half + 1));
+    var aStep = isSteep ? width : 1;
+    var bStep = isSteep ? 1 : width;
+    var start = Math.min(a0, a0 + da);
+    var end = Math.max(a0, a0 + da);
+    var from = Math.max(0, (int) Math.floor(start - half - 1));
+    var to = Math.min(isSteep ? height : width, (int) Math.ceil(end + half + 1));
     for (var a = from; a < to; a++) {
       var pa = a + 0.5 - a0;
-      var middle = b0 + pa * db / da;
-      var first = Math.max(0, (int) Math.floor(middle - across));
-      var last = Math.min(bLimit, (int) Math.ceil(middle + across));
+      var middle = b0 + pa * slope;
+      var first = Math.max(0, (int) (middle - across + 0.5));
+      var last = Math.min(bLimit, (int) (middle + across + 0.5));
+      var isEnd = a < start + half + 1 || a > end - half - 2;
       for (var b = first; b < last; b++) {
-        var pb = b + 0.5 - b0;
-        var along = pa * ua + pb * ub;
-        var aside = Math.abs(pa * ub - pb * ua) - half;
-        var beyond = larger(-along, along - length);
-        var index = isSteep ? a * width + b : b * width + a;
-        blend(index, argb, 0.5 - larger(aside, beyond));
+        var outside = Math.abs((b + 0.5 - middle) * ua) - half;
+        if (isEnd) {
+          var along = pa * ua + (b + 0.5 - b0) * ub;
+          outside = larger(outside, larger(-along, along - length));
+        }
+        blend(a * aStep + b * bStep, argb, 0.5 - outside);
       }
     }
   }
@@ -276,38 +273,37 @@ public final class PixelSurface implements Surface {
     var lastX = Math.min(imageWidth, width - fromX);
     var lastY = Math.min(image.length / imageWidth, height - fromY);
     for (var row = Math.max(0, -fromY); row < lastY; row++) {
+      int start = (fromY + row) * width + fromX;
       for (var column = firstX; column < lastX; column++) {
         var above = image[row * imageWidth + column];
         if (above != 0) {
-          cover((fromY + row) * width + fromX + column, above);
+          traces.painted(start + column);
+          pixels[start + column] = over(above, pixels[start + column]);
         }
       }
     }
   }
 
-  private void cover(int index, int premultiplied) {
-    traces.painted(index);
-    pixels[index] = over(premultiplied, pixels[index]);
-  }
-
+  /// Here and in [#blend] nothing is asked before it is done: at the edges of shapes a processor
+  /// guesses each second answer wrong, which takes longer than the sums. Two of the four bytes are
+  /// multiplied at once, by a weight of 0 to 256.
   private static int over(int above, int below) {
-    return above >>> 24 == 255 ? above : above + scaled(below, 255 - (above >>> 24));
+    int rest = 256 - (above >>> 24) - (above >>> 31);
+    return above
+        + (((below & EVEN) * rest + HALVES) >>> 8 & EVEN
+            | ((below >>> 8 & EVEN) * rest + HALVES) & ~EVEN);
   }
 
+  /// @param coverage how much of the pixel; what is not between 0 and 1 counts as the nearer one
   private void blend(int index, int argb, double coverage) {
-    int alpha = coverage >= 1 ? argb >>> 24 : (int) ((argb >>> 24) * coverage + 0.5);
-    if (alpha > 0) {
-      cover(index, scaled(argb | 0xFF000000, alpha));
-    }
-  }
-
-  /// Each of four bytes times a part of 255, rounded; two of them by one multiplication (Blinn:
-  /// Three wrongs make a right, 1995).
-  private static int scaled(int argb, int part) {
-    int even = (argb & 0xFF00FF) * part + 0x800080;
-    int odd = (argb >>> 8 & 0xFF00FF) * part + 0x800080;
-    return (even + (even >>> 8 & 0xFF00FF)) >>> 8 & 0xFF00FF
-        | (odd + (odd >>> 8 & 0xFF00FF)) & 0xFF00FF00;
+    int whole = (argb >>> 24) + (argb >>> 31);
+    int weight = Math.max(0, Math.min(whole, (int) (whole * coverage + 0.5)));
+    int rest = 256 - weight;
+    int below = pixels[index];
+    int even = (argb & EVEN) * weight + (below & EVEN) * rest + HALVES;
+    int odd = (argb >>> 8 & 0xFF | 0xFF0000) * weight + (below >>> 8 & EVEN) * rest + HALVES;
+    pixels[index] = even >>> 8 & EVEN | odd & ~EVEN;
+    traces.painted(index);
   }
 
   /// [Math#max] minds NaN and the sign of zero, for each pixel.
@@ -319,19 +315,21 @@ public final class PixelSurface implements Surface {
     return value * value;
   }
 
+  /// The first pixel whose centre lies right of this; likewise the others, of which `right` and
+  /// `bottom` are the one after the last.
   private int left(double x) {
-    return Math.max(0, (int) Math.floor(x));
+    return Math.max(0, (int) (x + 0.5));
   }
 
   private int right(double x) {
-    return Math.min(width, (int) Math.ceil(x));
+    return Math.min(width, (int) (x + 0.5));
   }
 
   private int top(double y) {
-    return Math.max(0, (int) Math.floor(y));
+    return Math.max(0, (int) (y + 0.5));
   }
 
   private int bottom(double y) {
-    return Math.min(height, (int) Math.ceil(y));
+    return Math.min(height, (int) (y + 0.5));
   }
 }

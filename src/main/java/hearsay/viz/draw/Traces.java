@@ -23,6 +23,11 @@ final class Traces {
     runs[pixel >> RUN_BITS] = PAINTED;
   }
 
+  /// Whether anything was painted in the run of this pixel.
+  boolean isPainted(int pixel) {
+    return runs[pixel >> RUN_BITS] == PAINTED;
+  }
+
   /// All pixels are others, and nothing is painted on them.
   void replaced() {
     Arrays.fill(runs, WIPED);
