@@ -18,7 +18,12 @@ public final class PulseListeners {
     }
   }
 
+  /// What a pulse may have taken before a costly view joins in: together with the toolkit's share
+  /// that is one frame of a screen.
+  private static final long IN_TIME_NANOS = 6_000_000;
+
   private final List<Place> places = new ArrayList<>();
+  private long toldFromNanos;
 
   PulseListeners() {}
 
@@ -33,7 +38,14 @@ public final class PulseListeners {
     places.add(new Place(isSeen, listener));
   }
 
+  /// Whether the listeners before have used up this pulse: what can wait for the next one should,
+  /// or the dots would stumble.
+  public boolean isLate() {
+    return System.nanoTime() - toldFromNanos > IN_TIME_NANOS;
+  }
+
   void tell(ShownMoment showing) {
+    toldFromNanos = System.nanoTime();
     for (var place : List.copyOf(places)) {
       if (place.isSeen.getAsBoolean()) {
         place.listener.pulsed(place.hasMissed ? showing.asJump() : showing);

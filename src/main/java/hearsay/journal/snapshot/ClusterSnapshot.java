@@ -131,13 +131,23 @@ public record ClusterSnapshot(
   public List<String> joining() {
     return running().stream()
         .filter(node -> node.state().version().signum() == 0)
-        .filter(
-            node ->
-                node.peers().keySet().stream()
-                    .flatMap(peer -> between(node.name(), peer))
-                    .allMatch(LinkSnapshot::isUntouched))
+        .filter(this::isUntouched)
         .map(NodeSnapshot::name)
         .toList();
+  }
+
+  private boolean isUntouched(NodeSnapshot node) {
+    for (var peer : node.peers().keySet()) {
+      if (isTouched(new Link(node.name(), peer)) || isTouched(new Link(peer, node.name()))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean isTouched(Link way) {
+    var link = links.get(way);
+    return link != null && !link.isUntouched();
   }
 
   /// Whether this is told by the trace of another program, which nobody here can judge.

@@ -114,8 +114,12 @@ public record LinkSnapshot(
 
   /// Whether it has sockets, and each is encrypted.
   public boolean isEncrypted() {
-    return !sockets.isEmpty()
-        && sockets.values().stream().allMatch(socket -> socket.provenPeer() != null);
+    for (var socket : sockets.values()) {
+      if (socket.provenPeer() == null) {
+        return false;
+      }
+    }
+    return !sockets.isEmpty();
   }
 
   /// Whether frames can pass at all: not severed, and not every frame is lost.

@@ -167,6 +167,9 @@ final class CardModels {
 
   /// Who is named by an address goes by the name it told, or on this machine by the port.
   private static String named(ClusterSnapshot snapshot, String words) {
+    if (words.indexOf(':') < 0) {
+      return words;
+    }
     var titles = Stream.of(words.split(" ", -1)).map(snapshot::title);
     return AddressText.withoutLoopback(titles.collect(Collectors.joining(" ")));
   }

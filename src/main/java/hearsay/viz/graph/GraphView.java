@@ -50,16 +50,15 @@ public final class GraphView extends Region {
   private final CardPlaces places;
   private final SightPane sights;
   private final ShownWays ways;
+  private final LinkLayer links;
 
   private ShownMoment now;
   private Lighting lighting = Lighting.NONE;
   private List<Group> groups = List.of();
   private CardPlan plan = new CardPlan(CardMetrics.full(16), Map.of());
-  private LinkFrame linkFrame = LinkFrame.EMPTY;
   private List<Box> groupWords = List.of();
   private FlightTable flights = FlightTable.EMPTY;
   private GraphPainter painter = new GraphPainter(Palette.of(false), plan, false);
-  private LinkPainter linkPainter = new LinkPainter(Palette.of(false), 16);
   private ServerPainter serverPainter = new ServerPainter(Palette.of(false), 10, 16, false);
   private boolean isFirst = true;
   private double paintedScale = 1;
@@ -78,6 +77,7 @@ public final class GraphView extends Region {
     var focus = new GraphFocus(this, cards, server, () -> plan.boxes(), lens, this::again);
     sights = new SightPane(model, lens, focus::go);
     ways = new ShownWays(model);
+    links = new LinkLayer(pixels, ways, server);
     getStyleClass().add("graph");
     setId("graph");
     setFocusTraversable(false);
@@ -168,7 +168,7 @@ public final class GraphView extends Region {
             .anyMatch(entry -> entry.event() instanceof JournalEvent.OperationClicked)) {
       isFirst = false;
       notes.hideHint();
-      notes.count(linkFrame, ways.shown());
+      notes.count(links.frame(), ways.shown());
     }
     marks.add(showing.before(), fresh);
     var isServerChanged = server.pulsed(showing);
@@ -182,14 +182,14 @@ public final class GraphView extends Region {
             || before.sides() != next.sides()
             || fresh.stream().anyMatch(entry -> PlanChanges.isOne(entry.event()))
             || outputScale() != paintedScale;
-    var areWaysOther = ways.areOther(showing, linkFrame);
+    var areLinksDue = links.isDue(showing);
     if (isStale) {
       plan();
     } else if (before.flights() != next.flights()) {
       flights = FlightTable.of(next, plan);
     }
-    if ((isServerChanged || areWaysOther) && !isStale) {
-      planLinks();
+    if ((isServerChanged || areLinksDue) && !isStale) {
+      drawLinks();
     }
     // A full card counts down to its next round; all others change only with their node.
     var isCounting =
@@ -243,14 +243,15 @@ public final class GraphView extends Region {
     serverPainter =
         new ServerPainter(palette(), painter.dotRadius(), textSize().smallest(), isMotionReduced);
     flights = FlightTable.of(snapshot, plan);
+    links.plan(snapshot, plan);
     planLinks();
     var em = textSize().smallest();
     var label = GroupWords.room(groups, em);
     var isHinting = isFirst && now.isLive() && !model.lessons().isPlaying();
-    notes.show(groups, linkFrame, level(), isHinting, server.isVisible(), snapshot);
+    notes.show(groups, links.frame(), level(), isHinting, server.isVisible(), snapshot);
     notes.place(area, plan, sights.taken());
-    notes.count(linkFrame, ways.shown());
-    var around = new HullLayout.Surroundings(plan, linkFrame, area, label, notes.taken());
+    notes.count(links.frame(), ways.shown());
+    var around = new HullLayout.Surroundings(plan, links.frame(), area, label, notes.taken());
     var found = HullLayout.hulls(groups, around);
     groupWords = found.stream().flatMap(hull -> hull.words(label.width(), label.height())).toList();
     notes.avoid(
@@ -261,19 +262,15 @@ public final class GraphView extends Region {
   }
 
   private void planLinks() {
-    linkFrame = LinkFrames.of(now.snapshot(), plan, groups, ways.look(now));
-    notes.count(linkFrame, ways.shown());
+    links.forget();
+    drawLinks();
+  }
+
+  private void drawLinks() {
     paintedScale = outputScale();
     pixels.fit(getWidth(), getHeight(), paintedScale);
-    linkPainter = new LinkPainter(palette(), GraphPainter.linkEm(plan.metrics()));
-    pixels.drawBase(
-        server.isVisible()
-            ? new Object()
-            : List.of(linkFrame.drawn(), ways.shown().origin(), palette(), plan.metrics()),
-        surface -> {
-          server.paintWays(surface, serverPainter);
-          ways.paintLinks(surface, linkFrame, linkPainter, plan);
-        });
+    links.draw(now, palette(), serverPainter);
+    notes.count(links.frame(), ways.shown());
     linkGestures.changed();
     ways.correct(gestures, plan, popover);
   }
@@ -320,10 +317,10 @@ public final class GraphView extends Region {
     var clusterNanos = now.clusterNanos();
     var wallNanos = now.wallNanos();
     var ended = ways.told(marks.visible(now.snapshot().position(), wallNanos), flights);
-    var showsWays = linkFrame.isThinned() && flights.size() <= DotPainter.MAX_WAYS;
+    var showsWays = links.frame().isThinned() && flights.size() <= DotPainter.MAX_WAYS;
     pixels.draw(
         surface -> {
-          ways.paint(surface, linkFrame, linkPainter, now);
+          links.paintOpening(surface, now);
           server.paintExchanges(surface, serverPainter, wallNanos);
           painter.paint(surface, flights, ended, showsWays, lighting, clusterNanos, wallNanos);
         });
@@ -332,7 +329,7 @@ public final class GraphView extends Region {
     words.show(
         flights,
         ended,
-        linkFrame.walls(),
+        links.frame().walls(),
         Stream.concat(groupWords.stream(), server.taken().stream()).toList(),
         plan,
         painter.dotRadius(),
@@ -367,12 +364,12 @@ public final class GraphView extends Region {
   private final class Scenery implements LinkGestures.Scenery {
     @Override
     public LinkFrame links() {
-      return linkFrame;
+      return links.frame();
     }
 
     @Override
     public Set<Link> crossed(Segment knife) {
-      return LinkHits.crossed(linkFrame, plan, knife);
+      return LinkHits.crossed(links.frame(), plan, knife);
     }
 
     @Override

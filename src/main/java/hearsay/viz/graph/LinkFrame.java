@@ -4,16 +4,16 @@ import hearsay.journal.event.Link;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// All links as drawn at one moment; the links layer is redrawn only when this changes.
 ///
 /// @param lines the pairs that are drawn; cuts that a wall stands for are among them
-/// @param idle the other pairs of the topology: among many links those that carry nothing, among
-///   very many those that carry no news
+/// @param pairs all that there are, where only some are drawn; else none
 /// @param walls instead of many cuts between two groups
 /// @param walled the pairs that a wall stands for: not drawn, but still to be clicked
-public record LinkFrame(List<LinkLine> lines, Set<Link> idle, List<Wall> walls, Set<Link> walled) {
+public record LinkFrame(List<LinkLine> lines, Set<Link> pairs, List<Wall> walls, Set<Link> walled) {
   public static final LinkFrame EMPTY = new LinkFrame(List.of(), Set.of(), List.of(), Set.of());
 
   /// With more links than this, only those that carry are drawn.
@@ -28,7 +28,7 @@ public record LinkFrame(List<LinkLine> lines, Set<Link> idle, List<Wall> walls, 
 
   public LinkFrame {
     lines = List.copyOf(lines);
-    idle = Collections.unmodifiableSet(idle);
+    pairs = Collections.unmodifiableSet(pairs);
     walls = List.copyOf(walls);
     walled = Set.copyOf(walled);
   }
@@ -50,6 +50,13 @@ public record LinkFrame(List<LinkLine> lines, Set<Link> idle, List<Wall> walls, 
 
   /// How many there are, drawn or not.
   int count() {
-    return lines.size() + idle.size();
+    return Math.max(lines.size(), pairs.size());
+  }
+
+  /// The pairs that are not drawn: among many links those that carry nothing, among very many those
+  /// that carry no news.
+  Stream<Link> idle() {
+    var drawn = lines.stream().map(LinkLine::pair).collect(Collectors.toSet());
+    return pairs.stream().filter(pair -> !drawn.contains(pair));
   }
 }

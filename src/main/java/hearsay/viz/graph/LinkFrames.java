@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Puts together what the links layer draws.
@@ -34,29 +33,32 @@ final class LinkFrames {
     static final Interest NONE = new Interest("", NewsWays.NONE, false, Set.of(), false);
   }
 
+  /// Between which cards there is a link in either direction.
+  static Set<Link> pairs(ClusterSnapshot snapshot, CardPlan plan) {
+    var pairs = HashSet.<Link>newHashSet(snapshot.links().size() / 2);
+    snapshot.links().values().forEach(link -> pairs.add(pair(link, plan)));
+    return pairs;
+  }
+
+  private static Link pair(LinkSnapshot link, CardPlan plan) {
+    return plan.crowd().drawn(link.link()).undirected();
+  }
+
   static LinkFrame of(
       ClusterSnapshot snapshot, CardPlan plan, List<Group> groups, Interest interest) {
-    var pairs = HashSet.<Link>newHashSet(snapshot.links().size() / 2);
-    var cut = new HashSet<Link>();
-    var busy = new HashSet<Link>();
-    for (var link : snapshot.links().values()) {
-      var pair = plan.crowd().drawn(link.link()).undirected();
-      pairs.add(pair);
-      if (link.faults().isSevered()) {
-        cut.add(pair);
-      } else if (link.openSockets() > 0) {
-        busy.add(pair);
-      }
-    }
-    var ways = interest.ways();
-    if (busy.size() > LinkFrame.MAX_FAINT) {
-      busy.removeIf(pair -> ways.reachesBoth(pair) && thinned(pair, interest) == LinkWeight.FAINT);
-    }
-    busy.addAll(cut);
+    return of(snapshot, pairs(snapshot, plan), plan, groups, interest);
+  }
+
+  /// The same for who has kept the [#pairs]: those of a mesh are many, and seldom change.
+  static LinkFrame of(
+      ClusterSnapshot snapshot,
+      Set<Link> pairs,
+      CardPlan plan,
+      List<Group> groups,
+      Interest interest) {
     var isThinned = pairs.size() > LinkFrame.MAX_STRONG;
-    var drawn = isThinned ? busy : pairs;
     var lines = new ArrayList<LinkLine>();
-    for (var pair : drawn) {
+    for (var pair : isThinned ? carrying(snapshot, plan, interest) : pairs) {
       var from = plan.boxes().get(pair.from());
       var to = plan.boxes().get(pair.to());
       if (from != null && to != null) {
@@ -65,12 +67,26 @@ final class LinkFrames {
       }
     }
     lines.sort(BY_NAMES);
-    if (isThinned) {
-      pairs.removeAll(busy);
-    } else {
-      pairs.clear();
+    return walled(lines, isThinned ? pairs : Set.of(), plan, groups);
+  }
+
+  /// The pairs that are cut, and those in use as far as they are no fog around the tree.
+  private static Set<Link> carrying(ClusterSnapshot snapshot, CardPlan plan, Interest interest) {
+    var cut = new HashSet<Link>();
+    var busy = new HashSet<Link>();
+    for (var link : snapshot.links().values()) {
+      if (link.faults().isSevered()) {
+        cut.add(pair(link, plan));
+      } else if (link.openSockets() > 0) {
+        busy.add(pair(link, plan));
+      }
     }
-    return walled(lines, pairs, plan, groups);
+    var ways = interest.ways();
+    if (busy.size() > LinkFrame.MAX_FAINT) {
+      busy.removeIf(pair -> ways.reachesBoth(pair) && thinned(pair, interest) == LinkWeight.FAINT);
+    }
+    busy.addAll(cut);
+    return busy;
   }
 
   private static LinkLine line(
@@ -99,12 +115,17 @@ final class LinkFrames {
 
   /// A direction without a socket hides nothing and shows nothing.
   private static boolean isEncrypted(ClusterSnapshot snapshot, Link pair) {
-    var open =
-        Stream.of(pair, pair.reversed())
-            .flatMap(link -> snapshot.link(link).stream())
-            .filter(link -> link.openSockets() > 0)
-            .toList();
-    return !open.isEmpty() && open.stream().allMatch(LinkSnapshot::isEncrypted);
+    var isAny = false;
+    for (var way : List.of(pair, pair.reversed())) {
+      var link = snapshot.links().get(way);
+      if (link != null && link.openSockets() > 0) {
+        if (!link.isEncrypted()) {
+          return false;
+        }
+        isAny = true;
+      }
+    }
+    return isAny;
   }
 
   /// Among many links the tree and what is selected are strong.
@@ -165,7 +186,7 @@ final class LinkFrames {
   private record Sides(int first, int second) {}
 
   private static LinkFrame walled(
-      List<LinkLine> lines, Set<Link> idle, CardPlan plan, List<Group> groups) {
+      List<LinkLine> lines, Set<Link> pairs, CardPlan plan, List<Group> groups) {
     var groupOf = new HashMap<String, Integer>();
     groups.forEach(group -> group.members().forEach(node -> groupOf.put(node, group.index())));
     var cuts = new HashMap<Sides, Set<Link>>();
@@ -193,7 +214,7 @@ final class LinkFrames {
           .filter(pair -> !groupOf.containsKey(pair.from()) || !groupOf.containsKey(pair.to()))
           .forEach(walled::add);
     }
-    return new LinkFrame(lines, idle, walls, walled);
+    return new LinkFrame(lines, pairs, walls, walled);
   }
 
   /// A wall stands upright on the way between the middles of two groups.

@@ -38,7 +38,7 @@ final class LinkHits {
         links(frame)
             .filter(line -> !line.isSevered() && knife.crosses(line.segment()))
             .map(LinkLine::pair);
-    var idle = frame.idle().stream().filter(pair -> crosses(knife, pair, plan));
+    var idle = frame.idle().filter(pair -> crosses(knife, pair, plan));
     return Stream.concat(drawn, idle).collect(Collectors.toCollection(HashSet::new));
   }
 

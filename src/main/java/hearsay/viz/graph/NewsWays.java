@@ -1,6 +1,7 @@
 package hearsay.viz.graph;
 
-import hearsay.crdt.ActorId;
+import static java.util.Objects.requireNonNull;
+
 import hearsay.crdt.CounterRule;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
@@ -10,14 +11,15 @@ import hearsay.node.NodeSettings;
 import hearsay.text.Texts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The ways that the news of one node takes now: whom it tells itself, and from whom the others
 /// hear it. That is the node's tree, or the flood which that is before its first news.
@@ -36,26 +38,25 @@ record NewsWays(String origin, Set<Link> eager, Map<String, String> heardFrom) {
     if (node == null || !node.isRunning() || snapshot.rule() != CounterRule.PN) {
       return NONE;
     }
-    var passable = HashMap.<String, List<LinkSnapshot>>newHashMap(snapshot.nodes().size());
+    var peers = HashMap.<String, int[]>newHashMap(snapshot.nodes().size());
+    var open = new ArrayList<LinkSnapshot>();
     for (var link : snapshot.links().values()) {
       if (link.isPassable()) {
-        passable.computeIfAbsent(link.link().from(), any -> new ArrayList<>()).add(link);
+        peers.computeIfAbsent(link.link().from(), any -> new int[1])[0]++;
+        if (link.openSockets() > 0) {
+          open.add(link);
+        }
       }
     }
-    var eager =
-        passable.values().stream()
-            .flatMap(links -> eager(links, node.actor()))
-            .collect(Collectors.toUnmodifiableSet());
-    return new NewsWays(origin, eager, heardFrom(origin, eager));
-  }
-
-  /// @param links all that lead from one node to a peer that it can reach, with a socket or not
-  private static Stream<Link> eager(List<LinkSnapshot> links, ActorId actor) {
-    // With few peers a tree begins with all; with many nobody knows before it does.
-    var isFlood = links.size() <= NodeSettings.FEW_PEERS;
-    return links.stream()
-        .filter(link -> link.openSockets() > 0 && link.pushes().getOrDefault(actor, isFlood))
-        .map(LinkSnapshot::link);
+    var eager = HashSet.<Link>newHashSet(open.size());
+    for (var link : open) {
+      // With few peers a tree begins with all; with many nobody knows before it does.
+      var isFlood = requireNonNull(peers.get(link.link().from()))[0] <= NodeSettings.FEW_PEERS;
+      if (link.pushes().getOrDefault(node.actor(), isFlood)) {
+        eager.add(link.link());
+      }
+    }
+    return new NewsWays(origin, Collections.unmodifiableSet(eager), heardFrom(origin, eager));
   }
 
   private static Map<String, String> heardFrom(String origin, Set<Link> eager) {

@@ -7,6 +7,7 @@ import hearsay.viz.control.Presence;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import javafx.css.PseudoClass;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /// One node as a card: a face of its size, and around it what is the same at every size: the
 /// group's stripe, the bar that fills until the next round, and the badge.
 public final class NodeCard extends Region {
+  /// It changes with each piece of news, and another style class would have all styles sought anew.
+  private static final PseudoClass FRONT = PseudoClass.getPseudoClass("front");
+
   private final LabViewModel model;
   private final String name;
   private final Runnable open;
@@ -130,7 +134,7 @@ public final class NodeCard extends Region {
     Styles.toggle(this, "dense", size.fit() == CardFit.DENSE);
     Styles.toggle(this, "small", size.size() == CardSize.SMALL);
     Styles.toggle(this, "dot", size.size() == CardSize.DOT);
-    Styles.toggle(this, "front", next.isFront());
+    pseudoClassStateChanged(FRONT, next.isFront());
     Styles.toggle(this, "crashed", next.isDown());
     Styles.toggle(this, "failed", next.lifecycle() == NodeSnapshot.Lifecycle.FAILED);
     Styles.toggle(this, "foreign", next.isForeign());

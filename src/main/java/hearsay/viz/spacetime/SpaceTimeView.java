@@ -36,6 +36,7 @@ public final class SpaceTimeView extends StackPane {
 
   private final Insight insight;
   private final Timeline timeline;
+  private final PulseListeners pulses;
   private final Appearance appearance;
   private final DiagramReader reader = new DiagramReader();
   private final DiagramViewModel viewModel = new DiagramViewModel();
@@ -52,6 +53,7 @@ public final class SpaceTimeView extends StackPane {
       Insight insight, Timeline timeline, PulseListeners pulses, Appearance appearance) {
     this.insight = insight;
     this.timeline = timeline;
+    this.pulses = pulses;
     this.appearance = appearance;
     setId("spaceTimeView");
     getStyleClass().add("space-time");
@@ -88,10 +90,11 @@ public final class SpaceTimeView extends StackPane {
     if (!isSeen() || diagram.getWidth() < 1 || diagram.getHeight() < 1) {
       return;
     }
+    var calmNanos = showing.calmNanos(CALM_NANOS) * (pulses.isLate() ? 2 : 1);
     if (showing.isLive()
         && !showing.isJump()
         && !isHover()
-        && showing.wallNanos() - shownAtNanos < showing.calmNanos(CALM_NANOS)) {
+        && showing.wallNanos() - shownAtNanos < calmNanos) {
       return;
     }
     shownAtNanos = showing.wallNanos();
