@@ -30,6 +30,8 @@
     <hearsay.args/>
     <!-- What Java is told there; for a large simulation: -Dhearsay.java=-Xmx16g -->
     <hearsay.java>@src/main/launcher/window.options</hearsay.java>
+    <!-- Lets LabApplication name the class of its windows. The launcher says the same. -->
+    <hearsay.windowClass>--add-exports=javafx.graphics/com.sun.glass.ui=hearsay</hearsay.windowClass>
 
     <javafx.version>26.0.2</javafx.version>
     <atlantafx.version>2.1.0</atlantafx.version>
@@ -289,6 +291,7 @@
           <mainClass>hearsay/hearsay.cli.Main</mainClass>
           <options>
             <option>--enable-native-access=javafx.graphics</option>
+            <option>${hearsay.windowClass}</option>
             <option>${hearsay.java}</option>
           </options>
           <commandlineArgs>${hearsay.args}</commandlineArgs>
@@ -768,6 +771,7 @@
                   <winConsole>true</winConsole>
                   <javaOptions>
                     <javaOption>--enable-native-access=javafx.graphics</javaOption>
+                    <javaOption>${hearsay.windowClass}</javaOption>
                   </javaOptions>
                 </configuration>
               </execution>
@@ -831,7 +835,7 @@
                             --enable-native-access=javafx.graphics -m hearsay/hearsay.cli.Main train $@;
                         };
                         train server '';
-                        train window @lib/app/window.options --window"/>
+                        train window '@lib/app/window.options ${hearsay.windowClass}' --window"/>
                     </exec>
                   </target>
                 </configuration>

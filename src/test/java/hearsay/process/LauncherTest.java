@@ -116,4 +116,12 @@ class LauncherTest {
       return lines.readAllLines();
     }
   }
+
+  @Test
+  void theWindowMayNameItsClassAsItsCacheOfClassesWasMadeFor() throws Exception {
+    var opened = "--add-exports=javafx.graphics/com.sun.glass.ui=hearsay";
+
+    assertThat(call(launcher, Map.of())).contains(opened);
+    assertThat(Path.of("pom.xml")).content().contains(opened);
+  }
 }

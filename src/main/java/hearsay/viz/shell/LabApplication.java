@@ -22,11 +22,14 @@ import javafx.application.Platform;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The lab as a desktop application: remembers its settings, starts the cluster, shows the window,
 /// and ends both when the window closes.
 public final class LabApplication extends Application {
   private static final Texts TEXTS = Texts.of(LabApplication.class);
+  private static final Logger LOG = LoggerFactory.getLogger(LabApplication.class);
 
   /// What is to be shown. JavaFX makes its own instance of this class, which can only look here.
   private static final AtomicReference<@Nullable FutureTask<StartedLab>> STARTING =
@@ -43,7 +46,9 @@ public final class LabApplication extends Application {
   private @Nullable SettingsKeeper keeper;
 
   /// For the JavaFX launcher; call [#show].
-  public LabApplication() {}
+  public LabApplication() {
+    nameWindows();
+  }
 
   /// Shows the lab and returns once its window is closed and its nodes are stopped.
   ///
@@ -157,6 +162,20 @@ public final class LabApplication extends Application {
       model.lessons().greet();
     }
     requireNonNull(VISITOR.get()).accept(window);
+  }
+
+  /// A desktop tells programs apart, and names them, by the class of their windows. The toolkit
+  /// takes the name of this Java class for that and has no public way to another, so whoever starts
+  /// Java opens the inner one; where nobody did, the name stays. Only the first name counts, and
+  /// the launcher gives its own once this object is made.
+  private static void nameWindows() {
+    try {
+      var glass = Class.forName("com.sun.glass.ui.Application");
+      var running = glass.getMethod("GetApplication").invoke(null);
+      glass.getMethod("setName", String.class).invoke(running, "Hearsay");
+    } catch (ReflectiveOperationException e) {
+      LOG.debug("windows keep the toolkit's class", e);
+    }
   }
 
   @Override
