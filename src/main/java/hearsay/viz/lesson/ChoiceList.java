@@ -38,7 +38,8 @@ record ChoiceList(Lessons lessons, Runnable openFile) {
               entry(
                   "lesson-" + lesson.id(),
                   lessons.say(lesson.title()),
-                  lessons.say(lesson.idea()),
+                  // How it begins: its idea would answer what a class is to predict.
+                  lessons.say(lesson.pages().getFirst().say()),
                   TEXTS.say("choice.minutes", lesson.minutes()),
                   () -> lessons.start(lesson)));
     }

@@ -29,6 +29,10 @@ class LessonOnScreenTest {
     lab.robot().type(KeyCode.F2);
     lab.until(() -> lab.isShown("#lesson-one-click"));
     lab.until(() -> lab.node("#justPlay").isFocused());
+    assertThat(lab.node("#lesson-same-version").getAccessibleText())
+        .as("how it begins, and not what is to be predicted")
+        .contains("The higher version wins")
+        .doesNotContain("equal states");
     lab.until(
         () -> {
           lab.robot().type(KeyCode.DOWN);
