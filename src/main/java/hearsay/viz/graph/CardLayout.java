@@ -34,6 +34,7 @@ final class CardLayout {
   private static final int NAMED = 12;
 
   private static final double SMALLEST_NAME = 12;
+  private static final double SMALLEST_FROM_THE_ROWS = 16;
   private static final double SMALLEST_DISC = 5;
   private static final double MARGIN = 14;
 
@@ -81,10 +82,19 @@ final class CardLayout {
         Stream.of(CardMetrics.dense(text.smallest()))
             .filter(metrics -> CardMetrics.canBeDense(metrics.em()));
     var small = steps(text.preferred(), text.smallest(), 0.96).mapToObj(CardMetrics::small);
+    var least =
+        Stream.of(CardMetrics.small(smallestOfFew(text)))
+            .filter(metrics -> count <= FEW && metrics.em() < text.smallest());
     var discs =
         steps(3.7 * text.preferred(), SMALLEST_DISC, 0.95)
             .mapToObj(diameter -> CardMetrics.dot(diameter, name));
-    return Stream.of(full, tight, dense, small, discs).flatMap(sizes -> sizes);
+    return Stream.of(full, tight, dense, small, least, discs).flatMap(sizes -> sizes);
+  }
+
+  /// Of a few nodes a + is worth smaller names, as a lesson asks for a click on it; the value of
+  /// such a card is still larger than that of a disc.
+  private static double smallestOfFew(TextSize text) {
+    return Math.max(SMALLEST_FROM_THE_ROWS, 0.75 * text.smallest());
   }
 
   private static DoubleStream steps(double from, double to, double factor) {

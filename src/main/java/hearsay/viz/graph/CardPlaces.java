@@ -92,8 +92,9 @@ final class CardPlaces {
       return tree.follow(model.timeline().journal());
     }
     var isNew = now.isLive() && now.snapshot().operations().acknowledged().isEmpty();
-    // Who has put a node somewhere has a picture in mind.
-    return isNew ? tree.forget() : tree.follow(now, ways, !isHeld && model.positions().isEmpty());
+    // Who has put a node somewhere, or looks at some closely, has a picture in mind.
+    var isFree = !isHeld && model.positions().isEmpty() && lens.sight().zoom() == 1;
+    return isNew ? tree.forget() : tree.follow(now, ways, isFree);
   }
 
   /// Of the cards: where they may not travel, they fade in at their new places.

@@ -43,17 +43,6 @@ public final class CrowdLayout {
   ///
   /// @param width of the area in pixels, @param height likewise
   /// @param positions where the user put cards, as fractions (x, y) of the area
-  static CardPlan plan(
-      double width,
-      double height,
-      ClusterSnapshot snapshot,
-      Map<String, double[]> positions,
-      TextSize text) {
-    return plan(width, height, snapshot, positions, text, Set.of());
-  }
-
-  /// The same where many stand by a tree.
-  ///
   /// @param tree from each parent to each child; empty for none
   static CardPlan plan(
       double width,
@@ -107,14 +96,14 @@ public final class CrowdLayout {
   /// Who is near whom, where places leave a choice.
   private CardPlan cards(Collection<String> names) {
     if (seating == Seating.AS_COUNTED || names.size() < SunflowerLayout.MIN_COUNT) {
-      return plan(names, positions);
+      return placed(names, positions);
     }
     var numbers =
         IntStream.rangeClosed(1, seating.seats(names.size(), width, height))
             .mapToObj(Integer::toString)
             .toList();
-    var counted = plan(names, Map.of());
-    var seats = plan(numbers, Map.of());
+    var counted = placed(names, Map.of());
+    var seats = placed(numbers, Map.of());
     var taken = seating.taken(counted, seats);
     // Where somebody puts a node, its place goes with it; the others keep theirs.
     var moved = new HashMap<String, double[]>();
@@ -124,7 +113,7 @@ public final class CrowdLayout {
             moved.put(seat, positions.get(name));
           }
         });
-    var places = moved.isEmpty() ? seats : plan(numbers, moved);
+    var places = moved.isEmpty() ? seats : placed(numbers, moved);
     var boxes = new LinkedHashMap<String, Box>();
     counted
         .boxes()
@@ -133,7 +122,7 @@ public final class CrowdLayout {
     return new CardPlan(places.metrics(), boxes);
   }
 
-  private CardPlan plan(Collection<String> names, Map<String, double[]> wished) {
+  private CardPlan placed(Collection<String> names, Map<String, double[]> wished) {
     return CardLayout.plan(width, height, names, snapshot.topology(), wished, text);
   }
 

@@ -33,7 +33,9 @@ final class GesturePane extends Pane {
     knife.getStyleClass().add("knife");
     tip.getStyleClass().add("tip");
     tip.setId("graph-tip");
-    getChildren().addAll(hovered, dot, crossed, knife, handle, tip);
+    crossed.setMouseTransparent(true);
+    crossed.setManaged(false);
+    getChildren().addAll(hovered, dot, knife, handle, tip);
     clear();
   }
 
@@ -48,6 +50,11 @@ final class GesturePane extends Pane {
     dot.setVisible(shape == dot);
     knife.setVisible(shape == knife);
     crossed.getChildren().clear();
+  }
+
+  /// The links that would be cut; to be laid behind the cards, whose names they would hide.
+  Pane crossed() {
+    return crossed;
   }
 
   LinkHandle handle() {
@@ -126,6 +133,8 @@ final class GesturePane extends Pane {
     var shape = new Line();
     shape.getStyleClass().add("crossed-link");
     Styles.toggle(shape, "thin", among.isThinned());
+    // Among many, nodes may be painted with the links: then behind those, too.
+    crossed.setViewOrder(among.isThinned() ? 1 : 0);
     place(shape, way);
     crossed.getChildren().add(shape);
   }

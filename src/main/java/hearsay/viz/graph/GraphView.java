@@ -40,6 +40,7 @@ public final class GraphView extends Region {
   private final CardPane cards;
   private final CardPopover popover;
   private final AnswerPane answers;
+  private final NameTags tags;
   private final WordsPane words = new WordsPane();
   private final GraphNotes notes = new GraphNotes();
   private final GesturePane gestures = new GesturePane();
@@ -82,19 +83,9 @@ public final class GraphView extends Region {
     setId("graph");
     setFocusTraversable(false);
     GraphWords.describe(this, model.snapshotProperty());
-    getChildren()
-        .addAll(
-            hulls,
-            pixels,
-            hulls.words(),
-            server,
-            cards,
-            answers,
-            words,
-            notes,
-            sights,
-            gestures,
-            popover);
+    tags = new NameTags(model);
+    getChildren().addAll(hulls, pixels, gestures.crossed(), hulls.words(), server, cards, answers);
+    getChildren().addAll(tags, words, notes, sights, gestures, popover);
     var hand = new SightGestures(lens, this);
     linkGestures = new LinkGestures(model, this, gestures, answers, new Scenery(), hand);
     watch();
@@ -207,7 +198,8 @@ public final class GraphView extends Region {
   @Override
   protected void layoutChildren() {
     for (var pane :
-        List.of(hulls, hulls.words(), server, cards, words, notes, sights, gestures, popover)) {
+        List.of(
+            hulls, hulls.words(), server, cards, tags, words, notes, sights, gestures, popover)) {
       pane.resizeRelocate(0, 0, getWidth(), getHeight());
     }
     again();
@@ -307,6 +299,7 @@ public final class GraphView extends Region {
     var isAgreed = StateMark.areAgreed(now.snapshot());
     cards.show(models, plan, isAgreed);
     answers.show(plan);
+    tags.show(plan);
     popover.show(models, plan, textSize().preferred());
     hulls.say(now.snapshot(), groups);
     pseudoClassStateChanged(AGREED, isAgreed);

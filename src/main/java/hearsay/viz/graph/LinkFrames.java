@@ -44,12 +44,7 @@ final class LinkFrames {
     return plan.crowd().drawn(link.link()).undirected();
   }
 
-  static LinkFrame of(
-      ClusterSnapshot snapshot, CardPlan plan, List<Group> groups, Interest interest) {
-    return of(snapshot, pairs(snapshot, plan), plan, groups, interest);
-  }
-
-  /// The same for who has kept the [#pairs]: those of a mesh are many, and seldom change.
+  /// @param pairs as [#pairs] found them: those of a mesh are many, and seldom change
   static LinkFrame of(
       ClusterSnapshot snapshot,
       Set<Link> pairs,

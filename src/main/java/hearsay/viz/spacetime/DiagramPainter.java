@@ -10,6 +10,7 @@ import hearsay.viz.spacetime.DiagramFrame.GapShape;
 import hearsay.viz.spacetime.DiagramFrame.LooseEnd;
 import hearsay.viz.spacetime.DiagramFrame.MarkShape;
 import hearsay.viz.spacetime.DiagramFrame.Rail;
+import java.util.Comparator;
 import java.util.List;
 
 /// Paints a picture.
@@ -58,15 +59,33 @@ final class DiagramPainter {
     }
     frame.flagXs().forEach(this::flag);
     if (!Double.isNaN(frame.cursorX())) {
-      // Below the captions, which it would cross out.
-      var top = Math.min(1.25 * plot.em(), plot.top());
-      surface.fill(frame.cursorX() - 0.75, top, 1.5, plot.bottom() + 1 - top, colors.ink());
+      cursor(frame.cursorX());
     }
     if (frame.bracket() != null) {
       bracket(frame.bracket());
     }
     frame.words().forEach(this::word);
     thumb();
+  }
+
+  /// Below the captions, and broken off at other words: it would cross them out.
+  private void cursor(double x) {
+    var top = Math.min(1.25 * plot.em(), plot.top());
+    var crossed =
+        frame.words().stream()
+            .filter(word -> word.covers(x, word.y() - 1, 1) && word.y() <= plot.bottom())
+            .sorted(Comparator.comparingDouble(Word::y));
+    for (var word : crossed.toList()) {
+      upright(x, top, word.y() - 0.9 * word.size());
+      top = Math.max(top, word.y() + 0.3 * word.size());
+    }
+    upright(x, top, plot.bottom() + 1);
+  }
+
+  private void upright(double x, double top, double bottom) {
+    if (bottom > top) {
+      surface.fill(x - 0.75, top, 1.5, bottom - top, colors.ink());
+    }
   }
 
   /// The lines are broken off there, and go on after it.

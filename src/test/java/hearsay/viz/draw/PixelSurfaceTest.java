@@ -2,6 +2,9 @@ package hearsay.viz.draw;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.DoubleBinaryOperator;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,5 +83,53 @@ class PixelSurfaceTest {
     stamp.draw(drawn, 29, 19);
 
     assertThat(stamped.pixels()).isEqualTo(drawn.pixels());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4})
+  void eachPixelIsCoveredAsFarAsItsCentreLiesInsideOfAShape(long seed) {
+    var random = new SplittableRandom(seed);
+    for (var round = 0; round < 100; round++) {
+      var x = random.nextDouble(-10, 50);
+      var y = random.nextDouble(-10, 50);
+      var dx = random.nextDouble(-40, 40);
+      var dy = random.nextDouble(-40, 40);
+      var r = random.nextDouble(0.3, 15);
+      var thick = random.nextDouble(0.5, 6);
+      var wide = random.nextDouble(10);
+      var length = Math.hypot(dx, dy);
+
+      assertCovered(on -> on.disc(x, y, r, -1), (u, v) -> Math.hypot(u - x, v - y) - r);
+      assertCovered(
+          on -> on.ring(x, y, r, thick, -1),
+          (u, v) -> Math.abs(Math.hypot(u - x, v - y) - r) - thick / 2);
+      assertCovered(
+          on -> on.diamond(x, y, r, -1),
+          (u, v) -> (Math.abs(u - x) + Math.abs(v - y) - r) / Math.sqrt(2));
+      assertCovered(
+          on -> on.box(x, y, r + wide, r, r, thick, -1),
+          (u, v) ->
+              Math.abs(Math.hypot(Math.max(0, Math.abs(u - x) - wide), v - y) - r) - thick / 2);
+      assertCovered(
+          on -> on.line(x, y, x + dx, y + dy, thick, -1),
+          (u, v) -> {
+            var along = ((u - x) * dx + (v - y) * dy) / length;
+            var aside = Math.abs((u - x) * dy - (v - y) * dx) / length - thick / 2;
+            return Math.max(aside, Math.max(-along, along - length));
+          });
+    }
+  }
+
+  /// @param outside how far a point is outside of the shape, in pixels
+  private static void assertCovered(Consumer<Surface> shape, DoubleBinaryOperator outside) {
+    var surface = new PixelSurface(40, 40, 1);
+    shape.accept(surface);
+    var worst = 0.0;
+    for (var pixel = 0; pixel < 40 * 40; pixel++) {
+      var away = outside.applyAsDouble(pixel % 40 + 0.5, Math.floorDiv(pixel, 40) + 0.5);
+      var wanted = 255 * Math.clamp(0.5 - away, 0, 1);
+      worst = Math.max(worst, Math.abs((surface.pixels()[pixel] >>> 24) - wanted));
+    }
+    assertThat(worst).as("of 255").isLessThan(2);
   }
 }

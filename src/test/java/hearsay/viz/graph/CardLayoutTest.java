@@ -107,6 +107,15 @@ class CardLayoutTest {
     assertThat(metrics.em() * 3).isGreaterThanOrEqualTo(72);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4, 5, 6})
+  void aFewNodesKeepTheirPlusBesideALessonOnTheSmallestProjector(int count) {
+    var metrics = plan(new Area(528, 375), count, "mesh", Map.of(), PROJECTOR).metrics();
+
+    assertThat(metrics.size()).isNotEqualTo(CardSize.DOT);
+    assertThat(metrics.em()).isGreaterThanOrEqualTo(18);
+  }
+
   @Test
   void fiveNodesKeepTheirMinusBesideThePanesOfTheSmallestWindow() {
     var plan = plan(new Area(480, 350), 5, "mesh", Map.of(), DESK);

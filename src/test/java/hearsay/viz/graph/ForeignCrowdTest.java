@@ -8,6 +8,7 @@ import hearsay.lab.LabViewModel.Level;
 import hearsay.viz.draw.TextSize;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +32,7 @@ class ForeignCrowdTest {
     for (var count = 2; count <= 300; count++) {
       world.foreign(FIRST_PORT + count);
       if (count <= 20 || count == 300) {
-        var plan = CrowdLayout.plan(width, height, world.snapshot(), Map.of(), text);
+        var plan = CrowdLayout.plan(width, height, world.snapshot(), Map.of(), text, Set.of());
 
         assertThat(plan.metrics().size()).as("with %d strangers", count).isEqualTo(alone.size());
         assertThat(plan.boxes()).containsKeys("n1", "n5").containsAnyOf(place(plan));
@@ -114,7 +115,7 @@ class ForeignCrowdTest {
 
   private static CardPlan plan(GraphWorld world) {
     return CrowdLayout.plan(
-        1280, 650, world.snapshot(), Map.of(), TextSize.of(Level.LECTURE, false, 1));
+        1280, 650, world.snapshot(), Map.of(), TextSize.of(Level.LECTURE, false, 1), Set.of());
   }
 
   private static Map<String, CardModel> models(GraphWorld world, CardPlan plan) {
@@ -129,7 +130,7 @@ class ForeignCrowdTest {
 
   private static LinkLine line(GraphWorld world, CardPlan plan) {
     var pair = new Link("n1", ForeignCrowd.NAME).undirected();
-    return LinkFrames.of(world.snapshot(), plan, List.of(), LinkFrames.Interest.NONE)
+    return DrawnLinks.of(world.snapshot(), plan, List.of(), LinkFrames.Interest.NONE)
         .lines()
         .stream()
         .filter(line -> line.pair().equals(pair))

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -63,7 +64,7 @@ class HullLayoutTest {
     }
     var now = world.snapshot();
     var text = TextSize.of(Level.LECTURE, false, 1);
-    var plan = CrowdLayout.plan(1280, 560, now, Map.of(), text);
+    var plan = CrowdLayout.plan(1280, 560, now, Map.of(), text, Set.of());
     var area = new Box(0, 0, 1280, 560);
     var label = GroupWords.room(now.sides(), 16);
 
@@ -95,7 +96,7 @@ class HullLayoutTest {
     private Picture(GraphWorld world, Box area, TextSize text) {
       var plan = CardLayout.plan(area.width(), area.height(), world.names, "mesh", Map.of(), text);
       var groups = List.copyOf(world.snapshot().groups());
-      var links = LinkFrames.of(world.snapshot(), plan, groups, LinkFrames.Interest.NONE);
+      var links = DrawnLinks.of(world.snapshot(), plan, groups, LinkFrames.Interest.NONE);
       var label = GroupWords.room(groups, text.smallest());
       var around = new HullLayout.Surroundings(plan, links, area, label, List.of());
       this(groups, plan, label, HullLayout.hulls(groups, around));

@@ -80,7 +80,7 @@ class LinkFramesTest {
     var ways = NewsWays.of(world.snapshot(), "n1");
     var interest = new LinkFrames.Interest("", ways, false, Set.of(), false);
 
-    assertThat(LinkFrames.of(world.snapshot(), world.plan(), List.of(), interest).lines())
+    assertThat(DrawnLinks.of(world.snapshot(), world.plan(), List.of(), interest).lines())
         .extracting(line -> line.pair() + " " + line.weight())
         .containsExactlyInAnyOrder("n1→n4 TREE", "n4→n6 TREE", "n8→n9 FAINT");
   }
@@ -96,7 +96,7 @@ class LinkFramesTest {
         new LinkFrames.Interest("", NewsWays.NONE, false, Set.of(new Link("n2", "n1")), false);
 
     assertThat(frame(world, "").lines().getFirst().isOpening()).isFalse();
-    assertThat(LinkFrames.of(snapshot, world.plan(), List.of(), opening).lines())
+    assertThat(DrawnLinks.of(snapshot, world.plan(), List.of(), opening).lines())
         .allMatch(LinkLine::isOpening);
   }
 
@@ -136,7 +136,7 @@ class LinkFramesTest {
     world.fault("n1", "n2", new LinkFaults(false, 0, 0, 0.99, 0, 0));
     var hunt = new LinkFrames.Interest("", NewsWays.NONE, false, Set.of(), true);
 
-    assertThat(LinkFrames.of(world.snapshot(), world.plan(), List.of(), hunt).lines())
+    assertThat(DrawnLinks.of(world.snapshot(), world.plan(), List.of(), hunt).lines())
         .extracting(LinkLine::wear)
         .containsExactly(LinkWear.NONE);
   }
@@ -161,7 +161,7 @@ class LinkFramesTest {
   private static LinkFrame frame(GraphWorld world, String selected) {
     var snapshot = world.snapshot();
     var interest = new LinkFrames.Interest(selected, NewsWays.NONE, false, Set.of(), false);
-    return LinkFrames.of(snapshot, world.plan(), List.copyOf(snapshot.groups()), interest);
+    return DrawnLinks.of(snapshot, world.plan(), List.copyOf(snapshot.groups()), interest);
   }
 
   @Test
@@ -172,7 +172,7 @@ class LinkFramesTest {
     world.names.subList(1, 39).forEach(node -> world.tree("n1", node, "n1", true));
     var ways = NewsWays.of(world.snapshot(), "n1");
     var interest = new LinkFrames.Interest("n9", ways, false, Set.of(), false);
-    var frame = LinkFrames.of(world.snapshot(), world.plan(), List.of(), interest);
+    var frame = DrawnLinks.of(world.snapshot(), world.plan(), List.of(), interest);
 
     var kept = Set.of("n1", "n9", "n40");
     assertThat(frame.lines())
@@ -192,7 +192,7 @@ class LinkFramesTest {
     }
     var now = world.snapshot();
 
-    var frame = LinkFrames.of(now, world.plan(), now.sides(), LinkFrames.Interest.NONE);
+    var frame = DrawnLinks.of(now, world.plan(), now.sides(), LinkFrames.Interest.NONE);
 
     assertThat(frame.walls()).hasSize(1);
     assertThat(frame.shown()).noneMatch(LinkLine::isSevered);

@@ -121,7 +121,7 @@ class SeatingTest {
   }
 
   private static CardPlan plan(GraphWorld world, Map<String, double[]> positions) {
-    return CrowdLayout.plan(1280, 560, world.snapshot(), positions, TEXT);
+    return CrowdLayout.plan(1280, 560, world.snapshot(), positions, TEXT, Set.of());
   }
 
   @ParameterizedTest

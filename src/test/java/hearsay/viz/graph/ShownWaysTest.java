@@ -96,7 +96,7 @@ class ShownWaysTest {
   private List<LinkLine> worn() {
     var now = now();
     var moment = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), 0);
-    return LinkFrames.of(now, plan(), List.of(), new ShownWays(lab.model()).look(moment))
+    return DrawnLinks.of(now, plan(), List.of(), new ShownWays(lab.model()).look(moment))
         .lines()
         .stream()
         .filter(line -> !line.wear().equals(LinkWear.NONE))

@@ -10,6 +10,7 @@ import hearsay.viz.graph.GraphView;
 import java.util.Map;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.Test;
@@ -133,6 +134,34 @@ class CrowdOnScreenTest {
 
     lab.run(() -> lab.viewModel().sessions().bringBack());
     lab.until(() -> Math.abs(places().get(outermost.getKey()) - 0.5) < 0.15);
+  }
+
+  @Test
+  void whomTheStoryNamesOrSomebodySelectsHasANameTag() {
+    lab.until(() -> lab.isShown("#node-n1"));
+    assertThat(lab.robot().lookup(".name-tag").queryAll()).isEmpty();
+
+    lab.run(() -> lab.viewModel().operations().operate("n77", 1));
+    lab.until(() -> lab.isShown("#tag-n77"));
+    select("n5");
+    lab.until(() -> lab.isShown("#tag-n5"));
+
+    lab.run(() -> lab.viewModel().start().startOver());
+    lab.until(() -> !lab.isShown("#tag-n77"));
+  }
+
+  @Test
+  void theTreeOfAClickIsDrawnThoughNothingElseChangesThePicture() {
+    lab.until(() -> lab.isShown("#node-n1"));
+    // Or the nodes would take their places along it, for which all is drawn anew.
+    lab.run(() -> lab.viewModel().positions().put("n1", new double[] {0.5, 0.5}));
+
+    lab.run(() -> lab.viewModel().operations().operate("n77", 1));
+
+    lab.until(
+        () ->
+            lab.robot().lookup(".note").queryAllAs(Label.class).stream()
+                .anyMatch(note -> note.getText().contains("the tree of n77")));
   }
 
   private void select(String node) {

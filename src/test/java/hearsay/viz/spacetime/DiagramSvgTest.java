@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.journal.Bookmark;
 import hearsay.journal.LineOrder;
 import hearsay.lab.Measure;
+import hearsay.viz.draw.Surface;
 import hearsay.viz.draw.SvgSurface;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -42,6 +43,45 @@ class DiagramSvgTest {
             .frame(end),
         DiagramColors.of(false));
     return svg.file();
+  }
+
+  @Test
+  void theCursorIsBrokenOffWhereItWouldCrossOutAWord() {
+    var load = new DiagramLoad(5, 100_000, 1);
+    load.goOn(20, 20_000_000L);
+    var end = load.journal().end();
+    var look = DiagramPicture.Look.FIRST;
+    var all =
+        new DiagramPicture(
+                load.journal(), LineOrder.FIRST, List.of(), 0, end, look, false, 900, 250)
+            .frame(end);
+
+    assertThat(rectangles(all, 500, 510)).isEqualTo(rectangles(all, 500, 700) + 1);
+  }
+
+  /// How many are drawn of a picture that has nothing but a cursor and a word.
+  private static int rectangles(DiagramFrame like, double cursorX, double wordX) {
+    var word = new Word(wordX, 120, Surface.Anchor.MIDDLE, "crash", Word.Role.CUT, 12, false);
+    var frame =
+        new DiagramFrame(
+            like.plot(),
+            like.lanes(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            null,
+            List.of(),
+            List.of(),
+            cursorX,
+            Double.NaN,
+            null,
+            List.of(word));
+    var svg = new SvgSurface(900, 250, "");
+    DiagramPainter.paint(svg, frame, DiagramColors.of(false));
+    return svg.file().split("<rect", -1).length;
   }
 
   @Test

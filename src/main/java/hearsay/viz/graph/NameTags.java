@@ -1,0 +1,85 @@
+package hearsay.viz.graph;
+
+import hearsay.lab.LabViewModel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javafx.scene.control.Label;
+import javafx.scene.layout.Pane;
+
+/// Where discs are too small for names: those of the node that is selected, and of the few that the
+/// story line speaks of. Application thread only.
+final class NameTags extends Pane {
+  /// What stands between the words of a sentence, in any language, and in no name.
+  private static final Pattern GAPS = Pattern.compile("[\\s,;:'’]+");
+
+  private final LabViewModel model;
+  private CardPlan plan = new CardPlan(CardMetrics.full(16), Map.of());
+  private List<String> shown = List.of();
+
+  NameTags(LabViewModel model) {
+    this.model = model;
+    setMouseTransparent(true);
+    setManaged(false);
+    model.story().textProperty().subscribe((_, _) -> show(plan));
+  }
+
+  /// Puts them where the nodes stand now.
+  void show(CardPlan next) {
+    var isNameless = next.metrics().size() == CardSize.DOT && next.metrics().fit() != CardFit.ROOMY;
+    var named = isNameless ? named(next) : List.<String>of();
+    if (next == plan && named.equals(shown)) {
+      return;
+    }
+    plan = next;
+    shown = named;
+    getChildren().clear();
+    var taken = new ArrayList<>(named.stream().map(plan::box).toList());
+    named.forEach(node -> tag(node, taken));
+  }
+
+  private List<String> named(CardPlan among) {
+    return Stream.concat(
+            Stream.of(model.insight().selectedNodeProperty().get()),
+            GAPS.splitAsStream(model.story().textProperty().get().words()))
+        .filter(among.boxes()::containsKey)
+        .filter(node -> !node.equals(ForeignCrowd.NAME))
+        .distinct()
+        .toList();
+  }
+
+  /// Above its disc, else below or beside it; nowhere if it would hide another one that is named.
+  private void tag(String node, List<Box> taken) {
+    var disc = plan.box(node);
+    var area = new Box(0, 0, getWidth(), getHeight());
+    if (!area.contains(disc.center())) {
+      return;
+    }
+    var label = new Label(model.snapshotProperty().get().title(node));
+    label.setId("tag-" + node);
+    label.getStyleClass().setAll("words", "name-tag");
+    getChildren().add(label);
+    label.applyCss();
+    label.autosize();
+    var at = disc.center();
+    var aside = (disc.width() + label.getWidth()) / 2 + 1;
+    var up = (disc.height() + label.getHeight()) / 2 + 1;
+    Stream.of(
+            new Point(at.x(), at.y() - up),
+            new Point(at.x(), at.y() + up),
+            new Point(at.x() + aside, at.y()),
+            new Point(at.x() - aside, at.y()))
+        .map(spot -> Box.around(spot, label.getWidth(), label.getHeight()))
+        .map(box -> box.within(area.width(), area.height(), 0))
+        .filter(box -> taken.stream().noneMatch(box::overlaps))
+        .findFirst()
+        .ifPresentOrElse(
+            box -> {
+              label.relocate(Math.rint(box.x()), Math.rint(box.y()));
+              taken.add(box);
+            },
+            () -> getChildren().remove(label));
+  }
+}
