@@ -22,10 +22,15 @@ final class PictureCaption extends HBox {
   private static final long FIRST_DATE_MILLIS = TimeUnit.DAYS.toMillis(3_650);
 
   private final Journal journal;
+
+  /// A running cluster goes on while it is filmed.
+  private final long end;
+
   private final Label moment = new Label();
 
   PictureCaption(String title, Journal journal) {
     this.journal = journal;
+    end = journal.end();
     var name = new Label(title);
     name.getStyleClass().add("picture-title");
     var space = new Region();
@@ -37,11 +42,11 @@ final class PictureCaption extends HBox {
 
   /// @param position entries below it have happened
   void show(long position) {
-    long last = Math.clamp(position - 1, journal.begin(), journal.end() - 1);
+    long last = Math.clamp(position - 1, journal.begin(), end - 1);
     long wallMillis = journal.entry(last).wallMillis();
     long tenths = (wallMillis - journal.entry(journal.begin()).wallMillis()) / 100;
     var since = "%d:%02d.%d".formatted(tenths / 600, tenths / 10 % 60, tenths % 10);
-    var words = TEXTS.say("moment", since, last + 1, journal.end());
+    var words = TEXTS.say("moment", since, last + 1, end);
     moment.setText(wallMillis < FIRST_DATE_MILLIS ? words : words + " · " + date(wallMillis));
   }
 

@@ -3,6 +3,7 @@ package hearsay.viz.spacetime;
 import hearsay.journal.Bookmark;
 import hearsay.journal.LineOrder;
 import hearsay.lab.Insight;
+import hearsay.lab.Insight.Light;
 import hearsay.lab.Measure;
 import hearsay.lab.Selection;
 import java.util.List;
@@ -43,5 +44,15 @@ record DiagramMoment(
         && !isJump
         && looked.equals(other.looked)
         && bookmarks.equals(other.bookmarks);
+  }
+
+  /// The position of the operation whose way is lit; -1 if none is.
+  long traced() {
+    return looked.light() instanceof Light.Trace(var rumour) ? rumour.position() : -1;
+  }
+
+  /// Whether nothing follows, as at the end of a recording.
+  boolean isAtEndOf(DiagramIndex index) {
+    return position >= index.end();
   }
 }

@@ -1,7 +1,6 @@
 package hearsay.viz.spacetime;
 
 import hearsay.journal.LineOrder;
-import hearsay.lab.Insight.Light;
 import hearsay.lab.Selection;
 import java.util.List;
 import java.util.Set;
@@ -96,8 +95,8 @@ final class DiagramViewModel {
     if (!moment.looked().selection().equals(shownMoment.looked().selection())) {
       reveal(moment.looked().selection());
     }
-    var traced = traced(moment);
-    boolean isNewTrace = traced >= 0 && traced != traced(shownMoment);
+    var traced = moment.traced();
+    boolean isNewTrace = traced >= 0 && traced != shownMoment.traced();
     shownMoment = moment;
     madeAt = newIndex.end();
     if (index != newIndex) {
@@ -106,7 +105,7 @@ final class DiagramViewModel {
     }
     if (!isChosen && !isHeld) {
       var span =
-          moment.isLive() && viewport.isFollowing()
+          (moment.isLive() || moment.isAtEndOf(newIndex)) && viewport.isFollowing()
               ? FirstSpan.ofLastBurst(newIndex, shown)
               : Math.max(viewport.span(), FirstSpan.of(Axis.ORDER, newIndex));
       viewport = new Viewport(Axis.ORDER, viewport.from(), span, viewport.isFollowing());
@@ -122,11 +121,6 @@ final class DiagramViewModel {
     apart = Math.max(apart, made.lanes().leastApart());
     frame = made;
     return made;
-  }
-
-  /// The position of the operation whose way is lit; -1 if none is.
-  private static long traced(DiagramMoment moment) {
-    return moment.looked().light() instanceof Light.Trace(var rumour) ? rumour.position() : -1;
   }
 
   /// In the even order nothing moves unless something is entered or on its way.
@@ -172,7 +166,8 @@ final class DiagramViewModel {
         viewport = viewport.at(Math.min(at, furthest), of.at(viewport.axis(), shown, of.begin()));
       }
     } else if (!moment.isLive() && (viewport.isFollowing() || moment.isJump())) {
-      viewport = viewport.showing(at);
+      var first = of.at(viewport.axis(), shown, of.begin());
+      viewport = moment.isAtEndOf(of) ? viewport.at(at, first) : viewport.showing(at);
     }
   }
 
@@ -225,7 +220,12 @@ final class DiagramViewModel {
     isChosen = true;
     var plot = frame == null ? null : frame.plot();
     var around = plot == null ? 0.5 : Math.clamp((x - plot.left()) / plot.span(), 0, 1);
+    // Who points at something and comes nearer wants that, and not the present.
+    viewport = viewport.following(viewport.isFollowing() && !(isHeld && factor < 1));
     viewport = viewport.zoomed(factor, around);
+    if (index != null && factor > 1 && !(viewport.isFollowing() && shownMoment.isLive())) {
+      viewport = viewport.within(whole(index));
+    }
   }
 
   /// Moves the picture by so many pixels.
@@ -259,10 +259,13 @@ final class DiagramViewModel {
       isAsked = true;
       isChosen = true;
       apart = 1;
-      var axis = viewport.axis();
-      var last = index.at(axis, shown, index.end() - 1);
-      viewport = viewport.fitted(index.at(axis, shown, index.begin()), Math.max(last, momentAt));
+      viewport = whole(index);
     }
+  }
+
+  private Viewport whole(DiagramIndex of) {
+    var last = of.at(viewport.axis(), shown, of.end() - 1);
+    return viewport.fitted(of.at(viewport.axis(), shown, of.begin()), Math.max(last, momentAt));
   }
 
   /// Shows just this stretch of the journal.

@@ -10,10 +10,14 @@ import hearsay.text.Texts;
 import hearsay.viz.control.Presence;
 import hearsay.viz.control.Said;
 import hearsay.viz.draw.TextSize;
+import java.util.stream.Stream;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.scene.AccessibleRole;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
+import javafx.scene.input.ScrollEvent;
+import javafx.scene.input.ZoomEvent;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -73,6 +77,10 @@ public final class SpaceTimeView extends StackPane {
     setMinSize(0, 0);
     new DiagramGestures(
         insight, viewModel, ruler, new DiagramMenu(timeline, insight), diagram, this::hovered);
+    // What it tells of has moved from under the pointer.
+    Stream.of(ScrollEvent.SCROLL, ZoomEvent.ZOOM, MouseEvent.MOUSE_DRAGGED, KeyEvent.KEY_PRESSED)
+        .forEach(type -> diagram.addEventFilter(type, any -> tip.hide()));
+    diagram.layoutBoundsProperty().subscribe(tip::hide);
     pulses.add(this::pulsed);
   }
 

@@ -37,6 +37,13 @@ record Viewport(Axis axis, double from, double span, boolean isFollowing) {
     return new Viewport(axis, from + (span - longer) * still, longer, isFollowing);
   }
 
+  /// Shows no more than another one, and nothing beside it.
+  Viewport within(Viewport all) {
+    var shorter = Math.min(span, all.span);
+    var left = Math.max(all.from, Math.min(from, all.to() - shorter));
+    return new Viewport(axis, left, shorter, isFollowing);
+  }
+
   /// Moves what is seen by a part of the span, and follows no more.
   Viewport panned(double part) {
     return new Viewport(axis, from + part * span, span, false);

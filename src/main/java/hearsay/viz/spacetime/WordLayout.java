@@ -143,7 +143,7 @@ final class WordLayout {
               isPartition ? Word.Role.PARTITION : Word.Role.MUTED,
               em,
               isPartition)
-          && x < band.shape().x2()) {
+          && x + em + 0.75 * word.width() < band.shape().x2()) {
         x += em;
       }
     }

@@ -194,4 +194,36 @@ class DiagramViewModelTest {
     assertThat(frame.plot().at(viewModel.viewport(), 400))
         .isCloseTo(at, org.assertj.core.api.Assertions.within(1.0));
   }
+
+  @Test
+  void whoPointsAtTheLivePictureAndComesNearerKeepsWhatIsThere() {
+    var plot = live().plot();
+    var at = plot.at(viewModel.viewport(), 200);
+
+    viewModel.hold(true);
+    viewModel.zoom(0.2, 200);
+    live();
+
+    assertThat(plot.at(viewModel.viewport(), 200)).isBetween(at - 1, at + 1);
+  }
+
+  @Test
+  void zoomingOutEndsWithAllThatThereIs() {
+    live();
+    viewModel.fit();
+    var all = viewModel.viewport();
+    viewModel.zoom(0.3, 200);
+
+    viewModel.zoom(1_000, 700);
+
+    assertThat(viewModel.viewport().span()).isEqualTo(all.span());
+    assertThat(viewModel.viewport().from()).isEqualTo(all.from());
+  }
+
+  @Test
+  void theEndOfARecordingIsSeenWithWhatLedThere() {
+    pulse(false, 10);
+
+    assertThat(pulse(false, load.journal().end()).cursorX()).isBetween(900.0, 1_000.0);
+  }
 }
