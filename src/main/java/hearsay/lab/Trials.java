@@ -36,6 +36,7 @@ public final class Trials {
   private final CommandGate gate;
   private final Captions captions;
   private final ObservableList<Run> runs = FXCollections.observableArrayList();
+  private final ObservableList<Run> earlier = FXCollections.observableArrayList();
   private final ReadOnlyStringWrapper progress = new ReadOnlyStringWrapper("");
 
   /// Where it counts; empty while nothing is tried.
@@ -56,6 +57,11 @@ public final class Trials {
     return runs;
   }
 
+  /// Those of the time before, of whatever cluster, to compare with; for reading.
+  public ObservableList<Run> earlier() {
+    return earlier;
+  }
+
   /// "Run 7 of 20: 3 of 5 have heard"; empty while nothing is tried.
   public ReadOnlyStringProperty progressProperty() {
     return progress.getReadOnlyProperty();
@@ -67,7 +73,7 @@ public final class Trials {
   public void start(String wanted) {
     var running = running(gate.latest());
     if (gate.isOpen() && !running.isEmpty()) {
-      runs.clear();
+      clear();
       node = running.contains(wanted) ? wanted : running.getFirst();
       next();
     }
@@ -80,9 +86,12 @@ public final class Trials {
     progress.set("");
   }
 
-  /// There is another cluster.
+  /// There is another cluster, or another try.
   void clear() {
     cancel();
+    if (!runs.isEmpty()) {
+      earlier.setAll(runs);
+    }
     runs.clear();
   }
 

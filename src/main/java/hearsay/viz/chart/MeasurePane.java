@@ -6,6 +6,7 @@ import static hearsay.viz.control.FormParts.section;
 import static hearsay.viz.control.FormParts.sections;
 
 import hearsay.cluster.Gossip;
+import hearsay.journal.trace.EventWords;
 import hearsay.lab.Appearance;
 import hearsay.lab.ClusterChoice;
 import hearsay.lab.CommandGate;
@@ -17,12 +18,16 @@ import hearsay.viz.control.Said;
 import hearsay.viz.draw.PixelLayer;
 import hearsay.viz.draw.TextSize;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.function.Supplier;
 import javafx.beans.InvalidationListener;
 import javafx.beans.binding.Bindings;
+import javafx.beans.binding.BooleanBinding;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Spinner;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.StackPane;
@@ -47,6 +52,9 @@ public final class MeasurePane extends StackPane {
       number("syncInterval", Gossip.MIN_INTERVAL_MILLIS, Gossip.MAX_INTERVAL_MILLIS, 100);
   private final Spinner<Integer> peers = number("syncPeers", 1, Gossip.MAX_PEERS, 1);
 
+  /// Whether the fields say something else than the nodes go by.
+  private final BooleanBinding isChanged;
+
   public MeasurePane(
       ClusterChoice choice,
       ObservableValue<Boolean> hasGossip,
@@ -62,33 +70,63 @@ public final class MeasurePane extends StackPane {
     setId("measurePane");
     getStyleClass().addAll("faults", "measure");
     choice.gossipProperty().subscribe(this::show);
+    isChanged =
+        Bindings.createBooleanBinding(
+            () -> !wanted().equals(choice.gossipProperty().get()),
+            fanout.valueProperty(),
+            interval.valueProperty(),
+            peers.valueProperty(),
+            choice.gossipProperty());
     var gossip = gossip();
     Presence.bind(gossip, hasGossip);
     getChildren().add(sections(runs(), gossip));
   }
 
   private Node gossip() {
-    var apply =
-        button(() -> TEXTS.say("gossip.apply"), "gossipApply", () -> choice.gossip(wanted()));
-    apply.getStyleClass().add("accent");
-    apply
-        .disableProperty()
-        .bind(
-            Bindings.createBooleanBinding(
-                () -> wanted().equals(choice.gossipProperty().get()) || isShut(),
-                fanout.valueProperty(),
-                interval.valueProperty(),
-                peers.valueProperty(),
-                choice.gossipProperty(),
-                gate.obstacleProperty(),
-                gate.progressProperty()));
+    for (var number : List.of(fanout, interval, peers)) {
+      number.addEventHandler(KeyEvent.KEY_PRESSED, key -> entered(key, number));
+    }
     return section(
         label(() -> TEXTS.say("gossip"), "heading"),
         row(() -> TEXTS.say("gossip.fanout"), fanout, () -> TEXTS.say("gossip.peers")),
         row(() -> TEXTS.say("gossip.every"), interval, () -> TEXTS.say("gossip.millis")),
         row(() -> TEXTS.say("gossip.asks"), peers, () -> TEXTS.say("gossip.peers")),
         label(() -> TEXTS.say("gossip.about"), "quiet"),
-        apply);
+        apply("gossipApply"));
+  }
+
+  /// Afterwards digits count at nodes again.
+  private void entered(KeyEvent key, Spinner<Integer> number) {
+    if (key.getCode() == KeyCode.ENTER) {
+      number.commitValue();
+      if (isChanged.get() && !isShut()) {
+        choice.gossip(wanted());
+      }
+      requestFocus();
+    }
+  }
+
+  private Node apply(String id) {
+    var apply = button(() -> TEXTS.say("gossip.apply"), id, () -> choice.gossip(wanted()));
+    apply.getStyleClass().add("accent");
+    apply.setMinWidth(USE_PREF_SIZE);
+    apply
+        .disableProperty()
+        .bind(
+            Bindings.createBooleanBinding(
+                () -> !isChanged.get() || isShut(),
+                isChanged,
+                gate.obstacleProperty(),
+                gate.progressProperty()));
+    return apply;
+  }
+
+  /// The node that is selected, or at which the selected event happened; empty for none.
+  private String chosen() {
+    var event = insight.selectedEvent();
+    return event == null
+        ? insight.selectedNodeProperty().get()
+        : EventWords.nodes(event).stream().findFirst().orElse("");
   }
 
   private boolean isShut() {
@@ -100,20 +138,32 @@ public final class MeasurePane extends StackPane {
         button(
             () -> TEXTS.say("trials.start", Trials.RUNS),
             "runTrials",
-            () -> trials.start(insight.selectedNodeProperty().get()));
+            () -> trials.start(chosen()));
     start.disableProperty().bind(gate.obstacleProperty().isNotEmpty());
     var isRunning = trials.progressProperty().isNotEmpty();
-    Presence.bind(start, isRunning.not());
+    // Or what is measured would not be what stands beside it.
+    var first =
+        new HBox(apply("gossipApplyFirst"), label(() -> TEXTS.say("gossip.first"), "quiet"));
+    first.getStyleClass().add("field");
+    Presence.bind(first, isChanged.and(isRunning.not()));
+    Presence.bind(start, isChanged.or(isRunning).not());
     var cancel = button(() -> TEXTS.say("cancel"), "cancelTrials", trials::cancel);
     cancel.setMinWidth(USE_PREF_SIZE);
     Presence.bind(cancel, isRunning);
     var progress = label("", "quiet");
     progress.textProperty().bind(trials.progressProperty());
-    var actions = new HBox(start, cancel, progress);
+    var actions = new HBox(start, first, cancel, progress);
     actions.getStyleClass().add("field");
     var words = label("", "words");
     words.setId("trialsWords");
     Said.by(words.textProperty(), () -> TrialsDrawing.of(trials.runs()).words(), trials.runs());
+    var earlier = label("", "quiet");
+    earlier.setId("trialsBefore");
+    Said.by(
+        earlier.textProperty(),
+        () -> TEXTS.say("trials.before", TrialsDrawing.of(trials.earlier()).words()),
+        trials.earlier());
+    Presence.bind(earlier, Bindings.isNotEmpty(trials.earlier()));
     chart.setMinSize(0, 0);
     InvalidationListener changed = any -> draw();
     trials.runs().addListener(changed);
@@ -127,7 +177,8 @@ public final class MeasurePane extends StackPane {
         label(() -> TEXTS.say("trials.about"), "quiet"),
         actions,
         chart,
-        words);
+        words,
+        earlier);
   }
 
   private void draw() {

@@ -3,38 +3,51 @@ package hearsay.viz.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.ClusterSettings;
-import hearsay.crdt.CounterRule;
-import hearsay.journal.event.Topology;
 import hearsay.lab.LabViewModel.Level;
-import java.util.List;
+import hearsay.lab.Trials;
 import javafx.scene.control.Spinner;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What is written into the settings of gossip.
+/// What is measured is what stands beside it.
 class MeasureOnScreenTest {
   @RegisterExtension
-  private final LabOnScreen lab =
-      new LabOnScreen(new ClusterSettings(3, CounterRule.PN, Topology.MESH, 0, 1), Level.EXPERT);
+  private final LabOnScreen lab = new LabOnScreen(ClusterSettings.of(3), Level.EXPERT);
 
-  @Test
-  void aFieldSaysTheNumberThatCountsWhateverWasWritten() {
-    lab.click("#tab-measure");
-    lab.until(() -> lab.node("#syncInterval") instanceof Spinner);
-
-    assertThat(List.of("0", "-5", "abc", "99999999999", "", " 300 "))
-        .map(this::written)
-        .containsExactly("20", "20", "20", "10000", "10000", "300");
+  @BeforeEach
+  void open() {
+    lab.robot().clickOn("Measure");
+    lab.until(() -> lab.isShown("#runTrials"));
   }
 
-  private String written(String text) {
-    var field = (Spinner<?>) lab.node("#syncInterval");
-    return lab.onFx(
+  @Test
+  void changedGossipIsAppliedBeforeItIsMeasuredAndTheTimeBeforeStays() {
+    lab.click("#runTrials");
+    lab.until(() -> lab.viewModel().trials().runs().size() == Trials.RUNS);
+
+    lab.run(() -> ((Spinner<?>) lab.node("#fanout")).increment());
+    lab.until(() -> !lab.isShown("#runTrials") && lab.isShown("#gossipApplyFirst"));
+    lab.click("#gossipApplyFirst");
+
+    lab.until(() -> lab.isShown("#runTrials") && lab.isShown("#trialsBefore"));
+    assertThat(lab.text("#trialsBefore")).contains("Half within");
+  }
+
+  @Test
+  void enterAppliesANumberAndGivesTheDigitsBack() {
+    lab.run(
         () -> {
-          field.getEditor().setText(text);
-          field.commitValue();
-          assertThat(field.getValue()).hasToString(field.getEditor().getText());
-          return field.getEditor().getText();
+          lab.node("#fanout").requestFocus();
+          ((Spinner<?>) lab.node("#fanout")).getEditor().setText("1");
         });
+
+    lab.robot().type(KeyCode.ENTER);
+    lab.until(() -> lab.viewModel().choice().gossipProperty().get().fanout() == 1);
+    lab.until(() -> !lab.viewModel().isBusy());
+    lab.robot().type(KeyCode.DIGIT2);
+
+    lab.until(() -> lab.now().operations().value().signum() > 0);
   }
 }
