@@ -310,7 +310,9 @@ public final class Lessons {
 
   private void leavePage(LessonPlayer present) {
     var progress = present.progress();
-    if (progress.isPast()
+    if (!progress.isPast() && progress.phase() == Phase.TURN) {
+      captions.say(TEXTS.say("lesson.turn.first"));
+    } else if (progress.isPast()
         || progress.phase() != Phase.REVEALED
         || pulseNanos - unansweredNanos >= SEEING_NANOS) {
       present.next();
@@ -354,6 +356,8 @@ public final class Lessons {
     var considered = answer.draftProperty().get();
     if (considered != null) {
       turn(present -> present.answer(considered, answer.reasonProperty().get()));
+    } else if (asked().isPresent()) {
+      captions.say(TEXTS.say("lesson.answer.first"));
     }
   }
 

@@ -12,6 +12,7 @@ import hearsay.lesson.record.Reenactment;
 import hearsay.text.Language;
 import hearsay.text.Texts;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,6 +47,12 @@ public final class Sessions {
 
   /// Makes a session of the cluster that ended last; null if none did.
   private @Nullable Supplier<Session> lastRun;
+
+  /// The journal of that run since it was brought back, for as long as anybody else needs it.
+  private WeakReference<Journal> broughtBack = new WeakReference<>(null);
+
+  /// Whether what went from sight last is a recording, and not that run.
+  private boolean isRecordingLatest;
 
   Sessions(
       Timeline timeline,
@@ -95,6 +102,7 @@ public final class Sessions {
           var count = SessionFile.write(target, session, progress);
           return () -> {
             kept.is(target, session.journal(), end);
+            shown.saved(session.journal(), session.bookmarks());
             saved(TEXTS.say("session.saved", count, name(target)), target);
             then.accept(target);
           };
@@ -163,7 +171,10 @@ public final class Sessions {
   /// Back to the running cluster; if none runs, one is started.
   public void close() {
     choice.withdraw();
-    shown.forgetRecording();
+    if (shown.forgetRecording()) {
+      isRecordingLatest = true;
+      captions.offer(TEXTS.say("session.unkept"), new Caption.BringBack());
+    }
     timeline.closeRecording();
     if (!timeline.isLive()) {
       choice.startOver();
@@ -177,7 +188,34 @@ public final class Sessions {
     // The second click of a double one on "Start over" must not cost the run that the first kept.
     var run = former.filter(its -> lastRun == null || !its.isBlank() || !bookmarks.isEmpty());
     lastRun = run.map(its -> shown.keep(its, bookmarks)).orElse(lastRun);
-    shown.forgetRecording();
+    var isLastRunShown = timeline.isRecording() && broughtBack.refersTo(timeline.journal());
+    if (run.isPresent() && isLastRunShown) {
+      shown.unsaved(() -> TEXTS.say("session.earlier"));
+    }
+    isRecordingLatest = shown.forgetRecording() || (run.isEmpty() && isRecordingLatest);
+  }
+
+  /// Shows again what went from sight last: a recording that is not saved, or else the last run.
+  void undoLeaving() {
+    if (isRecordingLatest && shown.left().isPresent()) {
+      bringBackRecording();
+    } else {
+      bringBack();
+    }
+  }
+
+  /// The title of the recording that was put away last with notes, or a run, that no file holds.
+  public Optional<String> unsavedRecording() {
+    return shown.left().map(left -> left.title().get());
+  }
+
+  /// Shows that one again, if there is any.
+  public void bringBackRecording() {
+    if (shown.left().isPresent()) {
+      shown.showLeft();
+      shown.explore();
+      timeline.backToLive();
+    }
   }
 
   /// Whether a cluster ended in this window.
@@ -195,6 +233,7 @@ public final class Sessions {
             var session = run.get();
             return () -> {
               shown.show(() -> TEXTS.say("session.last"), session);
+              broughtBack = new WeakReference<>(session.journal());
               shown.explore();
               // As it was when it was left.
               timeline.backToLive();

@@ -1,13 +1,16 @@
 package hearsay.lab;
 
 import hearsay.journal.Bookmark;
+import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.collections.ObservableMap;
+import org.jspecify.annotations.Nullable;
 
 /// What a session holds of the window: journal, bookmarks, where nodes were put and the order of
 /// their lines. A recording takes the place of all that, and gives it back. Application thread
@@ -21,6 +24,16 @@ final class ShownSession {
 
   /// Where the running cluster's nodes were put, while a recording is shown.
   private Map<String, double[]> stashedPositions = Map.of();
+
+  private Supplier<String> title = () -> "";
+
+  /// The notes of the recording that is shown, as they are kept somewhere else; null if it is not.
+  private @Nullable List<Bookmark> savedNotes = List.of();
+
+  private @Nullable Left left;
+
+  /// A recording that was put away with something in it that is nowhere else.
+  record Left(Supplier<String> title, Session session) {}
 
   ShownSession(
       Timeline timeline,
@@ -71,11 +84,51 @@ final class ShownSession {
     if (!timeline.isRecording()) {
       stashedPositions = Map.copyOf(positions);
     }
+    keepIfUnsaved();
+    this.title = title;
     positions.clear();
     session.layout().forEach((node, at) -> positions.put(node, new double[] {at.x(), at.y()}));
     lines.adopt(session.journal(), session.lines());
     timeline.open(session.journal(), session.bookmarks());
+    savedNotes = List.copyOf(timeline.bookmarks());
     recording.say(title);
+  }
+
+  /// The last one of them; none once it is shown again.
+  Optional<Left> left() {
+    return Optional.ofNullable(left);
+  }
+
+  /// Shows it again, as it was.
+  void showLeft() {
+    var back = left;
+    if (back != null) {
+      left = null;
+      show(back.title(), back.session());
+      unsaved(back.title());
+    }
+  }
+
+  /// The recording that is shown is nowhere else from now on, and goes by this title.
+  void unsaved(Supplier<String> called) {
+    title = called;
+    savedNotes = null;
+  }
+
+  /// These notes on this journal are in a file now.
+  void saved(Journal journal, List<Bookmark> notes) {
+    if (timeline.isRecording() && timeline.journal() == journal) {
+      savedNotes = notes;
+    }
+  }
+
+  private boolean keepIfUnsaved() {
+    var isUnsaved =
+        !recording.property().get().isEmpty() && !timeline.bookmarks().equals(savedNotes);
+    if (isUnsaved) {
+      left = new Left(title, present());
+    }
+    return isUnsaved;
   }
 
   /// In a lecture there is no way to look around in the past.
@@ -86,12 +139,16 @@ final class ShownSession {
   }
 
   /// The running cluster has its layout again.
-  void forgetRecording() {
+  ///
+  /// @return whether a recording is [#left] for that
+  boolean forgetRecording() {
+    var isLeft = keepIfUnsaved();
     if (!recording.property().get().isEmpty()) {
       recording.clear();
       positions.clear();
       positions.putAll(stashedPositions);
       stashedPositions = Map.of();
     }
+    return isLeft;
   }
 }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,6 +118,52 @@ class SessionsTest {
     lab.until(() -> lab.model().timeline().isRecording());
 
     assertThat(lab.value("n3")).isEqualTo(1);
+  }
+
+  @Test
+  void whoStartsOverWhileTheLastRunIsShownLosesNeitherOfTheTwo() {
+    var sessions = lab.model().sessions();
+    startOver();
+    lab.model().operations().operate("n1", 5);
+    lab.until(() -> lab.value("n3") == 5);
+    sessions.bringBack();
+    lab.until(() -> lab.value("n3") == 1);
+
+    startOver();
+    lab.model().offers().act(lab.caption().action());
+    lab.until(() -> lab.value("n3") == 1);
+
+    sessions.bringBack();
+    lab.until(() -> lab.value("n3") == 5);
+    assertThat(sessions.unsavedRecording()).contains("An earlier run");
+  }
+
+  @Test
+  void notesOnARecordingThatIsClosedComeBackUntilTheyAreSaved() {
+    var sessions = lab.model().sessions();
+    var names = lab.model().timeline().names();
+    sessions.show(sessions.present(), "talk");
+    sessions.close();
+    assertThat(sessions.unsavedRecording()).as("nothing was written").isEmpty();
+
+    sessions.show(sessions.present(), "talk");
+    names.put(9, "nine");
+    sessions.close();
+    assertThat(names.all()).isEmpty();
+    lab.model().offers().act(lab.caption().action());
+    assertThat(names.at(9)).isPresent();
+
+    var saved = new ArrayList<Path>();
+    sessions.save(directory.resolve("talk"), saved::add);
+    lab.until(() -> !saved.isEmpty());
+    sessions.close();
+    assertThat(sessions.unsavedRecording()).isEmpty();
+  }
+
+  private void startOver() {
+    var before = lab.model().cluster();
+    lab.model().choice().startOver();
+    lab.until(() -> !lab.model().cluster().equals(before) && lab.value("n3") == 0);
   }
 
   @Test

@@ -121,11 +121,21 @@ public final class LessonPane extends BorderPane {
 
   /// Where there is no room for all, what came of a prediction is worth more than the question.
   private void showOutcome() {
-    if (middle.getContent() instanceof Region page
-        && page.lookup("#lessonHappened") instanceof Node outcome) {
-      var hidden = page.getHeight() - middle.getViewportBounds().getHeight();
-      middle.setVvalue(hidden > 0 ? Math.min(1, outcome.getLayoutY() / hidden) : 0);
+    if (!(middle.getContent() instanceof Region page)) {
+      return;
     }
+    if (page.lookup("#lessonHappened") instanceof Node outcome) {
+      scroll(page, outcome.getLayoutY());
+    } else if (page.lookup(".vote-option.right") instanceof Node right) {
+      var bottom = page.sceneToLocal(right.localToScene(right.getLayoutBounds())).getMaxY();
+      scroll(page, bottom - middle.getViewportBounds().getHeight());
+    }
+  }
+
+  /// @param top of what is to be seen of the page, in pixels
+  private void scroll(Region page, double top) {
+    var hidden = page.getHeight() - middle.getViewportBounds().getHeight();
+    middle.setVvalue(hidden > 0 ? Math.clamp(top / hidden, 0, 1) : 0);
   }
 
   /// What a key would most likely mean: what was meant before, else the first answer or choice,

@@ -267,9 +267,7 @@ record PageView(Lessons lessons, View.Playing playing, Runnable saveVotes) {
     // Where there is no room for them, the ways back and on come first.
     dots.setMinWidth(0);
     dots.visibleProperty()
-        .bind(
-            Bindings.createBooleanBinding(
-                () -> dots.getWidth() >= dots.prefWidth(-1), dots.widthProperty()));
+        .bind(dots.getChildren().getFirst().layoutXProperty().greaterThanOrEqualTo(0));
     var turning = new HBox(back, dots);
     turning.getStyleClass().add("page-turning");
     if (!isOver()) {

@@ -35,7 +35,7 @@ record PhonesView(ClassVotes votes) {
     address.setMinWidth(Region.USE_PREF_SIZE);
     // In capitals, the code has fewer and larger squares; phones don't mind.
     var code = QrSquare.of(url.toString().toUpperCase(Locale.ROOT));
-    var invitation = new VBox(code, label(TEXTS.say("phones.open"), "quiet"), address, refused());
+    var invitation = new VBox(address, code, label(TEXTS.say("phones.open"), "quiet"), refused());
     invitation.getStyleClass().add("phones");
     return invitation;
   }

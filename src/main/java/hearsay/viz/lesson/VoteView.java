@@ -17,6 +17,7 @@ import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.PasswordField;
+import javafx.scene.control.skin.TextFieldSkin;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -107,9 +108,17 @@ record VoteView(
     return box;
   }
 
-  /// Where hands or cards are typed in. The projector shows how many digits, not which.
+  /// Where hands or cards are typed in. The projector shows only that there is a number: how many
+  /// digits it has would tell what most say.
   private Node hands(int option) {
     var field = new PasswordField();
+    field.setSkin(
+        new TextFieldSkin(field) {
+          @Override
+          protected String maskText(String digits) {
+            return digits.isEmpty() ? "" : super.maskText(" ".repeat(MAX_DIGITS));
+          }
+        });
     field.setId("hands" + VoteTable.letter(option));
     field.getStyleClass().add("vote-hands");
     field.setAccessibleText(TEXTS.say("vote.hands.of", VoteTable.letter(option)));

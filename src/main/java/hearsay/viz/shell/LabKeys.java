@@ -90,7 +90,7 @@ final class LabKeys {
     var isForOthers =
         isComposing
             || event.getText().equals("?")
-            || isWriting(scene) && !event.isShortcutDown() && !isOfRemote(code);
+            || isWriting(scene) && !event.isShortcutDown() && !isNoText(scene, code);
     if (isForOthers) {
       isTaken = false;
       return;
@@ -122,11 +122,14 @@ final class LabKeys {
     };
   }
 
-  /// A presenter's remote works whatever has the focus.
-  private static boolean isOfRemote(KeyCode code) {
+  /// A presenter's remote works whatever has the focus, and where hands are counted only digits are
+  /// written.
+  private static boolean isNoText(Scene scene, KeyCode code) {
     return switch (code) {
       case PAGE_DOWN, PAGE_UP, F5, F11 -> true;
-      default -> false;
+      default ->
+          (code.isLetterKey() || code == KeyCode.PERIOD)
+              && scene.getFocusOwner().getStyleClass().contains("vote-hands");
     };
   }
 

@@ -10,12 +10,15 @@ import hearsay.lesson.play.Phase;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import javafx.event.Event;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
+import javafx.scene.text.Text;
 import javafx.stage.Window;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -91,6 +94,55 @@ class LessonOnScreenTest {
     lab.robot().type(KeyCode.PAGE_DOWN);
     untilPhase(Phase.REVEALED);
     lab.until(() -> lab.isShown(".vote-option.right"));
+  }
+
+  @Test
+  void aRemoteIsToldWhyItCantGoOn() {
+    lab.robot().type(KeyCode.F2);
+    lab.until(() -> lab.isShown("#lesson-one-click"));
+    lab.click("#lesson-one-click");
+    untilPhase(Phase.READY);
+    lab.robot().type(KeyCode.PAGE_DOWN);
+    untilPhase(Phase.ASKING);
+    lab.robot().type(KeyCode.PAGE_DOWN);
+    lab.until(() -> caption().equals("Choose an answer first"));
+
+    lab.run(() -> lab.viewModel().lessons().choose());
+    lab.until(() -> lab.isShown("#lesson-corner"));
+    lab.run(() -> ((Button) lab.node("#lesson-corner")).fire());
+    untilPhase(Phase.TURN);
+    lab.robot().type(KeyCode.PAGE_DOWN);
+    lab.until(() -> caption().startsWith("Your turn"));
+  }
+
+  private String caption() {
+    return lab.viewModel().captions().currentProperty().get().text();
+  }
+
+  @Test
+  void whereHandsAreCountedLettersAreCommandsAndNoNumberLooksLargerThanAnother() {
+    lab.robot().type(KeyCode.F2);
+    lab.until(() -> lab.isShown("#lesson-one-click"));
+    lab.click("#lesson-one-click");
+    untilPhase(Phase.READY);
+    lab.robot().type(KeyCode.PAGE_DOWN);
+    untilPhase(Phase.ASKING);
+    lab.click("#classVote");
+    lab.click("#handsA");
+
+    lab.robot().type(KeyCode.DIGIT5, KeyCode.TAB, KeyCode.DIGIT6, KeyCode.DIGIT0, KeyCode.P);
+
+    lab.until(() -> lab.viewModel().appearance().projectorProperty().get());
+    assertThat(lab.text("#voteCount")).contains("65");
+    assertThat(lab.onFx(() -> mask("#handsA")))
+        .isNotEmpty()
+        .isEqualTo(lab.onFx(() -> mask("#handsB")));
+  }
+
+  private String mask(String field) {
+    return lab.node(field).lookupAll("Text").stream()
+        .map(text -> ((Text) text).getText())
+        .collect(Collectors.joining());
   }
 
   @Test
