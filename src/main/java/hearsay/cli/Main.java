@@ -1,5 +1,6 @@
 package hearsay.cli;
 
+import hearsay.http.Json;
 import hearsay.lab.LabOptions;
 import hearsay.text.Language;
 import java.io.PrintStream;
@@ -14,6 +15,10 @@ public final class Main {
   /// Runs the command line and ends the process with its exit code.
   public static void main(String[] args) {
     Console.begin(args);
+    if (args.length > 0 && args[0].equals("node")) {
+      // On another processor meanwhile: the first answer after a crash would wait for it.
+      Thread.ofPlatform().daemon().name("hearsay-prepare").start(() -> Json.object());
+    }
     Language.begin();
     var exitCode = run(args);
     Console.finish();

@@ -44,6 +44,14 @@ public final class RootCommand implements Callable<Integer> {
 
   @Mixin private LabArguments lab;
 
+  /// All that a command needs of the root once it is named: not the options of the window.
+  @Command(
+      name = "hearsay",
+      mixinStandardHelpOptions = true,
+      versionProvider = Version.class,
+      scope = CommandLine.ScopeType.INHERIT)
+  private static final class Above {}
+
   private RootCommand() {}
 
   /// Runs one command line: results go to `out`, the one line about a failure to `err`.
@@ -55,7 +63,7 @@ public final class RootCommand implements Callable<Integer> {
                 command ->
                     args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0]))
             .toList();
-    return commandLine(named.isEmpty() ? COMMANDS : named)
+    return (named.isEmpty() ? commandLine() : commandLine(new Above(), named))
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setOut(out)
         .setErr(err)
@@ -67,11 +75,13 @@ public final class RootCommand implements Callable<Integer> {
   /// All commands, whose help is in the language that is spoken. Public for the build, which makes
   /// a manual of them.
   public static CommandLine commandLine() {
-    return commandLine(COMMANDS);
+    return commandLine(new RootCommand(), COMMANDS);
   }
 
-  private static CommandLine commandLine(List<Class<?>> commands) {
-    var root = new CommandLine(new RootCommand());
+  private static CommandLine commandLine(Object above, List<Class<?>> commands) {
+    // Else it would prepare to read all kinds of dates, and no option is one.
+    System.setProperty("picocli.converters.excludes", "java\\.(time|sql)\\..*");
+    var root = new CommandLine(above);
     commands.forEach(root::addSubcommand);
     return root.setHelpFactory(RootCommand::help);
   }

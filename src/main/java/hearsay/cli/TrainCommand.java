@@ -52,6 +52,7 @@ final class TrainCommand implements Callable<Integer> {
     runNode(log);
     runNode(log); // which begins with a recovery
     if (isWithWindow) {
+      RootCommand.execute(nowhere, nowhere, "lab", "--help");
       var settings = new SettingsFile(log.resolve("settings.json"));
       settings.save(LabSettings.FIRST);
       settings.load();

@@ -16,6 +16,12 @@ public final class Json {
   private static final JsonMapper MAPPER =
       JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
+  static {
+    // The library's classes of values need each other as they are initialised: two threads that
+    // began with different ones would wait for each other for good.
+    var _ = bytes(object().put("first", "value"));
+  }
+
   private Json() {}
 
   /// A new object, to be filled.

@@ -4,7 +4,6 @@ import hearsay.wal.format.SegmentHeader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +38,8 @@ record SegmentFiles(Path directory, Disk disk) {
 
   /// The same in every country, whatever digits it writes.
   private static String digits(long number) {
-    return String.format(Locale.ROOT, "%020d", number);
+    var digits = Long.toString(number);
+    return "0".repeat(20 - digits.length()) + digits;
   }
 
   /// The numbers of all whole segments, ascending.

@@ -4,6 +4,8 @@ import java.nio.ByteBuffer;
 
 /// Looks for whole records in bytes that can't be read one after the other any more.
 final class RecordSearch {
+  private static final ByteBuffer ZEROS = ByteBuffer.allocate(4_096).asReadOnlyBuffer();
+
   /// How many times the bytes of the segment may be checksummed. Chance makes a few places look
   /// like records; only bytes made for it (an actor's name can hold any) make more, and must not
   /// make a node search for hours.
@@ -43,6 +45,10 @@ final class RecordSearch {
   /// next 8 bytes; -1 if there is none.
   int nextNonZero(int from) {
     int at = from;
+    // What is not written yet is long.
+    while (at <= bytes.limit() - ZEROS.limit() && bytes.slice(at, ZEROS.limit()).equals(ZEROS)) {
+      at += ZEROS.limit();
+    }
     for (; at <= bytes.limit() - Long.BYTES; at += Long.BYTES) {
       if (bytes.getLong(at) != 0) {
         return at;
