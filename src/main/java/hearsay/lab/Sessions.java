@@ -74,6 +74,13 @@ public final class Sessions {
     return shown.titleProperty();
   }
 
+  /// What a picture of the session shown is called; beside another cluster, which of the two it is.
+  public String pictureTitle() {
+    var recording = recordingProperty().get();
+    var name = recording.isEmpty() ? "Hearsay" : recording;
+    return twin.snapshot().isPresent() ? name + " · " + twin.here() : name;
+  }
+
   /// "Saving lesson.hearsay … 40 %" while something is done with a file; else empty.
   public ReadOnlyStringProperty progressProperty() {
     return work.wordsProperty();

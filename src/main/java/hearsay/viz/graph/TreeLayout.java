@@ -13,6 +13,10 @@ final class TreeLayout {
   /// How far from the middle of its patch toward its parent a node wants to be, 0 to 1.
   private static final double LEAN = 0.4;
 
+  /// A parent so near to the middle of a patch, in parts of its length, is on the first side: a few
+  /// pixels more of room would else mirror the picture.
+  private static final double UNDECIDED = 0.15;
+
   private final List<List<Integer>> children = new ArrayList<>();
   private final int[] sizes;
   private final Point[] points;
@@ -64,7 +68,8 @@ final class TreeLayout {
     ToDoubleFunction<Point> along =
         extent(places, Point::x) >= extent(places, Point::y) ? Point::x : Point::y;
     // The smaller part has the shorter links, and lies on the parent's side.
-    var isParentFirst = along.applyAsDouble(parent) < along.applyAsDouble(middle(places));
+    var beyond = along.applyAsDouble(parent) - along.applyAsDouble(middle(places));
+    var isParentFirst = beyond < UNDECIDED * extent(places, along);
     var order = Comparator.comparingDouble(along);
     var sorted =
         places.stream()

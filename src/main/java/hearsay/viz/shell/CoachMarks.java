@@ -28,8 +28,9 @@ final class CoachMarks extends Pane {
 
   private static final double GAP = 8;
 
-  /// The verdict, and what is dragged, as buttons are.
-  private static final Set<String> KEPT_FREE = Set.of("pill", "scrubber");
+  /// The verdict, its story, and what is dragged, as buttons are.
+  private static final Set<String> KEPT_FREE =
+      Set.of("pill", "storyWords", "storyMore", "scrubber");
 
   private final Label bar = mark(TEXTS.say("coach.bar"));
   private final Label inspector = mark(TEXTS.say("coach.inspector"));

@@ -105,9 +105,7 @@ record PictureMenu(Timeline timeline, Appearance appearance, Sessions sessions, 
     var shown = timeline.positionProperty().get();
     var isDark = appearance.darkProperty().get();
     var from = Math.min(stretch.from(), stretch.to());
-    var recording = sessions.recordingProperty().get();
-    var name = recording.isEmpty() ? "Hearsay" : recording;
-    var title = files.isNamed().get() ? name : null;
+    var title = files.isNamed().get() ? sessions.pictureTitle() : null;
     var options =
         new Options(WIDTH, HEIGHT, isDark, shown, from, stretch.to(), stretch.look(), title);
     var session = sessions.present();

@@ -147,4 +147,26 @@ class SeatingTest {
     var apart = Math.sqrt(1280.0 * 560 / count);
     assertThat(length(plan, standing) / standing.size()).isLessThan(1.7 * apart);
   }
+
+  @ParameterizedTest
+  @ValueSource(ints = {40, 60, 100, 150, 400})
+  void whenAPaneOpensTheBranchesOfATreeKeepTheirSides(int count) {
+    var world = GraphWorld.of(Topology.RANDOM, count);
+    var random = new Random(count);
+    var tree = new HashSet<Link>();
+    for (var i = 1; i < count; i++) {
+      tree.add(new Link(world.names.get((i - 1) / (2 + random.nextInt(3))), world.names.get(i)));
+    }
+    var wide = CrowdLayout.plan(1280, 560, world.snapshot(), Map.of(), TEXT, tree);
+
+    for (var width = 900; width < 1280; width += 40) {
+      var narrow = CrowdLayout.plan(width, 560, world.snapshot(), Map.of(), TEXT, tree);
+      var moved = 0.0;
+      for (var node : world.names) {
+        moved +=
+            Math.abs(wide.box(node).center().x() / 1280 - narrow.box(node).center().x() / width);
+      }
+      assertThat(moved / count).as("of the width, at %d", width).isLessThan(0.2);
+    }
+  }
 }

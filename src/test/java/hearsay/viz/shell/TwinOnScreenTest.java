@@ -307,6 +307,7 @@ class TwinOnScreenTest {
 
     lab.until(said::isDone);
     assertThat(said.join()).endsWith("the left side only");
+    assertThat(lab.onFx(lab.viewModel().sessions()::pictureTitle)).endsWith("PN-counter");
   }
 
   @Test
