@@ -240,7 +240,7 @@ final class CampaignOptions {
         var marks =
             isLeast && !isTold
                 ? List.of(new Bookmark(journal.end(), "An operation is lost"))
-                : marks(outcome.violation(), journal.end());
+                : marks(outcome.violation(), schedule.settings().rule(), journal.end());
         var session = new Session(journal, marks, Map.of(), System.currentTimeMillis());
         keep(session, schedule.settings().seed());
       }
@@ -261,15 +261,15 @@ final class CampaignOptions {
   }
 
   /// A recording opens at its end if that has a name.
-  private static List<Bookmark> marks(Optional<Violation> violation, long end) {
+  private static List<Bookmark> marks(Optional<Violation> violation, CounterRule rule, long end) {
     if (violation.isEmpty()) {
-      return List.of(new Bookmark(end, "All laws held"));
+      var held = rule == CounterRule.PN ? "All laws held" : "All agree: no more is asked of Part 0";
+      return List.of(new Bookmark(end, held));
     }
     var words = "No longer true: " + violation.get().law().words();
-    var name = words.substring(0, Math.min(words.length(), Bookmark.MAX_NAME));
-    var broken = new Bookmark(violation.get().position(), name);
+    var broken = Bookmark.of(violation.get().position(), words);
     return broken.position() < end
-        ? List.of(broken, new Bookmark(end, "What comes of it"))
+        ? List.of(broken, new Bookmark(end, "What comes of it", "What comes of it. " + words))
         : List.of(broken);
   }
 

@@ -19,13 +19,22 @@ import tools.jackson.databind.node.ObjectNode;
 record CampaignResult(long first, long count, long next, double seconds, Report report) {
   private static final double NANOS = 1e9;
 
+  private static final String DIED =
+      "Acknowledged operations died with all who knew them, which breaks no law.";
+  private static final String EXCUSED =
+      "which must agree, but not on the total: it loses concurrent operations by design.";
+
   /// For people.
   Stream<String> lines() {
     boolean isHeld = report.failures().isEmpty() && report.schedules() > 0;
     if (count == 1) {
       return isHeld
           ? Stream.of(
-              "All laws held. Rounds until all agreed, once all was healed: " + report.intervals())
+                  "All laws held. Rounds until all agreed, once all was healed: "
+                      + report.intervals(),
+                  report.withLosses() > 0 ? DIED : "",
+                  report.ofPart0() > 0 ? "Its rule is Part 0, " + EXCUSED : "")
+              .filter(line -> !line.isEmpty())
           : Stream.empty();
     }
     var speed =
@@ -45,7 +54,11 @@ record CampaignResult(long first, long count, long next, double seconds, Report 
                 + " Schedules in which an operation died with all who knew it: %,d",
             report.intervals(),
             report.withLosses());
-    return isHeld ? Stream.of(speed, held) : Stream.of(speed);
+    var excused = String.format(Locale.ROOT, "%,d had Part 0, %s", report.ofPart0(), EXCUSED);
+    if (!isHeld) {
+      return Stream.of(speed);
+    }
+    return report.ofPart0() > 0 ? Stream.of(speed, held, excused) : Stream.of(speed, held);
   }
 
   /// For programs.
@@ -63,7 +76,8 @@ record CampaignResult(long first, long count, long next, double seconds, Report 
             .put("virtualSeconds", virtualSeconds())
             .put("speed", speed())
             .put("roundsUntilAgreed", report.intervals())
-            .put("withLosses", report.withLosses());
+            .put("withLosses", report.withLosses())
+            .put("ofPart0", report.ofPart0());
     var reached = root.putObject("reached");
     for (var corner : Corner.values()) {
       reached.put(name(corner), report.corners().getOrDefault(corner, 0L));

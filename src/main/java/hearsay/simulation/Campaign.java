@@ -1,5 +1,6 @@
 package hearsay.simulation;
 
+import hearsay.crdt.CounterRule;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -20,6 +21,7 @@ public final class Campaign {
   private long virtualNanos;
   private int intervals;
   private long withLosses;
+  private long ofPart0;
 
   /// A schedule that broke a law.
   public record Failure(long seed, Violation violation) {}
@@ -29,6 +31,7 @@ public final class Campaign {
   /// @param virtualNanos how long they took in their own time
   /// @param intervals between rounds that passed at most until all agreed
   /// @param withLosses in how many an acknowledged operation died with all who knew it
+  /// @param ofPart0 how many had that rule, which has to agree but is known to lose operations
   /// @param corners in how many each corner was reached
   /// @param failures by their seeds
   public record Report(
@@ -36,6 +39,7 @@ public final class Campaign {
       long virtualNanos,
       int intervals,
       long withLosses,
+      long ofPart0,
       Map<Corner, Long> corners,
       List<Failure> failures) {
     /// The corners to which so many schedules should have come more often. A few schedules say
@@ -56,12 +60,14 @@ public final class Campaign {
 
   /// Runs the schedule of one seed. Any thread.
   public void run(long seed) {
-    var outcome = Simulation.run(Schedule.draw(seed, wishes));
+    var schedule = Schedule.draw(seed, wishes);
+    var outcome = Simulation.run(schedule);
     synchronized (this) {
       schedules++;
       virtualNanos += outcome.virtualNanos();
       intervals = Math.max(intervals, outcome.intervals());
       withLosses += outcome.lost() > 0 ? 1 : 0;
+      ofPart0 += schedule.settings().rule() == CounterRule.PART0 ? 1 : 0;
       outcome.corners().forEach((corner, times) -> corners.merge(corner, 1L, Long::sum));
       if (failures.size() < MAX_FAILURES) {
         outcome.violation().ifPresent(broken -> failures.add(new Failure(seed, broken)));
@@ -74,6 +80,12 @@ public final class Campaign {
     var sorted = new ArrayList<>(failures);
     sorted.sort((a, b) -> Long.compare(a.seed, b.seed));
     return new Report(
-        schedules, virtualNanos, intervals, withLosses, Map.copyOf(corners), List.copyOf(sorted));
+        schedules,
+        virtualNanos,
+        intervals,
+        withLosses,
+        ofPart0,
+        Map.copyOf(corners),
+        List.copyOf(sorted));
   }
 }

@@ -61,6 +61,16 @@ class SimulateCommandTest {
   }
 
   @Test
+  void whatIsExcusedIsSaid() {
+    run("--schedules 5 --nodes 2..4 --rule part0");
+    run("--seed 11 --rule pn");
+
+    assertThat(out.toString())
+        .contains("5 had Part 0, which must agree, but not on the total")
+        .contains("Acknowledged operations died with all who knew them");
+  }
+
+  @Test
   void aProgramIsToldAllInOneLine() {
     int code = run("--schedules 20 --nodes 2..4 --json");
 
