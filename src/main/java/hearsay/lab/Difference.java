@@ -64,6 +64,24 @@ public record Difference(
     return aspect.apply(change.apply(settings));
   }
 
+  /// Whether two clusters would be alike, as the first has become what the other one was.
+  boolean isNoneFor(ClusterSettings settings) {
+    return engine == null && change.apply(settings).equals(settings);
+  }
+
+  /// The settings of the first cluster, so that nothing else differs: what another engine can't do
+  /// it leaves, and it has a log if a mistake needs one, or none.
+  ClusterSettings first(ClusterSettings wanted) {
+    var other = change.apply(wanted);
+    if (engine != null) {
+      return other.withDiscovery(wanted.discovery());
+    }
+    return other.mistake() != Mistake.NONE
+            && wanted.mistake().suits(wanted.rule(), other.isLogged())
+        ? wanted.withLog(other.isLogged())
+        : wanted;
+  }
+
   /// What a cluster is called beside the other one: "Part 0".
   ///
   /// @param shown of it: it may have been rewired since it started
@@ -124,7 +142,7 @@ public record Difference(
             topologies,
             nodes > NodeSettings.FEW_PEERS ? Stream.of(fanout) : Stream.<Difference>of())
         .flatMap(each -> each)
-        .filter(offer -> !offer.change().apply(settings).equals(settings))
+        .filter(offer -> !offer.isNoneFor(settings))
         .toList();
   }
 }

@@ -176,12 +176,12 @@ public final class Twin implements AutoCloseable {
   /// @return false if another is being started: nothing happens then
   boolean replace(ClusterSettings settings, Consumer<String> failed) {
     var difference = wanted;
-    if (difference == null) {
+    if (difference == null || difference.isNoneFor(settings)) {
       return running.replace(settings, failed);
     }
     var other = difference.change().apply(settings).withDiscovery(new DiscoveryChoice.None());
     var engine = difference.engine();
-    var own = engine == null ? settings : other.withDiscovery(settings.discovery());
+    var own = difference.first(settings);
     var starter = running.starter();
     var otherStarter = engine == null ? starter : engine.starter();
     return running.replace(

@@ -8,6 +8,7 @@ import hearsay.fault.LinkFaults;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.node.Mistake;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Set;
@@ -38,6 +39,30 @@ class TwinTest {
   @AfterEach
   void stop() {
     lab.close();
+  }
+
+  @Test
+  void aMistakeThatNeedsALogGivesBothSidesOne() {
+    ring.choice().askFor(Difference.of(Mistake.HASTE));
+    ring.gate().confirmation().confirm();
+
+    lab.until(() -> ring.twin().shownProperty().get() != star && !ring.isBusy());
+
+    assertThat(ring.cluster().settings().isLogged()).isTrue();
+    assertThat(ring.cluster().settings().mistake()).isEqualTo(Mistake.NONE);
+  }
+
+  @Test
+  void aTwinEndsWhenTheFirstStartsOverAsItsLike() {
+    ring.choice().askFor(Difference.of(CounterRule.PART0));
+    ring.gate().confirmation().confirm();
+    lab.until(() -> ring.twin().shownProperty().get() != star && !ring.isBusy());
+
+    ring.choice().askFor(CounterRule.PART0);
+    ring.gate().confirmation().confirm();
+
+    lab.until(() -> ring.choice().ruleProperty().get() == CounterRule.PART0 && !ring.isBusy());
+    assertThat(ring.twin().shownProperty().get()).isNull();
   }
 
   @Test

@@ -1,8 +1,10 @@
 package hearsay.viz.shell;
 
+import hearsay.lab.Insight;
 import hearsay.lab.LabViewModel;
 import hearsay.lab.Selection;
 import hearsay.viz.control.Said;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
@@ -46,19 +48,31 @@ final class SidePane extends VBox {
   }
 
   private Subscription selecting(LabViewModel side, LabViewModel opposite) {
-    return side.insight()
-        .selectionProperty()
-        .subscribe(
-            (before, now) -> {
-              if (!(now instanceof Selection.None)) {
-                opposite.insight().selectionProperty().set(Selection.NONE);
-              }
-              show(side.equals(model) ? opposite : side);
-            });
+    Consumer<Boolean> asked =
+        isAsked -> {
+          if (isAsked) {
+            opposite.insight().selectionProperty().set(Selection.NONE);
+          }
+          show(side.equals(model) ? opposite : side);
+        };
+    return Subscription.combine(
+        side.insight()
+            .selectionProperty()
+            .subscribe((_, now) -> asked.accept(!(now instanceof Selection.None))),
+        side.insight()
+            .lightProperty()
+            .subscribe((was, now) -> asked.accept(!isLit(was) && isLit(now))));
+  }
+
+  private static boolean isLit(Insight.Light light) {
+    return !(light instanceof Insight.Light.None);
   }
 
   private void show(LabViewModel twin) {
-    if (twin.insight().selectionProperty().get() instanceof Selection.None) {
+    var isOnlyLit =
+        isLit(twin.insight().lightProperty().get())
+            && model.insight().selectionProperty().get() instanceof Selection.None;
+    if (twin.insight().selectionProperty().get() instanceof Selection.None && !isOnlyLit) {
       getChildren().setAll(own);
     } else {
       other = other == null ? make(twin) : other;

@@ -8,6 +8,7 @@ import hearsay.cluster.Gossip;
 import hearsay.crdt.CounterRule;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.FrameHeld;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
@@ -308,6 +309,23 @@ class TwinOnScreenTest {
     lab.until(said::isDone);
     assertThat(said.join()).endsWith("the left side only");
     assertThat(lab.onFx(lab.viewModel().sessions()::pictureTitle)).endsWith("PN-counter");
+  }
+
+  @Test
+  void aRumourThatIsTracedThereIsToldOfInTheInspector() {
+    lab.run(() -> lab.viewModel().operations().operate("n1", 1));
+    lab.until(() -> say(there(), 1));
+    var journal = twin().cluster().journal();
+    var applied =
+        journal.read(0, 10_000).stream()
+            .filter(entry -> entry.event() instanceof JournalEvent.OperationsApplied)
+            .findFirst()
+            .orElseThrow();
+    lab.run(() -> lab.viewModel().insight().selectedNodeProperty().set("n3"));
+
+    lab.run(() -> twin().insight().trace(applied.position()));
+
+    lab.until(() -> lab.isShown(".right-pane .twin-name.other"));
   }
 
   @Test
