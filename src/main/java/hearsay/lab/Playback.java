@@ -8,7 +8,7 @@ import java.util.List;
 
 /// A moment of the past that can move on as it did then, or faster or slower. Owns the two times
 /// that lie between entries. Application thread only.
-final class Playback {
+public final class Playback {
   /// Of a long pause this much is shown before what ended it.
   private static final double SILENCE_NANOS = 2e9;
 
@@ -37,7 +37,7 @@ final class Playback {
   }
 
   /// The first moment at which the nodes of the beginning are all there, and linked.
-  static long start(Journal journal) {
+  public static long start(Journal journal) {
     var first = journal.read(journal.begin(), MAX_ENTRIES_PER_PULSE);
     return first.stream()
         .takeWhile(entry -> entry.wallMillis() - first.getFirst().wallMillis() < START_MILLIS)

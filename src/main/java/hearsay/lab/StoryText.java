@@ -77,7 +77,7 @@ public record StoryText(String words, String more) {
 
   private static Set<String> present(ClusterSnapshot now) {
     return now.nodes().values().stream()
-        .filter(node -> !node.isDown())
+        .filter(node -> !node.isDown() && !now.isGone(node))
         .map(NodeSnapshot::name)
         .collect(Collectors.toSet());
   }

@@ -169,7 +169,7 @@ final class ClusterFold {
     operations.started(event, environment.environment().mistake());
     if (reachability.knows(event.node())) {
       reachability = reachability.withRunning(event.node(), true);
-    } else if (!links.links().isEmpty()) {
+    } else if (!links.links().isEmpty() || nodes.nodes().size() == 1) {
       regroup(); // the first nodes are grouped once, when it is told who is linked with whom
     }
     reviewLosses();

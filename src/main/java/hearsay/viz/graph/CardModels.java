@@ -77,7 +77,8 @@ final class CardModels {
     if (groups.size() > 1) {
       groups.forEach(group -> group.members().forEach(node -> groupOf.put(node, group.index())));
     }
-    var front = front(snapshot, groups);
+    // Sides that have met hear the same news.
+    var front = front(snapshot, snapshot.groups());
     // Where all agree nobody waits for a round, and cards that count down would never rest.
     var rounds = snapshot.isAgreed() ? Set.<String>of() : rounds(snapshot);
     var models = new HashMap<String, CardModel>();

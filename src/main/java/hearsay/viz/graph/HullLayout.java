@@ -34,6 +34,9 @@ final class HullLayout {
   private static final double COVERS_LINK = 150;
   private static final double UNDER_BANNER = 200;
 
+  /// A crowd leaves no room between its discs, and a side's name is worth a few of its own.
+  private static final double COVERS_DISC = 250;
+
   /// Rather none than one that covers a card or stands in another group's hull.
   private static final double FORBIDDEN = 10_000;
 
@@ -185,13 +188,19 @@ final class HullLayout {
     }
 
     private double cost(Box box) {
+      var isCrowd = around.plan().boxes().size() > CardPane.MAX_CARDS;
       var isOnCard =
-          Stream.concat(around.plan().boxes().values().stream(), taken.stream())
+          Stream.concat(
+                  (isCrowd ? foreign : around.plan().boxes().values()).stream(), taken.stream())
               .anyMatch(other -> other.grown(CLEARANCE).overlaps(box));
       if (isOnCard || others.stream().anyMatch(other -> other.touches(box))) {
         return FORBIDDEN;
       }
-      return place(box) + covered(box) * COVERS_LINK + (isUnderBanner(box) ? UNDER_BANNER : 0);
+      var hidden = isCrowd ? own.stream().filter(box::overlaps).count() : 0;
+      return place(box)
+          + covered(box) * COVERS_LINK
+          + hidden * COVERS_DISC
+          + (isUnderBanner(box) ? UNDER_BANNER : 0);
     }
 
     /// In the past one lies along the top, on the left. Words don't move when it comes.

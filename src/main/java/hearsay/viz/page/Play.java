@@ -1,5 +1,6 @@
 package hearsay.viz.page;
 
+import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -9,6 +10,7 @@ import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.lab.LabViewModel;
+import hearsay.lab.Playback;
 import hearsay.lab.VerdictPanel;
 import hearsay.lab.VerdictText;
 import hearsay.viz.draw.TextSize;
@@ -115,8 +117,15 @@ final class Play {
     }
     look(shown);
     page.put("end", millis);
+    page.put("start", start(journal, first, originMillis));
     finish(shown);
     return page;
+  }
+
+  /// When the nodes of the beginning are all there; before that the page would be empty.
+  private static long start(Journal journal, long first, long originMillis) {
+    long start = Playback.start(journal);
+    return start > first ? journal.entry(start - 1).wallMillis() - originMillis + STEP_MILLIS : 0;
   }
 
   private void take(JournalEntry entry) {

@@ -101,7 +101,9 @@ final class DiagramViewModel {
     madeAt = newIndex.end();
     if (index != newIndex) {
       index = newIndex;
-      viewport = viewport.following(true);
+      // How near somebody looked at one run says nothing of another.
+      viewport = new Viewport(viewport.axis(), 0, FirstSpan.of(viewport.axis(), newIndex), true);
+      isChosen = viewport.axis() != Axis.ORDER;
     }
     if (!isChosen && !isHeld) {
       var span =

@@ -314,7 +314,7 @@ document.addEventListener('keydown', event => {
 });
 window.addEventListener('resize', () => show(time));
 // A link may end in #12.5 or #0:12.5, the moment to begin at.
-const asked = () => location.hash.slice(1).split(':').reduce((sum, part) => 60 * sum + Number(part), 0) * 1000 || 0;
+const asked = () => location.hash.slice(1).split(':').reduce((sum, part) => 60 * sum + Number(part), 0) * 1000 || data.start;
 window.addEventListener('hashchange', () => jump(asked()));
 if (matchMedia('(prefers-color-scheme: dark)').matches) document.documentElement.classList.add('dark');
 play(false);

@@ -36,6 +36,22 @@ class CardModelsTest {
   }
 
   @Test
+  void sidesThatHaveMetHaveOneFront() {
+    var world =
+        GraphWorld.mesh(2).severBoth("n1", "n2").click("n2").heal("n1", "n2").heal("n2", "n1");
+    var now = world.snapshot();
+    assertThat(now.sides()).hasSize(2);
+
+    var cards =
+        CardModels.of(now, now.sides(), ForeignCrowd.NONE, NONE, Lighting.NONE, world.nowNanos);
+
+    assertThat(cards.values())
+        .filteredOn(CardModel::isFront)
+        .map(CardModel::name)
+        .containsExactly("n2");
+  }
+
+  @Test
   void equalStatesHaveEqualMarksAndOthersDoNot() {
     var world = GraphWorld.mesh(3).click("n2");
 

@@ -2,6 +2,7 @@ package hearsay.viz.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.Group;
 import hearsay.lab.LabViewModel.Level;
 import hearsay.viz.draw.TextSize;
@@ -74,6 +75,26 @@ class HullLayoutTest {
             new HullLayout.Surroundings(plan, LinkFrame.EMPTY, area, label, List.of()));
 
     assertThat(hulls).hasSize(2).noneMatch(hull -> hull.outline().isEmpty());
+  }
+
+  @Test
+  void bothSidesOfACrowdThatFillsTheAreaHaveTheirNames() {
+    var world = GraphWorld.of(Topology.RANDOM, 400);
+    var left = Set.copyOf(world.names.subList(0, 200));
+    world.snapshot().links().keySet().stream()
+        .filter(link -> left.contains(link.from()) != left.contains(link.to()))
+        .forEach(link -> world.sever(link.from(), link.to()));
+    var now = world.snapshot();
+    var text = TextSize.of(Level.LECTURE, false, 1);
+    var plan = CrowdLayout.plan(1280, 560, now, Map.of(), text, Set.of());
+    var label = GroupWords.room(now.sides(), 16);
+    var around =
+        new HullLayout.Surroundings(
+            plan, LinkFrame.EMPTY, new Box(0, 0, 1280, 560), label, List.of());
+
+    assertThat(HullLayout.hulls(now.sides(), around))
+        .filteredOn(hull -> hull.words(label.width(), label.height()).findAny().isPresent())
+        .hasSizeGreaterThanOrEqualTo(2);
   }
 
   /// Mostly neighbours, as a class cuts them; sometimes anybody.

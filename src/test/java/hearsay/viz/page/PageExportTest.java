@@ -42,6 +42,7 @@ class PageExportTest {
 
     try (var reader = new Phone(browser.get(), profile, page.toUri())) {
       reader.awaits("document.title", "Monday's <script>class</script>");
+      assertThat(reader.says("byId('verdict').textContent")).doesNotContain("No node runs");
       for (int i = 0; i < session.bookmarks().size(); i++) {
         var then = journal.snapshotAt(session.bookmarks().get(i).position());
         reader.says("jump(data.bookmarks[%d][0] + 1)".formatted(i));

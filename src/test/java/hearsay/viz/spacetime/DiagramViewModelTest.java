@@ -226,4 +226,22 @@ class DiagramViewModelTest {
 
     assertThat(pulse(false, load.journal().end()).cursorX()).isBetween(900.0, 1_000.0);
   }
+
+  @Test
+  void anotherRunIsSeenAsAtFirstHoweverNearTheLastOneWas() {
+    live();
+    var usual = viewModel.viewport().span();
+    viewModel.zoom(0.01, 500);
+    live();
+    var other = new DiagramLoad(5, 100_000, 1);
+    other.goOn(3_000, 3_000_000_000L);
+    var looked = DiagramMoment.Looked.AT_ALL;
+    var now =
+        new DiagramMoment(
+            other.journal().end(), other.clockNanos(), 0, 0, true, false, looked, List.of());
+
+    viewModel.frame(reader.read(other.journal(), Long.MAX_VALUE, 0), now, 1_000, 200, 12, 1);
+
+    assertThat(viewModel.viewport().span()).isEqualTo(usual);
+  }
 }
