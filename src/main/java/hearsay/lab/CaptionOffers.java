@@ -19,7 +19,8 @@ public final class CaptionOffers {
       case Caption.Undo _ -> lab.links().undo();
       case Caption.Restart(var node) -> lab.nodes().restart(node);
       case Caption.StartDiscovery _ -> lab.discovery().startDiscovery();
-      case Caption.BringBack _ -> lab.sessions().undoLeaving();
+      case Caption.BringBack _ ->
+          lab.sessions().putAway().latest().ifPresent(lab.sessions()::bringBack);
       case Caption.Arrange _ -> lab.positions().clear();
       case Caption.Show(var file) -> fileOpener.accept(file);
       case Caption.PutBack(var mark) -> lab.timeline().names().put(mark);

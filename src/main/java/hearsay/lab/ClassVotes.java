@@ -176,6 +176,11 @@ public final class ClassVotes {
     count();
   }
 
+  /// The program ends, perhaps not on the application thread.
+  void stop() {
+    phonePage.stop();
+  }
+
   private VoteCount counted() {
     var phones = phonePage.votes();
     return phones.isEmpty() ? hands : hands.plus(new VoteCount(phones));

@@ -384,7 +384,7 @@ public final class LabViewModel implements AutoCloseable {
 
   @Override
   public void close() {
-    lessons.votes().dismissPhones();
+    lessons.votes().stop();
     twin.close();
     running.close();
   }

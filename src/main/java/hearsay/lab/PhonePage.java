@@ -75,15 +75,19 @@ final class PhonePage {
 
   /// There is no page any more.
   void close() {
+    stop();
+    access.set(PhoneAccess.OFF);
+  }
+
+  /// The same without telling any view: for a program that ends, on whatever thread.
+  void stop() {
     var unfinished = opening;
     var old = server;
     if (unfinished == null && old == null) {
-      access.set(PhoneAccess.OFF);
       return;
     }
     opening = null;
     server = null;
-    access.set(PhoneAccess.OFF);
     if (old != null) {
       old.closeRound();
     }

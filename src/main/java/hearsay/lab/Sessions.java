@@ -12,7 +12,6 @@ import hearsay.lesson.record.Reenactment;
 import hearsay.text.Language;
 import hearsay.text.Texts;
 import java.io.IOException;
-import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +25,6 @@ import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyStringProperty;
-import org.jspecify.annotations.Nullable;
 
 /// What happened, as files: saving it, opening what was saved, exporting it. All of it goes on in
 /// the background; trouble becomes a notice, and what was shown stays. Application thread only.
@@ -44,15 +42,6 @@ public final class Sessions {
   private final ShownSession shown;
   private final BackgroundWork work = new BackgroundWork();
   private final KeptFile kept = new KeptFile();
-
-  /// Makes a session of the cluster that ended last; null if none did.
-  private @Nullable Supplier<Session> lastRun;
-
-  /// The journal of that run since it was brought back, for as long as anybody else needs it.
-  private WeakReference<Journal> broughtBack = new WeakReference<>(null);
-
-  /// Whether what went from sight last is a recording, and not that run.
-  private boolean isRecordingLatest;
 
   Sessions(
       Timeline timeline,
@@ -109,7 +98,7 @@ public final class Sessions {
           var count = SessionFile.write(target, session, progress);
           return () -> {
             kept.is(target, session.journal(), end);
-            shown.saved(session.journal(), session.bookmarks());
+            putAway().saved(session.journal(), session.bookmarks());
             saved(TEXTS.say("session.saved", count, name(target)), target);
             then.accept(target);
           };
@@ -179,7 +168,6 @@ public final class Sessions {
   public void close() {
     choice.withdraw();
     if (shown.forgetRecording()) {
-      isRecordingLatest = true;
       captions.offer(TEXTS.say("session.unkept"), new Caption.BringBack());
     }
     timeline.closeRecording();
@@ -192,63 +180,62 @@ public final class Sessions {
   /// forgotten.
   void clusterChanged(Optional<EndedRun> former) {
     var bookmarks = timeline.runningBookmarks();
+    var inSight = timeline.journal();
     // The second click of a double one on "Start over" must not cost the run that the first kept.
-    var run = former.filter(its -> lastRun == null || !its.isBlank() || !bookmarks.isEmpty());
-    lastRun = run.map(its -> shown.keep(its, bookmarks)).orElse(lastRun);
-    var isLastRunShown = timeline.isRecording() && broughtBack.refersTo(timeline.journal());
-    if (run.isPresent() && isLastRunShown) {
-      shown.unsaved(() -> TEXTS.say("session.earlier"));
-    }
-    isRecordingLatest = shown.forgetRecording() || (run.isEmpty() && isRecordingLatest);
+    var run = former.filter(its -> !hasLastRun() || !its.isBlank() || !bookmarks.isEmpty());
+    var session = run.map(its -> shown.keep(its, bookmarks));
+    run.ifPresent(any -> putAway().forgetLatest());
+    shown.forgetRecording();
+    session.ifPresent(
+        made ->
+            putAway()
+                .ended(made, putAway().isNoted(run.orElseThrow().journal(), bookmarks), inSight));
   }
 
-  /// Shows again what went from sight last: a recording that is not saved, or else the last run.
-  void undoLeaving() {
-    if (isRecordingLatest && shown.left().isPresent()) {
-      bringBackRecording();
-    } else {
-      bringBack();
-    }
+  /// What can be brought back.
+  public PutAway putAway() {
+    return shown.putAway();
   }
 
-  /// The title of the recording that was put away last with notes, or a run, that no file holds.
-  public Optional<String> unsavedRecording() {
-    return shown.left().map(left -> left.title().get());
-  }
-
-  /// Shows that one again, if there is any.
-  public void bringBackRecording() {
-    if (shown.left().isPresent()) {
-      shown.showLeft();
-      shown.explore();
-      timeline.backToLive();
-    }
+  /// Whether notes would be lost if the program ended now.
+  ///
+  /// @param running the journal of the running cluster; none if none runs
+  boolean hasUnsavedNotes(Optional<Journal> running) {
+    var notes = timeline.runningBookmarks();
+    return running.filter(journal -> putAway().isNoted(journal, notes)).isPresent()
+        || putAway().isNoted(timeline.journal(), timeline.bookmarks())
+        || putAway().hasNotes(timeline.journal());
   }
 
   /// Whether a cluster ended in this window.
   public boolean hasLastRun() {
-    return lastRun != null;
+    return putAway().lastRun().isPresent();
   }
 
   /// Shows what happened in the cluster that ended last, as a recording, in the background.
   public void bringBack() {
-    var run = lastRun;
-    if (run != null) {
-      begin(
-          TEXTS.say("session.returning"),
-          progress -> {
-            var session = run.get();
-            return () -> {
-              shown.show(() -> TEXTS.say("session.last"), session);
-              broughtBack = new WeakReference<>(session.journal());
-              shown.explore();
-              // As it was when it was left.
-              timeline.backToLive();
-            };
-          },
-          TEXTS.say("session.lost"),
-          TEXTS.say("session.lost.remedy"));
-    }
+    putAway().lastRun().ifPresent(this::bringBack);
+  }
+
+  /// The same for anything that was put away.
+  public void bringBack(PutAway.Item item) {
+    begin(
+        TEXTS.say("session.returning"),
+        progress -> {
+          var session = item.session().get();
+          return () -> {
+            // The last run may be in sight already, with newer notes.
+            if (!putAway().isInSight(item, timeline.journal())) {
+              shown.show(item.title(), session);
+              putAway().broughtBack(item, session);
+            }
+            shown.explore();
+            // As it was when it was left.
+            timeline.backToLive();
+          };
+        },
+        TEXTS.say("session.lost"),
+        TEXTS.say("session.lost.remedy"));
   }
 
   /// Does to real nodes on real sockets what was done in what is shown, in the background, and

@@ -1,16 +1,13 @@
 package hearsay.lab;
 
 import hearsay.journal.Bookmark;
-import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.collections.ObservableMap;
-import org.jspecify.annotations.Nullable;
 
 /// What a session holds of the window: journal, bookmarks, where nodes were put and the order of
 /// their lines. A recording takes the place of all that, and gives it back. Application thread
@@ -21,19 +18,11 @@ final class ShownSession {
   private final ObservableMap<String, double[]> positions;
   private final LineChoice lines;
   private final LastingWords recording = new LastingWords();
+  private final PutAway putAway = new PutAway();
+  private Supplier<String> title = () -> "";
 
   /// Where the running cluster's nodes were put, while a recording is shown.
   private Map<String, double[]> stashedPositions = Map.of();
-
-  private Supplier<String> title = () -> "";
-
-  /// The notes of the recording that is shown, as they are kept somewhere else; null if it is not.
-  private @Nullable List<Bookmark> savedNotes = List.of();
-
-  private @Nullable Left left;
-
-  /// A recording that was put away with something in it that is nowhere else.
-  record Left(Supplier<String> title, Session session) {}
 
   ShownSession(
       Timeline timeline,
@@ -49,6 +38,11 @@ final class ShownSession {
   /// The title of the recording that is shown; empty if none is.
   ReadOnlyStringProperty titleProperty() {
     return recording.property();
+  }
+
+  /// What was shown before, and is in no file.
+  PutAway putAway() {
+    return putAway;
   }
 
   /// What is shown, as a session.
@@ -84,51 +78,14 @@ final class ShownSession {
     if (!timeline.isRecording()) {
       stashedPositions = Map.copyOf(positions);
     }
-    keepIfUnsaved();
+    leave();
     this.title = title;
+    putAway.saved(session.journal(), session.bookmarks());
     positions.clear();
     session.layout().forEach((node, at) -> positions.put(node, new double[] {at.x(), at.y()}));
     lines.adopt(session.journal(), session.lines());
     timeline.open(session.journal(), session.bookmarks());
-    savedNotes = List.copyOf(timeline.bookmarks());
     recording.say(title);
-  }
-
-  /// The last one of them; none once it is shown again.
-  Optional<Left> left() {
-    return Optional.ofNullable(left);
-  }
-
-  /// Shows it again, as it was.
-  void showLeft() {
-    var back = left;
-    if (back != null) {
-      left = null;
-      show(back.title(), back.session());
-      unsaved(back.title());
-    }
-  }
-
-  /// The recording that is shown is nowhere else from now on, and goes by this title.
-  void unsaved(Supplier<String> called) {
-    title = called;
-    savedNotes = null;
-  }
-
-  /// These notes on this journal are in a file now.
-  void saved(Journal journal, List<Bookmark> notes) {
-    if (timeline.isRecording() && timeline.journal() == journal) {
-      savedNotes = notes;
-    }
-  }
-
-  private boolean keepIfUnsaved() {
-    var isUnsaved =
-        !recording.property().get().isEmpty() && !timeline.bookmarks().equals(savedNotes);
-    if (isUnsaved) {
-      left = new Left(title, present());
-    }
-    return isUnsaved;
   }
 
   /// In a lecture there is no way to look around in the past.
@@ -138,17 +95,21 @@ final class ShownSession {
     }
   }
 
+  private boolean leave() {
+    return !recording.property().get().isEmpty() && putAway.left(title, present());
+  }
+
   /// The running cluster has its layout again.
   ///
-  /// @return whether a recording is [#left] for that
+  /// @return whether the recording is put away with notes that no file holds
   boolean forgetRecording() {
-    var isLeft = keepIfUnsaved();
+    var isNoted = leave();
     if (!recording.property().get().isEmpty()) {
       recording.clear();
       positions.clear();
       positions.putAll(stashedPositions);
       stashedPositions = Map.of();
     }
-    return isLeft;
+    return isNoted;
   }
 }

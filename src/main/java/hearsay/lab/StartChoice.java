@@ -1,6 +1,7 @@
 package hearsay.lab;
 
 import hearsay.cluster.ClusterSettings;
+import hearsay.cluster.Engine;
 import hearsay.text.Texts;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -53,6 +54,20 @@ public final class StartChoice {
     } else {
       lab.choice().startOver();
     }
+  }
+
+  /// Whether the window may close at once. If notes would be lost it is asked in place first; who
+  /// closes it again has answered.
+  ///
+  /// @param quit what a yes does
+  public boolean mayQuit(Runnable quit) {
+    var confirmation = lab.gate().confirmation();
+    if (confirmation.questionProperty().get().equals(TEXTS.say("quit"))
+        || !lab.sessions().hasUnsavedNotes(lab.gate().find().map(Engine::journal))) {
+      return true;
+    }
+    confirmation.ask(() -> TEXTS.say("quit"), () -> TEXTS.say("quit.yes"), quit);
+    return false;
   }
 
   /// Forgets all choices: another cluster starts as it would for somebody new, and looks so.

@@ -205,6 +205,18 @@ class ClassVotesTest {
     }
   }
 
+  @Test
+  void aProgramThatIsStoppedTellsNoViewAsThatMayHappenOnAnyThread() {
+    lessons.askClass();
+    votes.callPhones(null);
+    lab.until(() -> !(phones() instanceof PhoneAccess.Opening));
+    var shown = votes.stateProperty().get();
+
+    lab.model().close();
+
+    assertThat(votes.stateProperty().get()).isSameAs(shown);
+  }
+
   /// As the page does, for the second option.
   private static void vote(HttpCaller caller, URI url) throws InterruptedException {
     var described = caller.send(Call.get(url.resolve("/round")).within(LIMIT));

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -135,7 +136,6 @@ class SessionsTest {
 
     sessions.bringBack();
     lab.until(() -> lab.value("n3") == 5);
-    assertThat(sessions.unsavedRecording()).contains("An earlier run");
   }
 
   @Test
@@ -144,20 +144,56 @@ class SessionsTest {
     var names = lab.model().timeline().names();
     sessions.show(sessions.present(), "talk");
     sessions.close();
-    assertThat(sessions.unsavedRecording()).as("nothing was written").isEmpty();
+    assertThat(sessions.putAway().others()).as("nothing was written").isEmpty();
 
     sessions.show(sessions.present(), "talk");
     names.put(9, "nine");
     sessions.close();
     assertThat(names.all()).isEmpty();
     lab.model().offers().act(lab.caption().action());
-    assertThat(names.at(9)).isPresent();
+    lab.until(() -> names.at(9).isPresent());
 
     var saved = new ArrayList<Path>();
     sessions.save(directory.resolve("talk"), saved::add);
     lab.until(() -> !saved.isEmpty());
     sessions.close();
-    assertThat(sessions.unsavedRecording()).isEmpty();
+    assertThat(sessions.putAway().others()).isEmpty();
+  }
+
+  @Test
+  void runsWithNotesOutlastLaterRunsAndAreAskedAboutAtTheEnd() {
+    var sessions = lab.model().sessions();
+    var names = lab.model().timeline().names();
+    assertThat(lab.model().start().mayQuit(() -> {})).isTrue();
+    for (var note : List.of("first", "second")) {
+      names.put(1, note);
+      startOver();
+    }
+    lab.model().operations().operate("n1", 1);
+    lab.until(() -> lab.value("n3") == 1);
+    startOver();
+
+    assertThat(sessions.putAway().others())
+        .map(item -> item.session().get().bookmarks().getFirst().name())
+        .containsExactly("second", "first");
+    assertThat(lab.model().start().mayQuit(() -> {})).isFalse();
+    assertThat(lab.model().start().mayQuit(() -> {})).as("asked again").isTrue();
+  }
+
+  @Test
+  void notesWrittenOnTheLastRunStayWithIt() {
+    var sessions = lab.model().sessions();
+    var names = lab.model().timeline().names();
+    startOver();
+    sessions.bringBack();
+    lab.until(() -> lab.model().timeline().isRecording());
+    names.put(9, "nine");
+    sessions.close();
+
+    sessions.bringBack();
+
+    lab.until(() -> names.at(9).isPresent());
+    assertThat(sessions.putAway().others()).isEmpty();
   }
 
   private void startOver() {

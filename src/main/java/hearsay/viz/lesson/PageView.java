@@ -26,6 +26,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import javafx.scene.text.TextAlignment;
 
 /// One page of a lesson: what to read, what to do, and what came of it.
 ///
@@ -284,6 +285,10 @@ record PageView(Lessons lessons, View.Playing playing, Runnable saveVotes) {
       next.setDisable(!playing.progress().hasNext());
     }
     next.getStyleClass().add("accent");
+    // In a narrow pane its words take two lines, rather than it the room of the graph.
+    next.setMinSize(0, Region.USE_PREF_SIZE);
+    next.setWrapText(true);
+    next.setTextAlignment(TextAlignment.CENTER);
     return next;
   }
 

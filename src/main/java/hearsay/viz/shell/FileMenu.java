@@ -86,10 +86,10 @@ final class FileMenu {
     if (sessions.hasLastRun()) {
       items.add(item(TEXTS.say("file.bring_back"), sessions::bringBack));
     }
-    sessions
-        .unsavedRecording()
-        .map(title -> item(TEXTS.say("file.unsaved", title), sessions::bringBackRecording))
-        .ifPresent(items::add);
+    for (var other : sessions.putAway().others()) {
+      items.add(
+          item(TEXTS.say("file.unsaved", other.title().get()), () -> sessions.bringBack(other)));
+    }
     if (!sessions.recordingProperty().get().isEmpty()) {
       items.add(new SeparatorMenuItem());
       if (!timeline.journal().latest().isTraced()) {

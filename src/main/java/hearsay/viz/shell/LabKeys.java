@@ -312,7 +312,7 @@ final class LabKeys {
         || panels.partitionShownProperty().get()
         || panels.helpShownProperty().get()
         || FocusHome.isWithin(owner, graph)
-        || isInPane(owner)
+        || (isInPane(owner) && !event.getCode().isDigitKey())
         // It comes by here again on its way to the graph.
         || event.getTarget() == graph) {
       return false;

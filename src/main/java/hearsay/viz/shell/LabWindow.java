@@ -26,6 +26,7 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.stage.Stage;
+import javafx.stage.WindowEvent;
 
 /// The window: the views of one [LabViewModel] on a stage, and the one clock that all of them
 /// follow. Application thread only.
@@ -73,6 +74,7 @@ public final class LabWindow {
                 root.widthProperty().divide(ROOM_WIDTH),
                 root.heightProperty().divide(ROOM_HEIGHT)));
     stage.setScene(scene);
+    stage.setOnCloseRequest(this::askedToClose);
     var mistake = viewModel.choice().mistakeProperty();
     Said.by(stage.titleProperty(), () -> title(viewModel, mistake.get()), mistake);
     stage.getIcons().setAll(AppIcon.sizes());
@@ -81,6 +83,13 @@ public final class LabWindow {
     stage.setFullScreenExitHint("");
     stage.setMinWidth(LabSettings.MIN_WIDTH);
     stage.setMinHeight(LabSettings.MIN_HEIGHT);
+  }
+
+  private void askedToClose(WindowEvent request) {
+    if (!viewModel.start().mayQuit(stage::close)) {
+      request.consume();
+      clock.touched();
+    }
   }
 
   /// Shows the window in this size and lets it live.

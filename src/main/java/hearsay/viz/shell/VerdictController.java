@@ -139,7 +139,8 @@ public final class VerdictController {
     var isFree = isSaying.or(isBusy).or(isWarning).not();
     var isWriting = viewModel.timeline().names().askedProperty().greaterThanOrEqualTo(0);
     Presence.bind(note, note.isNeeded().and(isFree.or(isWriting)));
-    Presence.bind(story, isFree.and(note.isNeeded().not()));
+    var isCovered = note.isNeeded().or(viewModel.judgement().whyAskedProperty());
+    Presence.bind(story, isFree.and(isCovered.not()));
     bindStory();
     Said.by(captionAction.textProperty(), () -> current.get().actionWords(), current);
     Presence.bind(

@@ -129,6 +129,8 @@ class LessonOnScreenTest {
     untilPhase(Phase.ASKING);
     lab.click("#classVote");
     lab.click("#handsA");
+    lab.robot().type(KeyCode.PAGE_DOWN);
+    lab.until(() -> caption().startsWith("No votes yet"));
 
     lab.robot().type(KeyCode.DIGIT5, KeyCode.TAB, KeyCode.DIGIT6, KeyCode.DIGIT0, KeyCode.P);
 

@@ -1,0 +1,139 @@
+package hearsay.lab;
+
+import hearsay.journal.Bookmark;
+import hearsay.journal.Journal;
+import hearsay.journal.file.Session;
+import hearsay.text.Texts;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// What went from sight and is in no file: the run that ended last, and a few that somebody cared
+/// for, by writing notes on them or looking at them again. Application thread only.
+public final class PutAway {
+  private static final Texts TEXTS = Texts.of(PutAway.class);
+
+  /// Besides the last run; each may be as large as a journal. The oldest one goes.
+  static final int MAX_OTHERS = 5;
+
+  /// Something that can be brought back.
+  ///
+  /// @param session makes it, on any thread, which may take as long as folding its journal
+  /// @param isNoted whether it has notes that are in no file
+  public record Item(Supplier<String> title, Supplier<Session> session, boolean isNoted) {}
+
+  /// The newest first.
+  private final List<Item> others = new ArrayList<>();
+
+  /// Of journals that are in a file, with the notes that are there.
+  private final Map<Journal, List<Bookmark>> savedNotes = new WeakHashMap<>();
+
+  private @Nullable Item lastRun;
+
+  /// What went from sight last.
+  private @Nullable Item latest;
+
+  /// The journal that was last brought back.
+  private WeakReference<Journal> back = new WeakReference<>(null);
+
+  private boolean isLastRunBack;
+
+  PutAway() {}
+
+  /// The cluster that ended last.
+  public Optional<Item> lastRun() {
+    return Optional.ofNullable(lastRun);
+  }
+
+  /// The others, the newest first.
+  public List<Item> others() {
+    return List.copyOf(others);
+  }
+
+  /// What went from sight last, if it is not back.
+  Optional<Item> latest() {
+    return Optional.ofNullable(latest).filter(others::contains).or(this::lastRun);
+  }
+
+  /// These notes on this journal need not be kept here.
+  void saved(Journal journal, List<Bookmark> notes) {
+    savedNotes.put(journal, List.copyOf(notes));
+  }
+
+  /// Whether one of these notes on this journal is in no file.
+  boolean isNoted(Journal journal, List<Bookmark> notes) {
+    return !savedNotes.getOrDefault(journal, List.of()).containsAll(notes);
+  }
+
+  /// Whether notes would be lost with all that is put away.
+  ///
+  /// @param shown the journal that is in sight, which answers for itself
+  boolean hasNotes(Journal shown) {
+    return others.stream().anyMatch(Item::isNoted)
+        || (lastRun != null && lastRun.isNoted() && !isLastRun(shown));
+  }
+
+  /// Whether this is the last run, and the journal that is shown is its.
+  boolean isInSight(Item item, Journal shown) {
+    return item.equals(lastRun) && isLastRun(shown);
+  }
+
+  private boolean isLastRun(Journal journal) {
+    return isLastRunBack && back.refersTo(journal);
+  }
+
+  /// Something is in sight again, as this session.
+  void broughtBack(Item item, Session session) {
+    others.remove(item);
+    back = new WeakReference<>(session.journal());
+    isLastRunBack = item.equals(lastRun);
+    saved(session.journal(), item.isNoted() ? List.of() : session.bookmarks());
+  }
+
+  /// A recording goes from sight.
+  ///
+  /// @return whether it is kept, as no file holds it so
+  boolean left(Supplier<String> title, Session session) {
+    var item = new Item(title, () -> session, isNoted(session.journal(), session.bookmarks()));
+    if (isLastRun(session.journal())) {
+      lastRun = item;
+    } else if (item.isNoted()) {
+      keep(item);
+    }
+    latest = item.isNoted() ? item : latest;
+    return item.isNoted();
+  }
+
+  /// Another run has ended, and takes the place of the last one.
+  ///
+  /// @param shown the journal that was in sight until now
+  void ended(Supplier<Session> run, boolean isNoted, Journal shown) {
+    var former = lastRun;
+    var wasShown = isLastRun(shown);
+    lastRun = new Item(() -> TEXTS.say("session.last"), run, isNoted);
+    isLastRunBack = false;
+    if (former != null && (wasShown || former.isNoted())) {
+      var earlier =
+          new Item(() -> TEXTS.say("session.earlier"), former.session(), former.isNoted());
+      keep(earlier);
+      latest = wasShown ? earlier : latest;
+    }
+  }
+
+  /// From now on nothing but the last run is what went from sight last, until something else does.
+  void forgetLatest() {
+    latest = null;
+  }
+
+  private void keep(Item item) {
+    others.addFirst(item);
+    if (others.size() > MAX_OTHERS) {
+      others.removeLast();
+    }
+  }
+}
