@@ -11,6 +11,7 @@ import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationSet;
 import hearsay.node.Mistake;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -129,25 +130,19 @@ public record ClusterSnapshot(
 
   /// Running nodes that know nothing yet, as no socket ever joined them with another.
   public List<String> joining() {
-    return running().stream()
-        .filter(node -> node.state().version().signum() == 0)
-        .filter(this::isUntouched)
-        .map(NodeSnapshot::name)
-        .toList();
-  }
-
-  private boolean isUntouched(NodeSnapshot node) {
-    for (var peer : node.peers().keySet()) {
-      if (isTouched(new Link(node.name(), peer)) || isTouched(new Link(peer, node.name()))) {
-        return false;
+    var blank =
+        nodes.values().stream()
+            .filter(node -> node.isRunning() && node.state().version().signum() == 0)
+            .map(NodeSnapshot::name)
+            .collect(Collectors.toCollection(HashSet::new));
+    for (var all = links.values().iterator(); !blank.isEmpty() && all.hasNext(); ) {
+      var link = all.next();
+      if (!link.isUntouched()) {
+        blank.remove(link.link().from());
+        blank.remove(link.link().to());
       }
     }
-    return true;
-  }
-
-  private boolean isTouched(Link way) {
-    var link = links.get(way);
-    return link != null && !link.isUntouched();
+    return NodeNames.sorted(blank);
   }
 
   /// Whether this is told by the trace of another program, which nobody here can judge.
