@@ -30,6 +30,9 @@ class ClusterShapeTest {
 
   @Test
   void oneLessAsksBeforeAClickIsLostEvenIfTheLastOneLessIsNotShownYet() {
+    // A ring would close its gap by a new link, over which the click may get away in time.
+    shape.setTopology(Topology.MESH);
+    lab.until(() -> !model.isBusy());
     model.links().isolate("n3");
     lab.until(() -> !model.isBusy());
     model.operations().operate("n3", 1);
