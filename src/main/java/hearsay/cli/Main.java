@@ -1,5 +1,6 @@
 package hearsay.cli;
 
+import hearsay.cluster.CommandQueue;
 import hearsay.http.Json;
 import hearsay.lab.LabOptions;
 import hearsay.text.Language;
@@ -17,7 +18,9 @@ public final class Main {
     Console.begin(args);
     if (args.length > 0 && args[0].equals("node")) {
       // On another processor meanwhile: the first answer after a crash would wait for it.
-      Thread.ofPlatform().daemon().name("hearsay-prepare").start(() -> Json.object());
+      var preparing = new CommandQueue("hearsay-prepare");
+      var _ = preparing.submit(Json::object);
+      preparing.close();
     }
     Language.begin();
     var exitCode = run(args);

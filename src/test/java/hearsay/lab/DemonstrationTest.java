@@ -35,7 +35,8 @@ class DemonstrationTest {
       lab.until(
           () -> lab.model().sessions().recordingProperty().get().startsWith("On real sockets"));
 
-      assertThat(lab.model().sessions().recordingProperty().get()).endsWith("the same values");
+      assertThat(lab.model().sessions().recordingProperty().get())
+          .endsWith("the same values at the end");
       assertThat(Verdict.of(lab.now()).words())
           .isEqualTo("Agree, but wrong: all say 1, 2 acknowledged");
     }
@@ -56,7 +57,8 @@ class DemonstrationTest {
       lab.until(
           () -> lab.model().sessions().recordingProperty().get().startsWith("On real sockets"));
 
-      assertThat(lab.model().sessions().recordingProperty().get()).endsWith("the same values");
+      assertThat(lab.model().sessions().recordingProperty().get())
+          .endsWith("the same values at the end");
     }
   }
 
