@@ -267,6 +267,7 @@ record PageView(Lessons lessons, View.Playing playing, Runnable saveVotes) {
     HBox.setHgrow(dots, Priority.ALWAYS);
     // Where there is no room for them, the ways back and on come first.
     dots.setMinWidth(0);
+    dots.setPrefWidth(0);
     dots.visibleProperty()
         .bind(dots.getChildren().getFirst().layoutXProperty().greaterThanOrEqualTo(0));
     var turning = new HBox(back, dots);
