@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.css.PseudoClass;
+import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -127,9 +128,15 @@ public final class LessonPane extends BorderPane {
     if (page.lookup("#lessonHappened") instanceof Node outcome) {
       scroll(page, outcome.getLayoutY());
     } else if (page.lookup(".vote-option.right") instanceof Node right) {
-      var bottom = page.sceneToLocal(right.localToScene(right.getLayoutBounds())).getMaxY();
-      scroll(page, bottom - middle.getViewportBounds().getHeight());
+      // Down to the advice below it, as long as the right answer stays in sight.
+      var last = page.lookup(".vote-advice") instanceof Node advice ? advice : right;
+      var top = within(page, last).getMaxY() - middle.getViewportBounds().getHeight();
+      scroll(page, Math.min(top, within(page, right).getMinY()));
     }
+  }
+
+  private static Bounds within(Region page, Node part) {
+    return page.sceneToLocal(part.localToScene(part.getLayoutBounds()));
   }
 
   /// @param top of what is to be seen of the page, in pixels

@@ -26,13 +26,15 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import javafx.scene.text.TextAlignment;
 
 /// One page of a lesson: what to read, what to do, and what came of it.
 ///
 /// @param saveVotes asks where to save what a class voted
 record PageView(Lessons lessons, View.Playing playing, Runnable saveVotes) {
   private static final Texts TEXTS = Texts.of(PageView.class);
+
+  /// Letters that the button for the way on has room for in the narrowest pane.
+  private static final int SHORT_WORDS = 12;
 
   Region body() {
     var column = new VBox();
@@ -281,15 +283,15 @@ record PageView(Lessons lessons, View.Playing playing, Runnable saveVotes) {
   private Button next() {
     var next = button("lessonNext", TEXTS.say("next"), lessons::next);
     if (phase() == Phase.ASKING && vote().isBegun()) {
-      next.setText(TEXTS.say("vote.step." + vote().next().name().toLowerCase(Locale.ROOT)));
+      var words = TEXTS.say("vote.step." + vote().next().name().toLowerCase(Locale.ROOT));
+      next.setText(words);
+      if (words.length() > SHORT_WORDS) {
+        next.getStyleClass().add("long");
+      }
     } else {
       next.setDisable(!playing.progress().hasNext());
     }
     next.getStyleClass().add("accent");
-    // In a narrow pane its words take two lines, rather than it the room of the graph.
-    next.setMinSize(0, Region.USE_PREF_SIZE);
-    next.setWrapText(true);
-    next.setTextAlignment(TextAlignment.CENTER);
     return next;
   }
 

@@ -116,7 +116,7 @@ record VoteView(
         new TextFieldSkin(field) {
           @Override
           protected String maskText(String digits) {
-            return digits.isEmpty() ? "" : super.maskText(" ".repeat(MAX_DIGITS));
+            return digits.isEmpty() ? "" : super.maskText("00");
           }
         });
     field.setId("hands" + VoteTable.letter(option));
