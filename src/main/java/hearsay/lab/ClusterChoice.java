@@ -195,6 +195,13 @@ public final class ClusterChoice {
     gate.confirmation().dismiss();
   }
 
+  /// The same, if it is this that is asked.
+  void withdraw(String question) {
+    if (gate.confirmation().questionProperty().get().equals(question)) {
+      withdraw();
+    }
+  }
+
   /// Same nodes, layout and settings; counters 0. Nothing happens while another change is under
   /// way.
   public void startOver() {

@@ -18,14 +18,24 @@ import org.jspecify.annotations.Nullable;
 public final class PutAway {
   private static final Texts TEXTS = Texts.of(PutAway.class);
 
-  /// Besides the last run; each may be as large as a journal. The oldest one goes.
+  /// Besides the last run; each may be as large as a journal. The oldest one goes, one without
+  /// notes first.
   static final int MAX_OTHERS = 5;
 
   /// Something that can be brought back.
   ///
   /// @param session makes it, on any thread, which may take as long as folding its journal
-  /// @param isNoted whether it has notes that are in no file
-  public record Item(Supplier<String> title, Supplier<Session> session, boolean isNoted) {}
+  /// @param note the name of one that is in no file, by which it is known; empty if it has none
+  public record Item(Supplier<String> title, Supplier<Session> session, String note) {
+    boolean isNoted() {
+      return !note.isEmpty();
+    }
+
+    /// "An earlier run · “split here”"
+    public String words() {
+      return isNoted() ? TEXTS.say("away.noted", title.get(), note) : title.get();
+    }
+  }
 
   /// The newest first.
   private final List<Item> others = new ArrayList<>();
@@ -42,6 +52,7 @@ public final class PutAway {
   private WeakReference<Journal> back = new WeakReference<>(null);
 
   private boolean isLastRunBack;
+  private Runnable warning = () -> {};
 
   PutAway() {}
 
@@ -67,7 +78,22 @@ public final class PutAway {
 
   /// Whether one of these notes on this journal is in no file.
   boolean isNoted(Journal journal, List<Bookmark> notes) {
-    return !savedNotes.getOrDefault(journal, List.of()).containsAll(notes);
+    return !unsavedNote(journal, notes).isEmpty();
+  }
+
+  /// The name of the first of them that is in no file; empty if all are.
+  String unsavedNote(Journal journal, List<Bookmark> notes) {
+    var saved = savedNotes.getOrDefault(journal, List.of());
+    return notes.stream()
+        .filter(note -> !saved.contains(note))
+        .findFirst()
+        .map(Bookmark::name)
+        .orElse("");
+  }
+
+  /// @param warning given when the next one will take the place of the oldest
+  void whenFull(Runnable warning) {
+    this.warning = warning;
   }
 
   /// Whether notes would be lost with all that is put away.
@@ -99,7 +125,7 @@ public final class PutAway {
   ///
   /// @return whether it is kept, as no file holds it so
   boolean left(Supplier<String> title, Session session) {
-    var item = new Item(title, () -> session, isNoted(session.journal(), session.bookmarks()));
+    var item = new Item(title, () -> session, unsavedNote(session.journal(), session.bookmarks()));
     if (isLastRun(session.journal())) {
       lastRun = item;
     } else if (item.isNoted()) {
@@ -111,15 +137,14 @@ public final class PutAway {
 
   /// Another run has ended, and takes the place of the last one.
   ///
-  /// @param shown the journal that was in sight until now
-  void ended(Supplier<Session> run, boolean isNoted, Journal shown) {
+  /// @param note as that of an [Item], @param shown the journal that was in sight until now
+  void ended(Supplier<Session> run, String note, Journal shown) {
     var former = lastRun;
     var wasShown = isLastRun(shown);
-    lastRun = new Item(() -> TEXTS.say("session.last"), run, isNoted);
+    lastRun = new Item(() -> TEXTS.say("session.last"), run, note);
     isLastRunBack = false;
     if (former != null && (wasShown || former.isNoted())) {
-      var earlier =
-          new Item(() -> TEXTS.say("session.earlier"), former.session(), former.isNoted());
+      var earlier = new Item(() -> TEXTS.say("session.earlier"), former.session(), former.note());
       keep(earlier);
       latest = wasShown ? earlier : latest;
     }
@@ -133,7 +158,14 @@ public final class PutAway {
   private void keep(Item item) {
     others.addFirst(item);
     if (others.size() > MAX_OTHERS) {
-      others.removeLast();
+      others.remove(
+          others.reversed().stream()
+              .filter(old -> !old.isNoted())
+              .findFirst()
+              .orElse(others.getLast()));
+    }
+    if (others.stream().filter(Item::isNoted).count() == MAX_OTHERS) {
+      warning.run();
     }
   }
 }

@@ -56,6 +56,14 @@ public final class Sessions {
     this.shown = shown;
     this.captions = captions;
     this.notices = notices;
+    shown
+        .putAway()
+        .whenFull(
+            () ->
+                notices.add(
+                    Notice.advising(
+                        TEXTS.say("away.full", PutAway.MAX_OTHERS),
+                        TEXTS.say("away.full.remedy"))));
   }
 
   /// "lesson.hearsay · saved 12 May 2026, 10:15" while a recording is shown; else empty.
@@ -99,6 +107,7 @@ public final class Sessions {
           return () -> {
             kept.is(target, session.journal(), end);
             putAway().saved(session.journal(), session.bookmarks());
+            choice.withdraw(TEXTS.say("quit"));
             saved(TEXTS.say("session.saved", count, name(target)), target);
             then.accept(target);
           };
@@ -189,7 +198,8 @@ public final class Sessions {
     session.ifPresent(
         made ->
             putAway()
-                .ended(made, putAway().isNoted(run.orElseThrow().journal(), bookmarks), inSight));
+                .ended(
+                    made, putAway().unsavedNote(run.orElseThrow().journal(), bookmarks), inSight));
   }
 
   /// What can be brought back.
@@ -204,6 +214,7 @@ public final class Sessions {
     var notes = timeline.runningBookmarks();
     return running.filter(journal -> putAway().isNoted(journal, notes)).isPresent()
         || putAway().isNoted(timeline.journal(), timeline.bookmarks())
+        || timeline.names().askedProperty().get() >= 0
         || putAway().hasNotes(timeline.journal());
   }
 

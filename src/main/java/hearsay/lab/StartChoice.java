@@ -56,17 +56,14 @@ public final class StartChoice {
     }
   }
 
-  /// Whether the window may close at once. If notes would be lost it is asked in place first; who
-  /// closes it again has answered.
+  /// Whether the window may close at once. If notes would be lost it is asked in place first.
   ///
   /// @param quit what a yes does
   public boolean mayQuit(Runnable quit) {
-    var confirmation = lab.gate().confirmation();
-    if (confirmation.questionProperty().get().equals(TEXTS.say("quit"))
-        || !lab.sessions().hasUnsavedNotes(lab.gate().find().map(Engine::journal))) {
+    if (!lab.sessions().hasUnsavedNotes(lab.gate().find().map(Engine::journal))) {
       return true;
     }
-    confirmation.ask(() -> TEXTS.say("quit"), () -> TEXTS.say("quit.yes"), quit);
+    lab.gate().confirmation().ask(() -> TEXTS.say("quit"), () -> TEXTS.say("quit.yes"), quit);
     return false;
   }
 

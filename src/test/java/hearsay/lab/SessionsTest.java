@@ -174,10 +174,37 @@ class SessionsTest {
     startOver();
 
     assertThat(sessions.putAway().others())
-        .map(item -> item.session().get().bookmarks().getFirst().name())
-        .containsExactly("second", "first");
+        .map(PutAway.Item::words)
+        .containsExactly("An earlier run · “second”", "An earlier run · “first”");
     assertThat(lab.model().start().mayQuit(() -> {})).isFalse();
-    assertThat(lab.model().start().mayQuit(() -> {})).as("asked again").isTrue();
+    assertThat(lab.model().start().mayQuit(() -> {})).as("by a double click").isFalse();
+  }
+
+  @Test
+  void whoSavesTheNotesIsNoLongerAskedAboutThem() {
+    var question = lab.model().gate().confirmation().questionProperty();
+    var names = lab.model().timeline().names();
+    names.ask(1);
+    assertThat(lab.model().start().mayQuit(() -> {})).as("while it is written").isFalse();
+    names.answer("one");
+
+    lab.model().sessions().save(directory.resolve("noted"), file -> {});
+
+    lab.until(() -> question.get().isEmpty());
+    assertThat(lab.model().start().mayQuit(() -> {})).isTrue();
+  }
+
+  @Test
+  void aNoticeWarnsBeforeTheOldestNotesGo() {
+    var sessions = lab.model().sessions();
+    for (var kept = 0; kept < PutAway.MAX_OTHERS; kept++) {
+      assertThat(lab.model().notices().shown()).isEmpty();
+      sessions.show(sessions.present(), "talk");
+      lab.model().timeline().names().put(1, "note " + kept);
+      sessions.close();
+    }
+
+    assertThat(lab.model().notices().shown()).hasSize(1);
   }
 
   @Test

@@ -87,8 +87,7 @@ final class FileMenu {
       items.add(item(TEXTS.say("file.bring_back"), sessions::bringBack));
     }
     for (var other : sessions.putAway().others()) {
-      items.add(
-          item(TEXTS.say("file.unsaved", other.title().get()), () -> sessions.bringBack(other)));
+      items.add(item(TEXTS.say("file.unsaved", other.words()), () -> sessions.bringBack(other)));
     }
     if (!sessions.recordingProperty().get().isEmpty()) {
       items.add(new SeparatorMenuItem());

@@ -88,6 +88,9 @@ public final class LabWindow {
   private void askedToClose(WindowEvent request) {
     if (!viewModel.start().mayQuit(stage::close)) {
       request.consume();
+      // Or nobody would see the question.
+      panels.unblank();
+      panels.helpShownProperty().set(false);
       clock.touched();
     }
   }
