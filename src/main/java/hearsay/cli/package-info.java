@@ -2,8 +2,8 @@
 /// the work, prints, and returns an exit code. The only package that may use standard output,
 /// standard error and exit. No logic worth testing without a command line lives here.
 ///
-/// To add a command, write its class and name it in [hearsay.cli.RootCommand]'s `subcommands`.
-/// Start reading there.
+/// To add a command, write its class and name it in [hearsay.cli.RootCommand]'s `COMMANDS`. Start
+/// reading there.
 @NullMarked
 package hearsay.cli;
 

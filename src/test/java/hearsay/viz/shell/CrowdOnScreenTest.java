@@ -13,6 +13,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseEvent;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -25,13 +26,14 @@ class CrowdOnScreenTest {
       new LabOnScreen(
           new ClusterSettings(NODES, CounterRule.PN, Topology.RANDOM, 0, 1), Level.LECTURE);
 
+  @BeforeEach
+  void waitForTheCrowd() {
+    lab.until(() -> lab.isShown("#node-n1"));
+  }
+
   @Test
   void aPaintedNodeIsOpenedByAClickAndCounts() {
-    lab.until(() -> lab.isShown("#node-n1"));
-    select("n77");
-    var disc = lab.center("n77");
-    select("");
-    lab.until(() -> !lab.isShown("#node-n77"));
+    var disc = discOf("n77");
     assertThat(lab.robot().lookup(".card").queryAll()).hasSizeLessThan(10);
 
     lab.click(disc);
@@ -44,7 +46,6 @@ class CrowdOnScreenTest {
 
   @Test
   void anOpenCardIsClosedByEscapeAndByAClickThatCutsNoLink() {
-    lab.until(() -> lab.isShown("#node-n1"));
     lab.click(lab.center("n1"));
     lab.until(() -> lab.isShown("#plus-n1"));
     lab.robot().type(KeyCode.ESCAPE);
@@ -71,7 +72,6 @@ class CrowdOnScreenTest {
 
   @Test
   void theMenuOfADiscHasTheTextOfAllMenus() {
-    lab.until(() -> lab.isShown("#node-n1"));
     lab.run(() -> lab.node("#open-n1").requestFocus());
 
     lab.robot().type(KeyCode.CONTEXT_MENU);
@@ -83,10 +83,7 @@ class CrowdOnScreenTest {
 
   @Test
   void aPressFromNowhereMeansThePaintedNodeAndNoLinkBehindIt() {
-    select("n77");
-    var disc = lab.center("n77");
-    select("");
-    lab.until(() -> !lab.isShown("#node-n77"));
+    var disc = discOf("n77");
 
     lab.run(
         () -> {
@@ -103,7 +100,6 @@ class CrowdOnScreenTest {
 
   @Test
   void arrowKeysWalkThroughPaintedNodes() {
-    lab.until(() -> lab.isShown("#node-n1"));
     lab.run(() -> lab.node("#open-n1").requestFocus());
     var fromLeft = lab.onFx(this::places);
     var key = fromLeft.get("n1") < 0.5 ? KeyCode.RIGHT : KeyCode.LEFT;
@@ -121,7 +117,6 @@ class CrowdOnScreenTest {
 
   @Test
   void whenAllHaveHeardTheyStandAroundWhoToldThemAlsoInTheRecordingButNotInTheNextCluster() {
-    lab.until(() -> lab.isShown("#node-n1"));
     lab.robot().moveTo("#startOver");
     var atFirst = lab.onFx(this::places);
     var outermost = atFirst.entrySet().stream().min(Map.Entry.comparingByValue()).orElseThrow();
@@ -138,7 +133,6 @@ class CrowdOnScreenTest {
 
   @Test
   void whomTheStoryNamesOrSomebodySelectsHasANameTag() {
-    lab.until(() -> lab.isShown("#node-n1"));
     assertThat(lab.robot().lookup(".name-tag").queryAll()).isEmpty();
 
     lab.run(() -> lab.viewModel().operations().operate("n77", 1));
@@ -152,7 +146,6 @@ class CrowdOnScreenTest {
 
   @Test
   void theTreeOfAClickIsDrawnThoughNothingElseChangesThePicture() {
-    lab.until(() -> lab.isShown("#node-n1"));
     // Or the nodes would take their places along it, for which all is drawn anew.
     lab.run(() -> lab.viewModel().positions().put("n1", new double[] {0.5, 0.5}));
 
@@ -162,6 +155,15 @@ class CrowdOnScreenTest {
         () ->
             lab.robot().lookup(".note").queryAllAs(Label.class).stream()
                 .anyMatch(note -> note.getText().contains("the tree of n77")));
+  }
+
+  /// Where a node is that is only painted: it is a control for as long as it is selected.
+  private Point2D discOf(String node) {
+    select(node);
+    var disc = lab.center(node);
+    select("");
+    lab.until(() -> !lab.isShown("#node-" + node));
+    return disc;
   }
 
   private void select(String node) {
