@@ -5,11 +5,15 @@ import hearsay.crdt.PnCounter;
 import hearsay.crdt.VersionedCounter;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Losses;
+import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
+import hearsay.node.Mistake;
 import hearsay.node.Reception;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -26,11 +30,24 @@ sealed interface OperationHolders {
 
   /// Who tells it of the operation just applied.
   ///
-  /// @param foreign nodes of which nobody tells what is delivered to them
-  static OperationHolders of(JournalEvent.OperationsApplied applied, Set<String> foreign) {
+  /// @param then the cluster right before or after it
+  static OperationHolders of(JournalEvent.OperationsApplied applied, ClusterSnapshot then) {
+    var others =
+        then.nodes().values().stream().filter(node -> !node.name().equals(applied.node())).toList();
     return switch (applied.after()) {
-      case PnCounter after -> new Entry(after.deltaSince(PnOperations.of(applied.before())));
-      case VersionedCounter after -> new Lineage(applied.node(), after, foreign);
+      case PnCounter after -> {
+        var entry = new Entry(after.deltaSince(PnOperations.of(applied.before())));
+        var mistake = then.environment().mistake();
+        yield (mistake == Mistake.AMNESIA || mistake == Mistake.HASTE)
+                && others.stream().anyMatch(node -> entry.isHeldBy(node.state()))
+            ? new Namesake(applied.node(), entry)
+            : entry;
+      }
+      case VersionedCounter after ->
+          new Lineage(
+              applied.node(),
+              after,
+              others.stream().filter(NodeSnapshot::isForeign).map(NodeSnapshot::name).toList());
     };
   }
 
@@ -50,7 +67,51 @@ sealed interface OperationHolders {
 
     @Override
     public boolean isHeldAfter(JournalEvent.FrameDelivered delivered) {
-      return PnOperations.of(delivered.after()).covers(totals);
+      return isHeldBy(delivered.after());
+    }
+
+    boolean isHeldBy(CounterState state) {
+      return PnOperations.of(state).covers(totals);
+    }
+  }
+
+  /// PN, counted by a node that has forgotten how far it had come: others hold the same totals for
+  /// an earlier operation. This one reaches only who has them from its node, and not yet otherwise.
+  final class Namesake implements OperationHolders {
+    private final Entry entry;
+    private final Set<String> holding = new HashSet<>();
+    private final Set<FrameKey> carrying = new HashSet<>();
+
+    Namesake(String origin, Entry entry) {
+      this.entry = entry;
+      holding.add(origin);
+    }
+
+    @Override
+    public void take(JournalEvent event) {
+      if (event instanceof JournalEvent.FrameSent sent
+          && holding.contains(sent.link().from())
+          && entry.isCarried(sent)) {
+        carrying.add(sent.frame());
+      } else if (event instanceof JournalEvent.FrameDelivered delivered
+          && carrying.contains(delivered.frame().original())
+          && !entry.isHeldBy(delivered.before())
+          && entry.isHeldAfter(delivered)) {
+        holding.add(delivered.link().to());
+      } else if (event instanceof JournalEvent.NodeStarted started
+          && !entry.isHeldBy(started.state())) {
+        holding.remove(started.node());
+      }
+    }
+
+    @Override
+    public boolean isCarried(JournalEvent.FrameSent sent) {
+      return carrying.contains(sent.frame());
+    }
+
+    @Override
+    public boolean isHeldAfter(JournalEvent.FrameDelivered delivered) {
+      return holding.contains(delivered.link().to());
     }
   }
 
@@ -65,7 +126,7 @@ sealed interface OperationHolders {
     private final Set<FrameKey> carrying = new HashSet<>();
     private final Set<String> foreign;
 
-    Lineage(String origin, VersionedCounter state, Set<String> foreign) {
+    Lineage(String origin, VersionedCounter state, List<String> foreign) {
       this.foreign = new HashSet<>(foreign);
       add(origin, state);
     }

@@ -4,10 +4,10 @@ import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.node.Reception;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Follows one operation through the entries after it. A scratch pad: one thread.
@@ -20,8 +20,9 @@ final class RumourFold {
 
   private final OperationHolders holders;
 
-  RumourFold(JournalEntry entry, JournalEvent.OperationsApplied applied, Set<String> foreign) {
-    holders = OperationHolders.of(applied, foreign);
+  /// @param then the cluster right before or after the operation
+  RumourFold(JournalEntry entry, JournalEvent.OperationsApplied applied, ClusterSnapshot then) {
+    holders = OperationHolders.of(applied, then);
     heard.put(applied.node(), new Rumour.Heard(0, entry.position(), entry.atNanos(), null, null));
   }
 

@@ -5,9 +5,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Note;
-import hearsay.journal.snapshot.NodeSnapshot;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Follows one operation from node to node, as the journal goes on. One thread.
@@ -28,12 +26,7 @@ public final class RumourInquiry implements Inquiry<Rumour> {
     origin = event.node();
     note = event.note();
     operation = new Tally(event.increments(), event.decrements());
-    var foreign =
-        journal.snapshotAt(position).nodes().values().stream()
-            .filter(NodeSnapshot::isForeign)
-            .map(NodeSnapshot::name)
-            .collect(Collectors.toSet());
-    fold = new RumourFold(entry, event, foreign);
+    fold = new RumourFold(entry, event, journal.snapshotAt(position));
     readTo = position + 1;
   }
 

@@ -6,12 +6,10 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
-import hearsay.journal.snapshot.NodeSnapshot;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Follows one operation from node to node and counts what that takes. One thread.
@@ -38,12 +36,7 @@ final class SpreadFold {
     this.operation = operation;
     click = now.operations().applied(operation.node(), operation.before()).orElse(null);
     present = now.nodes().keySet();
-    var foreign =
-        now.nodes().values().stream()
-            .filter(NodeSnapshot::isForeign)
-            .map(NodeSnapshot::name)
-            .collect(Collectors.toSet());
-    rumour = new RumourFold(entry, operation, foreign);
+    rumour = new RumourFold(entry, operation, now);
   }
 
   /// Whether neither node had heard of the other's operation although they can hear each other, or

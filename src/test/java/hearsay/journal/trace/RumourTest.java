@@ -172,4 +172,14 @@ class RumourTest {
               }
             });
   }
+
+  @Test
+  void whoHoldsAForgottenOperationOfTheSameNumberHasNotHeardOfTheNewOne() {
+    var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4");
+    story.happens(new JournalEvent.AmnesiaChanged(true));
+    story.click("n1", 1).tell("n1", "n2").crash("n1").recover("n1", PnCounter.empty());
+    story.click("n1", 1).tell("n1", "n2").tell("n2", "n3").tell("n1", "n4");
+
+    assertThat(lastRumour(Journals.of(story)).heard()).containsOnlyKeys("n1", "n4");
+  }
 }
