@@ -10,6 +10,8 @@ import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionFile;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.lab.LabOptions;
+import hearsay.lab.Moment;
+import hearsay.lab.PointInTime;
 import hearsay.lesson.record.Reenactment;
 import hearsay.node.Mistake;
 import hearsay.simulation.Campaign;
@@ -242,7 +244,8 @@ final class CampaignOptions {
                 ? List.of(new Bookmark(journal.end(), "An operation is lost"))
                 : marks(outcome.violation(), schedule.settings().rule(), journal.end());
         var session = new Session(journal, marks, Map.of(), System.currentTimeMillis());
-        keep(session, schedule.settings().seed());
+        var at = new PointInTime(PointInTime.Unit.EVENTS, marks.getFirst().position());
+        keep(session, schedule.settings().seed(), new Moment(at, "", ""));
       }
       if (isReal) {
         var differences = Reenactment.of(journal).play().differences();
@@ -273,7 +276,9 @@ final class CampaignOptions {
         : List.of(broken);
   }
 
-  private void keep(Session session, long seed) throws IOException, InterruptedException {
+  /// @param first what a window shows of it at first
+  private void keep(Session session, long seed, Moment first)
+      throws IOException, InterruptedException {
     var file = save;
     if (file == null) {
       file = Files.createTempDirectory("hearsay-").resolve("seed-" + seed + SessionFile.EXTENSION);
@@ -284,7 +289,7 @@ final class CampaignOptions {
     }
     if (isOpened) {
       words().flush();
-      new LabOpening(LabOptions.of(file), words(), spec.commandLine().getErr()).run();
+      new LabOpening(LabOptions.of(file, first), words(), spec.commandLine().getErr()).run();
     }
     if (save == null) {
       Files.deleteIfExists(file);

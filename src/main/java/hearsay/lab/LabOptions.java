@@ -55,8 +55,8 @@ public record LabOptions(
       new LabOptions(null, null, null, null, null, null, null, null, true, null, null);
 
   /// A recording is to be shown, and no cluster starts.
-  public static LabOptions of(Path session) {
-    var shown = new FirstSession(session, Moment.ANY);
+  public static LabOptions of(Path session, Moment moment) {
+    var shown = new FirstSession(session, moment);
     return new LabOptions(null, null, null, null, null, null, null, null, false, shown, null);
   }
 

@@ -153,6 +153,9 @@ final class Machine {
     var state = memory.state();
     var as = actor;
     world.recorder().add(() -> new JournalEvent.NodeStarted(name, address, as, state, false));
+    if (memory.kind() == RecoveredState.Kind.LOG) {
+      log.announce();
+    }
     receive(new Event.PeersLearned(peers), null);
     return true;
   }

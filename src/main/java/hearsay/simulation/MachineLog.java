@@ -38,6 +38,9 @@ final class MachineLog {
   /// Whether an old copy took the log's place on a disk that can't tell: then only others can.
   private boolean isSetBack;
 
+  /// What was found in it when it was last opened; null while that was the first time.
+  private JournalEvent.@Nullable LogRecovered found;
+
   private long records;
   private String trouble = "";
 
@@ -93,6 +96,8 @@ final class MachineLog {
           recovery.actor().ifPresent(as -> world.laws().resumed(as, recovery.state()));
         }
         watch(recovery);
+        found =
+            new JournalEvent.LogRecovered(machine.name(), recovery.records(), recovery.dropped());
       }
       actor = recovery.actor().orElse(newActor);
       state = isFirst ? first : recovery.state();
@@ -109,6 +114,14 @@ final class MachineLog {
     isHeardPlanned = false;
     records = 0;
     return true;
+  }
+
+  /// Writes down what a node that has just started again found in it.
+  void announce() {
+    var event = found;
+    if (event != null) {
+      world.recorder().add(() -> event);
+    }
   }
 
   private WriteAheadLog openOrRepair() {
