@@ -48,17 +48,14 @@ final class CardPlaces {
   /// Where they stand in the window.
   CardPlan at(ShownMoment now, TextSize text) {
     var snapshot = now.snapshot();
-    var seating = Seating.of(snapshot, tree.links(snapshot));
+    var seating = tree.seating(now);
     layOut(snapshot, seating, text);
     var isAtOnce = now.isJump() || !now.isLive();
     var standing =
         travel.toward(
             whole,
             List.of(
-                snapshot.topology(),
-                snapshot.nodes().keySet(),
-                seating.sides(),
-                tree.links(snapshot)),
+                snapshot.topology(), snapshot.nodes().keySet(), seating.sides(), seating.tree()),
             isAtOnce,
             now.wallNanos());
     var zoom = lens.sight().zoom();
@@ -123,7 +120,7 @@ final class CardPlaces {
       occasion = wanted;
       whole =
           CrowdLayout.plan(
-              area.width(), area.height(), snapshot, model.positions(), text, tree.links(snapshot));
+              area.width(), area.height(), snapshot, model.positions(), text, seating.tree());
     }
   }
 

@@ -6,13 +6,15 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.lab.ShownMoment;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The tree by which many nodes stand: that of the latest news, from when all have heard it and
 /// nothing has happened for a while. As where cards were dragged, it is of who looks and not of the
-/// moment: in the past nobody moves for it.
+/// moment: in the past nobody moves for it. Only sides that stood apart are shown as they stood.
 final class SeatedTree {
   /// Real time for which all agree before anybody moves: who clicks on at once keeps the picture.
   static final long REST_NANOS = 1_500_000_000;
@@ -22,6 +24,12 @@ final class SeatedTree {
 
   /// Of so many nodes that counted last in a recording the trees are looked at.
   private static final int LAST_ORIGINS = 8;
+
+  /// So many partitions are remembered.
+  private static final int MAX_PARTITIONS = 16;
+
+  /// By which tree sides stood when they were last seen live, the oldest first.
+  private final SequencedMap<List<Set<String>>, Set<Link>> apart = new LinkedHashMap<>();
 
   private @Nullable Journal recording;
   private Set<Link> links = Set.of();
@@ -37,6 +45,23 @@ final class SeatedTree {
   /// From each parent to each child; empty if there is none for the topology of this moment.
   Set<Link> links(ClusterSnapshot snapshot) {
     return snapshot.topology().equals(topology) ? links : Set.of();
+  }
+
+  /// Who stands where at a moment. By a later tree the sides of the past might change places.
+  Seating seating(ShownMoment now) {
+    var snapshot = now.snapshot();
+    var seating = Seating.of(snapshot, links(snapshot));
+    if (seating.sides().isEmpty()) {
+      return seating;
+    }
+    if (!now.isLive()) {
+      return Seating.of(snapshot, apart.getOrDefault(seating.sides(), seating.tree()));
+    }
+    apart.putLast(seating.sides(), seating.tree());
+    if (apart.size() > MAX_PARTITIONS) {
+      apart.pollFirstEntry();
+    }
+    return seating;
   }
 
   /// @return whether nodes stood by one

@@ -42,11 +42,13 @@ final class Strokes {
     };
   }
 
-  /// Whether it taught, may still teach or can't any more; what was no news is quiet.
+  /// Whether it taught, may still teach or can't any more; what was no news is quiet. Of one whose
+  /// arrival nobody tells, only what it was sent for is known.
   static boolean isStrong(ArrowShape arrow) {
     return switch (arrow.fate()) {
       case TAUGHT, FLYING, LOST -> true;
-      case STALE, KNEW, REFUSED, UNKNOWN -> false;
+      case UNKNOWN -> arrow.arrow().isForNews();
+      case STALE, KNEW, REFUSED -> false;
     };
   }
 
@@ -59,11 +61,10 @@ final class Strokes {
   }
 
   private int plain(ArrowShape arrow) {
-    return switch (arrow.fate()) {
-      case TAUGHT, FLYING -> colors.news();
-      case LOST -> colors.cut();
-      case STALE, KNEW, REFUSED, UNKNOWN -> Argb.faded(colors.muted(), 0.75);
-    };
+    if (arrow.fate() == Arrow.Fate.LOST) {
+      return colors.cut();
+    }
+    return isStrong(arrow) ? colors.news() : Argb.faded(colors.muted(), 0.75);
   }
 
   double thickness(ArrowShape arrow) {

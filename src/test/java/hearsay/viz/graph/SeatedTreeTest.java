@@ -6,6 +6,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.lab.ShownMoment;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -77,5 +78,24 @@ class SeatedTreeTest {
     assertThat(after(REST, star("n1", 28), true, true)).isTrue();
     assertThat(after(REST, star("n1", 30), true, true)).isFalse();
     assertThat(after(REST, star("n2", 30), true, true)).isTrue();
+  }
+
+  @Test
+  void sidesOfThePastStandAsTheyStoodWhateverTreeCameLater() {
+    after(REST, star("n1", 30), true, true);
+    var whole = world.snapshot();
+    for (var one : world.names.subList(0, 15)) {
+      world.names.subList(15, 30).forEach(other -> world.severBoth(one, other));
+    }
+    var parted = world.snapshot();
+    var then = seated.seating(new ShownMoment(parted, parted, List.of(), false, true, 0, nanos));
+    nanos += REST;
+    var healed = new ShownMoment(whole, whole, List.of(), false, true, 0, nanos);
+    assertThat(seated.follow(healed, star("n2", 30), true)).isTrue();
+
+    var past = new ShownMoment(parted, parted, List.of(), true, false, 0, nanos);
+
+    assertThat(then.sides()).hasSize(2);
+    assertThat(seated.seating(past)).isEqualTo(then);
   }
 }

@@ -13,6 +13,7 @@ import hearsay.lab.Insight;
 import hearsay.lab.Measure;
 import hearsay.lab.Selection;
 import hearsay.protocol.Message;
+import hearsay.protocol.MessageKind;
 import hearsay.protocol.PeerAddress;
 import hearsay.protocol.Summary;
 import java.util.ArrayList;
@@ -290,5 +291,27 @@ class DiagramLayoutTest {
     assertThat(one.arrows().stream().map(DiagramFrame.ArrowShape::x2))
         .containsExactlyElementsOf(
             other.arrows().stream().map(DiagramFrame.ArrowShape::x2).toList());
+  }
+
+  @Test
+  void newsForAForeignNodeIsInkThoughNobodyTellsOfItsArrival() {
+    var link = new Link("n1", "127.0.0.1:7001");
+    for (var kind : List.of(MessageKind.DELTA, MessageKind.DIGEST)) {
+      var arrow = new Arrow(new FrameKey(1, 0, 0), link, kind, 0, 0, 1, true);
+      var shape =
+          new DiagramFrame.ArrowShape(
+              arrow,
+              0,
+              0,
+              9,
+              9,
+              Arrow.Fate.UNKNOWN,
+              true,
+              true,
+              DiagramFrame.Emphasis.PLAIN,
+              false);
+
+      assertThat(Strokes.isStrong(shape)).isEqualTo(kind == MessageKind.DELTA);
+    }
   }
 }
