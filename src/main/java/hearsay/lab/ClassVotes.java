@@ -8,6 +8,7 @@ import hearsay.lesson.vote.ClassVote;
 import hearsay.lesson.vote.VoteCount;
 import hearsay.lesson.vote.VoteOptions;
 import hearsay.lesson.vote.VoteTable;
+import hearsay.text.Texts;
 import hearsay.vote.VotePaper;
 import java.net.InetAddress;
 import java.util.HashMap;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// How a class votes on a lesson's questions. Hands and letter cards are counted by whoever
 /// teaches; phones count themselves; both are added. Application thread only.
 public final class ClassVotes {
+  private static final Texts TEXTS = Texts.of(ClassVotes.class);
+
   /// As many hands as anybody counts.
   public static final int MAX_HANDS = 999;
 
@@ -53,6 +56,9 @@ public final class ClassVotes {
 
   /// Once asked for, phones vote on all questions of the lesson.
   private boolean isByPhone;
+
+  /// Whether somebody wanted to go on while nobody had voted in the open round.
+  private boolean wasEmpty;
 
   ClassVotes() {
     phonePage
@@ -113,6 +119,7 @@ public final class ClassVotes {
         && VoteOptions.areIn(question)
         && vote(shown).canOpen()) {
       page = shown;
+      wasEmpty = false;
       var texts =
           options.computeIfAbsent(shown, any -> VoteOptions.of(question, cluster)).texts(language);
       paper = new VotePaper(language, asked.question().in(language), texts);
@@ -130,12 +137,25 @@ public final class ClassVotes {
   /// @return what that is
   ClassVote.Step goOn() {
     var next = vote(page).next();
-    if (next == ClassVote.Step.CLOSE && count.get() > 0) { // else the key was pressed too soon
+    if (next == ClassVote.Step.CLOSE && count.get() > 0) {
       close();
+    } else if (next == ClassVote.Step.CLOSE) {
+      // The key was pressed too soon; if it is again, the class has voted once and that will do.
+      var isInsisted = wasEmpty && !vote(page).rounds().isEmpty();
+      wasEmpty = true;
+      return isInsisted ? ClassVote.Step.ANSWER : next;
     } else if (next == ClassVote.Step.SHOW) {
       show();
     }
     return next;
+  }
+
+  /// Why [#goOn] has not closed the round; empty if it has.
+  String hindrance() {
+    var vote = vote(page);
+    return vote.isOpen()
+        ? TEXTS.say(vote.rounds().isEmpty() ? "vote.none" : "vote.none.again")
+        : "";
   }
 
   /// Hands that are up for an option, or cards that show it, in the open round.

@@ -174,7 +174,9 @@ public final class ClusterChoice {
                 notices.add(
                     Notice.advising(
                         TEXTS.say("choice.fork.failed", reason), TEXTS.say("choice.fork.remedy"))));
-    begun(isBegun, TEXTS.say("choice.forked", words));
+    var itsPace = PaceScale.text(moment.hopNanos());
+    var isSamePace = itsPace.equals(PaceScale.text(pace.hopNanos()));
+    begun(isBegun, TEXTS.say(isSamePace ? "choice.forked" : "choice.forked.pace", words, itsPace));
   }
 
   boolean begun(boolean isBegun, String words) {

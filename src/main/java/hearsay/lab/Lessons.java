@@ -323,7 +323,7 @@ public final class Lessons {
     switch (votes.goOn()) {
       case OPEN -> askClass();
       case ANSWER -> reveal();
-      case CLOSE, SHOW -> captions.say(votes.vote(shown()).isOpen() ? TEXTS.say("vote.none") : "");
+      case CLOSE, SHOW -> captions.say(votes.hindrance());
     }
   }
 

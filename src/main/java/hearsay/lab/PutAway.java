@@ -138,7 +138,9 @@ public final class PutAway {
   /// Another run has ended, and takes the place of the last one.
   ///
   /// @param note as that of an [Item], @param shown the journal that was in sight until now
-  void ended(Supplier<Session> run, String note, Journal shown) {
+  /// @param isShownKept what [#left] said of that journal; false if it was the run's own
+  void ended(Supplier<Session> run, String note, Journal shown, boolean isShownKept) {
+    latest = isShownKept ? latest : null;
     var former = lastRun;
     var wasShown = isLastRun(shown);
     lastRun = new Item(() -> TEXTS.say("session.last"), run, note);
@@ -148,11 +150,6 @@ public final class PutAway {
       keep(earlier);
       latest = wasShown ? earlier : latest;
     }
-  }
-
-  /// From now on nothing but the last run is what went from sight last, until something else does.
-  void forgetLatest() {
-    latest = null;
   }
 
   private void keep(Item item) {

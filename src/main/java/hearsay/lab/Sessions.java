@@ -166,8 +166,12 @@ public final class Sessions {
   ///
   /// @param name for people
   public void show(Session session, String name) {
-    shown.show(() -> TEXTS.say("session.title", name, date(session.savedMillis())), session);
+    Supplier<String> title = () -> TEXTS.say("session.title", name, date(session.savedMillis()));
+    shown.show(title, session);
     shown.explore();
+    if (putAway().others().stream().anyMatch(item -> item.title().get().equals(title.get()))) {
+      notices.add(Notice.calm(TEXTS.say("away.again", name), TEXTS.say("away.full.remedy")));
+    }
     if (!session.remark().isEmpty()) {
       notices.add(Notice.calm(session.remark(), ""));
     }
@@ -189,17 +193,10 @@ public final class Sessions {
   /// forgotten.
   void clusterChanged(Optional<EndedRun> former) {
     var bookmarks = timeline.runningBookmarks();
-    var inSight = timeline.journal();
     // The second click of a double one on "Start over" must not cost the run that the first kept.
-    var run = former.filter(its -> !hasLastRun() || !its.isBlank() || !bookmarks.isEmpty());
-    var session = run.map(its -> shown.keep(its, bookmarks));
-    run.ifPresent(any -> putAway().forgetLatest());
-    shown.forgetRecording();
-    session.ifPresent(
-        made ->
-            putAway()
-                .ended(
-                    made, putAway().unsavedNote(run.orElseThrow().journal(), bookmarks), inSight));
+    former
+        .filter(run -> !hasLastRun() || !run.isBlank() || !bookmarks.isEmpty())
+        .ifPresentOrElse(run -> shown.ended(run, bookmarks), shown::forgetRecording);
   }
 
   /// What can be brought back.

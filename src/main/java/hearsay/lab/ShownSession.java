@@ -68,10 +68,13 @@ final class ShownSession {
     return places;
   }
 
-  /// Makes a session of a cluster that has just ended, as it was laid out.
-  Supplier<Session> keep(EndedRun run, List<Bookmark> bookmarks) {
+  /// Puts away a cluster that has just ended, as it was laid out, and the recording that is shown.
+  void ended(EndedRun run, List<Bookmark> bookmarks) {
     var own = recording.property().get().isEmpty() ? positions : stashedPositions;
-    return run.kept(bookmarks, places(own), lines);
+    var session = run.kept(bookmarks, places(own), lines);
+    var isKept = forgetRecording();
+    putAway.ended(
+        session, putAway.unsavedNote(run.journal(), bookmarks), timeline.journal(), isKept);
   }
 
   void show(Supplier<String> title, Session session) {

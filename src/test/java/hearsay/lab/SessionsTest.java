@@ -199,7 +199,7 @@ class SessionsTest {
     var sessions = lab.model().sessions();
     for (var kept = 0; kept < PutAway.MAX_OTHERS; kept++) {
       assertThat(lab.model().notices().shown()).isEmpty();
-      sessions.show(sessions.present(), "talk");
+      sessions.show(sessions.present(), "talk " + kept);
       lab.model().timeline().names().put(1, "note " + kept);
       sessions.close();
     }
@@ -333,11 +333,13 @@ class SessionsTest {
   void aForkOfARecordingGoesOnFromIt() {
     open(save());
     lab.model().timeline().backToLive();
+    lab.model().pace().setHopNanos(1_000_000_000);
     lab.pulse();
     lab.model().choice().askForFork(lab.now(), "0:00");
     lab.model().gate().confirmation().confirm();
 
-    lab.until(() -> lab.caption().text().startsWith("Forked from 0:00"));
+    lab.until(
+        () -> lab.caption().text().equals("Forked from 0:00, at the pace of then: real time"));
 
     assertThat(lab.model().sessions().recordingProperty().get()).isEmpty();
     lab.until(() -> lab.value("n1") == 1 && lab.value("n3") == 1);
@@ -355,5 +357,17 @@ class SessionsTest {
     lab.model().sessions().open(file);
     lab.until(() -> lab.model().timeline().isRecording());
     lab.pulse();
+  }
+
+  @Test
+  void aFileThatIsOpenedAgainTellsOfNotesThatWereNotSavedInIt() {
+    var file = save();
+    open(file);
+    lab.model().timeline().names().put(9, "nine");
+    lab.model().sessions().close();
+
+    open(file);
+
+    lab.until(() -> lab.model().notices().shown().toString().contains("are not in the file"));
   }
 }

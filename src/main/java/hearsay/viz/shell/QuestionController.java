@@ -60,9 +60,11 @@ public final class QuestionController {
     Presence.bind(cancel, work.isNotEmpty().and(gate.progressProperty().isEmpty()));
     var answer = confirmation.answerProperty();
     restart.textProperty().bind(answer);
+    // While a recording is shown that would be saved, and not the run that a fork ends.
     Presence.bind(
         save,
-        Bindings.createBooleanBinding(() -> answer.get().equals(ClusterChoice.fork()), answer));
+        Bindings.createBooleanBinding(() -> answer.get().equals(ClusterChoice.fork()), answer)
+            .and(sessions.recordingProperty().isEmpty()));
     questionText.textProperty().bind(confirmation.questionProperty());
     Presence.bind(question, confirmation.questionProperty().isNotEmpty());
     question.visibleProperty().subscribe(isAsked -> Platform.runLater(this::awaitAnswer));

@@ -70,12 +70,7 @@ class LessonOnScreenTest {
 
   @Test
   void aDividedClassVotesTwiceAndSeesItsVotesOnlyWhenTheyAreShown() {
-    lab.robot().type(KeyCode.F2);
-    lab.until(() -> lab.isShown("#lesson-one-click"));
-    lab.click("#lesson-one-click");
-    untilPhase(Phase.READY);
-    lab.robot().type(KeyCode.PAGE_DOWN);
-    untilPhase(Phase.ASKING);
+    goToTheFirstQuestion();
 
     lab.click("#classVote");
     lab.click("#handsA");
@@ -98,12 +93,7 @@ class LessonOnScreenTest {
 
   @Test
   void aRemoteIsToldWhyItCantGoOn() {
-    lab.robot().type(KeyCode.F2);
-    lab.until(() -> lab.isShown("#lesson-one-click"));
-    lab.click("#lesson-one-click");
-    untilPhase(Phase.READY);
-    lab.robot().type(KeyCode.PAGE_DOWN);
-    untilPhase(Phase.ASKING);
+    goToTheFirstQuestion();
     lab.robot().type(KeyCode.PAGE_DOWN);
     lab.until(() -> caption().equals("Choose an answer first"));
 
@@ -121,12 +111,7 @@ class LessonOnScreenTest {
 
   @Test
   void whereHandsAreCountedLettersAreCommandsAndNoNumberLooksLargerThanAnother() {
-    lab.robot().type(KeyCode.F2);
-    lab.until(() -> lab.isShown("#lesson-one-click"));
-    lab.click("#lesson-one-click");
-    untilPhase(Phase.READY);
-    lab.robot().type(KeyCode.PAGE_DOWN);
-    untilPhase(Phase.ASKING);
+    goToTheFirstQuestion();
     lab.click("#classVote");
     lab.click("#handsA");
     lab.robot().type(KeyCode.PAGE_DOWN);
@@ -149,12 +134,7 @@ class LessonOnScreenTest {
 
   @Test
   void theSecondHalfOfADoubleClickCancelsNoVote() {
-    lab.robot().type(KeyCode.F2);
-    lab.until(() -> lab.isShown("#lesson-one-click"));
-    lab.click("#lesson-one-click");
-    untilPhase(Phase.READY);
-    lab.robot().type(KeyCode.PAGE_DOWN);
-    untilPhase(Phase.ASKING);
+    goToTheFirstQuestion();
     lab.click("#classVote");
     lab.until(() -> lab.isShown("#voteWithdraw"));
 
@@ -191,6 +171,15 @@ class LessonOnScreenTest {
               true,
               null));
     }
+  }
+
+  private void goToTheFirstQuestion() {
+    lab.robot().type(KeyCode.F2);
+    lab.until(() -> lab.isShown("#lesson-one-click"));
+    lab.click("#lesson-one-click");
+    untilPhase(Phase.READY);
+    lab.robot().type(KeyCode.PAGE_DOWN);
+    untilPhase(Phase.ASKING);
   }
 
   private void untilPhase(Phase phase) {
@@ -257,5 +246,21 @@ class LessonOnScreenTest {
 
     lab.until(() -> !lab.node("#lessonCommit").isDisabled());
     assertThat(lab.now().operations().value()).isEqualTo(before);
+  }
+
+  @Test
+  void aRemoteThatInsistsGetsPastASecondRoundInWhichNobodyVotes() {
+    goToTheFirstQuestion();
+    lab.click("#classVote");
+    lab.click("#handsA");
+    lab.robot().type(KeyCode.DIGIT5, KeyCode.TAB, KeyCode.DIGIT6, KeyCode.PAGE_DOWN);
+    lab.until(() -> lab.isShown(".vote-advice"));
+    lab.robot().type(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN);
+    lab.until(() -> caption().contains("press again"));
+
+    lab.robot().type(KeyCode.PAGE_DOWN);
+
+    untilPhase(Phase.REVEALED);
+    lab.until(() -> lab.isShown(".vote-option.right"));
   }
 }
