@@ -39,6 +39,10 @@ final class LinkControl implements LinkTable {
   private final ForeignNodes foreign;
   private final Journal journal;
   private final Map<Link, LinkFaults> faulty = new ConcurrentHashMap<>();
+
+  /// What was wrong with links that a topology has taken away since anybody cut or healed one.
+  private final Map<Link, LinkFaults> dormant = new HashMap<>();
+
   private volatile Set<Link> links = Set.of();
   private Map<String, Set<String>> neighbours = Map.of();
 
@@ -103,19 +107,23 @@ final class LinkControl implements LinkTable {
   }
 
   /// Makes these the links: forgets and closes those that go, introduces those that come. Cuts on
-  /// links that stay are kept.
+  /// links that stay are kept, and who goes back to the links of before finds them as they were.
   void rewire(Set<Link> next) {
     var gone = difference(links, next);
     var come = difference(next, links);
     draw(next);
     for (var link : gone) {
-      faulty.remove(link);
+      var was = faulty.remove(link);
+      if (was != null) {
+        dormant.put(link, was);
+      }
       sever(link);
       tell(link.from(), new Event.PeersForgotten(addresses(Set.of(link.to()))));
     }
     gone.forEach(this::awaitSevered);
-    come.forEach(link -> listen(link, LinkFaults.NONE));
-    come.forEach(link -> speak(link, LinkFaults.NONE));
+    come.stream().filter(dormant::containsKey).forEach(link -> note(link, dormant.remove(link)));
+    come.forEach(link -> listen(link, faults(link)));
+    come.forEach(link -> speak(link, faults(link)));
     // Told of all its new peers at once, a node greets those that it chooses, not each in passing.
     come.stream()
         .collect(groupingBy(Link::from, LinkedHashMap::new, mapping(Link::to, toList())))
@@ -239,6 +247,7 @@ final class LinkControl implements LinkTable {
   /// told that the link is open may speak at once and must be heard.
   @Override
   public void apply(Map<Link, LinkFaults> target) {
+    dormant.clear();
     var cut = filter(target, LinkFaults::isSevered);
     var open = filter(target, faults -> !faults.isSevered());
     cut.keySet().forEach(this::sever);

@@ -162,8 +162,22 @@ class ClusterTest {
       eventually().until(() -> value(cluster, "n2") == 1);
       assertThat(value(cluster, "n1")).isZero();
       cluster.setTopology(Topology.MESH);
-      assertThat(cluster.faults(new Link("n1", "n3"))).isEqualTo(LinkFaults.NONE);
+      assertThat(cluster.faults(new Link("n1", "n3"))).isEqualTo(LinkFaults.SEVERED);
       awaitConverged(cluster, 1);
+      assertThat(cluster.openSockets(new Link("n1", "n3"))).isZero();
+    }
+  }
+
+  @Test
+  void cutsOfLinksThatAreAwayAreForgottenOnceLinksAreCutOrHealed() throws IOException {
+    try (var cluster = Clusters.start(5)) {
+      cluster.steps().sever(both("n1", "n3"), "Cut n1–n3");
+      cluster.setTopology(Topology.LINE);
+
+      cluster.steps().sever(both("n4", "n5"), "Cut n4–n5");
+      cluster.setTopology(Topology.MESH);
+
+      assertThat(cluster.faults(new Link("n1", "n3"))).isEqualTo(LinkFaults.NONE);
     }
   }
 
