@@ -5,13 +5,14 @@ import hearsay.journal.file.SessionException;
 import hearsay.text.Texts;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
-import org.jspecify.annotations.Nullable;
 
 /// Something with files that takes a while, one at a time, on a thread of its own. What is to be
 /// done when it has ended is done by the first pulse that finds it so. All methods are for the
@@ -52,7 +53,9 @@ final class BackgroundWork {
 
   private final CommandQueue files = new CommandQueue("hearsay-files");
   private final ReadOnlyStringWrapper words = new ReadOnlyStringWrapper("");
-  private @Nullable Piece piece;
+
+  /// The first is under way, the others wait for it.
+  private final Deque<Piece> pieces = new ArrayDeque<>();
 
   /// "Saving lesson.hearsay … 40 %" while there is work; else empty.
   ReadOnlyStringProperty wordsProperty() {
@@ -64,33 +67,42 @@ final class BackgroundWork {
   /// @param failed told why it broke off; not if it was cancelled
   /// @return whether it began
   boolean begin(String what, Task task, Consumer<Throwable> failed) {
-    if (piece != null) {
+    if (!pieces.isEmpty()) {
       return false;
     }
-    var begun = new Piece(what, task, failed, files);
-    piece = begun;
-    words.set(what + " …");
+    add(what, task, failed);
     return true;
   }
 
-  /// Lets it break off at its next sign of progress.
+  /// The same after all that is under way or waits; each was asked for in a dialog, so they are
+  /// few.
+  void add(String what, Task task, Consumer<Throwable> failed) {
+    pieces.add(new Piece(what, task, failed, files));
+    if (pieces.size() == 1) {
+      words.set(what + " …");
+    }
+  }
+
+  /// Lets what is under way break off at its next sign of progress.
   void cancel() {
+    var piece = pieces.peek();
     if (piece != null) {
       piece.isCancelled = true;
     }
   }
 
   void pulsed() {
-    var present = piece;
+    var present = pieces.peek();
     if (present == null) {
       return;
     }
     if (!present.answer.isDone()) {
-      words.set(TEXTS.say("progress", present.words, Math.round(100 * present.progress)));
+      var done = TEXTS.say("progress", present.words, Math.round(100 * present.progress));
+      words.set(pieces.size() > 1 ? TEXTS.say("progress.more", done, pieces.size() - 1) : done);
       return;
     }
-    piece = null;
-    words.set("");
+    pieces.remove();
+    words.set(pieces.isEmpty() ? "" : pieces.getFirst().words + " …");
     if (present.isCancelled) {
       return;
     }

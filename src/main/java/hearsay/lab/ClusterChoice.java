@@ -123,12 +123,13 @@ public final class ClusterChoice {
 
   /// Asks whether to start over with or without a log; nothing to ask if it is so already.
   public void askForLog(boolean isLogged) {
-    ask(
-        new Wanted(
-            rule.get(),
-            isLogged,
-            mistake.get().suits(rule.get(), isLogged) ? mistake.get() : Mistake.NONE),
-        () -> TEXTS.say("choice.log", isLogged ? 1 : 0));
+    var wrong = mistake.get().suits(rule.get(), isLogged) ? mistake.get() : Mistake.NONE;
+    var wanted = new Wanted(rule.get(), isLogged, wrong);
+    if (twin.forbidsLog(settings(wanted))) {
+      captions.say(TEXTS.say("choice.log.twin", twin.there(), isLogged ? 1 : 0));
+    } else {
+      ask(wanted, () -> TEXTS.say("choice.log", isLogged ? 1 : 0));
+    }
   }
 
   private void ask(Wanted wanted, Supplier<String> words) {

@@ -77,6 +77,7 @@ public record Difference(
       return other.withDiscovery(wanted.discovery());
     }
     return other.mistake() != Mistake.NONE
+            && other.mistake() != wanted.mistake()
             && wanted.mistake().suits(wanted.rule(), other.isLogged())
         ? wanted.withLog(other.isLogged())
         : wanted;
@@ -117,6 +118,12 @@ public record Difference(
     return new Difference(Aspect.TOPOLOGY, settings -> settings.withTopology(topology));
   }
 
+  /// A mistake stays, unless it is one of the log or of having none.
+  private static ClusterSettings withOtherLog(ClusterSettings own) {
+    var isKept = own.mistake().suits(own.rule(), !own.isLogged());
+    return (isKept ? own : own.withMistake(Mistake.NONE)).withLog(!own.isLogged());
+  }
+
   /// What can be compared with a cluster that has these settings.
   ///
   /// @param nodes that it has now
@@ -127,8 +134,7 @@ public record Difference(
         isExpert
             ? EnumSet.complementOf(EnumSet.of(Mistake.NONE)).stream().map(Difference::of)
             : Stream.<Difference>of();
-    var log =
-        new Difference(Aspect.LOG, own -> own.withMistake(Mistake.NONE).withLog(!own.isLogged()));
+    var log = new Difference(Aspect.LOG, Difference::withOtherLog);
     var topologies = Stream.of(Topology.MESH, Topology.RING, Topology.STAR).map(Difference::of);
     var usual = settings.gossip();
     var fanout =

@@ -100,7 +100,7 @@ public final class Sessions {
     var target = named(file, SessionFile.EXTENSION);
     var session = present();
     var end = session.journal().end();
-    begin(
+    write(
         TEXTS.say("session.saving", name(target)),
         progress -> {
           var count = SessionFile.write(target, session, progress);
@@ -120,7 +120,7 @@ public final class Sessions {
   public void saveAsLesson(Path file) {
     var target = named(file, LessonFile.EXTENSION);
     var session = present();
-    begin(
+    write(
         TEXTS.say("session.lesson", name(target)),
         progress -> {
           var problems = LessonRecorder.record(session, target);
@@ -328,7 +328,7 @@ public final class Sessions {
 
   /// Writes a file of any kind, in the background.
   public void export(Path target, Writing writing) {
-    begin(
+    write(
         TEXTS.say("session.exporting", name(target)),
         progress -> {
           var remark = writing.write(progress);
@@ -344,12 +344,19 @@ public final class Sessions {
   }
 
   private void begin(String words, BackgroundWork.Task task, String failure, String remedy) {
-    Consumer<Throwable> failed =
-        cause ->
-            notices.add(Notice.advising(failure + ": " + BackgroundWork.reason(cause), remedy));
-    if (!work.begin(words, task, failed)) {
+    if (!work.begin(words, task, telling(failure, remedy))) {
       captions.say(TEXTS.say("session.busy"));
     }
+  }
+
+  /// Who has named a file expects it: this waits for its turn.
+  private void write(String words, BackgroundWork.Task task, String failure, String remedy) {
+    work.add(words, task, telling(failure, remedy));
+  }
+
+  private Consumer<Throwable> telling(String failure, String remedy) {
+    return cause ->
+        notices.add(Notice.advising(failure + ": " + BackgroundWork.reason(cause), remedy));
   }
 
   private void saved(String words, Path file) {

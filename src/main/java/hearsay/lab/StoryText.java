@@ -163,6 +163,9 @@ public record StoryText(String words, String more) {
         return new StoryText(
             TEXTS.say("story.tells", now.title(origin), names(told), all(told)), cutOff());
       }
+      if (isSilent()) {
+        return new StoryText(TEXTS.say("story.tells", now.title(origin), names(told), 0), "");
+      }
       return told.size() == 1
           ? new StoryText(TEXTS.say("story.tells.one", now.title(origin), names(told)), "")
           : new StoryText(TEXTS.say("story.tells.some", now.title(origin), names(told)), cutOff());
@@ -194,8 +197,16 @@ public record StoryText(String words, String more) {
       return direct.isEmpty()
           ? beginning()
           : new StoryText(
-              TEXTS.say("story.passing", now.title(origin), names(direct), direct.size()),
+              TEXTS.say(
+                  isSilent() ? "story.keeping" : "story.passing",
+                  now.title(origin),
+                  names(direct),
+                  direct.size()),
               cutOff());
+    }
+
+    private boolean isSilent() {
+      return now.environment().mistake() == Mistake.SILENCE;
     }
 
     private Set<String> heardFrom(Set<String> senders) {

@@ -170,6 +170,11 @@ public final class Twin implements AutoCloseable {
     wanted = difference;
   }
 
+  /// Whether the other one's mistake is why the first can't have this log, or be without.
+  boolean forbidsLog(ClusterSettings settings) {
+    return wanted != null && wanted.first(settings).isLogged() != settings.isLogged();
+  }
+
   /// Starts a cluster in place of the running one, and the other one with it, so that neither has
   /// missed a click.
   ///
@@ -292,7 +297,7 @@ public final class Twin implements AutoCloseable {
     shown.set(model);
   }
 
-  /// Nothing is selected or lit up there any more.
+  /// Nothing is selected, lit up or explained there any more.
   ///
   /// @return whether anything was
   public boolean letGo() {
@@ -301,7 +306,9 @@ public final class Twin implements AutoCloseable {
       return false;
     }
     var selection = model.insight().selectionProperty();
-    var wasSelected = !(selection.get() instanceof Selection.None);
+    var why = model.judgement().whyAskedProperty();
+    var wasSelected = why.get() || !(selection.get() instanceof Selection.None);
+    why.set(false);
     selection.set(Selection.NONE);
     return model.insight().lightsOff() || wasSelected;
   }

@@ -370,4 +370,13 @@ class SessionsTest {
 
     lab.until(() -> lab.model().notices().shown().toString().contains("are not in the file"));
   }
+
+  @Test
+  void aFileThatIsAskedForWhileAnotherIsWrittenWaitsForItsTurn() {
+    lab.model().sessions().save(directory.resolve("one"), saved -> {});
+    lab.model().sessions().save(directory.resolve("two"), saved -> {});
+
+    lab.until(() -> lab.caption().text().endsWith("to two.hearsay"));
+    assertThat(directory.resolve("one.hearsay")).exists();
+  }
 }

@@ -9,6 +9,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.trace.LatestNews;
 import hearsay.journal.trace.Spread;
+import hearsay.node.Mistake;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -239,5 +240,17 @@ class StoryTextTest {
   void whoHasCrashedIsNotSaidToCountAlone() {
     assertThat(told(five(CounterRule.PN).click("n1", 1).crash("n1")))
         .isEqualTo("Nobody can hear n1");
+  }
+
+  @Test
+  void whoForgetsToForwardIsNotSaidToPassItOn() {
+    var story = Story.of(CounterRule.PN);
+    story.happens(
+        new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 0, 1, false, Mistake.SILENCE));
+    story.start("n1").start("n2").start("n3");
+    story.happens(new JournalEvent.TopologyChanged("mesh", Story.mesh("n1", "n2", "n3")));
+
+    assertThat(told(story.click("n1", 1).tell("n1", "n2")))
+        .isEqualTo("n1 told n2; n2 does not pass it on");
   }
 }

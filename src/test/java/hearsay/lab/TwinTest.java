@@ -174,4 +174,43 @@ class TwinTest {
   private static Set<Link> bothWays(Link one, Link other) {
     return Set.of(one, one.reversed(), other, other.reversed());
   }
+
+  @Test
+  void aTwinThatDiffersInItsLogMakesTheSameMistake() {
+    var sums = ClusterSettings.of(3).withMistake(Mistake.SUMS);
+    var log =
+        Difference.offers(sums, 3, true).stream()
+            .filter(offer -> offer.words(sums).equals("a log"))
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(log.first(sums)).isEqualTo(sums);
+    assertThat(log.change().apply(sums)).isEqualTo(sums.withLog(true));
+  }
+
+  @Test
+  void nobodyIsAskedToStartOverForALogThatTheTwinsMistakeForbids() {
+    ring.choice().askFor(Difference.of(Mistake.AMNESIA));
+    ring.gate().confirmation().confirm();
+    lab.until(() -> ring.twin().shownProperty().get() != star && !ring.isBusy());
+
+    ring.choice().askForLog(true);
+
+    assertThat(ring.gate().confirmation().questionProperty().get()).isEmpty();
+    assertThat(lab.caption().text()).contains("shows only without a log");
+  }
+
+  @Test
+  void aNodeThatCameAndWentLeavesBothAsApartAsTheyWere() {
+    ring.links().apply(ring.partitions().halves().cut());
+    settle();
+    var cut = of(ring).severedLinks();
+
+    ring.choice().shape().addOne();
+    lab.until(() -> ring.choice().shape().nodesProperty().get() == 5 && !ring.isBusy());
+    ring.choice().shape().removeOne();
+    lab.until(() -> ring.choice().shape().nodesProperty().get() == 4 && !ring.isBusy());
+
+    assertThat(of(ring).severedLinks()).isEqualTo(cut);
+  }
 }

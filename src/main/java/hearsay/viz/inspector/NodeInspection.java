@@ -4,6 +4,7 @@ import hearsay.crdt.CounterState;
 import hearsay.crdt.PnCounter;
 import hearsay.crdt.VersionedCounter;
 import hearsay.journal.event.KeptWords;
+import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.LogRecord;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -129,6 +130,12 @@ record NodeInspection(Context context, NodeSnapshot node, NodeHistory history) {
     return Section.of("", SectionColumn.FACTS, rows);
   }
 
+  /// A node of ours is forgotten with its link, of which nothing else tells; strangers go by their
+  /// addresses.
+  private boolean isStillPeer(String peer) {
+    return peer.contains(":") || context.snapshot().link(new Link(node.name(), peer)).isPresent();
+  }
+
   /// By state, so that a hundred peers take three rows.
   private Section peers() {
     var rows = new ArrayList<Row>();
@@ -137,6 +144,7 @@ record NodeInspection(Context context, NodeSnapshot node, NodeHistory history) {
           node.peers().entrySet().stream()
               .filter(peer -> peer.getValue() == state)
               .map(Map.Entry::getKey)
+              .filter(this::isStillPeer)
               .toList();
       if (!names.isEmpty()) {
         rows.add(

@@ -5,6 +5,7 @@ import static hearsay.viz.inspector.InspectedStory.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.CounterRule;
+import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.node.PeerState;
@@ -99,5 +100,15 @@ class NodeInspectionTest {
   @Test
   void withoutALogItSaysSo() {
     assertThat(rows(story.inspect("n1"), "Log").getFirst()).startsWith("keeps no log");
+  }
+
+  @Test
+  void whoIsNoLongerLinkedIsNoPeer() {
+    story.happens(new JournalEvent.PeerChanged("n1", "n2", PeerState.ACTIVE, "heard"));
+    story.happens(new JournalEvent.PeerChanged("n1", "n3", PeerState.ACTIVE, "heard"));
+
+    story.happens(new JournalEvent.TopologyChanged("line", Story.mesh("n1", "n2")));
+
+    assertThat(rows(story.inspect("n1"), "Peers")).startsWith("active|n2");
   }
 }
