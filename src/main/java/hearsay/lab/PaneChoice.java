@@ -27,19 +27,24 @@ public final class PaneChoice {
   private final BooleanProperty known = new SimpleBooleanProperty();
   private final BooleanProperty right = new SimpleBooleanProperty();
   private final BooleanProperty bottom = new SimpleBooleanProperty();
+  private final BooleanProperty cramped = new SimpleBooleanProperty();
   private final DoubleProperty rightWidth = new SimpleDoubleProperty();
   private final DoubleProperty bottomHeight = new SimpleDoubleProperty();
   private final IntegerProperty bottomTab = new SimpleIntegerProperty();
   private final ObservableMap<String, String> filters =
       FXCollections.observableMap(new TreeMap<>());
   private final ReadOnlyObjectWrapper<Whole> whole = new ReadOnlyObjectWrapper<>(Whole.NONE);
+  private final BooleanExpression rightSeen =
+      right.and(cramped.not().or(whole.isEqualTo(Whole.RIGHT)));
 
   /// What has the window to itself, but for the bar.
   public enum Whole {
     NONE,
     GRAPH,
     /// The pane below the graph.
-    BOTTOM
+    BOTTOM,
+    /// The pane right of the graph, which leaves the graph less than it needs.
+    RIGHT
   }
 
   PaneChoice(LabSettings settings, ReadOnlyObjectProperty<Level> level) {
@@ -48,6 +53,7 @@ public final class PaneChoice {
     remember(settings.panes());
     filters.putAll(settings.panes().filters());
     Stream.of(level, right, bottom).forEach(any -> any.addListener(changed -> leaveWhole()));
+    cramped.subscribe(() -> whole.set(whole.get() == Whole.RIGHT ? Whole.NONE : whole.get()));
   }
 
   void remember(LabSettings.Panes remembered) {
@@ -107,9 +113,24 @@ public final class PaneChoice {
     return filters;
   }
 
+  /// Whether the graph leaves no room for a pane right of it; the window says so.
+  public BooleanProperty crampedProperty() {
+    return cramped;
+  }
+
+  /// Whether the pane right of the graph is wanted and has room, or has taken it.
+  public BooleanExpression rightSeen() {
+    return rightSeen;
+  }
+
   /// Shows or hides the pane right of the graph.
   public void toggleRight() {
-    right.set(!right.get());
+    if (cramped.get()) {
+      right.set(true);
+      toggleWhole(Whole.RIGHT);
+    } else {
+      right.set(!right.get());
+    }
   }
 
   /// Shows or hides the pane below the graph.

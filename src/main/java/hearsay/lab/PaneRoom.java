@@ -40,6 +40,11 @@ public record PaneRoom(double rightWidth, double bottomHeight) {
             : bottom(height - leastHeight(zoom), wantedBottom * zoom, scrubber, zoom));
   }
 
+  /// Whether so many pixels are too few for the graph and a pane right of it.
+  public static boolean isCramped(double width, double zoom) {
+    return width < (LEAST_GRAPH_WIDTH + LEAST_RIGHT) * zoom;
+  }
+
   private static double right(double room, double wanted, double zoom) {
     var given = Math.min(wanted, room);
     return given < LEAST_RIGHT * zoom ? 0 : Math.floor(given);

@@ -3,6 +3,7 @@ package hearsay.lab;
 import hearsay.cluster.Partitions;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.text.Texts;
 import java.util.Comparator;
@@ -20,16 +21,16 @@ public final class PartitionOffers {
 
   private final Supplier<ClusterSnapshot> snapshot;
   private long seed;
-  private Supplier<Map<String, Double>> fromLeft = Map::of;
+  private Supplier<Map<String, Session.Place>> places = Map::of;
 
   PartitionOffers(Supplier<ClusterSnapshot> snapshot, long seed) {
     this.snapshot = snapshot;
     this.seed = seed;
   }
 
-  /// Tells how far right nodes are on the screen: the halves are those that one sees.
-  public void seenAt(Supplier<Map<String, Double>> seen) {
-    fromLeft = seen;
+  /// Tells where nodes are on the screen: the halves are those that one sees.
+  public void seenAt(Supplier<Map<String, Session.Place>> seen) {
+    places = seen;
   }
 
   public PartitionOffer halves() {
@@ -60,9 +61,10 @@ public final class PartitionOffers {
   /// Nodes not drawn yet stand at the left; those above one another are in the order of their
   /// names.
   public List<String> leftToRight() {
-    var seen = fromLeft.get();
+    var seen = places.get();
+    var corner = new Session.Place(0, 0);
     return names().stream()
-        .sorted(Comparator.comparingDouble(name -> seen.getOrDefault(name, 0.0)))
+        .sorted(Comparator.comparingDouble(name -> seen.getOrDefault(name, corner).x()))
         .toList();
   }
 

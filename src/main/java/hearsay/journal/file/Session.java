@@ -54,4 +54,9 @@ public record Session(
     bookmarks = List.copyOf(bookmarks);
     layout = Map.copyOf(layout);
   }
+
+  /// The same with nodes at these places.
+  public Session laidOut(Map<String, Place> places) {
+    return new Session(journal, bookmarks, places, lines, savedMillis, remark);
+  }
 }

@@ -1,5 +1,6 @@
 package hearsay.viz.graph;
 
+import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.lab.LabViewModel;
 import hearsay.lab.ShownMoment;
@@ -119,22 +120,22 @@ final class CardPlaces {
     if (!wanted.equals(occasion)) {
       occasion = wanted;
       whole =
-          CrowdLayout.plan(
-              area.width(), area.height(), snapshot, model.positions(), text, seating.tree());
+          CrowdLayout.plan(area.width(), area.height(), snapshot, model.positions(), text, seating);
     }
   }
 
-  /// How far right each of these nodes stands in the whole picture, 0 to 1; who has no card is left
-  /// out.
-  Map<String, Double> fromLeft(Set<String> nodes) {
-    var fromLeft = new HashMap<String, Double>();
+  /// Where each of these nodes stands in the whole picture; who has no card is left out.
+  Map<String, Session.Place> of(Set<String> nodes) {
+    var places = new HashMap<String, Session.Place>();
+    var width = Math.max(1, lens.area().width());
+    var height = Math.max(1, lens.area().height());
     for (var node : nodes) {
       var box = whole.find(node);
       if (box != null) {
-        fromLeft.put(node, box.center().x() / lens.area().width());
+        places.put(node, new Session.Place(box.center().x() / width, box.center().y() / height));
       }
     }
-    return fromLeft;
+    return places;
   }
 
   /// The plan that shows all, in an area of the size that the lens has, from the origin on.

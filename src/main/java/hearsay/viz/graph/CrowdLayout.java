@@ -1,6 +1,5 @@
 package hearsay.viz.graph;
 
-import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.viz.draw.TextSize;
@@ -30,8 +29,8 @@ public final class CrowdLayout {
       ClusterSnapshot snapshot,
       Map<String, double[]> positions,
       TextSize text,
-      Set<Link> tree) {
-    seating = Seating.of(snapshot, tree);
+      Seating seating) {
+    this.seating = seating;
     this.width = width;
     this.height = height;
     this.snapshot = snapshot;
@@ -43,15 +42,14 @@ public final class CrowdLayout {
   ///
   /// @param width of the area in pixels, @param height likewise
   /// @param positions where the user put cards, as fractions (x, y) of the area
-  /// @param tree from each parent to each child; empty for none
   static CardPlan plan(
       double width,
       double height,
       ClusterSnapshot snapshot,
       Map<String, double[]> positions,
       TextSize text,
-      Set<Link> tree) {
-    return new CrowdLayout(width, height, snapshot, positions, text, tree).plan();
+      Seating seating) {
+    return new CrowdLayout(width, height, snapshot, positions, text, seating).plan();
   }
 
   /// A card for each of these nodes, who may not all be there at one moment.
@@ -64,7 +62,13 @@ public final class CrowdLayout {
       ClusterSnapshot snapshot,
       Map<String, double[]> positions,
       TextSize text) {
-    return new CrowdLayout(width, height, snapshot, positions, text, Set.of()).cards(names);
+    var seating = Seating.of(snapshot, Set.of());
+    return new CrowdLayout(width, height, snapshot, positions, text, seating).cards(names);
+  }
+
+  /// Whether who stands where depends on what was watched before, and not on the moment alone.
+  public static boolean isSeated(ClusterSnapshot snapshot) {
+    return Seating.isFree(snapshot);
   }
 
   private CardPlan plan() {

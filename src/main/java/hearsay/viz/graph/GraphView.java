@@ -2,6 +2,7 @@ package hearsay.viz.graph;
 
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.trace.EventWords;
 import hearsay.lab.LabViewModel;
@@ -124,10 +125,9 @@ public final class GraphView extends Region {
     requestLayout();
   }
 
-  /// How far right each node stands, as a fraction of the area for cards; for presets that split
-  /// the picture by position.
-  public Map<String, Double> fromLeft() {
-    return places.fromLeft(now.snapshot().nodes().keySet());
+  /// Where each node stands in the area for cards, however closely somebody looks.
+  public Map<String, Session.Place> places() {
+    return places.of(now.snapshot().nodes().keySet());
   }
 
   /// Lets somebody type the name of a node, and finds it.

@@ -11,13 +11,19 @@ import org.jspecify.annotations.Nullable;
 /// @param title "Side A"
 /// @param label where the title and what the members say stand; null where they would cover a card:
 ///   the cards tell their group as well
-public record Hull(int group, List<Point> outline, String title, @Nullable Point label) {
+/// @param isBrief whether there is room for nothing but a letter, which is the title then
+public record Hull(
+    int group, List<Point> outline, String title, @Nullable Point label, boolean isBrief) {
+  /// What a letter takes of the width of all the words.
+  static final double BRIEF = 0.16;
+
   public Hull {
     outline = List.copyOf(outline);
   }
 
   /// The place of its words, as large as given; none while it has none.
   Stream<Box> words(double width, double height) {
-    return label == null ? Stream.of() : Stream.of(new Box(label.x(), label.y(), width, height));
+    var size = isBrief ? new Point(BRIEF * width, BRIEF * width) : new Point(width, height);
+    return Stream.ofNullable(label).map(at -> new Box(at.x(), at.y(), size.x(), size.y()));
   }
 }

@@ -13,6 +13,9 @@ final class HullLayout {
   /// With more groups than this, a hull around a single node says no more than its card.
   private static final int MAX_GROUPS_WITH_SINGLES = 4;
 
+  /// More groups of discs than this have only their letters: words would stand far from them.
+  private static final int MAX_WITH_WORDS = 6;
+
   /// What stands where a hull would enclose a foreign card.
   private static final ConvexHull NO_OUTLINE = new ConvexHull(List.of());
 
@@ -43,6 +46,9 @@ final class HullLayout {
   /// Nearer to the cards of others than this, a label could be taken for theirs.
   private static final double APART = 220;
 
+  /// Farther than so many of its heights from a group, a label would be nobody's.
+  private static final double FARTHEST = 2;
+
   /// Words begin at the left of their room, and short ones fill no more of it than this part.
   private static final double SHORT = 0.6;
 
@@ -71,9 +77,19 @@ final class HullLayout {
           var others = outlines.values().stream().filter(other -> other != outline).toList();
           var own = near(around.area(), boxes(plan, group, true));
           var foreign = near(around.area(), boxes(plan, group, false));
-          var at = new Candidates(own, foreign, outline, others, List.copyOf(taken), around).best();
+          var places = new Candidates(own, foreign, outline, others, List.copyOf(taken), around);
+          var isDiscs = plan.metrics().size() == CardSize.DOT;
+          var at = isDiscs && outlines.size() > MAX_WITH_WORDS ? null : places.best(around.label());
+          // Cards tell their side by themselves, discs only by a colour.
+          var isBrief = at == null && isDiscs;
+          var letter = Hull.BRIEF * around.label().width();
           var hull =
-              new Hull(group.index(), outline.within(edge).corners(), GroupWords.title(group), at);
+              new Hull(
+                  group.index(),
+                  outline.within(edge).corners(),
+                  isBrief ? group.letter() : GroupWords.title(group),
+                  isBrief ? places.best(new Box(0, 0, letter, letter)) : at,
+                  isBrief);
           hull.words(around.label().width(), around.label().height()).forEach(taken::add);
           hulls.add(hull);
         });
@@ -153,9 +169,8 @@ final class HullLayout {
     /// The upper left corner of the best one: near the group's cards, on nothing, within or right
     /// outside the outline. Null if there is none that covers no card and can't be taken for that
     /// of another group.
-    @Nullable Point best() {
+    @Nullable Point best(Box label) {
       var area = around.area();
-      var label = around.label();
       @Nullable Point best = null;
       var bestCost = FORBIDDEN;
       for (var y = area.y() + 4; y + label.height() < area.bottom(); y += LABEL_STEP) {
@@ -163,7 +178,7 @@ final class HullLayout {
           var box = new Box(x, y, label.width(), label.height());
           var words = new Box(x, y, SHORT * label.width(), label.height());
           var distance = distance(own, words) + DOWNWARD * (y - area.y());
-          if (distance < bestCost && (isInside(box) || (isNearest(box) && isNearest(words)))) {
+          if (distance < bestCost && (isInside(box) || isOwn(box, words))) {
             var cost = distance + cost(box);
             best = cost < bestCost ? new Point(x, y) : best;
             bestCost = Math.min(cost, bestCost);
@@ -171,6 +186,10 @@ final class HullLayout {
         }
       }
       return best;
+    }
+
+    private boolean isOwn(Box box, Box words) {
+      return distance(own, words) < FARTHEST * box.height() && isNearest(box) && isNearest(words);
     }
 
     private boolean isNearest(Box words) {

@@ -104,6 +104,8 @@ final class HullPane extends Pane {
     title.getStyleClass().add("hull-title");
     var says = new Label();
     says.getStyleClass().add("hull-says");
+    says.setVisible(!hull.isBrief());
+    says.setManaged(!hull.isBrief());
     var words = new VBox(title, says);
     words.getStyleClass().add("hull-words");
     Styles.group(words, hull.group());

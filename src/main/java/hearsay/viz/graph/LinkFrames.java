@@ -62,7 +62,9 @@ final class LinkFrames {
       }
     }
     lines.sort(BY_NAMES);
-    return walled(lines, isThinned ? pairs : Set.of(), plan, groups);
+    // The links of a grid cross no others, and show best where it is cut.
+    var walls = snapshot.topology().equalsIgnoreCase("grid") ? List.<Group>of() : groups;
+    return walled(lines, isThinned ? pairs : Set.of(), plan, walls);
   }
 
   /// The pairs that are cut, and those in use as far as they are no fog around the tree.
@@ -99,7 +101,7 @@ final class LinkFrames {
         way,
         isThinned ? forward : opened(snapshot, pair, forward, interest),
         isThinned ? backward : opened(snapshot, pair.reversed(), backward, interest),
-        isCut || !isThinned
+        (isCut && !interest.ways().isWay(pair)) || !isThinned
             ? interest.ways().weight(pair, interest.isAsked())
             : thinned(pair, interest),
         interest.areFaultsSecret()
@@ -184,13 +186,13 @@ final class LinkFrames {
       List<LinkLine> lines, Set<Link> pairs, CardPlan plan, List<Group> groups) {
     var groupOf = new HashMap<String, Integer>();
     groups.forEach(group -> group.members().forEach(node -> groupOf.put(node, group.index())));
-    var cuts = new HashMap<Sides, Set<Link>>();
+    var cuts = new HashMap<Sides, List<LinkLine>>();
     for (var line : lines) {
       var from = groupOf.get(line.pair().from());
       var to = groupOf.get(line.pair().to());
-      if (line.isSevered() && from != null && to != null && !from.equals(to)) {
+      if (line.isCut() && from != null && to != null && !from.equals(to)) {
         var sides = new Sides(Math.min(from, to), Math.max(from, to));
-        cuts.computeIfAbsent(sides, any -> new HashSet<>()).add(line.pair());
+        cuts.computeIfAbsent(sides, any -> new ArrayList<>()).add(line);
       }
     }
     cuts.values().removeIf(links -> links.size() <= LinkFrame.MAX_CUTS);
@@ -198,18 +200,34 @@ final class LinkFrames {
     var walled = new HashSet<Link>();
     cuts.forEach(
         (sides, links) -> {
-          walls.add(new Wall(between(sides, groupOf, plan), links.size()));
-          walled.addAll(links);
+          walls.add(
+              new Wall(between(sides, groupOf, plan), links.size(), open(links, groupOf, plan)));
+          links.forEach(line -> walled.add(line.pair()));
         });
     if (!walls.isEmpty()) {
       // Who is down is on no side, and behind the wall all the same.
       lines.stream()
-          .filter(LinkLine::isSevered)
+          .filter(LinkLine::isCut)
           .map(LinkLine::pair)
           .filter(pair -> !groupOf.containsKey(pair.from()) || !groupOf.containsKey(pair.to()))
           .forEach(walled::add);
     }
     return new LinkFrame(lines, pairs, walls, walled);
+  }
+
+  /// Between two groups frames go one way at most, or they would be one.
+  private static @Nullable Segment open(
+      List<LinkLine> cuts, Map<String, Integer> groupOf, CardPlan plan) {
+    return cuts.stream()
+        .filter(LinkLine::isOneWay)
+        .findFirst()
+        .map(line -> line.forward() == LinkState.SEVERED ? line.pair().reversed() : line.pair())
+        .map(
+            way ->
+                new Segment(
+                    middle(groupOf.getOrDefault(way.from(), -1), groupOf, plan),
+                    middle(groupOf.getOrDefault(way.to(), -1), groupOf, plan)))
+        .orElse(null);
   }
 
   /// A wall stands upright on the way between the middles of two groups.

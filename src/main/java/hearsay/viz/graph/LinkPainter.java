@@ -3,6 +3,8 @@ package hearsay.viz.graph;
 import hearsay.text.Texts;
 import hearsay.viz.draw.Argb;
 import hearsay.viz.draw.Surface;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +32,9 @@ public final class LinkPainter {
   /// How much is left of faint links beside a tree.
   private static final double BESIDE_TREE = 0.55;
 
+  /// How much stronger they are where it does not reach: that side has nothing else to show.
+  private static final double BEYOND_TREE = 1.8;
+
   /// How much of a link is left over which no news is pushed.
   private static final double LAZY_STRENGTH = 0.5;
 
@@ -38,6 +43,12 @@ public final class LinkPainter {
 
   /// So many thicknesses beside a link lies the lane of one direction.
   private static final double LANE = 3.4;
+
+  /// Where along a wall its arrows are; its words stand in the middle.
+  private static final double GATE = 0.2;
+
+  /// They are drawn as beside text of this size, however thin the links of a crowd are.
+  private static final double GATE_EM = 16;
 
   private final Palette palette;
   private final double thickness;
@@ -50,16 +61,26 @@ public final class LinkPainter {
   }
 
   public void paint(Surface surface, LinkFrame frame) {
-    var strength = Math.clamp(FAINT_IN_ALL / Math.max(1, frame.lines().size()), 0.06, 0.3);
-    var length =
-        frame.lines().stream().mapToDouble(line -> line.segment().length()).average().orElse(SHORT);
+    var drawn = frame.lines().size() - frame.walled().size();
+    var strength = Math.clamp(FAINT_IN_ALL / Math.max(1, drawn), 0.06, 0.3);
+    var length = frame.shown().mapToDouble(line -> line.segment().length()).average().orElse(SHORT);
     var clear = Math.clamp(SHORT / Math.max(1, length), 1, STRONGER);
-    var branches = frame.lines().stream().filter(line -> line.weight() == LinkWeight.TREE).count();
-    var faint = Argb.faded(palette.link(), strength * (branches > 0 ? BESIDE_TREE : clear));
+    var branches = frame.lines().stream().filter(line -> line.weight() == LinkWeight.TREE).toList();
+    var reached = new HashSet<String>();
+    branches.forEach(line -> Collections.addAll(reached, line.pair().from(), line.pair().to()));
+    var beside = Argb.faded(palette.link(), strength * BESIDE_TREE);
+    var alone = Argb.faded(palette.link(), strength * (branches.isEmpty() ? clear : BEYOND_TREE));
     frame.lines().stream()
         .filter(line -> line.weight() == LinkWeight.FAINT)
-        .forEach(line -> line.segment().draw(surface, 1, faint));
-    var tree = Argb.faded(palette.muted(), clear * TREE_IN_ALL / Math.max(1, branches));
+        .forEach(
+            line ->
+                line.segment()
+                    .draw(surface, 1, reached.contains(line.pair().from()) ? beside : alone));
+    var tree = Argb.faded(palette.muted(), clear * TREE_IN_ALL / Math.max(1, branches.size()));
+    // News crosses a wall that is open one way.
+    branches.stream()
+        .filter(line -> frame.walled().contains(line.pair()))
+        .forEach(line -> line.segment().draw(surface, 1.25 * thickness, tree));
     var cuts = frame.shown().filter(LinkLine::isSevered).toList();
     var areCutsMany = cuts.size() > CUTS_IN_ALL;
     if (areCutsMany) {
@@ -245,6 +266,22 @@ public final class LinkPainter {
           Math.max(2.5, 1.3 * thickness),
           palette.cut());
     }
+    if (wall.open() instanceof Segment open) {
+      gate(surface, way.at(GATE), open);
+      gate(surface, way.at(1 - GATE), open);
+    }
+  }
+
+  /// An arrow through a wall that stops only what goes the other way.
+  private void gate(Surface surface, Point at, Segment open) {
+    var scale = Math.max(18, 9 * thickness) / Math.max(1, open.length());
+    var dx = (open.end().x() - open.start().x()) * scale;
+    var dy = (open.end().y() - open.start().y()) * scale;
+    var way = new Segment(new Point(at.x() - dx, at.y() - dy), new Point(at.x() + dx, at.y() + dy));
+    var bold = new LinkPainter(palette, GATE_EM);
+    way.draw(surface, 4 * bold.thickness, palette.background());
+    way.draw(surface, bold.thickness, palette.muted());
+    bold.arrow(surface, way, 1, palette.muted());
   }
 
   private void dashes(Surface surface, Segment way, int color) {

@@ -44,8 +44,12 @@ record LinkStrokes(Surface surface, LinkWear wear, double thickness) {
     if (wear.delay().isEmpty() || way.length() < 2 * size) {
       return;
     }
-    // On a link that is too short to show beside it, it stands in the middle.
-    var at = way.at(Math.clamp(0.6 * width / way.length(), 0.2, 0.5));
+    // It would hide a link that is hardly longer, and stands above that one.
+    var on = way.at(Math.clamp(0.6 * width / way.length(), 0.2, 0.5));
+    var isHidden =
+        Math.abs(way.end().x() - way.start().x()) < width + 2 * size
+            && Math.abs(way.end().y() - way.start().y()) < 2 * size;
+    var at = isHidden ? new Point(on.x(), Math.min(way.start().y(), way.end().y()) - size) : on;
     surface.box(at.x(), at.y(), width / 2, 0.65 * size, 4, 0, palette.background());
     surface.text(
         wear.delay(),

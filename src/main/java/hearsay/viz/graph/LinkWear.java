@@ -3,6 +3,8 @@ package hearsay.viz.graph;
 import hearsay.fault.LinkFaults;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.trace.FaultWords;
+import hearsay.text.Language;
+import java.text.DecimalFormatSymbols;
 
 /// What is wrong with a link that carries frames all the same, as it shows on the link: the worse
 /// of both directions.
@@ -49,8 +51,11 @@ public record LinkWear(double loss, double duplication, String delay, Ways ways)
   }
 
   private static String delay(double millis) {
-    return millis < 1_000
-        ? "+" + FaultWords.number(millis) + " ms"
-        : "+" + FaultWords.number(Math.round(millis / 100) / 10.0) + " s";
+    var words =
+        millis < 1_000
+            ? "+" + FaultWords.number(millis) + " ms"
+            : "+" + FaultWords.number(Math.round(millis / 100) / 10.0) + " s";
+    return words.replace(
+        '.', DecimalFormatSymbols.getInstance(Language.spoken()).getDecimalSeparator());
   }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The tree by which many nodes stand: that of the latest news, from when all have heard it and
 /// nothing has happened for a while. As where cards were dragged, it is of who looks and not of the
-/// moment: in the past nobody moves for it. Only sides that stood apart are shown as they stood.
+/// moment: in the past nobody moves for it. Only sides that stood apart then are shown so.
 final class SeatedTree {
   /// Real time for which all agree before anybody moves: who clicks on at once keeps the picture.
   static final long REST_NANOS = 1_500_000_000;
@@ -30,6 +30,9 @@ final class SeatedTree {
 
   /// By which tree sides stood when they were last seen live, the oldest first.
   private final SequencedMap<List<Set<String>>, Set<Link>> apart = new LinkedHashMap<>();
+
+  /// The sides that stood apart when the present was last seen.
+  private List<Set<String>> live = List.of();
 
   private @Nullable Journal recording;
   private Set<Link> links = Set.of();
@@ -47,21 +50,31 @@ final class SeatedTree {
     return snapshot.topology().equals(topology) ? links : Set.of();
   }
 
-  /// Who stands where at a moment. By a later tree the sides of the past might change places.
+  /// Who stands where at a moment. A past without sides leaves all where they are now; by a later
+  /// tree the sides of a past might change places.
   Seating seating(ShownMoment now) {
     var snapshot = now.snapshot();
     var seating = Seating.of(snapshot, links(snapshot));
-    if (seating.sides().isEmpty()) {
+    if (recording != null || !Seating.isFree(snapshot)) {
       return seating;
     }
     if (!now.isLive()) {
-      return Seating.of(snapshot, apart.getOrDefault(seating.sides(), seating.tree()));
+      return seating.sides().isEmpty()
+          ? new Seating(seating.links(), seating.tree(), sidesNow(snapshot))
+          : Seating.of(snapshot, apart.getOrDefault(seating.sides(), seating.tree()));
     }
-    apart.putLast(seating.sides(), seating.tree());
+    live = seating.sides();
+    if (!live.isEmpty()) {
+      apart.putLast(live, seating.tree());
+    }
     if (apart.size() > MAX_PARTITIONS) {
       apart.pollFirstEntry();
     }
     return seating;
+  }
+
+  private List<Set<String>> sidesNow(ClusterSnapshot then) {
+    return live.stream().allMatch(then.nodes().keySet()::containsAll) ? live : List.of();
   }
 
   /// @return whether nodes stood by one
@@ -125,7 +138,8 @@ final class SeatedTree {
     if (ways == judged || isCutSince) {
       return false;
     }
-    if (!isFree || !now.isLive() || now.isJump() || !snapshot.isAgreed()) {
+    // One side may hear the other, and agree: by a new tree they might change places.
+    if (!isFree || !now.isLive() || now.isJump() || !snapshot.isAgreed() || !live.isEmpty()) {
       unrestAtNanos = now.wallNanos();
       return false;
     }

@@ -1,12 +1,15 @@
 package hearsay.viz.graph;
 
 import java.util.Collection;
+import org.jspecify.annotations.Nullable;
 
 /// One line for the many cuts between two groups.
 ///
 /// @param segment where it stands
 /// @param cuts how many links (both directions of two nodes counted once) it stands for
-public record Wall(Segment segment, int cuts) {
+/// @param open which way frames still cross it, from the middle of one side to that of the other;
+///   null if none do
+public record Wall(Segment segment, int cuts, @Nullable Segment open) {
   /// Parts of its length between two places that are tried for its words.
   private static final double STEP = 0.02;
 

@@ -41,7 +41,8 @@ final class WordsPane extends Pane {
       long realNanos) {
     used = 0;
     for (var wall : walls) {
-      put(TEXTS.say("wall", wall.cuts()), "wall-words", wall.segment().at(0.5), 1);
+      var words = TEXTS.say(wall.open() == null ? "wall" : "wall.one_way", wall.cuts());
+      put(words, "wall-words", wall.segment().at(0.5), 1);
       var label = (Label) getChildren().get(used - 1);
       var area = new Box(0, 0, getWidth(), getHeight());
       moveTo(label, wall.spot(box(label), plan.boxes().values(), area));

@@ -126,7 +126,10 @@ public final class LessonPane extends BorderPane {
       return;
     }
     if (page.lookup("#lessonHappened") instanceof Node outcome) {
-      scroll(page, outcome.getLayoutY());
+      // From the prediction on, as long as the outcome stays in sight.
+      var said = page.lookup(".compared.said") instanceof Node it ? it : outcome;
+      var least = within(page, outcome).getMaxY() - middle.getViewportBounds().getHeight();
+      scroll(page, Math.min(Math.max(said.getLayoutY(), least), outcome.getLayoutY()));
     } else if (page.lookup(".vote-option.right") instanceof Node right) {
       // Down to the advice below it, as long as the right answer stays in sight.
       var last = page.lookup(".vote-advice") instanceof Node advice ? advice : right;

@@ -136,7 +136,8 @@ public final class BarController {
   }
 
   private void bindPanes() {
-    inspectorToggle.selectedProperty().bindBidirectional(viewModel.panes().rightProperty());
+    viewModel.panes().rightSeen().subscribe(inspectorToggle::setSelected);
+    inspectorToggle.setOnAction(event -> viewModel.panes().toggleRight());
     timelineToggle.selectedProperty().bindBidirectional(viewModel.panes().bottomProperty());
     fill(file, this::fileItems);
   }

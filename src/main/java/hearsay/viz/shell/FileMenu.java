@@ -3,6 +3,7 @@ package hearsay.viz.shell;
 import static hearsay.viz.control.MenuItems.item;
 
 import hearsay.file.WholeFile;
+import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionFile;
 import hearsay.journal.file.TextFormat;
 import hearsay.lab.Appearance;
@@ -16,6 +17,8 @@ import hearsay.lesson.file.LessonFile;
 import hearsay.text.Texts;
 import hearsay.viz.control.Copied;
 import hearsay.viz.draw.PngWriter;
+import hearsay.viz.graph.CrowdLayout;
+import hearsay.viz.graph.GraphView;
 import hearsay.viz.page.PageExport;
 import java.io.File;
 import java.nio.file.Path;
@@ -147,8 +150,23 @@ final class FileMenu {
     }
   }
 
-  private void exportPage(@Nullable Window owner) {
+  /// What is shown, with the nodes of a crowd where they stand now: left to itself a picture would
+  /// seat them otherwise.
+  ///
+  /// @param isPlayed then sides are free to move apart, unless they stand so now
+  Session asSeen(@Nullable Window owner, boolean isPlayed) {
     var session = sessions.present();
+    var shown = session.journal().snapshotAt(timeline.positionProperty().get());
+    return owner != null
+            && owner.getScene().lookup("#graph") instanceof GraphView graph
+            && CrowdLayout.isSeated(shown)
+            && (!isPlayed || shown.sides().size() > 1)
+        ? session.laidOut(graph.places())
+        : session;
+  }
+
+  private void exportPage(@Nullable Window owner) {
+    var session = asSeen(owner, false);
     ask(
         owner,
         "session" + PageExport.EXTENSION,

@@ -64,7 +64,7 @@ public final class LabWindow {
     FocusHome.keep(scene, graph);
     scene.addEventFilter(InputEvent.ANY, event -> clock.touched());
     var root = (Region) scene.getRoot();
-    viewModel.partitions().seenAt(graph::fromLeft);
+    viewModel.partitions().seenAt(graph::places);
     graph.addEventFilter(MouseEvent.MOUSE_PRESSED, panels::pressedBeside);
     viewModel
         .appearance()

@@ -162,9 +162,11 @@ final class PaneFrame extends Region {
     return switch (choice.wholeProperty().get()) {
       case GRAPH -> new PaneRoom(0, 0);
       case BOTTOM -> new PaneRoom(0, getHeight());
+      case RIGHT ->
+          new PaneRoom(Math.floor(Math.min(PaneRoom.LEAST_RIGHT * zoom, 0.6 * getWidth())), 0);
       case NONE ->
           PaneRoom.of(
-              getWidth() - (twinned.get() ? PaneRoom.SECOND_GRAPH_WIDTH * zoom : 0),
+              width(),
               getHeight(),
               isAllowed.get() && choice.rightProperty().get()
                   ? choice.rightWidthProperty().get()
@@ -177,7 +179,13 @@ final class PaneFrame extends Region {
     };
   }
 
+  /// What one graph and the pane right of it have.
+  private double width() {
+    return getWidth() - (twinned.get() ? PaneRoom.SECOND_GRAPH_WIDTH * zoom : 0);
+  }
+
   private void layout(Sides sides) {
+    choice.crampedProperty().set(PaneRoom.isCramped(width(), zoom));
     var room = room(sides);
     var width = getWidth() - room.rightWidth();
     var height = getHeight() - room.bottomHeight();

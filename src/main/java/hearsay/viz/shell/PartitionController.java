@@ -81,8 +81,7 @@ public final class PartitionController {
   private void opened(boolean isOpen) {
     clearPreview();
     if (isOpen) {
-      offer(halves, partitions.halves());
-      offer(oneWay, partitions.oneWay());
+      offerWhatIsSeen();
       offer(random, partitions.random());
       isolations.getChildren().setAll(isolationButtons(partitions));
       fitIsolations();
@@ -138,7 +137,14 @@ public final class PartitionController {
             });
   }
 
+  /// The nodes of a crowd may take other places while the menu is open.
+  private void offerWhatIsSeen() {
+    offer(halves, partitions.halves());
+    offer(oneWay, partitions.oneWay());
+  }
+
   private void preview(Button button) {
+    offerWhatIsSeen();
     if (button.getUserData() instanceof Cut cut) {
       links.showPreview(cut);
       twin.preview(cut);
@@ -151,6 +157,7 @@ public final class PartitionController {
   }
 
   private void choose(Button button) {
+    offerWhatIsSeen();
     panels.partitionShownProperty().set(false);
     if (button.getUserData() instanceof Cut cut) {
       links.apply(cut);

@@ -32,6 +32,11 @@ record PictureMenu(Timeline timeline, Appearance appearance, Sessions sessions, 
 
   private static final double HEIGHT = 720;
 
+  /// A diagram of many nodes is higher, by so much for a line with a name, up to the most.
+  private static final double LINE = 19;
+
+  private static final double MAX_HEIGHT = 3_000;
+
   /// A film of the last so many seconds before the moment shown.
   private static final int FILM_SECONDS = 10;
 
@@ -106,9 +111,11 @@ record PictureMenu(Timeline timeline, Appearance appearance, Sessions sessions, 
     var isDark = appearance.darkProperty().get();
     var from = Math.min(stretch.from(), stretch.to());
     var title = files.isNamed().get() ? sessions.pictureTitle() : null;
+    var session = files.asSeen(owner, format == Format.GIF || format == Format.APNG);
+    var lines = view == View.DIAGRAM ? session.journal().latest().nodes().size() : 0;
+    var height = Math.clamp(LINE * (lines + 8), HEIGHT, MAX_HEIGHT);
     var options =
-        new Options(WIDTH, HEIGHT, isDark, shown, from, stretch.to(), stretch.look(), title);
-    var session = sessions.present();
+        new Options(WIDTH, height, isDark, shown, from, stretch.to(), stretch.look(), title);
     var ending = "." + format.name().toLowerCase(Locale.ROOT);
     files.ask(
         owner,

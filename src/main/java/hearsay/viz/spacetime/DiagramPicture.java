@@ -80,10 +80,10 @@ public final class DiagramPicture {
         new DiagramWishes(
             width,
             height,
-            em(height),
+            em(),
             viewport,
             look.frames(),
-            new LaneWishes(lines, 1, 0),
+            new LaneWishes(lines, 0, 0), // as close as it takes: nobody can scroll a picture
             position,
             index.nanos(position - 1),
             index.wallMillis(position - 1),
@@ -95,9 +95,10 @@ public final class DiagramPicture {
             notes));
   }
 
-  /// Text grows with the picture: it is looked at from farther away.
-  private static double em(double height) {
-    return Math.clamp(height / 20, 12, 24);
+  /// Text grows with the picture, which is looked at from farther away, if all lines keep their
+  /// names.
+  private double em() {
+    return Math.clamp(height / Math.max(20, 5 + 1.4 * journal.latest().nodes().size()), 12, 24);
   }
 
   public Region region() {

@@ -40,6 +40,11 @@ const links = data.links.map(([from, to, states]) => {
   const [x1, y1] = middle(data.nodes[from]), [x2, y2] = middle(data.nodes[to]);
   return { from, to, states, line: svg('line', lines, { x1, y1, x2, y2 }), stop: svg('path', lines, { class: 'stop' }) };
 });
+// Many links are thin, and the paler the more they are.
+if (links.length > 150) {
+  lines.classList.add('many');
+  lines.style.setProperty('--strength', Math.max(0.06, 120 / links.length));
+}
 const nodes = data.nodes.map(node => {
   if (!node.box) return { ...node, card: svg('g', null) };
   const [x, y, width, height] = node.box, isFull = data.card === 'full', isDot = data.card === 'dot';
@@ -47,12 +52,13 @@ const nodes = data.nodes.map(node => {
   svg('rect', card, { class: 'card', width, height, rx: isDot ? width / 2 : 0.8 * em });
   const size = isFull ? 3.4 * em : isDot ? Math.max(8, 0.4 * width) : 1.8 * em;
   const text = (name, left, top, size) => svg('text', card, { class: name, x: left, y: top, 'font-size': size });
-  const value = text('value', width / 2, isFull ? height * 0.68 : isDot ? height / 2 + size * 0.35 : height * 0.72, size);
-  const label = text('name', isDot ? -1e4 : 0.7 * em, 1.4 * em, em);
+  const isNamed = width >= 34, inDisc = height * (isNamed ? 0.64 : 0.5) + size * 0.35;
+  const value = text('value', width / 2, isFull ? height * 0.68 : isDot ? inDisc : height * 0.72, size);
+  const label = isDot ? text('name middle', isNamed ? width / 2 : -1e4, 0.4 * height, 0.27 * width) : text('name', 0.7 * em, 1.4 * em, em);
   const version = text('version', isFull ? width - 2.2 * em : -1e4, 1.4 * em, em);
   const life = text('life', width / 2, height - 0.7 * em, em);
   const mark = svg('path', card, { class: 'mark', transform: `translate(${width - 1.8 * em} ${0.5 * em}) scale(${em / 4.4})` });
-  const room = width - (isFull ? 5 : 2.6) * em;
+  const room = isDot ? 0.85 * width : width - (isFull ? 5 : 2.6) * em;
   return { ...node, card, value, label, version, mark, life, isDot, room, size, whole: svg('title', card) };
 });
 

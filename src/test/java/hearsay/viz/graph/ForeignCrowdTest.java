@@ -32,7 +32,14 @@ class ForeignCrowdTest {
     for (var count = 2; count <= 300; count++) {
       world.foreign(FIRST_PORT + count);
       if (count <= 20 || count == 300) {
-        var plan = CrowdLayout.plan(width, height, world.snapshot(), Map.of(), text, Set.of());
+        var plan =
+            CrowdLayout.plan(
+                width,
+                height,
+                world.snapshot(),
+                Map.of(),
+                text,
+                Seating.of(world.snapshot(), Set.of()));
 
         assertThat(plan.metrics().size()).as("with %d strangers", count).isEqualTo(alone.size());
         assertThat(plan.boxes()).containsKeys("n1", "n5").containsAnyOf(place(plan));
@@ -115,7 +122,12 @@ class ForeignCrowdTest {
 
   private static CardPlan plan(GraphWorld world) {
     return CrowdLayout.plan(
-        1280, 650, world.snapshot(), Map.of(), TextSize.of(Level.LECTURE, false, 1), Set.of());
+        1280,
+        650,
+        world.snapshot(),
+        Map.of(),
+        TextSize.of(Level.LECTURE, false, 1),
+        Seating.of(world.snapshot(), Set.of()));
   }
 
   private static Map<String, CardModel> models(GraphWorld world, CardPlan plan) {

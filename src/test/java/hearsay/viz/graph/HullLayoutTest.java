@@ -65,7 +65,7 @@ class HullLayoutTest {
     }
     var now = world.snapshot();
     var text = TextSize.of(Level.LECTURE, false, 1);
-    var plan = CrowdLayout.plan(1280, 560, now, Map.of(), text, Set.of());
+    var plan = CrowdLayout.plan(1280, 560, now, Map.of(), text, Seating.of(now, Set.of()));
     var area = new Box(0, 0, 1280, 560);
     var label = GroupWords.room(now.sides(), 16);
 
@@ -86,7 +86,7 @@ class HullLayoutTest {
         .forEach(link -> world.sever(link.from(), link.to()));
     var now = world.snapshot();
     var text = TextSize.of(Level.LECTURE, false, 1);
-    var plan = CrowdLayout.plan(1280, 560, now, Map.of(), text, Set.of());
+    var plan = CrowdLayout.plan(1280, 560, now, Map.of(), text, Seating.of(now, Set.of()));
     var label = GroupWords.room(now.sides(), 16);
     var around =
         new HullLayout.Surroundings(
@@ -164,5 +164,25 @@ class HullLayoutTest {
       var above = Math.max(one.y() - other.bottom(), other.y() - one.bottom());
       return Math.hypot(Math.max(0, aside), Math.max(0, above));
     }
+  }
+
+  @Test
+  void sidesOfDiscsThatLeaveNoRoomForWordsHaveTheirLetters() {
+    var world = GraphWorld.mesh(60);
+    for (var one : world.names.subList(0, 30)) {
+      world.names.subList(30, 60).forEach(other -> world.sever(one, other));
+    }
+    var now = world.snapshot();
+    var text = TextSize.of(Level.EXPLORE, false, 1);
+    var plan = CrowdLayout.plan(930, 340, now, Map.of(), text, Seating.of(now, Set.of()));
+    var label = GroupWords.room(now.sides(), 16);
+    var around =
+        new HullLayout.Surroundings(
+            plan, LinkFrame.EMPTY, new Box(0, 0, 930, 340), label, List.of());
+
+    assertThat(HullLayout.hulls(now.sides(), around))
+        .allMatch(hull -> hull.label() != null)
+        .extracting(Hull::title)
+        .containsExactlyInAnyOrder("A", "B");
   }
 }

@@ -1,10 +1,12 @@
 package hearsay.viz.graph;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.PnCounter;
 import hearsay.fault.LinkFaults;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.Topology;
 import hearsay.viz.draw.PixelSurface;
 import java.util.List;
 import java.util.Set;
@@ -211,5 +213,32 @@ class LinkFramesTest {
     var alphas =
         IntStream.of(surface.pixels()).map(pixel -> pixel >>> 24).filter(alpha -> alpha > 0);
     assertThat(alphas.average().orElse(0)).isBetween(5.0, 50.0);
+  }
+
+  @Test
+  void manyCutsOfOneDirectionAreAWallThatSaysWhichWayIsOpen() {
+    var world = GraphWorld.mesh(10);
+    for (var one : world.names.subList(0, 5)) {
+      world.names.subList(5, 10).forEach(other -> world.sever(other, one));
+    }
+
+    var frame = frame(world, "");
+
+    assertThat(frame.shown()).noneMatch(LinkLine::isCut);
+    var open = requireNonNull(frame.walls().getFirst().open());
+    var speaker = world.plan().box("n3").center();
+    assertThat(open.start().distance(speaker)).isLessThan(open.end().distance(speaker));
+  }
+
+  @Test
+  void aGridShowsItsCutsWhereTheyAre() {
+    var world = GraphWorld.of(Topology.GRID, 150);
+    var upper = Set.copyOf(world.names.subList(0, 70));
+    world.snapshot().links().keySet().stream()
+        .filter(link -> upper.contains(link.from()) != upper.contains(link.to()))
+        .forEach(link -> world.sever(link.from(), link.to()));
+
+    assertThat(frame(world, "").shown().filter(LinkLine::isSevered))
+        .hasSizeGreaterThan(LinkFrame.MAX_CUTS);
   }
 }

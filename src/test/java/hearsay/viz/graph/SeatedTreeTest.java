@@ -90,7 +90,10 @@ class SeatedTreeTest {
     var parted = world.snapshot();
     var then = seated.seating(new ShownMoment(parted, parted, List.of(), false, true, 0, nanos));
     nanos += REST;
+    var before = new ShownMoment(whole, whole, List.of(), true, false, 0, nanos);
+    assertThat(seated.seating(before)).as("nobody moves for a past without sides").isEqualTo(then);
     var healed = new ShownMoment(whole, whole, List.of(), false, true, 0, nanos);
+    seated.seating(healed);
     assertThat(seated.follow(healed, star("n2", 30), true)).isTrue();
 
     var past = new ShownMoment(parted, parted, List.of(), true, false, 0, nanos);

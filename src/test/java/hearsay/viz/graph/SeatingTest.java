@@ -121,7 +121,8 @@ class SeatingTest {
   }
 
   private static CardPlan plan(GraphWorld world, Map<String, double[]> positions) {
-    return CrowdLayout.plan(1280, 560, world.snapshot(), positions, TEXT, Set.of());
+    return CrowdLayout.plan(
+        1280, 560, world.snapshot(), positions, TEXT, Seating.of(world.snapshot(), Set.of()));
   }
 
   @ParameterizedTest
@@ -141,7 +142,9 @@ class SeatingTest {
     tree.add(new Link(names.getFirst(), "gone"));
     var asCounted = CardLayout.plan(1280, 560, world.names, "random", Map.of(), TEXT);
 
-    var plan = CrowdLayout.plan(1280, 560, world.snapshot(), Map.of(), TEXT, tree);
+    var plan =
+        CrowdLayout.plan(
+            1280, 560, world.snapshot(), Map.of(), TEXT, Seating.of(world.snapshot(), tree));
 
     assertThat(Set.copyOf(plan.boxes().values())).isEqualTo(Set.copyOf(asCounted.boxes().values()));
     var apart = Math.sqrt(1280.0 * 560 / count);
@@ -157,10 +160,14 @@ class SeatingTest {
     for (var i = 1; i < count; i++) {
       tree.add(new Link(world.names.get((i - 1) / (2 + random.nextInt(3))), world.names.get(i)));
     }
-    var wide = CrowdLayout.plan(1280, 560, world.snapshot(), Map.of(), TEXT, tree);
+    var wide =
+        CrowdLayout.plan(
+            1280, 560, world.snapshot(), Map.of(), TEXT, Seating.of(world.snapshot(), tree));
 
     for (var width = 900; width < 1280; width += 40) {
-      var narrow = CrowdLayout.plan(width, 560, world.snapshot(), Map.of(), TEXT, tree);
+      var narrow =
+          CrowdLayout.plan(
+              width, 560, world.snapshot(), Map.of(), TEXT, Seating.of(world.snapshot(), tree));
       var moved = 0.0;
       for (var node : world.names) {
         moved +=

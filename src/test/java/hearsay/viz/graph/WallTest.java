@@ -6,7 +6,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class WallTest {
-  private final Wall wall = new Wall(new Segment(new Point(400, 100), new Point(400, 300)), 900);
+  private final Wall wall =
+      new Wall(new Segment(new Point(400, 100), new Point(400, 300)), 900, null);
   private final Box words = new Box(0, 0, 80, 20);
   private final Box area = new Box(0, 0, 800, 400);
 

@@ -8,6 +8,7 @@ import hearsay.journal.event.Topology;
 import hearsay.lab.LabViewModel.Level;
 import hearsay.viz.graph.GraphView;
 import java.util.Map;
+import java.util.stream.Collectors;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -172,6 +173,22 @@ class CrowdOnScreenTest {
   }
 
   private Map<String, Double> places() {
-    return ((GraphView) lab.node("#graph")).fromLeft();
+    return ((GraphView) lab.node("#graph"))
+        .places().entrySet().stream()
+            .collect(Collectors.toMap(Map.Entry::getKey, at -> at.getValue().x()));
+  }
+
+  @Test
+  void theHalvesAreThoseThatAreSeenWhenTheyAreChosenAndNotWhenTheMenuOpened() {
+    var leftmost = lab.onFx(() -> lab.viewModel().partitions().leftToRight().subList(0, 2));
+    lab.click("#partition");
+    lab.until(() -> lab.isShown("#halves"));
+    lab.run(() -> lab.viewModel().positions().put(leftmost.getFirst(), new double[] {0.95, 0.5}));
+    lab.until(() -> places().get(leftmost.getFirst()) > 0.9);
+
+    lab.click("#halves");
+
+    lab.until(() -> !lab.viewModel().isBusy() && lab.now().groups().size() > 1);
+    assertThat(lab.now().groups()).noneMatch(group -> group.members().containsAll(leftmost));
   }
 }

@@ -142,4 +142,17 @@ class PanesOnScreenTest {
           lab.node(id).fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_DRAGGED, atX, atY));
         });
   }
+
+  @Test
+  void anInspectorWithoutRoomTakesItWhenItIsAskedForUntilEscape() {
+    lab.run(() -> lab.node("#graph").getScene().getWindow().setWidth(800));
+    lab.robot().type(KeyCode.P);
+    lab.until(() -> !lab.isShown("#rightPane"));
+
+    lab.robot().type(KeyCode.I);
+    lab.until(() -> lab.isInside("#rightPane") && lab.isShown("#graph"));
+
+    lab.robot().type(KeyCode.ESCAPE);
+    lab.until(() -> !lab.isShown("#rightPane"));
+  }
 }

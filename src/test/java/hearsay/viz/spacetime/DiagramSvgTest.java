@@ -121,4 +121,19 @@ class DiagramSvgTest {
   void whatSomebodyNotedIsInThePicture() {
     assertThat(svg(5, 300)).contains("look here");
   }
+
+  @Test
+  void aPictureHasTheLinesOfAllNodesAsNobodyCanScrollIt() {
+    var load = new DiagramLoad(61, 100_000, 1);
+    load.goOn(200, 200_000_000L);
+    var end = load.journal().end();
+    var look = DiagramPicture.Look.FIRST;
+
+    var frame =
+        new DiagramPicture(
+                load.journal(), LineOrder.FIRST, List.of(), 0, end, look, false, 1_280, 720)
+            .frame(end);
+
+    assertThat(frame.lanes().isSeen(60)).isTrue();
+  }
 }
