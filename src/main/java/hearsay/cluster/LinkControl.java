@@ -121,7 +121,8 @@ final class LinkControl implements LinkTable {
       tell(link.from(), new Event.PeersForgotten(addresses(Set.of(link.to()))));
     }
     gone.forEach(this::awaitSevered);
-    come.stream().filter(dormant::containsKey).forEach(link -> note(link, dormant.remove(link)));
+    come.forEach(
+        link -> Optional.ofNullable(dormant.remove(link)).ifPresent(was -> note(link, was)));
     come.forEach(link -> listen(link, faults(link)));
     come.forEach(link -> speak(link, faults(link)));
     // Told of all its new peers at once, a node greets those that it chooses, not each in passing.

@@ -14,6 +14,7 @@ import javafx.geometry.Point2D;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
+import javafx.stage.WindowEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -145,7 +146,7 @@ class PanesOnScreenTest {
 
   @Test
   void anInspectorWithoutRoomTakesItWhenItIsAskedForUntilEscape() {
-    lab.run(() -> lab.node("#graph").getScene().getWindow().setWidth(800));
+    lab.run(() -> lab.stage().setWidth(800));
     lab.robot().type(KeyCode.P);
     lab.until(() -> !lab.isShown("#rightPane"));
 
@@ -154,5 +155,19 @@ class PanesOnScreenTest {
 
     lab.robot().type(KeyCode.ESCAPE);
     lab.until(() -> !lab.isShown("#rightPane"));
+  }
+
+  @Test
+  void aWindowWithUnsavedNotesStaysWhenItIsToldToCloseAndShowsItsQuestion() {
+    lab.run(() -> lab.viewModel().timeline().names().put(1, "look here"));
+    lab.robot().type(KeyCode.F);
+    lab.until(() -> !lab.isShown("#graph"));
+
+    lab.run(
+        () ->
+            lab.stage().fireEvent(new WindowEvent(lab.stage(), WindowEvent.WINDOW_CLOSE_REQUEST)));
+
+    lab.until(() -> lab.isInside("#keep"));
+    assertThat(lab.onFx(() -> lab.stage().isShowing())).isTrue();
   }
 }
