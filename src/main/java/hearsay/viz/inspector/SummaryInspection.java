@@ -27,11 +27,13 @@ final class SummaryInspection {
     sections.add(make(context, totals));
     sections.add(traffic(context, totals));
     sections.add(groups(context));
+    var isPaused = context.snapshot().isPaused();
     return new Inspection(
         TEXTS.say("cluster"),
         TEXTS.say("cluster.nodes", context.snapshot().nodes().size()),
-        TEXTS.say(context.snapshot().isPaused() ? "cluster.paused" : "cluster.running"),
-        context.snapshot().isPaused() ? Tone.QUIET : Tone.GOOD,
+        TEXTS.say(
+            isPaused ? "cluster.paused" : context.canAct() ? "cluster.running" : "cluster.ran"),
+        isPaused || !context.canAct() ? Tone.QUIET : Tone.GOOD,
         sections,
         List.of());
   }
