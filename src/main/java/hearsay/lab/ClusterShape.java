@@ -84,7 +84,7 @@ public final class ClusterShape {
           }
           var now = cluster.journal().latest();
           var words = TEXTS.say("choice.topology", ClusterChoice.name(wanted));
-          if (now.groups().size() < before.groups().size()) {
+          if (isBridged(before, now)) {
             return TEXTS.say("choice.bridging", words);
           }
           return isSpared(before, now) ? TEXTS.say("links.spared", words) : words;
@@ -93,6 +93,10 @@ public final class ClusterShape {
           topology.set(wanted);
           captions.say(words);
         });
+  }
+
+  private static boolean isBridged(ClusterSnapshot before, ClusterSnapshot now) {
+    return before.groups().size() > 1 && now.groups().size() == 1;
   }
 
   /// Whether links have come to others that are slow or lose frames: new ones are well.
@@ -214,7 +218,7 @@ public final class ClusterShape {
       var joined = cluster.addNodes(wanted - names.size());
       var words = TEXTS.say("nodes.joined", joined.size(), joined.getFirst());
       var now = cluster.journal().latest();
-      if (now.groups().size() < before.groups().size()) {
+      if (isBridged(before, now)) {
         return TEXTS.say("nodes.bridging", words);
       }
       if (isSpared(before, now)) {

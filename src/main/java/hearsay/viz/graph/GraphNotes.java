@@ -85,7 +85,7 @@ final class GraphNotes extends Pane {
   /// Says how many links are drawn where that is not all.
   void count(LinkFrame links, NewsWays ways) {
     if (links.isThinned()) {
-      long inUse = links.lines().stream().filter(line -> !line.isSevered()).count();
+      long inUse = links.shown().filter(line -> !line.isCut()).count();
       var drawn =
           ways.isTree()
               ? TEXTS.say("links.tree", links.shown().count(), links.count(), ways.origin())

@@ -323,7 +323,7 @@ public final class GraphView extends Region {
         flights,
         ended,
         links.frame().walls(),
-        Stream.concat(groupWords.stream(), server.taken().stream()).toList(),
+        Stream.of(groupWords, server.taken(), notes.taken()).flatMap(List::stream).toList(),
         plan,
         painter.dotRadius(),
         clusterNanos,

@@ -40,6 +40,9 @@ final class HullLayout {
   /// A crowd leaves no room between its discs, and a side's name is worth a few of its own.
   private static final double COVERS_DISC = 250;
 
+  /// Of a side with no more discs than this none may be missed.
+  private static final int MANY = 20;
+
   /// Rather none than one that covers a card or stands in another group's hull.
   private static final double FORBIDDEN = 10_000;
 
@@ -207,7 +210,7 @@ final class HullLayout {
     }
 
     private double cost(Box box) {
-      var isCrowd = around.plan().boxes().size() > CardPane.MAX_CARDS;
+      var isCrowd = around.plan().boxes().size() > CardPane.MAX_CARDS && own.size() > MANY;
       var isOnCard =
           Stream.concat(
                   (isCrowd ? foreign : around.plan().boxes().values()).stream(), taken.stream())

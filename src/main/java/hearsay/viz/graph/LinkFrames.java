@@ -8,10 +8,8 @@ import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -63,8 +61,9 @@ final class LinkFrames {
     }
     lines.sort(BY_NAMES);
     // The links of a grid cross no others, and show best where it is cut.
-    var walls = snapshot.topology().equalsIgnoreCase("grid") ? List.<Group>of() : groups;
-    return walled(lines, isThinned ? pairs : Set.of(), plan, walls);
+    var isGrid = snapshot.topology().equalsIgnoreCase("grid");
+    var found = Walls.of(lines, isGrid ? List.of() : groups, plan);
+    return new LinkFrame(lines, isThinned ? pairs : Set.of(), found.walls(), found.walled());
   }
 
   /// The pairs that are cut, and those in use as far as they are no fog around the tree.
@@ -178,83 +177,5 @@ final class LinkFrames {
   private static boolean isDown(ClusterSnapshot snapshot, String node) {
     return !node.equals(ForeignCrowd.NAME)
         && snapshot.node(node).map(at -> at.isDown() || snapshot.isGone(at)).orElse(true);
-  }
-
-  private record Sides(int first, int second) {}
-
-  private static LinkFrame walled(
-      List<LinkLine> lines, Set<Link> pairs, CardPlan plan, List<Group> groups) {
-    var groupOf = new HashMap<String, Integer>();
-    groups.forEach(group -> group.members().forEach(node -> groupOf.put(node, group.index())));
-    var cuts = new HashMap<Sides, List<LinkLine>>();
-    for (var line : lines) {
-      var from = groupOf.get(line.pair().from());
-      var to = groupOf.get(line.pair().to());
-      if (line.isCut() && from != null && to != null && !from.equals(to)) {
-        var sides = new Sides(Math.min(from, to), Math.max(from, to));
-        cuts.computeIfAbsent(sides, any -> new ArrayList<>()).add(line);
-      }
-    }
-    cuts.values().removeIf(links -> links.size() <= LinkFrame.MAX_CUTS);
-    var walls = new ArrayList<Wall>();
-    var walled = new HashSet<Link>();
-    cuts.forEach(
-        (sides, links) -> {
-          walls.add(
-              new Wall(between(sides, groupOf, plan), links.size(), open(links, groupOf, plan)));
-          links.forEach(line -> walled.add(line.pair()));
-        });
-    if (!walls.isEmpty()) {
-      // Who is down is on no side, and behind the wall all the same.
-      lines.stream()
-          .filter(LinkLine::isCut)
-          .map(LinkLine::pair)
-          .filter(pair -> !groupOf.containsKey(pair.from()) || !groupOf.containsKey(pair.to()))
-          .forEach(walled::add);
-    }
-    return new LinkFrame(lines, pairs, walls, walled);
-  }
-
-  /// Between two groups frames go one way at most, or they would be one.
-  private static @Nullable Segment open(
-      List<LinkLine> cuts, Map<String, Integer> groupOf, CardPlan plan) {
-    return cuts.stream()
-        .filter(LinkLine::isOneWay)
-        .findFirst()
-        .map(line -> line.forward() == LinkState.SEVERED ? line.pair().reversed() : line.pair())
-        .map(
-            way ->
-                new Segment(
-                    middle(groupOf.getOrDefault(way.from(), -1), groupOf, plan),
-                    middle(groupOf.getOrDefault(way.to(), -1), groupOf, plan)))
-        .orElse(null);
-  }
-
-  /// A wall stands upright on the way between the middles of two groups.
-  private static Segment between(Sides sides, Map<String, Integer> groupOf, CardPlan plan) {
-    var one = middle(sides.first(), groupOf, plan);
-    var other = middle(sides.second(), groupOf, plan);
-    var length = Math.max(1, one.distance(other));
-    var half = Math.max(60, Math.min(150, length * 0.3));
-    var center = one.toward(other, 0.5);
-    var asideX = -(other.y() - one.y()) / length * half;
-    var asideY = (other.x() - one.x()) / length * half;
-    return new Segment(
-        new Point(center.x() - asideX, center.y() - asideY),
-        new Point(center.x() + asideX, center.y() + asideY));
-  }
-
-  private static Point middle(int group, Map<String, Integer> groupOf, CardPlan plan) {
-    var x = 0.0;
-    var y = 0.0;
-    var count = 0;
-    for (var placed : plan.boxes().entrySet()) {
-      if (Integer.valueOf(group).equals(groupOf.get(placed.getKey()))) {
-        x += placed.getValue().center().x();
-        y += placed.getValue().center().y();
-        count++;
-      }
-    }
-    return new Point(x / Math.max(1, count), y / Math.max(1, count));
   }
 }

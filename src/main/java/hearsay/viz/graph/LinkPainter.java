@@ -27,7 +27,7 @@ public final class LinkPainter {
   private static final double TREE_IN_ALL = 150;
 
   /// More cuts than this, for which no wall stands, are thin and ever paler lines without a sign.
-  private static final int CUTS_IN_ALL = LinkFrame.MAX_STRONG;
+  private static final int CUTS_IN_ALL = 60;
 
   /// How much is left of faint links beside a tree.
   private static final double BESIDE_TREE = 0.55;
@@ -77,19 +77,19 @@ public final class LinkPainter {
                 line.segment()
                     .draw(surface, 1, reached.contains(line.pair().from()) ? beside : alone));
     var tree = Argb.faded(palette.muted(), clear * TREE_IN_ALL / Math.max(1, branches.size()));
-    // News crosses a wall that is open one way.
-    branches.stream()
-        .filter(line -> frame.walled().contains(line.pair()))
-        .forEach(line -> line.segment().draw(surface, 1.25 * thickness, tree));
-    var cuts = frame.shown().filter(LinkLine::isSevered).toList();
+    var cuts = frame.shown().filter(LinkLine::isCut).toList();
     var areCutsMany = cuts.size() > CUTS_IN_ALL;
     if (areCutsMany) {
-      var pale = Argb.faded(palette.cut(), Math.max(0.03, 0.4 * CUTS_IN_ALL / cuts.size()));
+      var pale = Argb.faded(palette.cut(), Math.max(0.03, 0.8 * CUTS_IN_ALL / cuts.size()));
       cuts.forEach(line -> line.segment().draw(surface, 1, pale));
     }
+    // News takes links that are cut the other way.
+    branches.stream()
+        .filter(line -> frame.walled().contains(line.pair()) || (areCutsMany && line.isCut()))
+        .forEach(line -> line.segment().draw(surface, 1.25 * thickness, tree));
     frame
         .shown()
-        .filter(line -> line.isStrong() && !(areCutsMany && line.isSevered()))
+        .filter(line -> line.isStrong() && !(areCutsMany && line.isCut()))
         .forEach(line -> surface.named(() -> name(line), () -> line(surface, line, tree)));
     // Above all lines: another one would strike a figure through.
     frame.lines().stream()

@@ -6,6 +6,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Flight;
+import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.lab.Timeline;
 import hearsay.node.Reception;
 import java.util.ArrayDeque;
@@ -118,9 +119,9 @@ final class MarkLog {
       return;
     }
     for (var node : at.running()) {
-      var teacher = node.taughtBy();
-      if (!teacher.isEmpty()) {
-        var way = new Link(teacher, node.name());
+      var way = new Link(node.taughtBy(), node.name());
+      // Who heard it long ago may have done so by a link that is cut by now, or gone.
+      if (at.link(way).filter(LinkSnapshot::isPassable).isPresent()) {
         add(new Mark(Mark.Kind.AGREED, way, DotKind.DELTA, 1, "", born(entry), entry.position()));
       }
     }

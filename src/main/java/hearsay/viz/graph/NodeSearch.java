@@ -20,8 +20,8 @@ import javafx.scene.layout.Region;
 import javafx.util.Duration;
 
 /// A node's name is typed, and the node is selected, comes to the middle and wears a ring that
-/// pulses. Enter goes on to the next one that is meant, or if there is none, as Tab does, to the
-/// node itself; Escape puts all back as it was.
+/// pulses. Enter goes on to the next one that is meant, or if there is none or the name is whole,
+/// as Tab does, to the node itself; Escape puts all back as it was.
 final class NodeSearch extends HBox {
   private static final Texts TEXTS = Texts.of(NodeSearch.class);
 
@@ -100,7 +100,7 @@ final class NodeSearch extends HBox {
   private void key(KeyEvent event) {
     switch (event.getCode()) {
       case ENTER -> {
-        if (found.size() == 1) {
+        if (found.size() == 1 || isNamedInFull()) {
           leave();
         } else {
           go(event.isShiftDown() ? -1 : 1);
@@ -113,6 +113,12 @@ final class NodeSearch extends HBox {
       }
     }
     event.consume();
+  }
+
+  /// Who has typed "n5" means neither n50 nor n51.
+  private boolean isNamedInFull() {
+    return !found.isEmpty()
+        && snapshot.title(found.get(chosen)).equalsIgnoreCase(field.getText().strip());
   }
 
   private void takeBack() {

@@ -154,7 +154,7 @@ record Seating(Set<Link> links, Set<Link> tree, List<Set<String>> sides) {
     var order =
         IntStream.range(0, sides.size())
             .boxed()
-            .sorted(Comparator.comparingDouble(middles::get))
+            .sorted(Comparator.comparingDouble(side -> outward(side, middles)))
             .toList();
     var parts = new ArrayList<List<Seat>>();
     order.forEach(any -> parts.add(new ArrayList<>()));
@@ -173,6 +173,15 @@ record Seating(Set<Link> links, Set<Link> tree, List<Set<String>> sides) {
       parts.get(order.indexOf(part)).add(node);
     }
     return parts;
+  }
+
+  /// A few that are lost stand at the nearer end, and not where the wall between the others is.
+  private double outward(int side, List<Double> middles) {
+    var middle = middles.get(side);
+    var mean = middles.stream().mapToDouble(each -> each).average().orElse(0);
+    return sides.get(side).size() >= SMALLEST_SIDE
+        ? middle
+        : middle < mean ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
   }
 
   /// Halves both nodes and places along the longer side of the places, until each node has one.

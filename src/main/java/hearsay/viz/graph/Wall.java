@@ -7,14 +7,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param segment where it stands
 /// @param cuts how many links (both directions of two nodes counted once) it stands for
-/// @param open which way frames still cross it, from the middle of one side to that of the other;
-///   null if none do
+/// @param open which way frames still cross it; null if none do
 public record Wall(Segment segment, int cuts, @Nullable Segment open) {
   /// Parts of its length between two places that are tried for its words.
   private static final double STEP = 0.02;
 
   /// The middle of its words: on its line, as near its own middle as they can be without covering a
-  /// node. If they cover some wherever they are, it is the fewest.
+  /// node or other words. If they cover some wherever they are, it is the fewest.
   ///
   /// @param words how large they are, @param area in which they must lie
   Point spot(Box words, Collection<Box> nodes, Box area) {

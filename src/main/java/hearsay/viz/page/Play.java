@@ -8,6 +8,7 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.file.Recording;
 import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.lab.LabViewModel;
 import hearsay.lab.Playback;
@@ -19,6 +20,7 @@ import hearsay.viz.graph.StateMark;
 import java.io.InterruptedIOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +66,8 @@ final class Play {
   private final ArrayNode operations = page.putArray("operations");
   private final ArrayNode verdicts = page.putArray("verdicts");
   private final ArrayNode silences = page.putArray("silences");
+  private final ArrayNode sides = page.putArray("sides");
+  private List<Group> apart = List.of();
   private @Nullable VerdictText judged;
   private long millis;
 
@@ -176,7 +180,21 @@ final class Play {
       }
     }
     lookAtLinks(shown);
+    lookAtSides(shown);
     judge(shown);
+  }
+
+  /// Each side by its number, its letter and its nodes; none while all are one.
+  private void lookAtSides(ClusterSnapshot shown) {
+    var now = shown.sides().size() > 1 ? shown.sides() : List.<Group>of();
+    if (!now.equals(apart)) {
+      apart = now;
+      var row = sides.addArray().add(millis).addArray();
+      for (var side : now) {
+        var members = row.addArray().add(side.index()).add(side.letter()).addArray();
+        NodeNames.sorted(side.members()).forEach(node -> members.add(number(node)));
+      }
+    }
   }
 
   /// Notes what the cluster's clock says now. Of moments between which it ran evenly, two are

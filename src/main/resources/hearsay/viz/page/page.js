@@ -88,6 +88,27 @@ function showNode(node, time) {
   return state;
 }
 
+// Who can't hear whom: each card wears the colour and the letter of its side.
+let shownSides;
+function showSides(time) {
+  const sides = data.sides.findLast(([at]) => at <= time);
+  if (sides === shownSides) return;
+  shownSides = sides;
+  for (const node of nodes) {
+    node.card.style.removeProperty('--side');
+    node.badge?.remove();
+  }
+  for (const [index, letter, members] of sides?.[1] ?? []) {
+    for (const node of members.map(number => nodes[number]).filter(member => member.box)) {
+      const size = node.isDot ? 0.2 * node.box[2] : 0.8 * em, corner = node.isDot ? 0.12 * node.box[2] : 0;
+      node.card.style.setProperty('--side', `var(--side-${index % 6})`);
+      node.badge = svg('g', node.card, { class: 'side', transform: `translate(${corner} ${corner})` });
+      svg('circle', node.badge, { r: size });
+      svg('text', node.badge, { y: 0.45 * size, 'font-size': 1.3 * size }).textContent = letter;
+    }
+  }
+}
+
 // What one node sends the other gets halfway, and ends in a bar.
 function stopped(node, other) {
   const [x, y] = edge(node, other), [toX, toY] = edge(other, node), [halfX, halfY] = [(toX - x) / 2, (toY - y) / 2];
@@ -254,6 +275,7 @@ function show(moment) {
   time = Math.min(data.end, Math.max(data.begin, moment));
   const now = clusterTime(time), states = nodes.map(node => showNode(node, time));
   links.forEach(link => showLink(link, time, states));
+  showSides(time);
   showFrames(now);
   showWords(time, states);
   drawDiagram(now);

@@ -148,4 +148,17 @@ class MarkLogTest {
     }
     return marks.visible(entries.size(), 0);
   }
+
+  @Test
+  void aWayThatIsCutByThenDoesNotLightUp() {
+    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").click("n1", 1);
+    story.tell("n1", "n2").cut("n1", "n2").tell("n2", "n3");
+
+    log.add(ClusterSnapshot.EMPTY, story.entries());
+
+    assertThat(log.visible(story.entries().size(), 0))
+        .filteredOn(mark -> mark.kind() == Mark.Kind.AGREED)
+        .extracting(Mark::link)
+        .containsExactly(new Link("n2", "n3"));
+  }
 }

@@ -58,6 +58,11 @@ class PageExportTest {
         assertThat(reader.says("links.filter(link => link.stop.getAttribute('d')).length"))
             .as("links that are cut one way at bookmark %d", i)
             .isEqualTo("" + cutOneWay(then));
+        assertThat(
+                reader.says(
+                    "new Set([...graph.querySelectorAll('.side')].map(it => it.textContent)).size"))
+            .as("sides at bookmark %d", i)
+            .isEqualTo("" + (then.sides().size() > 1 ? then.sides().size() : 0));
         for (var node : then.nodes().values()) {
           var value = "nodes.find(node => node.name === '%s').value.textContent";
           assertThat(reader.says(value.formatted(node.name())))
