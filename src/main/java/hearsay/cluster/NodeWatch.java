@@ -95,8 +95,8 @@ final class NodeWatch implements TransportObserver, NodeObserver {
           journal.append(new JournalEvent.TreeChanged(name, names.of(peer), actors, isEager));
       case Fact.StateFilled(var actors) ->
           journal.append(new JournalEvent.StateFilled(name, actors));
-      case Fact.ActorRenewed(var before, var after, var reason) ->
-          journal.append(new JournalEvent.ActorRenewed(name, before, after, reason));
+      case Fact.ActorRenewed(var before, var after, var reason, var moved) ->
+          journal.append(new JournalEvent.ActorRenewed(name, before, after, reason, moved));
     }
   }
 

@@ -2,6 +2,7 @@ package hearsay.node;
 
 import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterState;
+import hearsay.crdt.Tally;
 import hearsay.protocol.MessageKind;
 import hearsay.protocol.PeerAddress;
 import java.util.List;
@@ -62,5 +63,7 @@ public sealed interface Fact {
   record StateFilled(int actors) implements Fact {}
 
   /// The node found a stranger's totals under its own name and goes on as a new actor.
-  record ActorRenewed(ActorId before, ActorId after, String reason) implements Fact {}
+  ///
+  /// @param moved those of its operations that count under the new one from now on
+  record ActorRenewed(ActorId before, ActorId after, String reason, Tally moved) implements Fact {}
 }

@@ -329,7 +329,8 @@ final class PnReplication implements Replication {
       broadcast.flush(state, nowNanos);
     }
     outbox.publish(
-        new Fact.ActorRenewed(before, actor(), "a peer knows more operations of this actor"));
+        new Fact.ActorRenewed(
+            before, actor(), "a peer knows more operations of this actor", hidden));
   }
 
   private void become(PnCounter next, long nowNanos) {

@@ -311,7 +311,7 @@ final class Machine {
   private void watch(Fact fact) {
     var sightings = world.sightings();
     switch (fact) {
-      case Fact.ActorRenewed(var before, var after, _) -> {
+      case Fact.ActorRenewed(var before, var after, _, _) -> {
         sightings.saw(Corner.ACTOR_RENEWED);
         world.laws().renewed(before, after, running().state());
       }

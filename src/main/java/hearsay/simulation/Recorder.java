@@ -88,8 +88,8 @@ final class Recorder {
       case Fact.TreeChanged(var peer, var actors, var isEager) ->
           new JournalEvent.TreeChanged(node, names.apply(peer), actors, isEager);
       case Fact.StateFilled(var actors) -> new JournalEvent.StateFilled(node, actors);
-      case Fact.ActorRenewed(var before, var after, var reason) ->
-          new JournalEvent.ActorRenewed(node, before, after, reason);
+      case Fact.ActorRenewed(var before, var after, var reason, var moved) ->
+          new JournalEvent.ActorRenewed(node, before, after, reason, moved);
     };
   }
 }

@@ -3,6 +3,7 @@ package hearsay.journal.event;
 import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.CounterState;
+import hearsay.crdt.Tally;
 import hearsay.fault.LinkFaults;
 import hearsay.node.Mistake;
 import hearsay.node.PeerState;
@@ -260,7 +261,12 @@ public sealed interface JournalEvent {
   /// from nodes that know others.
   record StateFilled(String node, int actors) implements NodeEvent {}
 
-  record ActorRenewed(String node, ActorId before, ActorId after, String reason)
+  /// The node goes on as another actor.
+  ///
+  /// @param moved those of its operations that count under the new one; null in older files, for
+  ///   all
+  record ActorRenewed(
+      String node, ActorId before, ActorId after, String reason, @Nullable Tally moved)
       implements NodeEvent {}
 
   /// From now on just these directed links exist.

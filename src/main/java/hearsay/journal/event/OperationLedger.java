@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 import org.pcollections.PVector;
@@ -136,12 +137,20 @@ public record OperationLedger(
             new Tally(old.increments() + more.increments(), old.decrements() + more.decrements())));
   }
 
-  /// The node's own totals go on under another actor.
-  public OperationLedger renamed(ActorId before, ActorId after) {
-    var own = acknowledged.get(before);
-    return own == null
-        ? this
-        : withAcknowledged(acknowledged.minus(before)).acknowledging(after, own);
+  /// Some of the node's own totals go on under another actor.
+  ///
+  /// @param moved null for all
+  public OperationLedger renamed(ActorId before, ActorId after, @Nullable Tally moved) {
+    var own = acknowledged.getOrDefault(before, Tally.ZERO);
+    var gone = moved == null || !own.covers(moved) ? own : moved;
+    if (gone.equals(Tally.ZERO)) {
+      return this;
+    }
+    var rest =
+        new Tally(own.increments() - gone.increments(), own.decrements() - gone.decrements());
+    return withAcknowledged(
+            gone.equals(own) ? acknowledged.minus(before) : acknowledged.plus(before, rest))
+        .acknowledging(after, gone);
   }
 
   /// With other lineages.

@@ -337,7 +337,7 @@ final class ClusterFold {
   }
 
   private void actorRenewed(JournalEvent.ActorRenewed event) {
-    operations.renamed(event.before(), event.after());
+    operations.renamed(event);
     nodes.renewed(event, atNanos);
   }
 

@@ -82,7 +82,7 @@ public record NodeSnapshot(
   }
 
   /// Whether all that it counted is on its disk, as far as is known.
-  boolean isWritten() {
+  public boolean isWritten() {
     var own = PnOperations.of(state).tally(actor);
     return logTail.stream()
         .anyMatch(record -> PnOperations.of(record.changed()).tally(actor).covers(own));

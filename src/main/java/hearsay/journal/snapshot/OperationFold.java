@@ -163,8 +163,8 @@ final class OperationFold {
     ledger = ledger().withRefused(event.node(), event.increments(), event.decrements());
   }
 
-  void renamed(ActorId before, ActorId after) {
-    ledger = ledger().renamed(before, after);
+  void renamed(JournalEvent.ActorRenewed event) {
+    ledger = ledger().renamed(event.before(), event.after(), event.moved());
   }
 
   /// A message sets out. Part 0: what its state holds; and a foreign node is supposed to hear what

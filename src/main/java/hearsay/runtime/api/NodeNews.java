@@ -19,7 +19,7 @@ record NodeNews(NodeMetrics metrics, Consumer<String> says, CompletableFuture<Vo
   public void stepped(@Nullable FrameId cause, List<Fact> facts, long nowNanos) {
     metrics.stepped(cause, facts, nowNanos);
     for (var fact : facts) {
-      if (fact instanceof Fact.ActorRenewed(var before, var after, var reason)) {
+      if (fact instanceof Fact.ActorRenewed(var before, var after, var reason, _)) {
         says.accept("goes on as %s, no more as %s: %s".formatted(after, before, reason));
       }
       if (fact instanceof Fact.StateFilled(var actors)) {

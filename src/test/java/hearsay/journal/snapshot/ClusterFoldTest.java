@@ -242,14 +242,15 @@ class ClusterFoldTest {
 
   @Test
   void aNodeThatGoesOnAsAnotherActorKeepsWhatItAcknowledged() {
-    story.click("n1", 2);
+    story.click("n1", 3);
     var before = story.node("n1").actor();
     var after = new ActorId("n1", 99);
-    story.happens(new JournalEvent.ActorRenewed("n1", before, after, "a copy of n1 exists"));
+    story.happens(
+        new JournalEvent.ActorRenewed("n1", before, after, "a copy of n1 exists", new Tally(2, 0)));
 
     assertThat(story.snapshot().operations().acknowledged())
         .containsEntry(after, new Tally(2, 0))
-        .doesNotContainKey(before);
+        .containsEntry(before, new Tally(1, 0));
     assertThat(story.node("n1").actor()).isEqualTo(after);
   }
 

@@ -157,7 +157,7 @@ class EventWordsTest {
             new JournalEvent.StateFilled("n1", 16_384),
             "n1’s state is full: it takes no more than 16384 actors"),
         arguments(
-            new JournalEvent.ActorRenewed("n1", N1, N2, "its history was copied"),
+            new JournalEvent.ActorRenewed("n1", N1, N2, "its history was copied", null),
             "n1 goes on as a new actor: its history was copied"));
   }
 

@@ -86,7 +86,8 @@ class ForeignVerdictTest {
     assertThat(story.snapshot().title(STRANGER)).isEqualTo(STRANGER);
 
     var ada = new ActorId("Ada", 1);
-    story.happens(new JournalEvent.ActorRenewed("n1", story.node("n1").actor(), ada, "joined"));
+    story.happens(
+        new JournalEvent.ActorRenewed("n1", story.node("n1").actor(), ada, "joined", null));
 
     assertThat(story.snapshot().title("n1")).isEqualTo("Ada");
     assertThat(story.snapshot().title(STRANGER)).isEqualTo("n1");
