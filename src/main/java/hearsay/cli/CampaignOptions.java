@@ -202,6 +202,9 @@ final class CampaignOptions {
             settings.topology().words(),
             settings.rule() == CounterRule.PN ? "pn" : "part0",
             settings.isLogged() ? "with logs" : "without logs");
+    if (settings.ancestors() > 0) {
+      say(0, "all know %d actors named n0, who counted long ago".formatted(settings.ancestors()));
+    }
     long lastNanos = 0;
     for (var planned : small.deeds()) {
       lastNanos = planned.atNanos();
@@ -270,7 +273,8 @@ final class CampaignOptions {
       return List.of(new Bookmark(end, held));
     }
     var words = "No longer true: " + violation.get().law().words();
-    var broken = Bookmark.of(violation.get().position(), words);
+    // That nodes never agree is found by waiting for longer than is shown.
+    var broken = Bookmark.of(Math.min(violation.get().position(), end), words);
     return broken.position() < end
         ? List.of(broken, new Bookmark(end, "What comes of it", "What comes of it. " + words))
         : List.of(broken);

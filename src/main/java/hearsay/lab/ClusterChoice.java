@@ -166,7 +166,7 @@ public final class ClusterChoice {
   }
 
   private void fork(ClusterSnapshot moment, String words) {
-    var base = settings(new Wanted(moment.rule(), logged.get(), Mistake.NONE));
+    var base = settings(new Wanted(moment.rule(), moment.environment().isLogged(), Mistake.NONE));
     var isBegun =
         running.replace(
             TEXTS.say("choice.forking", words),

@@ -3,17 +3,32 @@ package hearsay.lab;
 import hearsay.crdt.Tally;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.node.Mistake;
 import hearsay.text.Texts;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
 /// What only some nodes hold, and would be lost with them.
 ///
 /// @param isBeside whether that is so in the twin only
-/// @param isLogged whether a log keeps it wherever it is so
-record Loss(Tally held, boolean isBeside, boolean isLogged) {
+record Loss(Tally held, boolean isBeside, Disk disk) {
   private static final Texts TEXTS = Texts.of(Loss.class);
+
+  /// What would be left of it after a crash.
+  enum Disk {
+    /// What it heard from others is mostly in its log, too, but that is no promise.
+    KEPT,
+    UNLOGGED,
+    UNLOGGED_BESIDE,
+    /// It acknowledges first, and writes later.
+    LATE;
+
+    String words() {
+      return TEXTS.say("loss." + name().toLowerCase(Locale.ROOT));
+    }
+  }
 
   /// Empty if nothing would be.
   ///
@@ -21,7 +36,6 @@ record Loss(Tally held, boolean isBeside, boolean isLogged) {
   static Optional<Loss> with(Set<String> nodes, List<ClusterSnapshot> clusters) {
     var losing =
         clusters.stream().filter(its -> !its.heldOnlyBy(nodes).equals(Tally.ZERO)).toList();
-    var isLogged = losing.stream().allMatch(its -> its.environment().isLogged());
     return losing.stream()
         .findFirst()
         .map(
@@ -29,7 +43,17 @@ record Loss(Tally held, boolean isBeside, boolean isLogged) {
                 new Loss(
                     first.heldOnlyBy(nodes),
                     clusters.getFirst().heldOnlyBy(nodes).equals(Tally.ZERO),
-                    isLogged));
+                    disk(losing)));
+  }
+
+  private static Disk disk(List<ClusterSnapshot> losing) {
+    if (!losing.getFirst().environment().isLogged()) {
+      return Disk.UNLOGGED;
+    }
+    if (losing.stream().anyMatch(its -> its.environment().mistake() == Mistake.HASTE)) {
+      return Disk.LATE;
+    }
+    return losing.getLast().environment().isLogged() ? Disk.KEPT : Disk.UNLOGGED_BESIDE;
   }
 
   /// "+3"; "+3 on the other side".

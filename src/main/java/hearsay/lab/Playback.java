@@ -36,11 +36,13 @@ public final class Playback {
     return snapshot;
   }
 
-  /// The first moment at which the nodes of the beginning are all there, and linked.
+  /// The first moment at which the nodes of the beginning are all there, and linked; before the
+  /// first click in any case.
   public static long start(Journal journal) {
     var first = journal.read(journal.begin(), MAX_ENTRIES_PER_PULSE);
     return first.stream()
         .takeWhile(entry -> entry.wallMillis() - first.getFirst().wallMillis() < START_MILLIS)
+        .takeWhile(entry -> !(entry.event() instanceof JournalEvent.OperationClicked))
         .filter(entry -> isOfStart(entry.event()))
         .mapToLong(entry -> entry.position() + 1)
         .max()

@@ -1,8 +1,10 @@
 package hearsay.lab;
 
+import hearsay.crdt.PnCounter;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.trace.Rumour;
 import hearsay.journal.trace.Spread;
 import hearsay.node.Mistake;
@@ -159,6 +161,12 @@ public record StoryText(String words, String more) {
       if (told.isEmpty()) {
         return new StoryText(TEXTS.say("story.counted", now.title(origin)), "");
       }
+      if (heard.isEmpty()
+          && spread.cost().flying() == 0
+          && told.stream().allMatch(this::hasItsNumber)) {
+        return new StoryText(
+            TEXTS.say("story.mistaken", now.title(origin), names(told), told.size()), "");
+      }
       if (told.size() + deaf.size() >= others.size()) {
         return new StoryText(
             TEXTS.say("story.tells", now.title(origin), names(told), all(told)), cutOff());
@@ -203,6 +211,15 @@ public record StoryText(String words, String more) {
                   names(direct),
                   direct.size()),
               cutOff());
+    }
+
+    /// Who has not heard of an operation holds its number for another, which its node forgot.
+    private boolean hasItsNumber(String node) {
+      var operation = spread.operation();
+      return operation.after() instanceof PnCounter after
+          && now.node(node).filter(NodeSnapshot::isRunning).orElse(null) instanceof NodeSnapshot it
+          && PnOperations.of(it.state())
+              .covers(after.deltaSince(PnOperations.of(operation.before())));
     }
 
     private boolean isSilent() {

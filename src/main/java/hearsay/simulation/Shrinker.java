@@ -67,8 +67,11 @@ public final class Shrinker {
             smallest.settings().isLogged(),
             smallest.settings().seed());
     isKept(new Schedule(plain.with(smallest.settings().mistake()), smallest.deeds()));
+    var sized = smallest.settings().sized(smallest.settings().nodes(), 0);
+    isKept(new Schedule(sized, smallest.deeds()));
+    var settings = smallest.settings();
     for (int nodes = 1; nodes < smallest.settings().nodes(); nodes++) {
-      if (isKept(new Schedule(smallest.settings().withNodes(nodes), smallest.deeds()))) {
+      if (isKept(new Schedule(settings.sized(nodes, settings.ancestors()), smallest.deeds()))) {
         return;
       }
     }

@@ -60,7 +60,7 @@ public record SimulationSettings(
         Mistake.NONE);
   }
 
-  SimulationSettings withNodes(int count) {
+  SimulationSettings sized(int count, int forebears) {
     return new SimulationSettings(
         seed,
         count,
@@ -72,7 +72,7 @@ public record SimulationSettings(
         isDeaf,
         driftPart,
         diskNanos,
-        ancestors,
+        forebears,
         mistake);
   }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.http.Json;
+import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionException;
 import hearsay.journal.file.SessionFile;
 import hearsay.journal.verdict.Verdict;
@@ -187,5 +188,36 @@ class SimulateCommandTest {
     assertThat(run(arguments)).isEqualTo(2);
     assertThat(err.toString()).contains(said);
     assertThat(out.toString()).isEmpty();
+  }
+
+  private Session saved(String arguments) throws IOException, SessionException {
+    var file = directory.resolve("run.hearsay");
+    run(arguments + " --save " + file);
+    return SessionFile.read(file, part -> {});
+  }
+
+  @Test
+  void aClickThatTheLogLostAndPeersBroughtBackIsNotCalledLost()
+      throws IOException, SessionException {
+    var end = saved("--seed 3 --mistake haste").journal().latest();
+
+    assertThat(Verdict.of(end)).isInstanceOf(Verdict.Converged.class);
+  }
+
+  @Test
+  void aLawThatBreaksOnlyAfterLongWaitingIsMarkedWithinTheRecording()
+      throws IOException, SessionException {
+    var session = saved("--seed 25 --mistake silence");
+
+    assertThat(session.bookmarks())
+        .isNotEmpty()
+        .allMatch(mark -> mark.position() <= session.journal().end());
+  }
+
+  @Test
+  void whatWasCountedLongAgoIsShrunkAway() {
+    run("--seed 3 --mistake sums");
+
+    assertThat(out.toString()).contains("The smallest").doesNotContain("n0");
   }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import hearsay.cluster.ClusterSettings;
 import hearsay.crdt.CounterRule;
 import hearsay.journal.Bookmark;
+import hearsay.journal.Story;
 import hearsay.journal.event.Topology;
 import hearsay.journal.file.SessionFile;
 import hearsay.journal.file.TextFormat;
@@ -378,5 +379,13 @@ class SessionsTest {
 
     lab.until(() -> lab.caption().text().endsWith("to two.hearsay"));
     assertThat(directory.resolve("one.hearsay")).exists();
+  }
+
+  @Test
+  void aForkOfNodesThatKeptALogKeepsOne() {
+    lab.model().choice().askForFork(Story.logged(CounterRule.PN, "n1", "n2").snapshot(), "0:01");
+    lab.model().gate().confirmation().confirm();
+
+    lab.until(() -> lab.model().choice().loggedProperty().get());
   }
 }

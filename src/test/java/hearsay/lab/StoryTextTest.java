@@ -3,6 +3,7 @@ package hearsay.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.CounterRule;
+import hearsay.crdt.PnCounter;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
@@ -252,5 +253,14 @@ class StoryTextTest {
 
     assertThat(told(story.click("n1", 1).tell("n1", "n2")))
         .isEqualTo("n1 told n2; n2 does not pass it on");
+  }
+
+  @Test
+  void aClickThatAmnesiaHidesIsTakenForOldNews() {
+    var story = Story.of(CounterRule.PN, "n1", "n2").happens(new JournalEvent.AmnesiaChanged(true));
+    story.click("n1", 1).tell("n1", "n2").crash("n1").recover("n1", PnCounter.empty());
+
+    assertThat(told(story.click("n1", 1).tell("n1", "n2")))
+        .isEqualTo("n1 told n2, who takes it for old news");
   }
 }

@@ -104,7 +104,7 @@ final class CardModels {
               rounds.contains(node.name()) ? roundPercent(node, clusterNanos) : -1,
               snapshot.isGone(node)
                   ? TEXTS.say("gone.why")
-                  : DiskWords.of(node, snapshot.environment().isLogged()),
+                  : DiskWords.of(node, snapshot.environment()),
               groupOf.getOrDefault(node.name(), -1),
               node.lifecycle(),
               snapshot.isPaused(),

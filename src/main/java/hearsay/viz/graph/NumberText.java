@@ -5,7 +5,7 @@ import java.math.BigInteger;
 
 /// Numbers as they stand on a card: thousands apart, a real minus sign, never wider than a card.
 final class NumberText {
-  private static final int MAX_DIGITS = 9;
+  private static final int MAX_DIGITS = 7;
 
   /// Numbers of no more bits have at most three digits, and there is nothing to do; they are by far
   /// the commonest.

@@ -137,9 +137,10 @@ public final class VerdictController {
     HBox.setHgrow(note, Priority.ALWAYS);
     messages.getChildren().add(note);
     var isFree = isSaying.or(isBusy).or(isWarning).not();
+    var isAsked = viewModel.judgement().whyAskedProperty();
     var isWriting = viewModel.timeline().names().askedProperty().greaterThanOrEqualTo(0);
-    Presence.bind(note, note.isNeeded().and(isFree.or(isWriting)));
-    var isCovered = note.isNeeded().or(viewModel.judgement().whyAskedProperty());
+    Presence.bind(note, note.isNeeded().and(isFree.and(isAsked.not()).or(isWriting)));
+    var isCovered = note.isNeeded().or(isAsked);
     Presence.bind(story, isFree.and(isCovered.not()));
     bindStory();
     Said.by(captionAction.textProperty(), () -> current.get().actionWords(), current);

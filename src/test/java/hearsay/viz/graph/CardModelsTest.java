@@ -164,7 +164,8 @@ class CardModelsTest {
     "999,999",
     "1000,'1,000'",
     "-12,−12",
-    "123456789,'123,456,789'",
+    "1234567,'1,234,567'",
+    "123456789,1.234e8",
     "12345678901,1.234e10"
   })
   void numbersFitTheirCard(String number, String text) {

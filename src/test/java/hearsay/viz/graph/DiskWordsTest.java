@@ -2,28 +2,34 @@ package hearsay.viz.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.snapshot.Environment;
+import hearsay.node.Mistake;
 import org.junit.jupiter.api.Test;
 
 class DiskWordsTest {
+  private static final Environment LOGGED = new Environment(true, false, null, null);
+
   @Test
   void logKeepsTheNodesOwnOperations() {
     var node = GraphWorld.mesh(2).crash("n1").snapshot().node("n1").orElseThrow();
 
-    assertThat(DiskWords.of(node, true)).isEqualTo("may be in its log");
-    assertThat(DiskWords.of(node, false)).isEqualTo("no log: returns empty");
+    assertThat(DiskWords.of(node, LOGGED)).isEqualTo("may be in its log");
+    assertThat(DiskWords.of(node, Environment.NONE)).isEqualTo("no log: returns empty");
   }
 
   @Test
   void runningNodeSaysNothingOfItsLog() {
     var node = GraphWorld.mesh(1).snapshot().node("n1").orElseThrow();
 
-    assertThat(DiskWords.of(node, true)).isEmpty();
+    assertThat(DiskWords.of(node, LOGGED)).isEmpty();
   }
 
   @Test
-  void crashOfTheOnlyHolderIsNoLossWithALog() {
-    assertThat(DiskWords.onCrash("+3 held by n2 alone", true))
-        .endsWith("its log keeps what it counted itself");
-    assertThat(DiskWords.onCrash("+3 held by n2 alone", false)).endsWith("it has no log");
+  void aLogThatIsWrittenLateIsNotSaidToKeepWhatItLacks() {
+    var node = GraphWorld.mesh(2).click("n1").crash("n1").snapshot().node("n1").orElseThrow();
+
+    assertThat(DiskWords.of(node, LOGGED)).startsWith("its log keeps");
+    assertThat(DiskWords.of(node, new Environment(true, false, null, Mistake.HASTE)))
+        .startsWith("its log lacks");
   }
 }

@@ -1,0 +1,35 @@
+package hearsay.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.crdt.CounterRule;
+import hearsay.journal.Story;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.node.Mistake;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class LossTest {
+  private static ClusterSnapshot clicked(boolean isLogged, Mistake mistake) {
+    var story = Story.of(CounterRule.PN);
+    story.happens(new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 0, 1, isLogged, mistake));
+    return story.start("n1").start("n2").click("n1", 1).snapshot();
+  }
+
+  private static String said(ClusterSnapshot... clusters) {
+    return Loss.with(Set.of("n1"), List.of(clusters)).orElseThrow().disk().words();
+  }
+
+  @Test
+  void aLogIsPromisedOnlyWhereItKeepsItsPromiseOnBothSides() {
+    var logged = clicked(true, Mistake.NONE);
+    var bare = clicked(false, Mistake.NONE);
+
+    assertThat(said(logged)).isEqualTo("its log keeps what it counted itself");
+    assertThat(said(bare, logged)).isEqualTo("it has no log");
+    assertThat(said(logged, bare)).isEqualTo("on the other side it has no log");
+    assertThat(said(clicked(true, Mistake.HASTE))).isEqualTo("its log may not have it yet");
+  }
+}
