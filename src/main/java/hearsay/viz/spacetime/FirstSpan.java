@@ -25,6 +25,13 @@ final class FirstSpan {
     };
   }
 
+  /// Whether all that there is would leave most of the picture empty, as a counterexample does.
+  static boolean isTooWide(DiagramIndex index, FrameFilter shown) {
+    var steps =
+        index.at(Axis.ORDER, shown, index.end() - 1) - index.at(Axis.ORDER, shown, index.begin());
+    return 2 * steps < of(Axis.ORDER, index);
+  }
+
   /// In the even order: as many steps as show the last operations with all that came of them.
   static double ofLastBurst(DiagramIndex index, FrameFilter shown) {
     var usual = of(Axis.ORDER, index);

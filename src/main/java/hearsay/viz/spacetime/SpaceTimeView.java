@@ -48,6 +48,9 @@ public final class SpaceTimeView extends StackPane {
   private final DiagramControls controls;
   private final DiagramTip tip = new DiagramTip();
 
+  /// Of a recording that was read to its end; null of anything else.
+  private @Nullable DiagramIndex recording;
+
   /// What is measured, or else selected; empty if nothing is.
   private final StringProperty spoken = new SimpleStringProperty("");
 
@@ -128,6 +131,12 @@ public final class SpaceTimeView extends StackPane {
     var scale = getScene().getWindow().getOutputScaleX();
     var frame =
         viewModel.frame(index, moment, diagram.getWidth(), diagram.getHeight(), em(), scale);
+    var whole = timeline.isRecording() && index.end() == journal.end() ? index : null;
+    if (whole != null && whole != recording && FirstSpan.isTooWide(whole, viewModel.shown())) {
+      viewModel.fit();
+      frame = viewModel.frame(index, moment, diagram.getWidth(), diagram.getHeight(), em(), scale);
+    }
+    recording = whole;
     var isDark = appearance.darkProperty().get();
     diagram.show(frame, DiagramColors.of(isDark), scale);
     spoken.set(frame.bracket() == null ? selected() : frame.bracket().words().getFirst());

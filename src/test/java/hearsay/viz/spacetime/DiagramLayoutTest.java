@@ -314,4 +314,10 @@ class DiagramLayoutTest {
       assertThat(Strokes.isStrong(shape)).isEqualTo(kind == MessageKind.DELTA);
     }
   }
+
+  @Test
+  void onlyAFewStepsLeaveTheFirstPictureMostlyEmpty() {
+    assertThat(FirstSpan.isTooWide(index(2, 10, 1), FrameFilter.ALL)).isTrue();
+    assertThat(FirstSpan.isTooWide(index(2, 500, 1), FrameFilter.ALL)).isFalse();
+  }
 }
