@@ -12,6 +12,7 @@ import hearsay.node.Reception;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Turns journal entries into marks and forgets them when they have faded. A mark is born when its
@@ -62,6 +63,12 @@ final class MarkLog {
         folded = i;
       }
       add(at, entry);
+      if (entry.event() instanceof JournalEvent.NodeCrashed(var node)) {
+        darken(way -> way.from().equals(node) || way.to().equals(node));
+      } else if (entry.event() instanceof JournalEvent.LinkFaultsChanged(var link, var faults)
+          && faults.isSevered()) {
+        darken(link::equals);
+      }
       if (mayAgree
           && entry.event() instanceof JournalEvent.FrameDelivered delivered
           && delivered.reception() == Reception.TAUGHT) {
@@ -70,6 +77,11 @@ final class MarkLog {
         agree(at, entry);
       }
     }
+  }
+
+  /// A way that carries nothing any more does not go on shining.
+  private void darken(Predicate<Link> isDead) {
+    marks.removeIf(mark -> mark.kind() == Mark.Kind.AGREED && isDead.test(mark.link()));
   }
 
   /// Not while two nodes differ to which nothing happens.

@@ -80,7 +80,9 @@ record Walls(List<Wall> walls, Set<Link> walled) {
         found.add(new Sides(one, other), between, groups, plan);
       }
     }
-    if (!found.walls.isEmpty()) {
+    if (found.walls.isEmpty()) {
+      found.walled.clear(); // no cut is left out unless something stands for it
+    } else {
       found.walled.addAll(ofNoSide); // who is down is behind the wall all the same
     }
     return found;
@@ -98,23 +100,29 @@ record Walls(List<Wall> walls, Set<Link> walled) {
     if (facing.gap(near, far) <= 0) {
       return;
     }
-    cuts.forEach(line -> walled.add(line.pair()));
     var from = facing.ahead(near).getMax();
     var to = facing.ahead(far).getMin();
+    var ahead = (from + to) / 2;
     var smaller = facing.aside(near.size() < far.size() ? near : far);
     var aside = (smaller.getMin() + smaller.getMax()) / 2;
     var half = Math.clamp((smaller.getMax() - smaller.getMin()) / 2, SHORTEST, LONGEST);
-    // A third side between them has walls of its own.
+    var all = groups.stream().map(group -> places(group, plan)).toList();
     var isAmidOthers =
-        groups.stream()
-            .flatMap(group -> places(group, plan).stream())
+        all.stream()
+            .flatMap(List::stream)
             .filter(at -> Math.abs(facing.aside(at) - aside) < half + plan.metrics().height())
             .anyMatch(at -> facing.ahead(at) > from && facing.ahead(at) < to);
-    if (!isAmidOthers) {
-      var ahead = (from + to) / 2;
+    var partsOthers =
+        all.stream().map(facing::ahead).anyMatch(it -> it.getMin() < ahead && it.getMax() > ahead);
+    var open = open(cuts, sides.one(), new Segment(facing.at(from, aside), facing.at(to, aside)));
+    var stands = !isAmidOthers && !partsOthers;
+    if (stands) {
       var line = new Segment(facing.at(ahead, aside - half), facing.at(ahead, aside + half));
-      var across = new Segment(facing.at(from, aside), facing.at(to, aside));
-      walls.add(new Wall(line, cuts.size(), open(cuts, sides.one(), across)));
+      walls.add(new Wall(line, cuts.size(), open));
+    }
+    // A third side between them has walls of its own, but those tell of no way that is open.
+    if (stands || (isAmidOthers && open == null)) {
+      cuts.forEach(line -> walled.add(line.pair()));
     }
   }
 

@@ -150,9 +150,9 @@ class MarkLogTest {
   }
 
   @Test
-  void aWayThatIsCutByThenDoesNotLightUp() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").click("n1", 1);
-    story.tell("n1", "n2").cut("n1", "n2").tell("n2", "n3");
+  void aWayThatIsCutOrDeadDoesNotShine() {
+    var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4").click("n1", 1);
+    story.tell("n1", "n2").cut("n1", "n2").tell("n2", "n3").tell("n3", "n4").crash("n4");
 
     log.add(ClusterSnapshot.EMPTY, story.entries());
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class WallsTest {
   static IntStream seeds() {
-    return IntStream.range(0, 24);
+    return IntStream.range(0, 40);
   }
 
   @ParameterizedTest
@@ -26,6 +26,12 @@ class WallsTest {
     var share = random.nextDouble(0.3, 0.7);
     world.names.forEach(node -> sideOf.put(node, random.nextDouble() < share ? 0 : 1));
     sideOf.put("n3", seed % 3); // now and then alone
+    if (seed % 2 == 1) {
+      world
+          .names
+          .subList(0, world.names.size() / 2)
+          .forEach(node -> sideOf.merge(node, 3, Integer::sum));
+    }
     for (var one : world.names) {
       world.names.stream()
           .filter(other -> !sideOf.get(one).equals(sideOf.get(other)))
@@ -37,7 +43,9 @@ class WallsTest {
 
     var frame = DrawnLinks.of(now, plan, now.sides(), LinkFrames.Interest.NONE);
 
-    assertThat(frame.walls().isEmpty()).as("a crowd has one").isIn(false, !Seating.isFree(now));
+    if (Seating.isFree(now)) {
+      assertThat(frame.walls()).as("the sides of a crowd stand apart").isNotEmpty();
+    }
     for (var wall : frame.walls()) {
       assertThat(now.links().values())
           .filteredOn(link -> link.isPassable())
