@@ -3,6 +3,7 @@ package hearsay.viz.inspector;
 import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.CounterState;
+import hearsay.crdt.Tally;
 import hearsay.fault.LinkFaults;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
@@ -82,6 +83,7 @@ final class EventFields {
   private static String words(Context context, String name, @Nullable Object value) {
     return switch (value) {
       case null -> "–";
+      case Tally tally -> NodeNames.signed(tally);
       case Long nanos when name.endsWith("At" + NANOS) -> context.when(nanos);
       case Long nanos when name.equals("due" + NANOS) || name.equals("from" + NANOS) ->
           context.when(nanos);

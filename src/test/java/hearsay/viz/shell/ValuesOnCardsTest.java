@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ValuesOnCardsTest {
   /// Of each length the widest.
   private static final long[] VALUES = {
-    4, 44, -4, 444, -44, -444, 4_444, -4_444, 444_444, -444_444, 4_444_444, -444_444_444
+    4, 44, -4, 444, -44, -444, 4_444, -4_444, 444_444, -444_444, 4_444_444, -4_444_444, -444_444_444
   };
 
   @RegisterExtension
@@ -52,7 +52,8 @@ class ValuesOnCardsTest {
     for (long value : VALUES) {
       lab.viewModel().cluster().operate("n1", value - counted).join();
       counted = value;
-      lab.until(() -> lab.text("#value-n1").equals(NodeNames.number(BigInteger.valueOf(value))));
+      var words = value < -9_999_999 ? "−4.444e8" : NodeNames.number(BigInteger.valueOf(value));
+      lab.until(() -> lab.text("#value-n1").equals(words));
       if (!lab.onFx(this::isWhole)) {
         cutShort.add(value);
       }
