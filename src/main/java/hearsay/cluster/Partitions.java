@@ -4,13 +4,12 @@ import hearsay.journal.event.Link;
 import hearsay.text.Texts;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -81,20 +80,24 @@ public final class Partitions {
         TEXTS.say("cut.one_way"));
   }
 
-  /// Two or three groups at random; each has at least one node.
-  public static Cut random(List<String> nodes, Collection<Link> links, long seed) {
+  /// Two or three groups at random, cut as a cake is: each has at least one node, and its nodes
+  /// stand side by side, so that one sees the groups.
+  ///
+  /// @param around the nodes as they stand around the middle of the screen
+  public static Cut random(List<String> around, Collection<Link> links, long seed) {
     var random = new SplittableRandom(seed);
-    var shuffled = new ArrayList<>(nodes);
-    for (var i = shuffled.size() - 1; i > 0; i--) {
-      Collections.swap(shuffled, i, random.nextInt(i + 1));
+    var count = Math.min(around.size(), 2 + random.nextInt(2));
+    var firsts = new TreeSet<Integer>();
+    while (firsts.size() < count) {
+      firsts.add(random.nextInt(around.size()));
     }
-    var count = Math.min(nodes.size(), 2 + random.nextInt(2));
+    // Those before the first and after the last of them are one group: the rest.
     List<Set<String>> groups = new ArrayList<>();
-    for (var i = 0; i < count; i++) {
-      groups.add(new LinkedHashSet<>());
-    }
-    for (var i = 0; i < shuffled.size(); i++) {
-      groups.get(i < count ? i : random.nextInt(count)).add(shuffled.get(i));
+    for (var first : firsts) {
+      var next = firsts.higher(first);
+      if (next != null) {
+        groups.add(Set.copyOf(around.subList(first, next)));
+      }
     }
     return cut(links, crossing(groups), TEXTS.say("cut.random", count));
   }

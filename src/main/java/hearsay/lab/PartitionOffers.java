@@ -47,7 +47,7 @@ public final class PartitionOffers {
   public PartitionOffer random() {
     seed++;
     return new PartitionOffer(
-        TEXTS.say("partition.random"), Partitions.random(names(), links(), seed));
+        TEXTS.say("partition.random"), Partitions.random(around(), links(), seed));
   }
 
   /// One for each of the first nodes, named after it.
@@ -65,6 +65,20 @@ public final class PartitionOffers {
     var corner = new Session.Place(0, 0);
     return names().stream()
         .sorted(Comparator.comparingDouble(name -> seen.getOrDefault(name, corner).x()))
+        .toList();
+  }
+
+  /// By their direction from the middle of all; those in one direction in the order of their names.
+  private List<String> around() {
+    var seen = places.get();
+    var x = seen.values().stream().mapToDouble(Session.Place::x).average().orElse(0);
+    var y = seen.values().stream().mapToDouble(Session.Place::y).average().orElse(0);
+    var middle = new Session.Place(x, y);
+    return names().stream()
+        .sorted(
+            Comparator.comparing(
+                name -> seen.getOrDefault(name, middle),
+                Comparator.comparingDouble(place -> Math.atan2(place.y() - y, place.x() - x))))
         .toList();
   }
 

@@ -1,0 +1,51 @@
+package hearsay.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.crdt.ActorId;
+import hearsay.crdt.CounterRule;
+import hearsay.crdt.PnCounter;
+import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
+import hearsay.journal.event.Topology;
+import hearsay.journal.file.Session;
+import hearsay.protocol.PeerAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class PartitionOffersTest {
+  /// As they stand in a circle, which is not the order of their names.
+  private static final List<String> AROUND = List.of("n1", "n5", "n2", "n7", "n3", "n6", "n4");
+
+  @Test
+  void groupsAtRandomAreNeighboursOnTheScreen() {
+    var journal = new Journal(() -> 0);
+    journal.append(new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 1, 1, false));
+    var places = new HashMap<String, Session.Place>();
+    for (var node : AROUND) {
+      var address = new PeerAddress("127.0.0.1", 20_000 + places.size());
+      journal.append(
+          new JournalEvent.NodeStarted(
+              node, address, new ActorId(node, 1), PnCounter.empty(), false));
+      var angle = 2 * Math.PI * places.size() / AROUND.size();
+      places.put(node, new Session.Place(0.5 + Math.cos(angle) / 2, 0.5 + Math.sin(angle) / 2));
+    }
+    journal.append(new JournalEvent.TopologyChanged("mesh", Topology.MESH.links(AROUND, 1)));
+    var offers = new PartitionOffers(journal::latest, 1);
+    offers.seenAt(() -> places);
+
+    for (var draw = 0; draw < 50; draw++) {
+      var cut = offers.random().cut();
+
+      var borders =
+          IntStream.range(0, AROUND.size())
+              .mapToObj(i -> new Link(AROUND.get(i), AROUND.get((i + 1) % AROUND.size())))
+              .filter(cut.links()::contains)
+              .count();
+      assertThat(cut.caption()).isEqualTo("Cut at random into " + borders + " groups");
+    }
+  }
+}
