@@ -68,6 +68,11 @@ final class GraphWorld {
     return this;
   }
 
+  GraphWorld sever(List<String> from, List<String> to) {
+    from.forEach(one -> to.forEach(other -> sever(one, other)));
+    return this;
+  }
+
   GraphWorld sever(String from, String to) {
     journal.append(new JournalEvent.LinkFaultsChanged(new Link(from, to), LinkFaults.SEVERED));
     return this;
@@ -107,6 +112,12 @@ final class GraphWorld {
   GraphWorld tree(String node, String peer, String origin, boolean isEager) {
     journal.append(new JournalEvent.TreeChanged(node, peer, List.of(actor(origin)), isEager));
     return this;
+  }
+
+  /// The first so many from all others, in both directions.
+  GraphWorld split(int first) {
+    var rest = names.subList(first, names.size());
+    return sever(names.subList(0, first), rest).sever(rest, names.subList(0, first));
   }
 
   GraphWorld severBoth(String one, String other) {

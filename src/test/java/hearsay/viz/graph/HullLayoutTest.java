@@ -60,9 +60,7 @@ class HullLayoutTest {
   @Test
   void aDiscThatIsDownAmidItsSideTakesNobodyTheHull() {
     var world = GraphWorld.mesh(60).crash("n1").crash("n2").crash("n9").crash("n40");
-    for (var one : world.names.subList(0, 30)) {
-      world.names.subList(30, 60).forEach(other -> world.severBoth(one, other));
-    }
+    world.split(30);
     var now = world.snapshot();
     var text = TextSize.of(Level.LECTURE, false, 1);
     var plan = CrowdLayout.plan(1280, 560, now, Map.of(), text, Seating.of(now, Set.of()));
@@ -169,9 +167,7 @@ class HullLayoutTest {
   @Test
   void sidesOfDiscsThatLeaveNoRoomForWordsHaveTheirLetters() {
     var world = GraphWorld.mesh(60);
-    for (var one : world.names.subList(0, 30)) {
-      world.names.subList(30, 60).forEach(other -> world.sever(one, other));
-    }
+    world.sever(world.names.subList(0, 30), world.names.subList(30, 60));
     var now = world.snapshot();
     var text = TextSize.of(Level.EXPLORE, false, 1);
     var plan = CrowdLayout.plan(930, 340, now, Map.of(), text, Seating.of(now, Set.of()));

@@ -151,13 +151,7 @@ class LinkFramesTest {
   }
 
   private static GraphWorld halves(int left, int right) {
-    var world = GraphWorld.mesh(left + right);
-    for (var i = 0; i < left; i++) {
-      for (var j = left; j < left + right; j++) {
-        world.severBoth(world.names.get(i), world.names.get(j));
-      }
-    }
-    return world;
+    return GraphWorld.mesh(left + right).split(left);
   }
 
   private static LinkFrame frame(GraphWorld world, String selected) {
@@ -189,9 +183,7 @@ class LinkFramesTest {
   @Test
   void theCutsOfANodeThatIsDownLieBehindTheWallWithTheOthers() {
     var world = GraphWorld.mesh(20).crash("n3");
-    for (var one : world.names.subList(0, 10)) {
-      world.names.subList(10, 20).forEach(other -> world.severBoth(one, other));
-    }
+    world.split(10);
     var now = world.snapshot();
 
     var frame = DrawnLinks.of(now, world.plan(), now.sides(), LinkFrames.Interest.NONE);
@@ -203,9 +195,9 @@ class LinkFramesTest {
   @Test
   void thousandsOfCutsThatPartNobodyLeaveThePictureToBeSeen() {
     var world = GraphWorld.mesh(100);
-    for (var one : world.names.subList(0, 49)) {
-      world.names.subList(50, 100).forEach(other -> world.severBoth(one, other));
-    }
+    var most = world.names.subList(0, 49);
+    var others = world.names.subList(50, 100);
+    world.sever(most, others).sever(others, most);
     var surface = new PixelSurface(1280, 650, 1);
 
     new LinkPainter(Palette.of(false), 7).paint(surface, frame(world, ""));
@@ -218,9 +210,7 @@ class LinkFramesTest {
   @Test
   void manyCutsOfOneDirectionAreAWallThatSaysWhichWayIsOpen() {
     var world = GraphWorld.mesh(10);
-    for (var one : world.names.subList(0, 5)) {
-      world.names.subList(5, 10).forEach(other -> world.sever(other, one));
-    }
+    world.sever(world.names.subList(5, 10), world.names.subList(0, 5));
 
     var frame = frame(world, "");
 

@@ -84,9 +84,7 @@ class SeatedTreeTest {
   void sidesOfThePastStandAsTheyStoodWhateverTreeCameLater() {
     after(REST, star("n1", 30), true, true);
     var whole = world.snapshot();
-    for (var one : world.names.subList(0, 15)) {
-      world.names.subList(15, 30).forEach(other -> world.severBoth(one, other));
-    }
+    world.split(15);
     var parted = world.snapshot();
     var then = seated.seating(new ShownMoment(parted, parted, List.of(), false, true, 0, nanos));
     nanos += REST;
