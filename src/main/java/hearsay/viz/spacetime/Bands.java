@@ -40,10 +40,15 @@ final class Bands {
     if (base.isPaused()) {
       begin(Stretch.Kind.PAUSE, base.position(), base.atNanos(), Sides.NONE);
     }
-    var sides = base.links().isEmpty() ? Sides.NONE : Sides.of(base.groups());
+    var sides = Sides.of(groups(base));
     if (!sides.equals(Sides.NONE)) {
       begin(Stretch.Kind.PARTITION, base.position(), base.atNanos(), sides);
     }
+  }
+
+  /// Nodes that are yet to be linked at the very start are no partition.
+  static List<Group> groups(ClusterSnapshot snapshot) {
+    return snapshot.links().isEmpty() ? List.of() : snapshot.groups();
   }
 
   List<Stretch> bands() {

@@ -6,7 +6,6 @@ import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -37,6 +36,7 @@ final class DiagramIndex {
 
   private final OpenArrows open = new OpenArrows();
   private final NodeLifetimes lives;
+  private final Departures departures;
   private final Bands bands;
   private final Silences newsSilences = new Silences();
   private final Silences allSilences = new Silences();
@@ -55,10 +55,11 @@ final class DiagramIndex {
   private UnaryOperator<String> titles = UnaryOperator.identity();
 
   /// @param base what was before the first entry
-  /// @param groupsAt who could hear whom at a position; asked when links have changed
-  DiagramIndex(ClusterSnapshot base, LongFunction<List<Group>> groupsAt) {
+  /// @param snapshotAt the moment at a position; asked when links have changed
+  DiagramIndex(ClusterSnapshot base, LongFunction<ClusterSnapshot> snapshotAt) {
     lives = new NodeLifetimes(base);
-    bands = new Bands(base, groupsAt);
+    departures = new Departures(lives, snapshotAt);
+    bands = new Bands(base, at -> Bands.groups(snapshotAt.apply(at)));
     baseNanos = base.atNanos();
     hopNanos = base.hopNanos();
     end = base.position();
@@ -167,6 +168,7 @@ final class DiagramIndex {
                   arrow -> ended(arrow, Arrow.Fate.UNKNOWN, entry.position(), entry.atNanos()));
         }
         lives.take(entry);
+        departures.take(entry).ifPresent(blocks.getLast()::add);
         NodeMark.of(entry).ifPresent(blocks.getLast()::add);
       }
     }

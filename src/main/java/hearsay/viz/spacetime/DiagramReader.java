@@ -4,8 +4,6 @@ import hearsay.journal.Journal;
 import hearsay.journal.JournalCursor;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
-import java.util.List;
 
 /// Keeps an index up to date with a journal, a bounded number of entries at a time.
 final class DiagramReader implements JournalCursor.Reader {
@@ -52,12 +50,6 @@ final class DiagramReader implements JournalCursor.Reader {
   }
 
   private DiagramIndex indexFrom(ClusterSnapshot base) {
-    var source = journal;
-    return new DiagramIndex(base, at -> groups(source.snapshotAt(at)));
-  }
-
-  /// Nodes that are yet to be linked at the very start are no partition.
-  private static List<Group> groups(ClusterSnapshot snapshot) {
-    return snapshot.links().isEmpty() ? List.of() : snapshot.groups();
+    return new DiagramIndex(base, journal::snapshotAt);
   }
 }

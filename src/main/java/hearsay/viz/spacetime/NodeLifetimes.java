@@ -105,7 +105,7 @@ final class NodeLifetimes {
     }
   }
 
-  private void begin(String node, Stretch.Kind kind, long position, long nanos) {
+  void begin(String node, Stretch.Kind kind, long position, long nanos) {
     end(node, position, nanos);
     var all = lives.computeIfAbsent(node, any -> new ArrayList<>());
     if (all.size() >= MAX_LIVES) {
@@ -114,7 +114,7 @@ final class NodeLifetimes {
     all.add(Stretch.open(kind, position, nanos, Sides.NONE));
   }
 
-  private void end(String node, long position, long nanos) {
+  void end(String node, long position, long nanos) {
     var all = lives.get(node);
     if (all != null && all.getLast().isOpen()) {
       all.set(all.size() - 1, all.getLast().until(position, nanos));

@@ -27,7 +27,9 @@ record NodeMark(
     CRASHED,
     FAILED,
     STARTED,
-    REMOVED
+    REMOVED,
+    /// A foreign node has no socket left.
+    GONE
   }
 
   /// The mark of an entry, if it has one.
@@ -73,7 +75,7 @@ record NodeMark(
         || event instanceof JournalEvent.NodeRemoved;
   }
 
-  private static Optional<NodeMark> mark(
+  static Optional<NodeMark> mark(
       JournalEntry entry, String node, Kind kind, long increments, long decrements) {
     var tally = new Tally(increments, decrements);
     return Optional.of(new NodeMark(entry.position(), entry.atNanos(), node, kind, tally, null));
@@ -87,7 +89,7 @@ record NodeMark(
 
   /// Whether the node doesn't run from here on.
   boolean isDown() {
-    return kind == Kind.CRASHED || kind == Kind.FAILED;
+    return kind == Kind.CRASHED || kind == Kind.FAILED || kind == Kind.GONE;
   }
 
   /// What is written beside it.
@@ -100,6 +102,7 @@ record NodeMark(
       case FAILED -> TEXTS.say("mark.failed");
       case STARTED -> TEXTS.say("mark.started");
       case REMOVED -> TEXTS.say("mark.removed");
+      case GONE -> TEXTS.say("mark.gone");
     };
   }
 }

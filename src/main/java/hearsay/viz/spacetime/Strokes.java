@@ -101,7 +101,7 @@ final class Strokes {
     var plain =
         switch (shape.mark().kind()) {
           case OPERATION -> colors.news();
-          case REFUSED, IN_DOUBT, CRASHED, FAILED -> colors.cut();
+          case REFUSED, IN_DOUBT, CRASHED, FAILED, GONE -> colors.cut();
           case STARTED, REMOVED -> colors.muted();
         };
     return shape.emphasis() == Emphasis.FADED && !shape.isSelected()

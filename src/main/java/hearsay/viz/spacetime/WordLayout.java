@@ -258,7 +258,7 @@ final class WordLayout {
     var role =
         switch (kind) {
           case OPERATION -> Word.Role.NEWS;
-          case REFUSED, IN_DOUBT, CRASHED, FAILED -> Word.Role.CUT;
+          case REFUSED, IN_DOUBT, CRASHED, FAILED, GONE -> Word.Role.CUT;
           case STARTED, REMOVED -> Word.Role.MUTED;
         };
     if (kind != NodeMark.Kind.OPERATION) {

@@ -38,7 +38,7 @@ class DiagramIndexTest {
   }
 
   private static DiagramIndex index(List<JournalEntry> entries) {
-    var index = new DiagramIndex(ClusterSnapshot.EMPTY, _ -> List.of());
+    var index = new DiagramIndex(ClusterSnapshot.EMPTY, _ -> ClusterSnapshot.EMPTY);
     entries.forEach(index::add);
     return index;
   }
@@ -164,7 +164,7 @@ class DiagramIndexTest {
     var key = new FrameKey(1, 1, 0);
     var link = new Link("n1", "n2");
     var push = new Message.Push(VersionedCounter.ZERO);
-    var index = new DiagramIndex(ClusterSnapshot.EMPTY, _ -> List.of());
+    var index = new DiagramIndex(ClusterSnapshot.EMPTY, _ -> ClusterSnapshot.EMPTY);
     index.add(at(0, new JournalEvent.FrameSent(key, link, push, 30)));
     index.add(at(1, new JournalEvent.FrameHeld(new FrameKey(1, 1, 1), link, push.kind(), 9)));
     index.add(at(2, new JournalEvent.FrameLost(key, link, "cut")));

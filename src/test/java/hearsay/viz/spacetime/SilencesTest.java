@@ -20,7 +20,7 @@ class SilencesTest {
   /// Operations some milliseconds apart, and now and then a minute or more.
   private static DiagramIndex index(long seed) {
     var random = new Random(seed);
-    var index = new DiagramIndex(ClusterSnapshot.EMPTY, at -> List.of());
+    var index = new DiagramIndex(ClusterSnapshot.EMPTY, _ -> ClusterSnapshot.EMPTY);
     var millis = 0L;
     for (var position = 0; position < 400; position++) {
       millis += random.nextInt(20) == 0 ? 60_000 + random.nextInt(600_000) : 5 + random.nextInt(90);

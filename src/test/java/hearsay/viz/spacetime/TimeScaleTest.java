@@ -18,7 +18,8 @@ class TimeScaleTest {
   private static final long EPOCH = 1_700_000_000_000L;
   private static final long MILLI = 1_000_000L;
 
-  private final DiagramIndex index = new DiagramIndex(ClusterSnapshot.EMPTY, at -> List.of());
+  private final DiagramIndex index =
+      new DiagramIndex(ClusterSnapshot.EMPTY, _ -> ClusterSnapshot.EMPTY);
 
   private void happens(long millis, long nanos) {
     JournalEvent event =

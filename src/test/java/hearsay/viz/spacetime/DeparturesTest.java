@@ -1,0 +1,77 @@
+package hearsay.viz.spacetime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.crdt.ActorId;
+import hearsay.crdt.CounterRule;
+import hearsay.crdt.PnCounter;
+import hearsay.journal.Story;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.protocol.Message;
+import hearsay.protocol.PeerAddress;
+import hearsay.protocol.Summary;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class DeparturesTest {
+  private static final String ADA = "127.0.0.1:7001";
+  private static final Link OUT = new Link("n1", ADA);
+  private static final Link IN = new Link(ADA, "n1");
+
+  private final Story story = Story.of(CounterRule.PN, "n1", "n2");
+
+  @BeforeEach
+  void adaSpeaks() {
+    var actor = new ActorId("ada", 1);
+    story
+        .happens(
+            new JournalEvent.NodeStarted(
+                ADA, PeerAddress.parse(ADA), actor, PnCounter.empty(), true))
+        .heal("n1", ADA)
+        .heal(ADA, "n1")
+        .happens(new JournalEvent.SocketOpened(OUT, 1, 7000))
+        .happens(new JournalEvent.SocketOpened(IN, 2, 7001))
+        .deliver(story.send(ADA, "n1", new Message.Digest(Summary.of(actor, PnCounter.empty()))));
+  }
+
+  @Test
+  void theLineOfAForeignNodeEndsWithItsLastSocketAndGoesOnWhenItIsBack() {
+    story.happens(new JournalEvent.SocketClosed(OUT, 1, "reset"));
+    assertThat(marksOfAda()).containsExactly("start");
+
+    story.happens(new JournalEvent.SocketClosed(IN, 2, "reset"));
+    assertThat(marksOfAda()).containsExactly("start", "gone");
+
+    story.happens(new JournalEvent.SocketOpened(IN, 3, 7002));
+    assertThat(index().lives().of(ADA)).extracting(Stretch::isOpen).containsExactly(false, true);
+  }
+
+  @Test
+  void whoIsOnlyCutOffIsNotGone() {
+    story
+        .cut("n1", ADA)
+        .happens(new JournalEvent.SocketClosed(OUT, 1, "severed"))
+        .happens(new JournalEvent.SocketClosed(IN, 2, "severed"));
+
+    assertThat(marksOfAda()).containsExactly("start");
+  }
+
+  private List<String> marksOfAda() {
+    var marks = new ArrayList<NodeMark>();
+    index().marks(0, Long.MAX_VALUE, marks::add);
+    return marks.stream().filter(mark -> mark.node().equals(ADA)).map(NodeMark::words).toList();
+  }
+
+  private DiagramIndex index() {
+    var entries = story.entries();
+    var index =
+        new DiagramIndex(
+            ClusterSnapshot.EMPTY, at -> ClusterSnapshot.EMPTY.with(entries.subList(0, (int) at)));
+    entries.forEach(index::add);
+    return index;
+  }
+}
