@@ -25,6 +25,9 @@ public record WhyText(List<String> lines) {
   /// Errors of which the reasons are told; more of them have the same, most likely.
   private static final int MAX_FAILED = 2;
 
+  /// So many of what nodes count too much show how the law is broken.
+  private static final int MAX_EXCESSES = 3;
+
   private static final Texts TEXTS = Texts.of(WhyText.class);
 
   static final WhyText NONE = new WhyText(List.of());
@@ -45,15 +48,22 @@ public record WhyText(List<String> lines) {
       lines.add(TEXTS.say("why.full.nodes", NodeNames.list(nodes)));
     }
     snapshot.failed().stream().limit(MAX_FAILED).map(WhyText::failure).forEach(lines::add);
+    var mistake = snapshot.environment().mistake();
+    if (mistake != Mistake.NONE
+        && (verdict instanceof Verdict.CountedTooOften
+            || verdict instanceof Verdict.AgreeButWrong)) {
+      Explanation.excesses(snapshot).stream().limit(MAX_EXCESSES).forEach(lines::add);
+    }
+    var room = MAX_LINES - 1 - lines.size();
     lacks.stream()
-        .limit(MAX_LINES - 1 - lines.size())
+        .limit(room)
         .map(lack -> words(lack, snapshot.running().size(), times, nowMillis))
         .forEach(lines::add);
     if (lacks.isEmpty()) {
       lines.add(withoutLacks(verdict));
       beyond(verdict, snapshot).ifPresent(lines::add);
-    } else if (lacks.size() > MAX_LINES - 1) {
-      lines.set(lines.size() - 1, TEXTS.say("why.more", lacks.size() - MAX_LINES + 2));
+    } else if (lacks.size() > room) {
+      lines.set(lines.size() - 1, TEXTS.say("why.more", lacks.size() - room + 1));
     }
     explanation.dissents().stream()
         .limit(Math.max(0, MAX_LINES - lines.size()))
@@ -62,7 +72,6 @@ public record WhyText(List<String> lines) {
     if (verdict instanceof Verdict.LostToAmnesia && !lacks.isEmpty()) {
       lines.add(TEXTS.say("why.amnesia"));
     }
-    var mistake = snapshot.environment().mistake();
     if (mistake != Mistake.NONE && mistake != Mistake.AMNESIA) {
       lines.addFirst(MistakeWords.law(mistake));
     }

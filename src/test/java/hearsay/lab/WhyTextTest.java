@@ -12,6 +12,7 @@ import hearsay.journal.event.MistakeWords;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.node.Mistake;
 import hearsay.protocol.PeerAddress;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +74,20 @@ class WhyTextTest {
     journal.append(new JournalEvent.OperationsApplied("n1", 1, 0, PnCounter.empty(), after));
 
     assertThat(why().lines()).hasSize(2).first().isEqualTo(MistakeWords.law(Mistake.SUMS));
+  }
+
+  @Test
+  void whoCountsTooMuchIsNamed() {
+    start(3, Mistake.ADDITION);
+    var actor = new ActorId("n1", 1);
+    var once = PnCounter.empty().plus(actor, 1, 0);
+    journal.append(new JournalEvent.OperationsApplied("n1", 1, 0, PnCounter.empty(), once));
+    for (var node : List.of("n2", "n3")) {
+      var thrice = once.plus(actor, 2, 0);
+      journal.append(new JournalEvent.OperationsApplied(node, 0, 0, PnCounter.empty(), thrice));
+    }
+
+    assertThat(why().lines()).contains("n2, n3 count +2 more of n1 than it acknowledged.");
   }
 
   private void start(int nodes) {

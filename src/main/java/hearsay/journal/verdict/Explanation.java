@@ -1,14 +1,19 @@
 package hearsay.journal.verdict;
 
 import hearsay.crdt.CounterRule;
+import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.PnOperations;
 import hearsay.text.Texts;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +81,35 @@ public record Explanation(List<Lack> lacks, List<Dissent> dissents) {
           NodeNames.signed(operations),
           NodeNames.plain(of));
     }
+  }
+
+  /// Who counts more of a node's operations than it acknowledged, in words: "n2, n3 count +1 of n1
+  /// too much". Nodes that count the same stand together, in order of their names. For PN-counters.
+  public static List<String> excesses(ClusterSnapshot snapshot) {
+    var acknowledged = PnCounter.empty();
+    for (var entry : snapshot.operations().acknowledged().entrySet()) {
+      acknowledged = acknowledged.merge(PnCounter.of(entry.getKey(), entry.getValue()));
+    }
+    var together = new LinkedHashMap<Map.Entry<String, Tally>, List<String>>();
+    for (var node : snapshot.running()) {
+      PnOperations.byNode(PnOperations.missing(acknowledged, PnOperations.of(node.state())))
+          .forEach(
+              (of, excess) ->
+                  together
+                      .computeIfAbsent(Map.entry(of, excess), any -> new ArrayList<>())
+                      .add(node.name()));
+    }
+    var words = new ArrayList<String>();
+    together.forEach(
+        (excess, nodes) ->
+            words.add(
+                TEXTS.say(
+                    "exceeds",
+                    NodeNames.list(nodes),
+                    nodes.size(),
+                    NodeNames.signed(excess.getValue()),
+                    NodeNames.plain(excess.getKey()))));
+    return words;
   }
 
   /// Explains a snapshot. Pure; takes some milliseconds with a hundred nodes that differ.

@@ -63,7 +63,10 @@ record NodeInspection(Context context, NodeSnapshot node, NodeHistory history) {
   private String state(NodeSnapshot of) {
     return switch (of.lifecycle()) {
       case TRACED -> TEXTS.say("node.traced");
-      case RUNNING -> TEXTS.say(context.snapshot().isPaused() ? "node.paused" : "node.running");
+      case RUNNING -> {
+        var running = context.snapshot().isPaused() ? "node.paused" : "node.running";
+        yield TEXTS.say(context.canAct() ? running : "node.ran");
+      }
       case CRASHED -> TEXTS.say("node.crashed");
       case FAILED -> TEXTS.say("node.failed");
       case FOREIGN -> TEXTS.say(context.snapshot().isGone(of) ? "node.gone" : "node.foreign");

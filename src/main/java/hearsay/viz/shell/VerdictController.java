@@ -84,6 +84,7 @@ public final class VerdictController {
     Said.by(fire.textProperty(), () -> TEXTS.say("fire"));
     Said.by(why.textProperty(), () -> TEXTS.say("why"));
     Tips.put(why, () -> TEXTS.say("why.tip"));
+    why.disableProperty().bind(isBusy(viewModel)); // its answer would stand in the same place
     bindCaption();
     bindVerdict();
     bindCost();

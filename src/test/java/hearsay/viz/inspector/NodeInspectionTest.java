@@ -94,6 +94,8 @@ class NodeInspectionTest {
 
     assertThat(enabled(NodeInspection.of(past, story.node("n1"), history, "")))
         .containsExactly("Compare…");
+    assertThat(NodeInspection.of(past, story.node("n1"), history, "").state())
+        .isEqualTo("was running");
     assertThat(enabled(story.inspect("n1"))).containsExactly("Crash", "Compare…", "Isolate");
   }
 

@@ -130,6 +130,7 @@ class WindowTest {
           lab.viewModel().choice().askFor(CounterRule.PART0);
         });
     lab.until(() -> lab.node("#keep").isFocused());
+    assertThat(lab.onFx(() -> lab.node("#why").isDisabled())).as("while it asks").isTrue();
     lab.robot().press(KeyCode.SHIFT).type(KeyCode.TAB).release(KeyCode.SHIFT).type(KeyCode.ENTER);
     lab.untilSnapshot(now -> now.rule() == CounterRule.PART0 && now.nodes().size() == 5);
 
