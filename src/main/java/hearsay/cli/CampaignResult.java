@@ -20,7 +20,8 @@ record CampaignResult(long first, long count, long next, double seconds, Report 
   private static final double NANOS = 1e9;
 
   private static final String DIED =
-      "Acknowledged operations died with all who knew them, which breaks no law.";
+      "Acknowledged operations died with all who knew them, or were counted on an old copy of a"
+          + " log that nothing told from the true one. Neither breaks a law.";
   private static final String EXCUSED =
       "which must agree, but not on the total: it loses concurrent operations by design.";
 
@@ -51,7 +52,8 @@ record CampaignResult(long first, long count, long next, double seconds, Report 
         String.format(
             Locale.ROOT,
             "All laws held. Most rounds until all agreed, once all was healed: %d."
-                + " Schedules in which an operation died with all who knew it: %,d",
+                + " Schedules in which an operation died with all who knew it, or on an old"
+                + " copy of a log: %,d",
             report.intervals(),
             report.withLosses());
     var excused = String.format(Locale.ROOT, "%,d had Part 0, %s", report.ofPart0(), EXCUSED);

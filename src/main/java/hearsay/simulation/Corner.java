@@ -6,7 +6,7 @@ public enum Corner {
   DAMAGED_LOG(100, "a damaged log was repaired"),
   COPIED_LOG(500, "a log was known for a copy"),
   MACHINE_DOWN(600, "a machine went down while its log was in use"),
-  REFUSED_WRITE(300, "a node refused an operation"),
+  DISK_FULL(120, "a full disk did not take an operation"),
   OPERATION_IN_DOUBT(60, "nobody knew whether an operation was on disk"),
   ACTOR_RENEWED(30, "a node met its own future, and counted on as somebody new"),
   FRAME_LOST(1_200, "a frame was lost on the way"),

@@ -316,7 +316,6 @@ final class Machine {
         world.laws().renewed(before, after, running().state());
       }
       case Fact.OperationsInDoubt _ -> sightings.saw(Corner.OPERATION_IN_DOUBT);
-      case Fact.OperationsRefused _ -> sightings.saw(Corner.REFUSED_WRITE);
       case Fact.TreeChanged(_, _, var isEager) ->
           sightings.saw(isEager ? Corner.TREE_GRAFTED : Corner.TREE_PRUNED);
       case Fact.PeerChanged(var peer, var state, _) -> {
@@ -331,6 +330,7 @@ final class Machine {
           world.laws().peers(name, running().peers().size(), world.network().machines().size());
       case Fact.FrameHandled _,
           Fact.OperationsApplied _,
+          Fact.OperationsRefused _,
           Fact.PeerRemoved _,
           Fact.RoundRescheduled _,
           Fact.StateFilled _ -> {}

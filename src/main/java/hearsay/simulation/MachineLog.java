@@ -158,7 +158,11 @@ final class MachineLog {
     var written = requireNonNull(promise);
     promise = null;
     var changed = requireNonNull(content).record(written.actor, written.promised, written.state);
-    return switch (append(written.actor, changed)) {
+    var answer = append(written.actor, changed);
+    if (disk.isFull() && !(answer instanceof Appended.Durable)) {
+      world.sightings().saw(Corner.DISK_FULL);
+    }
+    return switch (answer) {
       case Appended.Durable _ -> {
         requireNonNull(content).written(written.actor, written.promised, written.state);
         world.laws().durable(written.actor, written.promised);
@@ -227,23 +231,36 @@ final class MachineLog {
   /// @param isDown whether the node is down, as it must be for some of it
   void spoil(Deed.Mishap mishap, boolean isDown) {
     switch (mishap) {
-      case FULL -> disk.setFull(true);
-      case FREED -> disk.setFull(false);
+      case FULL -> {
+        disk.setFull(true);
+        tell("its disk is full");
+      }
+      case FREED -> {
+        disk.setFull(false);
+        tell("its disk has room again");
+      }
       case FAILURE -> disk.tear(false);
       case BACKUP -> disk.backUp();
-      case ROT -> mortalIf(isDown && disk.rot());
-      case LOSS -> mortalIf(isDown && disk.wipe());
+      case ROT -> mortalIf(isDown && disk.rot(), "its log has a wrong bit");
+      case LOSS -> mortalIf(isDown && disk.wipe(), "its log is gone");
       case RESTORED -> {
         boolean isRestored = isDown && disk.restore();
         isSetBack |= isRestored && disk.isBlind();
-        mortalIf(isRestored);
+        mortalIf(isRestored, "its log is an old copy");
       }
     }
   }
 
-  private void mortalIf(boolean isLess) {
+  private void mortalIf(boolean isLess, String why) {
     if (isLess) {
       world.laws().mortal(machine.name());
+      tell(why);
+    }
+  }
+
+  private void tell(String what) {
+    if (world.settings().isLogged()) {
+      world.recorder().add(() -> new JournalEvent.Warned(machine.name(), what));
     }
   }
 }

@@ -69,6 +69,10 @@ final class VirtualDisk implements Disk {
     return isBlind;
   }
 
+  boolean isFull() {
+    return isFull;
+  }
+
   void setFull(boolean full) {
     isFull = full;
   }
@@ -287,10 +291,11 @@ final class VirtualDisk implements Disk {
       checkAlive();
       int at = (int) position;
       int end = at + from.remaining();
+      // Like btrfs and ZFS, it needs room even to write over what a file has.
+      if (isFull) {
+        throw new IOException("No space left on device");
+      }
       if (end > file.bytes.length) {
-        if (isFull) {
-          throw new IOException("No space left on device");
-        }
         file.bytes = Arrays.copyOf(file.bytes, end);
       } else {
         file.unforced.add(new Overwritten(at, Arrays.copyOfRange(file.bytes, at, end)));

@@ -144,7 +144,7 @@ class LoggedClusterTest {
     assertThat(events(cluster, JournalEvent.LogRecovered.class))
         .singleElement()
         .satisfies(recovered -> assertThat(recovered.dropped()).isNotEmpty());
-    assertThat(node("n1").happening()).endsWith(" from its torn log");
+    assertThat(node("n1").happening()).endsWith(" from its damaged log");
   }
 
   /// Where a preallocated file's zeros begin.

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 final class HappeningWords {
   private static final String HEARD = "heard from ";
 
+  /// How a warning begins that says what befell the log of a node that is down.
+  static final String OF_ITS_LOG = "its log ";
+
   private HappeningWords() {}
 
   static String clicked(int amount) {
@@ -39,9 +42,9 @@ final class HappeningWords {
   }
 
   /// @param operations how many the node knows again
-  /// @param isTorn whether the end of the log could not be read
-  static String recovered(BigInteger operations, boolean isTorn) {
-    return operations + " from its " + (isTorn ? "torn log" : "log");
+  /// @param isDamaged whether the end of the log could not be read
+  static String recovered(BigInteger operations, boolean isDamaged) {
+    return operations + " from its " + (isDamaged ? "damaged log" : "log");
   }
 
   static String inDoubt(Tally tally, String reason) {

@@ -2,6 +2,7 @@ package hearsay.journal.snapshot;
 
 import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterState;
+import hearsay.crdt.PnCounter;
 import hearsay.crdt.StateHash;
 import hearsay.crdt.Tally;
 import hearsay.node.PeerState;
@@ -86,6 +87,21 @@ public record NodeSnapshot(
     var own = PnOperations.of(state).tally(actor);
     return logTail.stream()
         .anyMatch(record -> PnOperations.of(record.changed()).tally(actor).covers(own));
+  }
+
+  /// Whether something befell its log since it went down; [#happening] says what.
+  public boolean isLogSpoiled() {
+    return isDown() && happening.startsWith(HappeningWords.OF_ITS_LOG);
+  }
+
+  /// The same with no more than the last records of its log hold.
+  NodeSnapshot asWritten() {
+    var draft = new NodeDraft(this);
+    draft.state =
+        logTail.stream()
+            .map(record -> PnOperations.of(record.changed()))
+            .reduce(PnCounter.empty(), PnCounter::merge);
+    return draft.snapshot();
   }
 
   public boolean isForeign() {

@@ -3,6 +3,7 @@ package hearsay.viz.graph;
 import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
 import hearsay.crdt.VersionedCounter;
+import hearsay.journal.event.KeptWords;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.Environment;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -24,6 +25,9 @@ final class DiskWords {
     }
     if (!environment.isLogged()) {
       return TEXTS.say("disk.none");
+    }
+    if (node.isLogSpoiled()) {
+      return KeptWords.say(node.happening());
     }
     return switch (node.state()) {
       case PnCounter counter -> {

@@ -2,6 +2,9 @@ package hearsay.viz.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.crdt.CounterRule;
+import hearsay.journal.Story;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.Environment;
 import hearsay.node.Mistake;
 import org.junit.jupiter.api.Test;
@@ -31,5 +34,16 @@ class DiskWordsTest {
     assertThat(DiskWords.of(node, LOGGED)).startsWith("its log keeps");
     assertThat(DiskWords.of(node, new Environment(true, false, null, Mistake.HASTE)))
         .startsWith("its log lacks");
+  }
+
+  @Test
+  void aLogThatIsGoneKeepsNothing() {
+    var story =
+        Story.logged(CounterRule.PN, "n1", "n2")
+            .click("n1", 1)
+            .crash("n1")
+            .happens(new JournalEvent.Warned("n1", "its log is gone"));
+
+    assertThat(DiskWords.of(story.node("n1"), LOGGED)).isEqualTo("its log is gone");
   }
 }
