@@ -54,7 +54,15 @@ class GroupCommitInterleavingTest {
           NodeSettings.of(actor, RecordingTransport.ADDRESS, CounterRule.PN)
               .with(new RecoveredState(PnCounter.empty(), RecoveredState.Kind.LOG));
       var core = new NodeCore(settings, new SplittableRandom(1), clock.nowNanos());
-      var log = new LogWriter(new StubLog(), actor, PnCounter.empty(), clock, this, writes::add);
+      var log =
+          new LogWriter(
+              new StubLog(),
+              actor,
+              PnCounter.empty(),
+              clock,
+              LogWriter.HEARD_DELAY_NANOS,
+              this,
+              writes::add);
       operations =
           new Operations(
               CounterRule.PN,

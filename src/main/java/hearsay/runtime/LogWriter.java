@@ -25,6 +25,9 @@ final class LogWriter {
   /// What peers know anyway is not worth an fsync of its own more often.
   static final long HEARD_DELAY_NANOS = 1_000_000_000L;
 
+  /// How late the disk of a node is that acknowledges in haste: a hand has time to crash it.
+  static final long HASTY_DELAY_NANOS = 5_000_000_000L;
+
   /// A write takes milliseconds, on a bad day a second. A disk that hangs must not hang who ends
   /// the node.
   static final long END_LIMIT_NANOS = 2_000_000_000L;
@@ -51,6 +54,7 @@ final class LogWriter {
 
   private final @Nullable Log log;
   private final Clock clock;
+  private final long delayNanos;
   private final Owner owner;
   private final SerialLoop loop;
   private final AtomicReference<@Nullable Task> next = new AtomicReference<>();
@@ -73,17 +77,20 @@ final class LogWriter {
   /// @param actor as whom the node starts
   /// @param state what the log holds at the start
   /// @param clock real time, however fast the node's own time runs
+  /// @param delayNanos after which what was not promised is written
   /// @param starter runs the writing on a thread that may wait for the disk
   LogWriter(
       @Nullable Log log,
       ActorId actor,
       CounterState state,
       Clock clock,
+      long delayNanos,
       Owner owner,
       Consumer<Runnable> starter) {
     this.loop = new SerialLoop(this::writeOne, starter);
     this.log = log;
     this.clock = clock;
+    this.delayNanos = delayNanos;
     this.owner = owner;
     this.content = new LogContent(actor, state);
     this.givenActor = actor;
@@ -110,8 +117,7 @@ final class LogWriter {
     if (!actor.equals(givenActor)) {
       heard(actor, state);
     } else if (heardTimer == null && (!state.equals(givenState) || isBehind)) {
-      heardTimer =
-          clock.at(clock.nowNanos() + HEARD_DELAY_NANOS, Clock.TimerKind.NODE, owner::heardDue);
+      heardTimer = clock.at(clock.nowNanos() + delayNanos, Clock.TimerKind.NODE, owner::heardDue);
     }
   }
 

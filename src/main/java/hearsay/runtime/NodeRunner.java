@@ -5,6 +5,7 @@ import static hearsay.contract.Contract.require;
 import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterState;
 import hearsay.node.Event;
+import hearsay.node.Mistake;
 import hearsay.node.NodeCore;
 import hearsay.node.NodeSettings;
 import hearsay.node.PeerStatus;
@@ -77,6 +78,9 @@ public final class NodeRunner implements AutoCloseable {
             settings.actor(),
             remembered.state(),
             SystemClock.shared(),
+            settings.mistake() == Mistake.HASTE
+                ? LogWriter.HASTY_DELAY_NANOS
+                : LogWriter.HEARD_DELAY_NANOS,
             new LogOwner(),
             Thread::startVirtualThread);
     this.steps = new Steps(core, transport, clock, observer, this.log);

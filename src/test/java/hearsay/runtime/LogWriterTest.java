@@ -32,6 +32,7 @@ class LogWriterTest {
           SELF,
           PnCounter.empty(),
           clock,
+          LogWriter.HEARD_DELAY_NANOS,
           new LogWriter.Owner() {
             @Override
             public void answered(Event answer) {

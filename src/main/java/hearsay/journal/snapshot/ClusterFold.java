@@ -128,7 +128,8 @@ final class ClusterFold {
       case JournalEvent.PaceChanged event -> paceChanged(event);
       case JournalEvent.BytesRejected event ->
           nodes.happened(event.node(), "refused " + event.what(), atNanos);
-      case JournalEvent.LogRecovered event -> logRecovered(event);
+      case JournalEvent.LogRecovered event ->
+          nodes.recovered(event, environment.environment().mistake(), atNanos);
       case JournalEvent.LogAppended event -> nodes.logged(event, atNanos);
       case JournalEvent.Forked event -> operations = new OperationFold(event.operations().forked());
       case JournalEvent.AmnesiaChanged event -> environment.amnesiaChanged(event.isOn());
@@ -184,14 +185,6 @@ final class ClusterFold {
             && before != null
             && before.actor().equals(event.actor());
     return HappeningWords.started(before != null, isEmpty, isForgetful);
-  }
-
-  private void logRecovered(JournalEvent.LogRecovered event) {
-    var node = nodes.get(event.node());
-    if (node != null) {
-      var what = HappeningWords.recovered(node.state().version(), !event.dropped().isEmpty());
-      nodes.happened(event.node(), what, atNanos);
-    }
   }
 
   private void nodeDown(String node) {

@@ -168,13 +168,13 @@ public record ClusterSnapshot(
     return inOrder(NodeSnapshot::isDown);
   }
 
-  /// Those of them that will come back with what they counted; none without logs.
+  /// Those of them that have a log, each with what it will come back with.
   public List<NodeSnapshot> logged() {
     if (!environment.isLogged()) {
       return List.of();
     }
     return environment.mistake() == Mistake.HASTE
-        ? inOrder(node -> node.isDown() && node.isWritten())
+        ? down().stream().map(node -> node.isWritten() ? node : node.asWritten()).toList()
         : down();
   }
 
@@ -238,11 +238,9 @@ public record ClusterSnapshot(
 
   /// The same for several that go together.
   public Tally heldOnlyBy(Set<String> names) {
-    var logged = logged();
     var holders =
-        nodes.values().stream()
-            .filter(
-                node -> names.contains(node.name()) && (!node.isDown() || logged.contains(node)))
+        Stream.concat(nodes.values().stream().filter(node -> !node.isDown()), logged().stream())
+            .filter(node -> names.contains(node.name()))
             .toList();
     var others =
         nodes.values().stream()

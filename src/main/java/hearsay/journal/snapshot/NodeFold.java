@@ -4,6 +4,7 @@ import hearsay.crdt.CounterState;
 import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
 import hearsay.journal.event.JournalEvent;
+import hearsay.node.Mistake;
 import hearsay.node.PeerState;
 import hearsay.protocol.Message;
 import hearsay.protocol.Summary;
@@ -110,6 +111,19 @@ final class NodeFold {
   void logged(JournalEvent.LogAppended event, long atNanos) {
     var record = new LogRecord(event.record(), event.actor(), event.changed(), atNanos);
     update(event.node(), draft -> draft.logged(record));
+  }
+
+  /// Where a log lags behind its node, it matters what it began with: that is its record 0.
+  void recovered(JournalEvent.LogRecovered event, Mistake mistake, long atNanos) {
+    update(
+        event.node(),
+        draft -> {
+          var isDamaged = !event.dropped().isEmpty();
+          draft.happened(HappeningWords.recovered(draft.state.version(), isDamaged), atNanos);
+          if (mistake == Mistake.HASTE && draft.state.version().signum() > 0) {
+            draft.logged(new LogRecord(0, draft.actor, draft.state, atNanos));
+          }
+        });
   }
 
   void removed(String node) {

@@ -9,6 +9,7 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.node.Mistake;
 import java.math.BigInteger;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -27,6 +28,11 @@ record MistakenVerdict(ClusterSnapshot snapshot, List<NodeSnapshot> running, Ver
     }
     return switch (lawful) {
       case Verdict.Converged _ when !isOvercounted -> lawful;
+      // No disk, however early, would have kept what a node took along when it was removed.
+      case Verdict.LostWithCrash(var lost)
+          when snapshot.environment().mistake() == Mistake.HASTE
+              && Collections.disjoint(lost.keySet(), snapshot.nodes().keySet()) ->
+          lawful;
       case Verdict.Converged _, Verdict.LostWithCrash _, Verdict.LostToAmnesia _ ->
           new Verdict.AgreeButWrong(
               running.getFirst().state().value(),

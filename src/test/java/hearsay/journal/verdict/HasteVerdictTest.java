@@ -1,0 +1,48 @@
+package hearsay.journal.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.crdt.CounterRule;
+import hearsay.crdt.Tally;
+import hearsay.journal.Story;
+import hearsay.journal.event.JournalEvent;
+import hearsay.node.Mistake;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/// Nodes that acknowledge before their disks have it.
+class HasteVerdictTest {
+  private final Story story =
+      Story.of(CounterRule.PN)
+          .happens(
+              new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 0, 1, true, Mistake.HASTE))
+          .start("n1")
+          .start("n2");
+
+  @Test
+  void onlyWhatTheLogLacksIsLost() {
+    story.click("n1", 1).click("n1", 1).logged("n1").click("n1", 1).crash("n1");
+
+    assertThat(story.verdict()).isEqualTo(new Verdict.HeldOnlyByCrashed(ofN1(2), ofN1(1)));
+  }
+
+  @Test
+  void whatCameFromTheLogIsStillInItAtTheNextCrash() {
+    story.click("n1", 1).logged("n1").crash("n1").recover("n1");
+
+    story.happens(new JournalEvent.LogRecovered("n1", 1, "")).crash("n1");
+
+    assertThat(story.verdict()).isEqualTo(new Verdict.HeldOnlyByCrashed(ofN1(1), Map.of()));
+  }
+
+  @Test
+  void hasteIsNotBlamedForWhatARemovedNodeTookAlong() {
+    story.click("n1", 1).logged("n1").remove("n1");
+
+    assertThat(story.verdict()).isEqualTo(new Verdict.LostWithCrash(ofN1(1)));
+  }
+
+  private static Map<String, Tally> ofN1(long increments) {
+    return Map.of("n1", new Tally(increments, 0));
+  }
+}
