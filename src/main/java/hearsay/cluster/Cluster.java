@@ -83,14 +83,15 @@ public final class Cluster implements Engine {
   /// @throws IOException if no ports or no logs can be had; the message says which
   public static Cluster start(ClusterSettings settings) throws IOException {
     var cluster = new Cluster(settings);
-    return cluster.begun(() -> cluster.population.start());
+    return cluster.begun(() -> cluster.population.start(), false);
   }
 
   /// Goes on from a moment of another cluster, running or recorded, as a fresh one: each node has
   /// its name, its actor and what it held, crashed ones are crashed, and rule, links, their faults,
   /// pace, pause and amnesia are as they were. Frames on their way are not taken over (digests
   /// repair what they would have brought), nor are foreign nodes and the steps to undo; its
-  /// discovery server is a fresh one, and runs. With a log, each node's begins with what it held.
+  /// discovery server is a fresh one, and stopped if that was. With a log, each node's begins with
+  /// what it held.
   ///
   /// @param base all else: seed, log, discovery, host
   /// @throws IllegalArgumentException if no cluster can go on from there; the message says why
@@ -98,14 +99,14 @@ public final class Cluster implements Engine {
   public static Cluster fork(ClusterSnapshot from, ClusterSettings base) throws IOException {
     var past = ForkPoint.of(from);
     var cluster = new Cluster(past.settings(base));
-    return cluster.begun(() -> cluster.population.goOn(past, cluster.time));
+    return cluster.begun(() -> cluster.population.goOn(past, cluster.time), past.isServerStopped());
   }
 
   private interface Start {
     void begin() throws IOException;
   }
 
-  private Cluster begun(Start start) throws IOException {
+  private Cluster begun(Start start, boolean isServerStopped) throws IOException {
     try {
       start.begin();
     } catch (IOException | RuntimeException failed) {
@@ -114,19 +115,19 @@ public final class Cluster implements Engine {
     }
     members.foreign().onMeeting(housekeeping::wake);
     housekeeping.start();
-    Thread.ofVirtual().name("hearsay-discovery").start(this::openDiscovery);
+    Thread.ofVirtual().name("hearsay-discovery").start(() -> openDiscovery(isServerStopped));
     return this;
   }
 
   /// Beside the start, as what speaks HTTP takes longer to load than ten nodes to start.
-  private void openDiscovery() {
+  private void openDiscovery(boolean isStopped) {
     var found = discovery.find();
     commands.run(
         () -> {
           if (commands.isClosed()) {
             found.close();
           } else {
-            population.open(found);
+            population.open(found, isStopped);
           }
         });
   }

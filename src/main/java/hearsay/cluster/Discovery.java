@@ -205,8 +205,7 @@ final class Discovery {
   /// All nodes leave, and the server of this process stops; [#returnTo] undoes it.
   void retire() {
     hasServed = server != null;
-    unregisterAll();
-    stop();
+    close(); // not journalled: a fork from the last moment would take it for somebody's wish
   }
 
   /// The server of this process runs again, if it did, and these nodes register.

@@ -80,6 +80,11 @@ record ForkPoint(ClusterSnapshot moment, Topology topology, List<NodeSnapshot> n
         mistake.suits(moment.rule(), base.isLogged()) ? mistake : Mistake.NONE);
   }
 
+  boolean isServerStopped() {
+    var discovery = moment.environment().discovery();
+    return discovery != null && !discovery.isRunning();
+  }
+
   boolean isAmnesiac() {
     return moment.environment().isAmnesiac();
   }

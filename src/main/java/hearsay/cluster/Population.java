@@ -106,8 +106,11 @@ final class Population {
   }
 
   /// The nodes that run register.
-  void open(Discovery.Found found) {
+  void open(Discovery.Found found, boolean isStopped) {
     discovery.open(found);
+    if (isStopped) {
+      discovery.stop();
+    }
     members.all().stream().filter(Member::isRunning).forEach(discovery::join);
   }
 

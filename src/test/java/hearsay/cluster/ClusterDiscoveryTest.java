@@ -138,9 +138,25 @@ class ClusterDiscoveryTest {
     awaitRegistered(2);
 
     cluster.retireFromDiscovery();
-    assertThat(discovery().registeredNodes()).isEmpty();
+    assertThat(discovery().isRunning()).as("as a fork would take it").isTrue();
     cluster.returnToDiscovery();
 
+    assertThat(events(cluster, JournalEvent.DiscoveryStarted.class)).hasSize(2);
+    awaitRegistered(2);
+  }
+
+  @Test
+  void aForkOfAMomentWithoutTheServerHasNoneUntilItIsStarted() throws IOException {
+    var settings = Clusters.settings(2).withDiscovery(new DiscoveryChoice.Embedded(0));
+    start(2, settings.discovery());
+    cluster.stopDiscovery();
+    var moment = now();
+    cluster.close();
+
+    cluster = Cluster.fork(moment, settings);
+
+    eventually().until(() -> events(cluster, JournalEvent.DiscoveryStopped.class).count() == 1);
+    cluster.startDiscovery();
     awaitRegistered(2);
   }
 
