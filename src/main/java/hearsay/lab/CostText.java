@@ -25,7 +25,11 @@ final class CostText {
     var spread = news.getFirst();
     if (spread.heard().size() == 1
         || now.nodes().values().stream()
-            .anyMatch(node -> !node.isDown() && !spread.heard().containsKey(node.name()))) {
+            .anyMatch(
+                node ->
+                    !node.isDown()
+                        && !node.isForeign()
+                        && !spread.heard().containsKey(node.name()))) {
       return "";
     }
     var hearings = spread.heard().values();

@@ -54,7 +54,9 @@ public final class PartitionOffers {
   public List<PartitionOffer> isolations() {
     return names().stream()
         .limit(MAX_ISOLATIONS)
-        .map(node -> new PartitionOffer(node, Partitions.isolate(node, links())))
+        .map(
+            node ->
+                new PartitionOffer(snapshot.get().title(node), Partitions.isolate(node, links())))
         .toList();
   }
 

@@ -40,7 +40,10 @@ public final class StoryLine {
     }
     var found = news.found();
     cost.set(CostText.of(found, showing.snapshot()));
-    var told = StoryText.of(found, showing.snapshot());
+    var told =
+        news.brought()
+            .map(brought -> StoryText.of(brought, showing.snapshot()))
+            .orElseGet(() -> StoryText.of(found, showing.snapshot()));
     if (!told.equals(text.get())) {
       text.set(told);
     }

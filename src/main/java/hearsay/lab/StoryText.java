@@ -5,6 +5,7 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
+import hearsay.journal.trace.LatestNews;
 import hearsay.journal.trace.Rumour;
 import hearsay.journal.trace.Spread;
 import hearsay.node.Mistake;
@@ -34,6 +35,17 @@ public record StoryText(String words, String more) {
       case 1 -> new Teller(news.getFirst(), now).tell();
       default -> concurrent(news, now);
     };
+  }
+
+  /// "ada counted +5 in another process"; of what she only passes on: "ada brought news of bob".
+  static StoryText of(LatestNews.Brought brought, ClusterSnapshot now) {
+    var teller = now.title(brought.teller());
+    var own = brought.operations().get(teller);
+    return new StoryText(
+        own != null && brought.operations().size() == 1
+            ? TEXTS.say("story.foreign", teller, NodeNames.signed(own))
+            : TEXTS.say("story.brought", teller, names(brought.operations().keySet(), now)),
+        "");
   }
 
   /// How it ended is what matters: all count, or one is lost.

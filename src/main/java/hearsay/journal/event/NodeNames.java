@@ -39,6 +39,11 @@ public final class NodeNames {
 
   private NodeNames() {}
 
+  /// Whether it is that of a foreign node, which is named by its address.
+  public static boolean isAddress(String name) {
+    return name.indexOf(':') >= 0;
+  }
+
   /// A name as it may stand in any line, whoever chose it.
   public static String plain(String name) {
     var shown =

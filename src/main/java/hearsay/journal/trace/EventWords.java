@@ -6,9 +6,11 @@ import hearsay.journal.event.KeptWords;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.MistakeWords;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.text.Texts;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Every event in words.
@@ -110,6 +112,17 @@ public final class EventWords {
       case JournalEvent.Warned(var node, var text) ->
           node.isEmpty() ? KeptWords.say(text) : because(node, text);
     };
+  }
+
+  /// The same with foreign nodes by the names that they told, not by their addresses.
+  ///
+  /// @param moment is asked only if there are such
+  public static String line(JournalEvent event, Supplier<ClusterSnapshot> moment) {
+    var line = line(event);
+    for (var node : nodes(event)) {
+      line = NodeNames.isAddress(node) ? line.replace(node, moment.get().title(node)) : line;
+    }
+    return line;
   }
 
   /// The nodes it is about; none for a pause.

@@ -1,11 +1,18 @@
 package hearsay.journal.trace;
 
+import hearsay.crdt.Tally;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.PnOperations;
+import hearsay.node.Reception;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Follows the latest operation, and with it those that it was fired with or that it crossed on
 /// their way: neither node had heard of the other's. One thread.
@@ -18,13 +25,24 @@ public final class LatestNews {
 
   private final List<SpreadFold> followed = new ArrayList<>();
 
+  private @Nullable Brought brought;
+
+  /// What a foreign node taught one of ours: no entry tells of operations in other processes.
+  ///
+  /// @param teller by its name in the journal
+  /// @param operations by the node that made them
+  public record Brought(String teller, Map<String, Tally> operations) {}
+
   /// What is to be told of the moment just before this position.
   public static LatestNews before(Journal journal, long position) {
     var news = new LatestNews();
     var from =
         JournalPages.backward(journal, position)
             .limit(MAX_BACK)
-            .filter(entry -> entry.event() instanceof JournalEvent.OperationClicked)
+            .filter(
+                entry ->
+                    entry.event() instanceof JournalEvent.OperationClicked
+                        || isFromAfar(entry.event()))
             .limit(MAX_CROSSED)
             .mapToLong(JournalEntry::position)
             .min();
@@ -46,13 +64,18 @@ public final class LatestNews {
     followed.removeIf(spread -> spread.isEndedBy(entry.event()));
     followed.forEach(spread -> spread.take(entry));
     switch (entry.event()) {
-      case JournalEvent.ClusterStarted _ -> followed.clear();
+      case JournalEvent.ClusterStarted _ -> {
+        followed.clear();
+        brought = null;
+      }
+      case JournalEvent.FrameDelivered delivered when isFromAfar(delivered) -> hear(delivered);
       case JournalEvent.OperationsApplied applied when applied.note() == null -> {
         var latest = new SpreadFold(entry, applied, now);
         if (!followed.stream().allMatch(other -> other.isCrossedBy(latest, now))) {
           followed.clear();
         }
         followed.add(latest);
+        brought = null;
       }
       case JournalEvent.ClusterEvent _,
           JournalEvent.NodeEvent _,
@@ -62,6 +85,31 @@ public final class LatestNews {
           JournalEvent.GossipEvent _,
           JournalEvent.DiscoveryEvent _ -> {}
     }
+  }
+
+  private static boolean isFromAfar(JournalEvent event) {
+    return event instanceof JournalEvent.FrameDelivered delivered
+        && delivered.reception() == Reception.TAUGHT
+        && delivered.note() == null
+        && NodeNames.isAddress(delivered.link().from());
+  }
+
+  /// What a foreign node only passes on is part of the story that is being told.
+  private void hear(JournalEvent.FrameDelivered delivered) {
+    var operations =
+        PnOperations.byNode(
+            PnOperations.missing(
+                PnOperations.of(delivered.before()), PnOperations.of(delivered.after())));
+    found().forEach(spread -> operations.remove(spread.origin()));
+    if (!operations.isEmpty()) {
+      followed.clear();
+      brought = new Brought(delivered.link().from(), operations);
+    }
+  }
+
+  /// What came from another process, if that is the latest news.
+  public Optional<Brought> brought() {
+    return Optional.ofNullable(brought);
   }
 
   /// The latest operation, after those that it crossed; empty if there was none.

@@ -4,6 +4,7 @@ import hearsay.journal.event.Click;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import java.util.HashMap;
@@ -85,7 +86,10 @@ final class SpreadFold {
     if (next.event() instanceof JournalEvent.FrameSent sent
         && rumour.isCarried(sent)
         && isPassedOn(next.atNanos(), sent)) {
-      flying.add(sent.frame());
+      // Nobody tells when one arrives in another process.
+      if (!NodeNames.isAddress(sent.link().to()) || sent.note() != null) {
+        flying.add(sent.frame());
+      }
       frames++;
       bytes += sent.bytes();
       if (sent.link().from().equals(operation.node())) {

@@ -3,6 +3,7 @@ package hearsay.journal.verdict;
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
+import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -41,13 +42,13 @@ public record Explanation(List<Lack> lacks, List<Dissent> dissents) {
     }
   }
 
-  /// What foreign nodes say otherwise, in one line: "127.0.0.1:9001 says 5"; the first of many.
-  /// Empty if none does. Unlike the whole explanation, found in a moment however much the nodes
-  /// differ.
+  /// What foreign nodes say otherwise, in one line: "127.0.0.1:9001 says 5"; the first of many. If
+  /// none does, who of them is cut off and may; else empty. Unlike the whole explanation, found in
+  /// a moment however much the nodes differ.
   public static String dissent(ClusterSnapshot snapshot) {
     var dissents = dissents(snapshot);
     return switch (dissents.size()) {
-      case 0 -> "";
+      case 0 -> unheard(snapshot);
       case 1 -> dissents.getFirst().words();
       default -> TEXTS.say("says.more", dissents.getFirst().words(), dissents.size() - 1);
     };
@@ -137,8 +138,31 @@ public record Explanation(List<Lack> lacks, List<Dissent> dissents) {
 
   /// Foreign nodes that are here and of which one knows what they hold.
   private static Stream<NodeSnapshot> speaking(ClusterSnapshot snapshot) {
+    return present(snapshot).filter(node -> !isUnheard(snapshot, node));
+  }
+
+  private static Stream<NodeSnapshot> present(ClusterSnapshot snapshot) {
     return snapshot.nodes().values().stream()
         .filter(node -> node.isForeign() && hasSaid(node) && !snapshot.isGone(node));
+  }
+
+  /// "ada is cut off"; empty if no foreign node is.
+  private static String unheard(ClusterSnapshot snapshot) {
+    var unheard =
+        present(snapshot)
+            .filter(node -> isUnheard(snapshot, node))
+            .map(node -> snapshot.title(node.name()))
+            .toList();
+    return unheard.isEmpty() ? "" : TEXTS.say("unheard", NodeNames.list(unheard), unheard.size());
+  }
+
+  /// Whether all its ways to running nodes are cut: what it said last may be long over.
+  private static boolean isUnheard(ClusterSnapshot snapshot, NodeSnapshot foreign) {
+    var ways =
+        snapshot.running().stream()
+            .flatMap(own -> snapshot.link(new Link(foreign.name(), own.name())).stream())
+            .toList();
+    return !ways.isEmpty() && ways.stream().allMatch(way -> way.faults().isSevered());
   }
 
   /// Whether the foreign node told its whole state. PN: its deltas alone are only parts of it.

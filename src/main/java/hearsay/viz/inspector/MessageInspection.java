@@ -4,6 +4,7 @@ import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.KeptWords;
+import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.trace.FrameStory;
 import hearsay.lab.Selection;
@@ -84,7 +85,18 @@ record MessageInspection(Context context, FrameStory story, JournalEvent.FrameSe
           sections.add(fields(known));
         });
     return new Inspection(
-        sent.message().kind() + " " + sent.link(), "", state(), tone(), sections, actions());
+        sent.message().kind() + " " + titled(sent.link()),
+        "",
+        state(),
+        tone(),
+        sections,
+        actions());
+  }
+
+  private Link titled(Link link) {
+    var from = context.snapshot().title(link.from());
+    var to = context.snapshot().title(link.to());
+    return from.equals(to) ? link : new Link(from, to);
   }
 
   /// The sender may have been removed since, or have moved.

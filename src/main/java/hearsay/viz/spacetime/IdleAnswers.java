@@ -1,23 +1,34 @@
 package hearsay.viz.spacetime;
 
+import hearsay.crdt.PnCounter;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.PnOperations;
 import hearsay.node.Reception;
+import hearsay.protocol.Message;
 import hearsay.protocol.MessageKind;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.SequencedSet;
 import java.util.Set;
 
-/// Part 0: finds the frames that answer a PULL of somebody who holds the same. They are PUSHes as
-/// those with news are, and go on for ever.
+/// Finds the frames that are of the same kind as those with news, bring none, and may go on for
+/// ever. Under Part 0 they answer a PULL of somebody who holds the same. With foreign nodes they
+/// tell one what it has told itself; or they are its whole state, which it sends whenever an answer
+/// was late, as all are at a slow pace.
 final class IdleAnswers {
   /// Answers that are lost are never seen to end; more than so many are not on their way.
   private static final int MAX_FLYING = 4_096;
 
   private final Set<Link> owed = new HashSet<>();
   private final SequencedSet<FrameKey> flying = new LinkedHashSet<>();
+
+  /// What each foreign node has told so far.
+  private final Map<String, PnCounter> told = new HashMap<>();
 
   /// Takes the next event.
   ///
@@ -31,9 +42,9 @@ final class IdleAnswers {
     }
     if (event instanceof JournalEvent.FrameUnsent unsent && unsent.kind() == MessageKind.PUSH) {
       owed.remove(unsent.link());
-    } else if (event instanceof JournalEvent.FrameSent sent
-        && sent.message().kind() == MessageKind.PUSH
-        && owed.remove(sent.link())) {
+    } else if (event instanceof JournalEvent.NodeRemoved(var node)) {
+      told.remove(node);
+    } else if (event instanceof JournalEvent.FrameSent sent && isIdle(sent)) {
       flying.add(sent.frame());
       if (flying.size() > MAX_FLYING) {
         flying.removeFirst();
@@ -41,5 +52,25 @@ final class IdleAnswers {
       return true;
     }
     return false;
+  }
+
+  private boolean isIdle(JournalEvent.FrameSent sent) {
+    var kind = sent.message().kind();
+    if (kind == MessageKind.PUSH) {
+      return owed.remove(sent.link());
+    }
+    var carried = PnOperations.carried(sent.message());
+    if (sent.note() == null && NodeNames.isAddress(sent.link().from())) {
+      if (sent.message() instanceof Message.Digest(var summary)) {
+        // One that has begun anew knows less than it told.
+        told.computeIfPresent(
+            sent.link().from(),
+            (_, all) -> summary.version().compareTo(all.version()) < 0 ? null : all);
+      }
+      told.merge(sent.link().from(), carried, PnCounter::merge);
+      return kind == MessageKind.STATE;
+    }
+    var known = told.get(sent.link().to());
+    return known != null && FrameFilter.carriesNews(kind) && known.covers(carried);
   }
 }

@@ -249,7 +249,9 @@ final class Scrubber extends Region {
     if (!entries.isEmpty()) {
       var entry = entries.getFirst();
       var words =
-          flag(event.getX()).map(Bookmark::text).orElseGet(() -> EventWords.line(entry.event()));
+          flag(event.getX())
+              .map(Bookmark::text)
+              .orElseGet(() -> EventWords.line(entry.event(), timeline.journal()::latest));
       hint.setText(timeline.timeText(at) + " · " + words);
       var width = Math.min(hint.prefWidth(-1), Math.min(HINT_EM * em, getWidth()));
       hint.resize(width, hint.prefHeight(width));

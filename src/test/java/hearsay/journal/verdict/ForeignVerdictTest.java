@@ -277,4 +277,17 @@ class ForeignVerdictTest {
 
     assertThat(story.snapshot().links()).containsOnlyKeys(new Link("n1", "n2"));
   }
+
+  @Test
+  void whoIsCutOffIsNotSaidToAgree() {
+    var story = with(CounterRule.PN).heal("n1", STRANGER).heal(STRANGER, "n1");
+    story.happens(new JournalEvent.SocketOpened(OUT, 1, 7000));
+    story.deliver(story.send(STRANGER, "n1", digest(PnCounter.empty())));
+    assertThat(Explanation.dissent(story.snapshot())).isEmpty();
+
+    story.cut("n1", STRANGER);
+
+    assertThat(Explanation.agreeing(story.snapshot())).isZero();
+    assertThat(Explanation.dissent(story.snapshot())).isEqualTo("visitor is cut off");
+  }
 }

@@ -1,0 +1,80 @@
+package hearsay.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.crdt.ActorId;
+import hearsay.crdt.CounterRule;
+import hearsay.crdt.PnCounter;
+import hearsay.crdt.Tally;
+import hearsay.journal.Story;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.trace.EventWords;
+import hearsay.journal.trace.LatestNews;
+import hearsay.protocol.Message;
+import hearsay.protocol.PeerAddress;
+import hearsay.protocol.Summary;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// What is told where a node of another process takes part.
+class ForeignStoryTest {
+  private static final String ADA = "127.0.0.1:7101";
+  private static final ActorId ACTOR = new ActorId("ada", 1);
+
+  private final Story story = Story.of(CounterRule.PN, "n1", "n2");
+
+  @BeforeEach
+  void adaComes() {
+    var digest = new Message.Digest(Summary.of(ACTOR, PnCounter.empty()));
+    story
+        .happens(
+            new JournalEvent.NodeStarted(
+                ADA, PeerAddress.parse(ADA), ACTOR, PnCounter.empty(), true))
+        .deliver(story.send(ADA, "n1", digest));
+  }
+
+  @Test
+  void whatItCountsIsTheLatestNewsUntilOneOfOursCounts() {
+    story.click("n1", 1).tell("n1", "n2");
+
+    adaTells("n1", PnCounter.of(ACTOR, new Tally(5, 0)));
+    assertThat(news().brought().map(brought -> StoryText.of(brought, story.snapshot()).words()))
+        .contains("ada counted +5 in another process");
+
+    story.click("n2", 1);
+    assertThat(news().brought()).isEmpty();
+  }
+
+  @Test
+  void whatItOnlyPassesOnBelongsToTheStoryOfThatClick() {
+    story.click("n1", 1);
+
+    adaTells("n2", (PnCounter) story.node("n1").state());
+
+    assertThat(news().brought()).isEmpty();
+    assertThat(news().found().getFirst().heard()).containsKey("n2");
+  }
+
+  @Test
+  void theCostOfAClickWaitsForNoFrameToAnotherProcess() {
+    story.click("n1", 1).tell("n1", "n2").send("n1", ADA);
+
+    assertThat(CostText.of(news().found(), story.snapshot())).startsWith("all 2 in 1 hop");
+  }
+
+  @Test
+  void itsFramesAreToldByItsName() {
+    var delivery = story.entries().getLast().event();
+
+    assertThat(EventWords.line(delivery, story::snapshot)).contains("ada").doesNotContain(ADA);
+  }
+
+  private void adaTells(String node, PnCounter entries) {
+    story.deliver(story.send(ADA, node, new Message.State(entries)));
+  }
+
+  private LatestNews news() {
+    var journal = story.spread(1);
+    return LatestNews.before(journal, journal.end());
+  }
+}
