@@ -83,6 +83,11 @@ final class DisseminationOptions {
     if (percent != null && csv != null) {
       throw bad(CommandTexts.say("simulate.csv"));
     }
+    // Java would try for minutes before it gives up.
+    if (nodes != null
+        && nodes.to() * ScaleSweep.BYTES_PER_NODE > Runtime.getRuntime().maxMemory()) {
+      throw new IOException(CommandTexts.say("simulate.memory"));
+    }
     if (csv != null) {
       WholeFile.checkPlace(csv);
     }

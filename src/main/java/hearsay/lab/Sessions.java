@@ -254,7 +254,7 @@ public final class Sessions {
     begin(
         TEXTS.say("session.real.doing"),
         progress -> {
-          var real = Reenactment.of(journal).play(Duration.ofSeconds(2));
+          var real = Reenactment.of(journal).play(Duration.ofSeconds(2), progress);
           return () -> {
             var isSame = real.differences().isEmpty();
             shown.show(
@@ -265,7 +265,10 @@ public final class Sessions {
             if (!isSame) {
               notices.add(
                   Notice.calm(
-                      TEXTS.say("session.real.differs", String.join("; ", real.differences())),
+                      TEXTS.say(
+                          "session.real.differs",
+                          real.differences().getFirst(),
+                          real.differences().size() - 1),
                       TEXTS.say("session.real.remedy")));
             }
           };

@@ -73,6 +73,7 @@ public final class StartChoice {
     lab.appearance().reset();
     lab.panes().reset();
     lab.positions().clear();
+    lab.discovery().shownProperty().set(false);
     lab.choice().startAsFirst();
   }
 

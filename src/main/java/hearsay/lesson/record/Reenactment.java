@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleConsumer;
 
 /// Has what was done to a recorded cluster, simulated or not, done to real nodes on real sockets,
 /// in the same order, and says where these end otherwise. One thread, which waits.
@@ -35,6 +36,9 @@ public final class Reenactment {
   private static final long SETTLE_NANOS = 5_000_000_000L;
 
   private static final long LOOK_MILLIS = 20;
+
+  /// Of the whole work; the rest is waiting for the end.
+  private static final double DEEDS_PART = 0.9;
 
   private final ClusterStarted start;
   private final ClusterSnapshot beginning;
@@ -95,16 +99,18 @@ public final class Reenactment {
   /// @throws IOException if no ports or no logs can be had; the message says which
   /// @throws InterruptedException if the thread is told to stop
   public Outcome play() throws IOException, InterruptedException {
-    return play(Duration.ZERO);
+    return play(Duration.ZERO, part -> {});
   }
 
   /// The same.
   ///
   /// @param rest how long the journal goes on after the end, so that a picture of its last moment
   ///   is not one of things that are still moving
-  public Outcome play(Duration rest) throws IOException, InterruptedException {
+  /// @param progress is told which part of the recording is done, 0 to 1
+  public Outcome play(Duration rest, DoubleConsumer progress)
+      throws IOException, InterruptedException {
     try (var cluster = begin()) {
-      perform(cluster);
+      perform(cluster, progress);
       var differences = compare(cluster);
       Thread.sleep(rest);
       return new Outcome(cluster.journal().recordedUntil(cluster.journal().end()), differences);
@@ -118,11 +124,14 @@ public final class Reenactment {
         : Cluster.fork(beginning, settings());
   }
 
-  private void perform(Cluster cluster) throws IOException, InterruptedException {
+  private void perform(Cluster cluster, DoubleConsumer progress)
+      throws IOException, InterruptedException {
     var faults = new LinkedHashMap<Link, LinkFaults>();
     long lastNanos = beginning.atNanos();
     double hopNanos = beginning.hopNanos() * beginning.clockRate();
     var topology = start.topology();
+    long deeds = entries.stream().filter(entry -> isDeed(entry.event(), "")).count();
+    long done = 0;
     cluster.time().pause();
     cluster.time().setHopNanos(Math.min(start.hopNanos(), MAX_HOP_NANOS));
     for (var entry : entries) {
@@ -142,6 +151,7 @@ public final class Reenactment {
         pass(cluster, entry, lastNanos, hopNanos);
         lastNanos = entry.atNanos();
         perform(cluster, event);
+        progress.accept(DEEDS_PART * ++done / deeds);
         topology = event instanceof JournalEvent.TopologyChanged next ? next.topology() : topology;
       }
     }

@@ -221,6 +221,12 @@ final class LabKeys {
 
   /// Empty if the key is for others.
   private Optional<Runnable> action(Scene scene, KeyEvent event, KeyCode code) {
+    if (code == KeyCode.SPACE
+        && scene.getFocusOwner() instanceof ButtonBase answer
+        && !viewModel.gate().confirmation().questionProperty().get().isEmpty()
+        && FocusHome.isWithin(answer, scene.lookup("#question"))) {
+      return Optional.of(answer::fire);
+    }
     return switch (code) {
       case ENTER -> enter(scene);
       case F5 -> Optional.of(() -> stage.setFullScreen(true)); // a remote's

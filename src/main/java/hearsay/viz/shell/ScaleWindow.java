@@ -3,6 +3,7 @@ package hearsay.viz.shell;
 import static hearsay.viz.control.MenuItems.item;
 
 import hearsay.file.WholeFile;
+import hearsay.lab.LabSettings;
 import hearsay.lab.LabViewModel;
 import hearsay.lab.ScaleLab;
 import hearsay.simulation.scale.ScaleTable;
@@ -68,6 +69,8 @@ final class ScaleWindow {
           }
         });
     opened.setScene(scene);
+    opened.setMinWidth(LabSettings.MIN_WIDTH);
+    opened.setMinHeight(LabSettings.MIN_HEIGHT);
     Said.by(opened.titleProperty(), () -> TEXTS.say("scale.title"));
     opened.getIcons().setAll(AppIcon.sizes());
     opened.initOwner(main);

@@ -132,13 +132,18 @@ public final class VerdictController {
     var isSaying = Bindings.createBooleanBinding(() -> current.get().isShown(), current);
     Presence.bind(caption, isSaying.and(isBusy.not()));
     var isWarning = Bindings.isNotEmpty(viewModel.notices().shown());
-    Presence.bind(notice, isWarning.and(isSaying.or(isBusy).not()));
+    var isAsked = viewModel.judgement().whyAskedProperty();
+    // Of a notice and the answer to "Why?", the later one has the place.
+    viewModel
+        .notices()
+        .shown()
+        .subscribe(() -> isAsked.set(isAsked.get() && viewModel.notices().shown().isEmpty()));
+    Presence.bind(notice, isWarning.and(isSaying.or(isBusy).or(isAsked).not()));
     // What somebody wrote at the moment shown says more than what was seen to happen.
     var note = new MomentNote(viewModel.timeline());
     HBox.setHgrow(note, Priority.ALWAYS);
     messages.getChildren().add(note);
     var isFree = isSaying.or(isBusy).or(isWarning).not();
-    var isAsked = viewModel.judgement().whyAskedProperty();
     var isWriting = viewModel.timeline().names().askedProperty().greaterThanOrEqualTo(0);
     Presence.bind(note, note.isNeeded().and(isFree.and(isAsked.not()).or(isWriting)));
     var isCovered = note.isNeeded().or(isAsked);

@@ -14,6 +14,7 @@ import hearsay.simulation.Schedule;
 import hearsay.simulation.Simulation;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -106,6 +107,19 @@ class ReenactmentTest {
       var end = sameEnd(cluster.journal().recordedUntil(cluster.journal().end()));
 
       assertThat(values(end)).containsExactly(8L, 7L, 7L);
+    }
+  }
+
+  @Test
+  void progressIsToldAfterEachDeed() throws Exception {
+    try (var cluster = start(0)) {
+      cluster.operate("n1", 1).join();
+      cluster.operate("n2", 1).join();
+      var done = new ArrayList<Double>();
+
+      Reenactment.of(agreed(cluster)).play(Duration.ZERO, done::add);
+
+      assertThat(done).containsExactly(0.45, 0.9);
     }
   }
 }

@@ -1,0 +1,33 @@
+package hearsay.viz.graph;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.crdt.CounterRule;
+import hearsay.journal.Story;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+class GroupWordsTest {
+  @Test
+  void aSideThatHasCountedSinceTheHealIsNotSaidToBringNothing() {
+    var story =
+        Story.of(CounterRule.PN, "n1", "n2")
+            .cut("n1", "n2")
+            .click("n1", 1)
+            .heal("n1", "n2")
+            .heal("n2", "n1");
+    assertThat(sides(story)).containsExactlyInAnyOrder("brings +1 of n1", "brings nothing new");
+
+    story.click("n2", 1);
+
+    assertThat(sides(story)).containsExactlyInAnyOrder("brings +1 of n1", "1 node, says 1");
+  }
+
+  private static List<String> sides(Story story) {
+    var now = story.snapshot();
+    return Objects.requireNonNull(now.reunion()).sides().stream()
+        .map(side -> GroupWords.says(now, side))
+        .toList();
+  }
+}
