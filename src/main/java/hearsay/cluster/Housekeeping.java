@@ -7,7 +7,7 @@ import org.slf4j.LoggerFactory;
 /// Does every now and then, on a thread of its own, what no command asks for; at once when woken.
 final class Housekeeping {
   /// Often enough for frames given up and strangers gone to leave the picture. Real time.
-  private static final long PERIOD_NANOS = 500_000_000L;
+  private static final long PERIOD_NANOS = 1_000_000_000L;
 
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
 
@@ -16,8 +16,12 @@ final class Housekeeping {
   private volatile boolean isOver;
 
   Housekeeping(Runnable chores) {
+    // A virtual thread that sleeps is woken by way of two others.
     this.thread =
-        Thread.ofVirtual().name("hearsay-housekeeping").unstarted(() -> keepHouse(chores));
+        Thread.ofPlatform()
+            .daemon()
+            .name("hearsay-housekeeping")
+            .unstarted(() -> keepHouse(chores));
   }
 
   void start() {
