@@ -56,7 +56,11 @@ final class SummaryInspection {
                 snapshot.links().size(),
                 totals.severed())));
     rows.add(Row.fact(TEXTS.say("make.sockets"), TEXTS.say("make.sockets.open", totals.sockets())));
-    rows.add(Row.fact(TEXTS.say("make.acknowledged"), acknowledged(context)));
+    var isAlone = snapshot.nodes().values().stream().noneMatch(NodeSnapshot::isForeign);
+    rows.add(
+        Row.fact(
+            TEXTS.say("make.acknowledged"),
+            isAlone ? acknowledged(context) : TEXTS.say("make.here", acknowledged(context))));
     rows.add(
         Row.fact(
             TEXTS.say("make.log"),

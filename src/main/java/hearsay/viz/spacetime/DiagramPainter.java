@@ -309,6 +309,16 @@ final class DiagramPainter {
   }
 
   private void word(Word word) {
+    // An arrow through it, which has the same colour, would make 1 of −1.
+    if (word.role() == Word.Role.NEWS) {
+      var height = 0.85 * word.size();
+      surface.fill(
+          word.left(),
+          word.y() + 1 - height,
+          word.width(),
+          height,
+          Argb.faded(colors.background(), 0.8));
+    }
     surface.text(
         word.text(),
         word.x(),
