@@ -326,8 +326,11 @@ class LabViewModelTest {
     viewModel.operations().operate("n1", 1);
     lab.until(() -> lab.value("n1") == 1);
 
+    viewModel.discovery().shownProperty().set(true);
+
     viewModel.start().asAtFirstStart();
 
+    assertThat(viewModel.discovery().shownProperty().get()).isFalse();
     lab.until(() -> lab.value("n5") == 0 && lab.value("n1") == 0);
     assertThat(viewModel.choice().shape().topologyProperty().get()).isEqualTo(Topology.MESH);
     assertThat(viewModel.appearance().levelProperty().get()).isEqualTo(LabViewModel.Level.LECTURE);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.crdt.CounterRule;
 import hearsay.fault.LinkFaults;
 import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
@@ -40,6 +42,27 @@ class SimulationTest {
 
       assertThat(again.toString()).as("seed %d", seed).isEqualTo(once.toString());
     }
+  }
+
+  @Test
+  void aFullDiskTakesNoOperationUntilItHasRoomAgain() {
+    var deeds =
+        List.of(
+            new Planned(0, new Deed.Spoil("n1", Deed.Mishap.FULL)),
+            new Planned(SECOND, new Deed.Operate("n1", 1, 0)),
+            new Planned(2 * SECOND, new Deed.Spoil("n1", Deed.Mishap.FREED)),
+            new Planned(3 * SECOND, new Deed.Operate("n1", 2, 0)));
+
+    var outcome =
+        Simulation.record(new Schedule(SimulationSettings.of(2, CounterRule.PN, true, 1), deeds));
+
+    assertThat(outcome.violation()).isEmpty();
+    assertThat(outcome.corners()).containsEntry(Corner.DISK_FULL, 1);
+    assertThat(outcome.entries())
+        .extracting(JournalEntry::event)
+        .contains(new JournalEvent.Warned("n1", "its disk is full"));
+    assertThat(ClusterSnapshot.EMPTY.with(outcome.entries()).running())
+        .allMatch(node -> node.state().value().intValueExact() == 2);
   }
 
   @Test

@@ -77,6 +77,18 @@ class WindowTest {
   }
 
   @Test
+  void ofANoticeAndTheAnswerToWhyTheLaterOneHasThePlace() {
+    lab.click("#why");
+    lab.until(() -> lab.isShown("#whyPanel"));
+
+    lab.run(() -> lab.viewModel().notices().failedToStart("no ports"));
+    lab.until(() -> lab.isShown("#dismiss") && !lab.isShown("#whyPanel"));
+
+    lab.click("#why");
+    lab.until(() -> lab.isShown("#whyPanel") && !lab.isShown("#dismiss"));
+  }
+
+  @Test
   void theAnswerToWhyLeavesTheGraphItsRoom() {
     double height = lab.onFx(() -> graphHeight());
 
