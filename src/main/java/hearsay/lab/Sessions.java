@@ -254,7 +254,8 @@ public final class Sessions {
     begin(
         TEXTS.say("session.real.doing"),
         progress -> {
-          var real = Reenactment.of(journal).play(Duration.ofSeconds(2), progress);
+          var again = Reenactment.of(journal);
+          var real = again.play(Duration.ofSeconds(2), progress);
           return () -> {
             var isSame = real.differences().isEmpty();
             shown.show(
@@ -265,11 +266,9 @@ public final class Sessions {
             if (!isSame) {
               notices.add(
                   Notice.calm(
+                      TEXTS.say("session.real.differs", real.differences().size()),
                       TEXTS.say(
-                          "session.real.differs",
-                          real.differences().getFirst(),
-                          real.differences().size() - 1),
-                      TEXTS.say("session.real.remedy")));
+                          again.isPartial() ? "session.real.partial" : "session.real.remedy")));
             }
           };
         },

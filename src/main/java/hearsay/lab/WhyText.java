@@ -60,7 +60,7 @@ public record WhyText(List<String> lines) {
         .map(lack -> words(lack, snapshot.running().size(), times, nowMillis))
         .forEach(lines::add);
     if (lacks.isEmpty()) {
-      lines.add(withoutLacks(verdict));
+      lines.add(withoutLacks(verdict, snapshot));
       beyond(verdict, snapshot).ifPresent(lines::add);
     } else if (lacks.size() > room) {
       lines.set(lines.size() - 1, TEXTS.say("why.more", lacks.size() - room + 1));
@@ -70,7 +70,7 @@ public record WhyText(List<String> lines) {
         .map(dissent -> TEXTS.say("why.foreign", dissent.words()))
         .forEach(lines::add);
     if (verdict instanceof Verdict.LostToAmnesia && !lacks.isEmpty()) {
-      lines.add(TEXTS.say("why.amnesia"));
+      lines.add(amnesia(snapshot));
     }
     if (mistake != Mistake.NONE && mistake != Mistake.AMNESIA) {
       lines.addFirst(MistakeWords.law(mistake));
@@ -99,6 +99,13 @@ public record WhyText(List<String> lines) {
         : TEXTS.say("why.unheard", words);
   }
 
+  /// With a log a node forgets only if that is set back and does not show it.
+  private static String amnesia(ClusterSnapshot snapshot) {
+    var environment = snapshot.environment();
+    return TEXTS.say(
+        environment.isLogged() && !environment.isAmnesiac() ? "why.set_back" : "why.amnesia");
+  }
+
   private static String failure(NodeSnapshot failed) {
     return TEXTS.say("why.failed", failed.name(), KeptWords.say(failed.happening()));
   }
@@ -119,7 +126,7 @@ public record WhyText(List<String> lines) {
   }
 
   /// What is so although no running node is known to lack an operation.
-  private static String withoutLacks(Verdict verdict) {
+  private static String withoutLacks(Verdict verdict, ClusterSnapshot snapshot) {
     return switch (verdict) {
       case Verdict.Converged _, Verdict.Spreading _, Verdict.CutOff _, Verdict.StoppedByError _ ->
           TEXTS.say("why.all");
@@ -128,7 +135,7 @@ public record WhyText(List<String> lines) {
       case Verdict.Stuck _ -> TEXTS.say("why.stuck");
       case Verdict.HeldOnlyByCrashed _ -> TEXTS.say("why.held");
       case Verdict.LostWithCrash _ -> TEXTS.say("why.gone");
-      case Verdict.LostToAmnesia _ -> TEXTS.say("why.amnesia");
+      case Verdict.LostToAmnesia _ -> amnesia(snapshot);
       case Verdict.CountedTooOften _, Verdict.DifferForGood _ -> TEXTS.say("why.differ");
       case Verdict.Full _ -> TEXTS.say("why.full", ActorLimit.MAX_ACTORS);
       case Verdict.NobodyRuns _ -> TEXTS.say("why.nobody");

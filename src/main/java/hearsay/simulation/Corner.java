@@ -2,9 +2,9 @@ package hearsay.simulation;
 
 /// A dark corner of the program: a campaign that does not come there often enough proves little.
 public enum Corner {
-  TORN_LOG(90, "a log ended in a torn write"),
-  DAMAGED_LOG(100, "a damaged log was repaired"),
-  COPIED_LOG(500, "a log was known for a copy"),
+  TORN_LOG(45, "a log ended in a torn write"),
+  DAMAGED_LOG(170, "a log was damaged, and what could be read was kept"),
+  COPIED_LOG(230, "a backup that was put back was known for a copy"),
   MACHINE_DOWN(600, "a machine went down while its log was in use"),
   DISK_FULL(120, "a full disk did not take an operation"),
   OPERATION_IN_DOUBT(60, "nobody knew whether an operation was on disk"),
@@ -12,6 +12,7 @@ public enum Corner {
   FRAME_LOST(1_200, "a frame was lost on the way"),
   FRAME_TWICE(1_200, "a frame came twice"),
   FRAME_OVERTAKEN(1_200, "a frame was overtaken"),
+  FRAME_FORGED(800, "a stranger repeated a frame in the name of another node"),
   TREE_PRUNED(4_000, "a duplicate pruned a link of the broadcast tree"),
   TREE_GRAFTED(4_000, "a repair grafted a link back"),
   FAR_APART(1_000, "all agreed, and not all were linked with each other"),

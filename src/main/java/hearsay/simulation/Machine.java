@@ -15,6 +15,7 @@ import hearsay.node.NodeCore;
 import hearsay.node.NodeSettings;
 import hearsay.node.PeerState;
 import hearsay.node.RecoveredState;
+import hearsay.protocol.MessageKind;
 import hearsay.protocol.PeerAddress;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -169,6 +170,14 @@ final class Machine {
     }
     end();
     world.recorder().add(() -> new JournalEvent.NodeCrashed(name));
+    if (isPowerLost) {
+      suffers("lost its power");
+    }
+  }
+
+  /// Writes down what no node on real sockets would tell of itself.
+  void suffers(String what) {
+    world.recorder().add(() -> new JournalEvent.Warned(name, what));
   }
 
   void leave() {
@@ -207,6 +216,7 @@ final class Machine {
   }
 
   void stall(long nanos) {
+    suffers("stalled for " + nanos / 1_000_000 + " ms");
     stalledUntilNanos = Math.max(stalledUntilNanos, world.agenda().nowNanos() + nanos);
     inThisLife(nanos, this::goOn);
   }
@@ -316,8 +326,9 @@ final class Machine {
         world.laws().renewed(before, after, running().state());
       }
       case Fact.OperationsInDoubt _ -> sightings.saw(Corner.OPERATION_IN_DOUBT);
-      case Fact.TreeChanged(_, _, var isEager) ->
-          sightings.saw(isEager ? Corner.TREE_GRAFTED : Corner.TREE_PRUNED);
+      case Fact.TreeChanged(_, _, var isEager) when !isEager -> sightings.saw(Corner.TREE_PRUNED);
+      case Fact.FrameHandled handled when handled.kind() == MessageKind.GRAFT ->
+          sightings.saw(Corner.TREE_GRAFTED);
       case Fact.PeerChanged(var peer, var state, _) -> {
         if (state == PeerState.GONE) {
           givenUp.add(peer);
@@ -333,6 +344,7 @@ final class Machine {
           Fact.OperationsRefused _,
           Fact.PeerRemoved _,
           Fact.RoundRescheduled _,
+          Fact.TreeChanged _,
           Fact.StateFilled _ -> {}
     }
   }

@@ -14,6 +14,8 @@ import hearsay.wal.WalException;
 import hearsay.wal.WalSettings;
 import hearsay.wal.WriteAheadLog;
 import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,11 @@ final class MachineLog {
 
   /// Whether an old copy took the log's place on a disk that can't tell: then only others can.
   private boolean isSetBack;
+
+  /// What befell it since it was last opened.
+  private final Set<Deed.Mishap> mishaps = EnumSet.noneOf(Deed.Mishap.class);
+
+  private boolean isRepaired;
 
   /// What was found in it when it was last opened; null while that was the first time.
   private JournalEvent.@Nullable LogRecovered found;
@@ -96,8 +103,8 @@ final class MachineLog {
           recovery.actor().ifPresent(as -> world.laws().resumed(as, recovery.state()));
         }
         watch(recovery);
-        found =
-            new JournalEvent.LogRecovered(machine.name(), recovery.records(), recovery.dropped());
+        var dropped = isRepaired ? "what a repair found damaged" : recovery.dropped();
+        found = new JournalEvent.LogRecovered(machine.name(), recovery.records(), dropped);
       }
       actor = recovery.actor().orElse(newActor);
       state = isFirst ? first : recovery.state();
@@ -113,6 +120,8 @@ final class MachineLog {
     content = new LogContent(actor, state);
     isHeardPlanned = false;
     records = 0;
+    mishaps.clear();
+    isRepaired = false;
     return true;
   }
 
@@ -129,20 +138,22 @@ final class MachineLog {
       return WriteAheadLog.open(settings, disk);
     } catch (WalException damaged) {
       WriteAheadLog.repair(settings, disk);
-      world.sightings().saw(Corner.DAMAGED_LOG);
+      isRepaired = true;
       return WriteAheadLog.open(settings, disk);
     }
   }
 
+  /// A log that is careful suspects more than has happened to it: only what was so counts.
   private void watch(Recovery recovery) {
-    if (recovery.isCopy()) {
+    if (recovery.isCopy() && mishaps.contains(Deed.Mishap.RESTORED)) {
       world.sightings().saw(Corner.COPIED_LOG);
     }
     if (recovery.mayBeSetBack()) {
       world.sightings().saw(Corner.MACHINE_DOWN);
     }
-    if (!recovery.dropped().isEmpty()) {
-      world.sightings().saw(Corner.TORN_LOG);
+    if (isRepaired || !recovery.dropped().isEmpty()) {
+      var isDamaged = isRepaired || mishaps.contains(Deed.Mishap.ROT);
+      world.sightings().saw(isDamaged ? Corner.DAMAGED_LOG : Corner.TORN_LOG);
     }
   }
 
@@ -231,36 +242,30 @@ final class MachineLog {
   /// @param isDown whether the node is down, as it must be for some of it
   void spoil(Deed.Mishap mishap, boolean isDown) {
     switch (mishap) {
-      case FULL -> {
-        disk.setFull(true);
-        tell("its disk is full");
-      }
-      case FREED -> {
-        disk.setFull(false);
-        tell("its disk has room again");
+      case FULL, FREED -> {
+        boolean isFull = mishap == Deed.Mishap.FULL;
+        if (isFull != disk.isFull() && world.settings().isLogged() && !machine.hasLeft()) {
+          machine.suffers(isFull ? "its disk is full" : "its disk has room again");
+        }
+        disk.setFull(isFull);
       }
       case FAILURE -> disk.tear(false);
       case BACKUP -> disk.backUp();
-      case ROT -> mortalIf(isDown && disk.rot(), "its log has a wrong bit");
-      case LOSS -> mortalIf(isDown && disk.wipe(), "its log is gone");
+      case ROT -> mortalIf(isDown && disk.rot(), mishap, "its log has a wrong bit");
+      case LOSS -> mortalIf(isDown && disk.wipe(), mishap, "its log is gone");
       case RESTORED -> {
         boolean isRestored = isDown && disk.restore();
         isSetBack |= isRestored && disk.isBlind();
-        mortalIf(isRestored, "its log is an old copy");
+        mortalIf(isRestored, mishap, "its log is an old copy");
       }
     }
   }
 
-  private void mortalIf(boolean isLess, String why) {
+  private void mortalIf(boolean isLess, Deed.Mishap mishap, String words) {
     if (isLess) {
       world.laws().mortal(machine.name());
-      tell(why);
-    }
-  }
-
-  private void tell(String what) {
-    if (world.settings().isLogged()) {
-      world.recorder().add(() -> new JournalEvent.Warned(machine.name(), what));
+      mishaps.add(mishap);
+      machine.suffers(words);
     }
   }
 }

@@ -48,6 +48,10 @@ final class Network {
     long connection;
 
     long frames;
+
+    /// The highest number of a frame that has arrived.
+    long farthest;
+
     long lastDueNanos;
     boolean hasFailed;
 
@@ -230,7 +234,6 @@ final class Network {
   private long dueNanos(Way way, Fate fate) {
     long dueNanos = agenda.nowNanos() + fate.delayNanos();
     if (fate.isReordered()) {
-      sightings.saw(Corner.FRAME_OVERTAKEN);
       return dueNanos + (long) (fate.setback() * Math.max(fate.delayNanos(), LEAST_SETBACK_NANOS));
     }
     way.lastDueNanos = Math.max(way.lastDueNanos, dueNanos);
@@ -250,6 +253,10 @@ final class Network {
           } else if (to.life() != life) {
             lose(flight, "node down");
           } else {
+            if (flight.key().copy() == 0 && flight.key().ordinal() < way.farthest) {
+              sightings.saw(Corner.FRAME_OVERTAKEN);
+            }
+            way.farthest = Math.max(way.farthest, flight.key().ordinal());
             var frame = flight.frame();
             to.receive(new Event.FrameReceived(frame.sender(), frame.message()), flight);
           }
@@ -267,6 +274,8 @@ final class Network {
       var way = way(inTheNameOf, to.number());
       var key = new FrameKey(++connections, 1, 0);
       var flight = new VirtualFrame(key, way.link, new Frame(inTheNameOf.address(), message));
+      sightings.saw(Corner.FRAME_FORGED);
+      to.suffers("gets a forged frame");
       recorder.add(() -> new JournalEvent.FrameSent(key, way.link, message, 0));
       to.receive(new Event.FrameReceived(inTheNameOf.address(), message), flight);
     }

@@ -112,4 +112,14 @@ class WhyTextTest {
     ClusterSnapshot snapshot = journal.latest();
     return WhyText.of(snapshot, new JournalTimes(journal, System.currentTimeMillis()), 0);
   }
+
+  @Test
+  void whatIsLostToAnOldCopyOfALogIsNotBlamedOnAnEmptyNode() {
+    var story = Story.logged(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
+    story.crash("n1").recover("n1", PnCounter.empty()).click("n1", 1);
+
+    var why = WhyText.of(story.snapshot(), new JournalTimes(story.spread(1), 0), 0);
+
+    assertThat(why.lines()).anyMatch(line -> line.contains("an old copy of its log"));
+  }
 }

@@ -9,10 +9,13 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.trace.EventWords;
 import hearsay.journal.verdict.Verdict;
 import hearsay.simulation.Schedule.Planned;
 import java.math.BigInteger;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -63,6 +66,35 @@ class SimulationTest {
         .contains(new JournalEvent.Warned("n1", "its disk is full"));
     assertThat(ClusterSnapshot.EMPTY.with(outcome.entries()).running())
         .allMatch(node -> node.state().value().intValueExact() == 2);
+  }
+
+  @Test
+  void aCornerCountsOnlyWhereTheJournalShowsIt() {
+    var shownBy =
+        Map.of(
+            Corner.TORN_LOG, "cut short",
+            Corner.COPIED_LOG, "its log is an old copy",
+            Corner.DISK_FULL, "its disk is full",
+            Corner.MACHINE_DOWN, "lost its power",
+            Corner.FRAME_FORGED, "gets a forged frame",
+            Corner.TREE_GRAFTED, " graft");
+    var met = new HashSet<Corner>();
+
+    // Among them runs with a rotten log, a log only suspected to be a copy, and joiners.
+    for (long seed : List.of(3, 5, 16, 28, 30, 33, 42, 44, 73, 113)) {
+      var outcome = Simulation.record(Schedule.draw(seed));
+      var lines = outcome.entries().stream().map(entry -> EventWords.line(entry.event())).toList();
+      for (var corner : outcome.corners().keySet()) {
+        if (shownBy.get(corner) instanceof String words) {
+          met.add(corner);
+          assertThat(lines)
+              .as("%s in seed %d", corner, seed)
+              .anyMatch(line -> line.contains(words));
+        }
+      }
+    }
+
+    assertThat(met).isEqualTo(shownBy.keySet());
   }
 
   @Test

@@ -80,6 +80,14 @@ public final class Reenactment {
     return reenactment;
   }
 
+  /// Whether the recorded nodes suffered what is not done to real ones: faults of disks, stalls,
+  /// forged frames.
+  public boolean isPartial() {
+    return entries.stream()
+        .anyMatch(
+            entry -> entry.event() instanceof JournalEvent.Warned(var node, _) && !node.isEmpty());
+  }
+
   /// Of a cluster that begins as the recorded one did.
   private ClusterSettings settings() {
     var settings =
