@@ -32,7 +32,11 @@ public record StoryText(String words, String more) {
   static StoryText of(List<Spread> news, ClusterSnapshot now) {
     return switch (news.size()) {
       case 0 -> NONE;
-      case 1 -> new Teller(news.getFirst(), now).tell();
+      // While nodes are apart, who can hear whom says more.
+      case 1 ->
+          now.groups().size() < 2 && isLost(news.getFirst(), now)
+              ? new StoryText(TEXTS.say("story.lost.one", whose(news.getFirst(), now)), "")
+              : new Teller(news.getFirst(), now).tell();
       default -> concurrent(news, now);
     };
   }
@@ -54,10 +58,7 @@ public record StoryText(String words, String more) {
     var lost =
         news.stream()
             .filter(spread -> isLost(spread, now))
-            .map(
-                spread ->
-                    TEXTS.say(
-                        "whose", now.title(spread.origin()), NodeNames.signed(spread.amount())))
+            .map(spread -> whose(spread, now))
             .toList();
     if (!lost.isEmpty()) {
       return new StoryText(TEXTS.say("story.lost", who, NodeNames.sentence(lost), lost.size()), "");
@@ -69,6 +70,10 @@ public record StoryText(String words, String more) {
         ? new StoryText(TEXTS.say("story.count", who, news.size()), sum(news))
         : new StoryText(
             TEXTS.say("story.concurrent", who), TEXTS.say("story.concurrent.more", news.size()));
+  }
+
+  private static String whose(Spread spread, ClusterSnapshot now) {
+    return TEXTS.say("whose", now.title(spread.origin()), NodeNames.signed(spread.amount()));
   }
 
   private static boolean isLost(Spread spread, ClusterSnapshot now) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.PnCounter;
+import hearsay.crdt.Tally;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
@@ -262,5 +263,26 @@ class StoryTextTest {
 
     assertThat(told(story.click("n1", 1).tell("n1", "n2")))
         .isEqualTo("n1 told n2, who takes it for old news");
+  }
+
+  @Test
+  void ofSidesThatWereEqualForAWhileTheOneLosesThatFallsBehind() {
+    var story = Story.of(CounterRule.PART0, "n1", "n2", "n3").cut("n1", "n2").cut("n1", "n3");
+    story.click("n1", 1).click("n3", 1).tell("n3", "n2").click("n1", 1);
+
+    story.heal("n1", "n2").heal("n1", "n3").tell("n1", "n2").tell("n1", "n3");
+
+    assertThat(story.node("n1").lost()).isEqualTo(Tally.ZERO);
+    assertThat(story.node("n3").lost()).isEqualTo(new Tally(1, 0));
+  }
+
+  @Test
+  void aClickThatIsLostIsNotSaidToBeOnItsWay() {
+    var story = Story.of(CounterRule.PART0, "n1", "n2").cut("n1", "n2");
+    story.click("n2", 1).click("n2", 1).click("n1", 1);
+
+    story.heal("n1", "n2").heal("n2", "n1").tell("n2", "n1");
+
+    assertThat(told(story)).isEqualTo("n1’s +1 is lost");
   }
 }

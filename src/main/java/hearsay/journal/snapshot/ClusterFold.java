@@ -384,7 +384,10 @@ final class ClusterFold {
       case PN -> nodes.lost(PnOperations.byNode(PnOperations.lost(snapshot())));
       case PART0 ->
           operations.reviewLosses(
-              nodes, flights.flights().values(), environment.environment().isLogged());
+              nodes,
+              flights.flights().values(),
+              environment.environment().isLogged(),
+              reachability.groups().size() < 2);
     }
   }
 }

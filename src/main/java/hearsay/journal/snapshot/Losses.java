@@ -20,18 +20,21 @@ import org.jspecify.annotations.Nullable;
 /// counter 1. Nothing in them tells one from the other, and only one of the two operations counts.
 /// So once all running nodes hold the same state, it holds one lineage: the one that most of them
 /// adopted, or of equals the one with the operation that was acknowledged first. The others' are
-/// lost.
+/// lost. Among nodes that can't hear each other that choice is for the moment only: each side goes
+/// on from its own.
 public final class Losses {
   private Losses() {}
 
   /// The same lineages object if nothing changed.
   ///
   /// @param isLogged whether nodes that are down come back with what they held
+  /// @param isWhole whether all running nodes can hear each other
   static Lineages review(
       Lineages lineages,
       Collection<NodeSnapshot> nodes,
       Collection<Flight> flights,
-      boolean isLogged) {
+      boolean isLogged,
+      boolean isWhole) {
     var running = nodes.stream().filter(NodeSnapshot::isRunning).toList();
     var agreed = agreed(lineages, running);
     var held = OperationSet.EMPTY;
@@ -46,9 +49,10 @@ public final class Losses {
       adrift = missing.intersection(carried(agreed, nodes, flights));
     }
     var lost = missing.minus(adrift);
-    return adrift.equals(agreed.adrift()) && lost.equals(agreed.lost())
-        ? agreed
-        : agreed.withLosses(adrift, lost);
+    var kept = isWhole ? agreed : lineages;
+    return adrift.equals(kept.adrift()) && lost.equals(kept.lost())
+        ? kept
+        : kept.withLosses(adrift, lost);
   }
 
   private static Lineages agreed(Lineages lineages, List<NodeSnapshot> running) {

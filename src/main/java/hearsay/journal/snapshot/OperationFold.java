@@ -220,12 +220,12 @@ final class OperationFold {
   }
 
   /// Part 0: finds the operations that are lost, and marks the nodes that had acknowledged them.
-  void reviewLosses(NodeFold nodes, Collection<Flight> flights, boolean isLogged) {
+  void reviewLosses(NodeFold nodes, Collection<Flight> flights, boolean isLogged, boolean isWhole) {
     if (ledger.isSettling()) {
       return;
     }
     var old = ledger.lineages();
-    var reviewed = Losses.review(old, nodes.nodes().values(), flights, isLogged);
+    var reviewed = Losses.review(old, nodes.nodes().values(), flights, isLogged, isWhole);
     if (reviewed == old) {
       return;
     }

@@ -19,6 +19,17 @@ public final class PnOperations {
     return state instanceof PnCounter pn ? pn : PnCounter.empty();
   }
 
+  /// The state that holds just these.
+  public static PnCounter of(Map<ActorId, Tally> operations) {
+    var state = PnCounter.empty();
+    for (var entry : operations.entrySet()) {
+      if (!entry.getValue().equals(Tally.ZERO)) {
+        state = state.merge(PnCounter.of(entry.getKey(), entry.getValue()));
+      }
+    }
+    return state;
+  }
+
   /// The entries that a message carries; empty if it carries none.
   public static PnCounter carried(Message message) {
     return switch (message) {

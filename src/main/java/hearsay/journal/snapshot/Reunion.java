@@ -1,11 +1,13 @@
 package hearsay.journal.snapshot;
 
+import hearsay.crdt.ActorId;
+import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
@@ -16,8 +18,9 @@ import org.pcollections.TreePVector;
 /// after they agree, or the next cut.
 ///
 /// @param sides as they were apart
-/// @param brings PN: by the letter of a side, what only its nodes held, by the node that had
-///   acknowledged it; sides that bring nothing are left out
+/// @param brings PN: by the letter of a side, what it held and some other side lacked, by the node
+///   that had acknowledged it; what several bring stands with the first of them, and sides that
+///   bring nothing are left out
 public record Reunion(PVector<Group> sides, PMap<String, PMap<String, Tally>> brings) {
   /// After a link opened or closed.
   ///
@@ -31,15 +34,15 @@ public record Reunion(PVector<Group> sides, PMap<String, PMap<String, Tally>> br
     }
     // Three sides meet one after the other, although all links were healed at once.
     var sides = old == null ? apart(before) : old.sides();
+    var held = sides.stream().map(side -> PnOperations.join(members(side, nodes))).toList();
+    var told = common(held);
     PMap<String, PMap<String, Tally>> brings = HashTreePMap.empty();
-    for (var side : sides) {
-      var others = sides.stream().filter(other -> !other.equals(side));
-      var only =
-          PnOperations.byNode(
-              PnOperations.missing(
-                  PnOperations.join(members(others, nodes)),
-                  PnOperations.join(members(Stream.of(side), nodes))));
-      brings = only.isEmpty() ? brings : brings.plus(side.letter(), HashTreePMap.from(only));
+    for (var i = 0; i < sides.size(); i++) {
+      var news = PnOperations.byNode(PnOperations.missing(told, held.get(i)));
+      if (!news.isEmpty()) {
+        brings = brings.plus(sides.get(i).letter(), HashTreePMap.from(news));
+        told = told.merge(held.get(i));
+      }
     }
     return new Reunion(sides, brings);
   }
@@ -50,12 +53,20 @@ public record Reunion(PVector<Group> sides, PMap<String, PMap<String, Tally>> br
         groups.stream().map(group -> new Group(group.index(), group.members(), Set.of())).toList());
   }
 
-  private static List<NodeSnapshot> members(Stream<Group> sides, NodeFold nodes) {
-    return sides
-        .flatMap(side -> side.members().stream())
-        .map(nodes::get)
-        .filter(Objects::nonNull)
-        .toList();
+  /// What all of them hold.
+  private static PnCounter common(List<PnCounter> held) {
+    var least = new TreeMap<ActorId, Tally>();
+    held.getFirst().forEach(least::put);
+    for (var state : held) {
+      least.replaceAll(
+          (actor, tally) ->
+              PnOperations.minus(tally, PnOperations.minus(tally, state.tally(actor))));
+    }
+    return PnOperations.of(least);
+  }
+
+  private static List<NodeSnapshot> members(Group side, NodeFold nodes) {
+    return side.members().stream().map(nodes::get).filter(Objects::nonNull).toList();
   }
 
   /// What this side brings, by the node that had acknowledged it; empty if nothing.

@@ -1,7 +1,6 @@
 package hearsay.journal.verdict;
 
 import hearsay.crdt.CounterRule;
-import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
@@ -87,10 +86,7 @@ public record Explanation(List<Lack> lacks, List<Dissent> dissents) {
   /// Who counts more of a node's operations than it acknowledged, in words: "n2, n3 count +1 of n1
   /// too much". Nodes that count the same stand together, in order of their names. For PN-counters.
   public static List<String> excesses(ClusterSnapshot snapshot) {
-    var acknowledged = PnCounter.empty();
-    for (var entry : snapshot.operations().acknowledged().entrySet()) {
-      acknowledged = acknowledged.merge(PnCounter.of(entry.getKey(), entry.getValue()));
-    }
+    var acknowledged = PnOperations.of(snapshot.operations().acknowledged());
     var together = new LinkedHashMap<Map.Entry<String, Tally>, List<String>>();
     for (var node : snapshot.running()) {
       PnOperations.byNode(PnOperations.missing(acknowledged, PnOperations.of(node.state())))

@@ -30,4 +30,14 @@ class GroupWordsTest {
         .map(side -> GroupWords.says(now, side))
         .toList();
   }
+
+  @Test
+  void whatTwoOfThreeSidesHoldIsBroughtOnce() {
+    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").cut("n1", "n3").cut("n2", "n3");
+    story.click("n1", 1).tell("n1", "n2").cut("n1", "n2");
+
+    Story.mesh("n1", "n2", "n3").forEach(link -> story.heal(link.from(), link.to()));
+
+    assertThat(sides(story)).hasSize(3).containsOnlyOnce("brings +1 of n1");
+  }
 }
