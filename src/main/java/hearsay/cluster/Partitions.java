@@ -99,7 +99,7 @@ public final class Partitions {
         groups.add(Set.copyOf(around.subList(first, next)));
       }
     }
-    return cut(links, crossing(groups), TEXTS.say("cut.random", count));
+    return cut(links, crossing(groups), TEXTS.say("cut.random"));
   }
 
   /// The links between different groups; the nodes in no group form one more.

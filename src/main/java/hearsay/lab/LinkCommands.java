@@ -319,8 +319,16 @@ public final class LinkCommands {
     if (severed.isEmpty()) {
       return Caption.of(TEXTS.say("links.nothing"));
     }
-    cluster.steps().sever(severed, cut.caption());
-    return undoable(cut.caption());
+    var caption = titled(cut.caption(), cluster);
+    cluster.steps().sever(severed, caption);
+    return undoable(caption);
+  }
+
+  /// A foreign node is called by the name that it told.
+  private static String titled(String caption, Engine cluster) {
+    return Stream.of(caption.split(" "))
+        .map(word -> NodeNames.isAddress(word) ? cluster.journal().latest().title(word) : word)
+        .collect(Collectors.joining(" "));
   }
 
   private static Caption heal(Engine cluster, Collection<Link> links) {

@@ -45,7 +45,19 @@ class PartitionOffersTest {
               .mapToObj(i -> new Link(AROUND.get(i), AROUND.get((i + 1) % AROUND.size())))
               .filter(cut.links()::contains)
               .count();
-      assertThat(cut.caption()).isEqualTo("Cut at random into " + borders + " groups");
+      var groups =
+          AROUND.stream()
+              .map(
+                  node ->
+                      AROUND.stream()
+                          .filter(
+                              other ->
+                                  other.equals(node)
+                                      || !cut.links().contains(new Link(node, other)))
+                          .toList())
+              .distinct()
+              .count();
+      assertThat(borders).isEqualTo(groups).isBetween(2L, 3L);
     }
   }
 }

@@ -7,6 +7,7 @@ import hearsay.lab.Sessions;
 import hearsay.text.Texts;
 import hearsay.viz.control.Presence;
 import hearsay.viz.control.Said;
+import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.binding.Bindings;
 import javafx.fxml.FXML;
@@ -79,9 +80,19 @@ public final class QuestionController {
     }
   }
 
-  /// Arrows stay among the answers: beyond them Enter would count at a node.
+  /// Arrows and Tab stay among the answers: beyond them Enter would count at a node.
   private void walk(KeyEvent key) {
-    if (key.getCode().isArrowKey()) {
+    if (key.getCode() == KeyCode.TAB && key.getTarget() instanceof Button from) {
+      var answers = Stream.of(restart, save, keep).filter(Button::isVisible).toList();
+      var next = answers.indexOf(from) + (key.isShiftDown() ? -1 : 1);
+      var answer = answers.get(Math.floorMod(next, answers.size()));
+      // Only a focus that came by traversal wears its ring.
+      var isFirst = answer.equals(restart);
+      answers
+          .get(isFirst ? 1 : answers.indexOf(answer) - 1)
+          .requestFocusTraversal(isFirst ? TraversalDirection.PREVIOUS : TraversalDirection.NEXT);
+      key.consume();
+    } else if (key.getCode().isArrowKey()) {
       var isBack = key.getCode() == KeyCode.LEFT || key.getCode() == KeyCode.UP;
       if (key.getTarget() instanceof Button from && !from.equals(isBack ? restart : keep)) {
         from.requestFocusTraversal(isBack ? TraversalDirection.PREVIOUS : TraversalDirection.NEXT);

@@ -4,6 +4,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.transport.LossReason;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -38,7 +39,13 @@ final class Departures {
   Optional<NodeMark> take(JournalEntry entry) {
     if (entry.event() instanceof JournalEvent.SocketOpened(var link, var socket, _, _)) {
       foreignEnd(link).ifPresent(node -> opened(node, socket, entry));
-    } else if (entry.event() instanceof JournalEvent.SocketClosed(var link, var socket, _)) {
+    } else if (entry.event() instanceof JournalEvent.LinkFaultsChanged(var link, var faults)
+        && faults.isSevered()) {
+      foreignEnd(link).ifPresent(node -> cut(node, entry));
+    } else if (entry.event() instanceof JournalEvent.SocketClosed(var link, var socket, var why)) {
+      if (why.equals(LossReason.SEVERED.words())) {
+        foreignEnd(link).ifPresent(node -> cut(node, entry));
+      }
       return foreignEnd(link).flatMap(node -> closed(node, socket, entry));
     } else if (entry.event() instanceof JournalEvent.NodeRemoved(var node)) {
       visits.remove(node);
@@ -49,6 +56,12 @@ final class Departures {
   private Optional<String> foreignEnd(Link link) {
     var end = lives.isForeign(link.from()) ? link.from() : link.to();
     return Optional.of(end).filter(node -> lives.isForeign(node) && !lives.of(node).isEmpty());
+  }
+
+  /// Links are cut one after the other; in between a node may look gone that is only cut off.
+  private void cut(String node, JournalEntry entry) {
+    visits.computeIfAbsent(node, any -> new Visit()).nextLookMillis =
+        entry.wallMillis() + LEAST_GAP_MILLIS;
   }
 
   private void opened(String node, long socket, JournalEntry entry) {

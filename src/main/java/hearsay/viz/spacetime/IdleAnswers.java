@@ -1,10 +1,13 @@
 package hearsay.viz.spacetime;
 
+import hearsay.crdt.CounterState;
 import hearsay.crdt.PnCounter;
+import hearsay.crdt.VersionedCounter;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.Losses;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.node.Reception;
 import hearsay.protocol.Message;
@@ -28,7 +31,7 @@ final class IdleAnswers {
   private final SequencedSet<FrameKey> flying = new LinkedHashSet<>();
 
   /// What each foreign node has told so far.
-  private final Map<String, PnCounter> told = new HashMap<>();
+  private final Map<String, CounterState> told = new HashMap<>();
 
   /// Takes the next event.
   ///
@@ -56,8 +59,14 @@ final class IdleAnswers {
 
   private boolean isIdle(JournalEvent.FrameSent sent) {
     var kind = sent.message().kind();
-    if (kind == MessageKind.PUSH) {
-      return owed.remove(sent.link());
+    if (Losses.carried(sent.message()) instanceof VersionedCounter state) {
+      if (sent.note() == null && NodeNames.isAddress(sent.link().from())) {
+        told.put(sent.link().from(), state);
+      }
+      return kind == MessageKind.PUSH
+          && (owed.remove(sent.link())
+              || (told.get(sent.link().to()) instanceof VersionedCounter its
+                  && !its.adopts(state)));
     }
     var carried = PnOperations.carried(sent.message());
     if (sent.note() == null && NodeNames.isAddress(sent.link().from())) {
@@ -67,10 +76,11 @@ final class IdleAnswers {
             sent.link().from(),
             (_, all) -> summary.version().compareTo(all.version()) < 0 ? null : all);
       }
-      told.merge(sent.link().from(), carried, PnCounter::merge);
+      told.merge(sent.link().from(), carried, (all, _) -> PnOperations.of(all).merge(carried));
       return kind == MessageKind.STATE;
     }
-    var known = told.get(sent.link().to());
-    return known != null && FrameFilter.carriesNews(kind) && known.covers(carried);
+    return told.get(sent.link().to()) instanceof PnCounter known
+        && FrameFilter.carriesNews(kind)
+        && known.covers(carried);
   }
 }

@@ -143,7 +143,8 @@ class WindowTest {
         });
     lab.until(() -> lab.node("#keep").isFocused());
     assertThat(lab.onFx(() -> lab.node("#why").isDisabled())).as("while it asks").isTrue();
-    lab.robot().press(KeyCode.SHIFT).type(KeyCode.TAB).release(KeyCode.SHIFT).type(KeyCode.SPACE);
+    // From the last answer Tab leads to the first.
+    lab.robot().type(KeyCode.TAB).type(KeyCode.SPACE);
     lab.untilSnapshot(now -> now.rule() == CounterRule.PART0 && now.nodes().size() == 5);
 
     arm("n2", 1);

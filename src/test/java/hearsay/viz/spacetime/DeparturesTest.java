@@ -53,9 +53,9 @@ class DeparturesTest {
   @Test
   void whoIsOnlyCutOffIsNotGone() {
     story
-        .cut("n1", ADA)
-        .happens(new JournalEvent.SocketClosed(OUT, 1, "severed"))
-        .happens(new JournalEvent.SocketClosed(IN, 2, "severed"));
+        .happens(new JournalEvent.SocketClosed(OUT, 1, "link cut"))
+        .happens(new JournalEvent.SocketClosed(IN, 2, "closed by the peer"))
+        .cut("n1", ADA);
 
     assertThat(marksOfAda()).containsExactly("start");
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.ActorId;
 import hearsay.crdt.PnCounter;
+import hearsay.crdt.VersionedCounter;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -40,5 +41,13 @@ class IdleAnswersTest {
   private boolean isIdle(String from, String to, Message message) {
     var key = new FrameKey(1, ++frames, 0);
     return answers.take(new JournalEvent.FrameSent(key, new Link(from, to), message, 30));
+  }
+
+  @Test
+  void aVersionThatAForeignNodeWillNotAdoptIsNoNewsToIt() {
+    isIdle(ADA, "n1", new Message.Pull(new VersionedCounter(7, 5)));
+
+    assertThat(isIdle("n1", ADA, new Message.Push(new VersionedCounter(7, 7)))).isTrue();
+    assertThat(isIdle("n1", ADA, new Message.Push(new VersionedCounter(8, 8)))).isFalse();
   }
 }
