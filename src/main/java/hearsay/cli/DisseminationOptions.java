@@ -4,6 +4,7 @@ import hearsay.file.WholeFile;
 import hearsay.lab.WorkerThreads;
 import hearsay.simulation.scale.Dissemination;
 import hearsay.simulation.scale.MassFailure;
+import hearsay.simulation.scale.Reach;
 import hearsay.simulation.scale.ScalePoint;
 import hearsay.simulation.scale.ScaleSweep;
 import hearsay.simulation.scale.ScaleTable;
@@ -179,14 +180,19 @@ final class DisseminationOptions {
     var repaired = failure.repaired();
     var last = failure.last();
     return words(
-        "%6d %%  %18.1f %%  %10.1f %%  %5.1f s  | %12.1f %%  %10.2f  %4d",
+        "%6d %%  %18.1f %%  %10.1f %%  %7s  | %12.1f %%  %10.2f  %4d",
         failure.percent(),
-        100 * first.reliability(),
-        100 * repaired.reliability(),
-        repaired.nanos() / 1e9,
-        100 * last.reliability(),
+        percent(first),
+        percent(repaired),
+        repaired.heard() < repaired.nodes() ? "not all" : words("%.1f s", repaired.nanos() / 1e9),
+        percent(last),
         last.redundancy(),
         last.lastHop());
+  }
+
+  /// Rounded down: 100 % is all.
+  private static double percent(Reach reach) {
+    return Math.floor(1_000.0 * reach.heard() / reach.nodes()) / 10;
   }
 
   private static String words(String pattern, Object... parts) {

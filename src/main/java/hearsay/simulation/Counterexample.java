@@ -2,6 +2,7 @@ package hearsay.simulation;
 
 import hearsay.crdt.CounterRule;
 import hearsay.journal.event.MistakeWords;
+import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.node.Mistake;
@@ -10,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /// The least that must be done to nodes that break a law on purpose, until it shows. Found by
-/// trying all there is, with few deeds before many, and on few nodes before more.
+/// trying all there is, with few deeds before many, and on few nodes before more; three in a mesh
+/// before three in a line, which is the only other way to link so few.
 ///
 /// @param steps what is done, in words: "n1 counts +1"
 /// @param schedule the same, to be run
@@ -56,7 +59,7 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
     lines.add(
         "The least that shows it, on "
             + (settings.nodes() == 1 ? "1 node" : settings.nodes() + " nodes")
-            + ":");
+            + (settings.topology() == Topology.LINE ? " in a line:" : ":"));
     for (var step : steps) {
       lines.add("  " + (lines.size() - 2) + ". " + step);
     }
@@ -71,7 +74,7 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
     return find(
         nodes ->
             SimulationSettings.of(nodes, CounterRule.PN, mistake == Mistake.HASTE, 1)
-                .with(mistake));
+                .with(Topology.MESH, mistake));
   }
 
   /// The least by which the Part 0 rule loses an operation; with logs, so that no crash does.
@@ -80,9 +83,11 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
   }
 
   private static Optional<Counterexample> find(IntFunction<SimulationSettings> settings) {
+    var clusters = new ArrayList<>(IntStream.rangeClosed(1, MAX_NODES).mapToObj(settings).toList());
+    clusters.add(clusters.getLast().with(Topology.LINE, clusters.getLast().mistake()));
     for (int count = 1; count <= MAX_STEPS; count++) {
-      for (int nodes = 1; nodes <= MAX_NODES; nodes++) {
-        var found = search(settings.apply(nodes), new ArrayList<>(), count);
+      for (var cluster : clusters) {
+        var found = search(cluster, new ArrayList<>(), count);
         if (found.isPresent()) {
           return found;
         }
@@ -96,8 +101,12 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
     if (more == 0) {
       return attempt(settings, done);
     }
-    // Nodes are alike: the first that something is done to is n1, the next another one is n2.
-    int known = done.stream().mapToInt(Step::node).max().orElse(0);
+    // In a mesh nodes are alike: the first that something is done to is n1, the next another one is
+    // n2.
+    int known =
+        settings.topology() == Topology.MESH
+            ? done.stream().mapToInt(Step::node).max().orElse(0)
+            : settings.nodes();
     for (int node = 1; node <= Math.min(known + 1, settings.nodes()); node++) {
       for (boolean isRestart : new boolean[] {false, true}) {
         for (boolean isAtOnce : done.isEmpty() ? new boolean[1] : new boolean[] {false, true}) {

@@ -40,7 +40,7 @@ final class MachineLog {
   /// Whether an old copy took the log's place on a disk that can't tell: then only others can.
   private boolean isSetBack;
 
-  /// What befell it since it was last opened.
+  /// What befell it; a wrong bit may come back with a backup, and stays here.
   private final Set<Deed.Mishap> mishaps = EnumSet.noneOf(Deed.Mishap.class);
 
   private boolean isRepaired;
@@ -120,7 +120,7 @@ final class MachineLog {
     content = new LogContent(actor, state);
     isHeardPlanned = false;
     records = 0;
-    mishaps.clear();
+    mishaps.remove(Deed.Mishap.RESTORED);
     isRepaired = false;
     return true;
   }

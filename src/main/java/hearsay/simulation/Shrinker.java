@@ -66,7 +66,9 @@ public final class Shrinker {
             smallest.settings().rule(),
             smallest.settings().isLogged(),
             smallest.settings().seed());
-    isKept(new Schedule(plain.with(smallest.settings().mistake()), smallest.deeds()));
+    isKept(
+        new Schedule(
+            plain.with(plain.topology(), smallest.settings().mistake()), smallest.deeds()));
     var sized = smallest.settings().sized(smallest.settings().nodes(), 0);
     isKept(new Schedule(sized, smallest.deeds()));
     var settings = smallest.settings();

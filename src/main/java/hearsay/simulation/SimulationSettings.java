@@ -76,11 +76,11 @@ public record SimulationSettings(
         mistake);
   }
 
-  SimulationSettings with(Mistake other) {
+  SimulationSettings with(Topology links, Mistake other) {
     return new SimulationSettings(
         seed,
         nodes,
-        topology,
+        links,
         rule,
         isLogged,
         hopNanos,

@@ -26,7 +26,10 @@ class CounterexampleTest {
       lines.add("");
 
       var schedule = found.schedule();
-      var lawful = new Schedule(schedule.settings().with(Mistake.NONE), schedule.deeds());
+      var lawful =
+          new Schedule(
+              schedule.settings().with(schedule.settings().topology(), Mistake.NONE),
+              schedule.deeds());
       assertThat(Simulation.run(lawful).violation()).as("%s", mistake).isEmpty();
     }
 

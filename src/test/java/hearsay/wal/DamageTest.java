@@ -169,7 +169,8 @@ class DamageTest {
     flipped[contentBytes - RecordWriter.END_BYTES - 10] ^= 1;
     put(flipped);
 
-    assertThat(read().dropped()).contains("a record that was damaged after it was written");
+    assertThat(read().dropped())
+        .contains("a record that was damaged, most likely after it was written");
     assertThat(read().state()).isEqualTo(state(RECORDS - 1, 70));
     assertThat(read().actor()).isEmpty();
   }

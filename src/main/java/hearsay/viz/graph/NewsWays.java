@@ -7,6 +7,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LinkSnapshot;
+import hearsay.node.Mistake;
 import hearsay.node.NodeSettings;
 import hearsay.text.Texts;
 import java.util.ArrayDeque;
@@ -48,11 +49,13 @@ record NewsWays(String origin, Set<Link> eager, Map<String, String> heardFrom) {
         }
       }
     }
+    var isPassedOn = snapshot.environment().mistake() != Mistake.SILENCE;
     var eager = HashSet.<Link>newHashSet(open.size());
     for (var link : open) {
       // With few peers a tree begins with all; with many nobody knows before it does.
       var isFlood = requireNonNull(peers.get(link.link().from()))[0] <= NodeSettings.FEW_PEERS;
-      if (link.pushes().getOrDefault(node.actor(), isFlood)) {
+      if (link.pushes().getOrDefault(node.actor(), isFlood)
+          && (isPassedOn || link.link().from().equals(origin))) {
         eager.add(link.link());
       }
     }

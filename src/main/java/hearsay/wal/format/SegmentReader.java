@@ -106,10 +106,11 @@ public final class SegmentReader {
   }
 
   /// A disk writes whole sectors. So a write that was cut short lacks some, and there the zeros are
-  /// that the file was made with; where none is missing, the record was whole once.
+  /// that the file was made with; where none is missing, the record was whole once, or was torn
+  /// over what an earlier write had left.
   private String unreadable(int frameEnd) {
     return search.lacksSector(at, frameEnd)
         ? "a record that was cut short, or wiped out in part"
-        : "a record that was damaged after it was written";
+        : "a record that was damaged, most likely after it was written";
   }
 }

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.CounterRule;
 import hearsay.journal.Story;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.node.Mistake;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class NewsWaysTest {
@@ -82,5 +85,24 @@ class NewsWaysTest {
     many.send("n1", "n7", GraphWorld.HOP_NANOS);
 
     assertThat(NewsWays.of(many.snapshot(), "n1").eager()).containsExactly(new Link("n1", "n7"));
+  }
+
+  @Test
+  void whereNobodyForwardsNobodyIsPromisedToHearFromAnother() {
+    var first = new Link("n1", "n2");
+    var second = new Link("n2", "n3");
+    var line =
+        Story.of(CounterRule.PN)
+            .happens(
+                new JournalEvent.ClusterStarted(
+                    CounterRule.PN, "line", 1, 1, false, Mistake.SILENCE))
+            .start("n1")
+            .start("n2")
+            .start("n3")
+            .happens(new JournalEvent.TopologyChanged("line", Set.of(first, second)))
+            .happens(new JournalEvent.SocketOpened(first, 1, 7000))
+            .happens(new JournalEvent.SocketOpened(second, 2, 7001));
+
+    assertThat(NewsWays.of(line.snapshot(), "n1").heardFrom()).containsOnlyKeys("n2");
   }
 }

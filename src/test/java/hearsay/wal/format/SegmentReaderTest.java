@@ -69,7 +69,7 @@ class SegmentReaderTest {
     var reading = segment.read(state);
 
     assertThat(reading.end()).isEqualTo(last);
-    assertOpen(reading.ending(), "damaged after");
+    assertOpen(reading.ending(), "damaged, most likely after");
     assertThat(state.state()).isEqualTo(own(1));
   }
 
