@@ -1,5 +1,6 @@
 package hearsay.lab;
 
+import hearsay.crdt.VersionedCounter;
 import hearsay.journal.event.JournalEvent;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableMap;
@@ -8,6 +9,8 @@ import javafx.collections.ObservableMap;
 /// node goes down or is back: in the words of the journal, to be said by
 /// [hearsay.journal.event.KeptWords]. Application thread only.
 final class Refusals {
+  private static final String DOUBT = "in doubt: ";
+
   private final ObservableMap<String, String> reasons = FXCollections.observableHashMap();
 
   /// By node.
@@ -19,13 +22,19 @@ final class Refusals {
     if (event instanceof JournalEvent.OperationsRefused refused) {
       reasons.put(refused.node(), refused.reason());
     } else if (event instanceof JournalEvent.OperationsInDoubt doubt) {
-      reasons.put(doubt.node(), "in doubt: " + doubt.reason());
+      reasons.put(doubt.node(), DOUBT + doubt.reason());
     } else if (event instanceof JournalEvent.NodeCrashed(var node)) {
       reasons.remove(node);
     } else if (event instanceof JournalEvent.NodeFailed(var node, _)) {
       reasons.remove(node);
     } else if (event instanceof JournalEvent.NodeStarted started) {
       reasons.remove(started.node());
+    } else if (event instanceof JournalEvent.FrameDelivered delivered
+        && delivered.after() instanceof VersionedCounter after
+        && !after.equals(delivered.before())) {
+      // Part 0 refuses for the value that it has; a doubt is about the disk, and stays.
+      reasons.computeIfPresent(
+          delivered.link().to(), (_, reason) -> reason.startsWith(DOUBT) ? reason : null);
     }
   }
 

@@ -212,8 +212,16 @@ public record StoryText(String words, String more) {
       }
       var later = new HashSet<>(heard);
       later.removeAll(direct);
+      var passers = new HashSet<>(direct);
+      passers.removeIf(node -> heardFrom(Set.of(node)).isEmpty());
       return new StoryText(
-          TEXTS.say("story.passed", now.title(origin), names(direct), direct.size(), names(later)),
+          TEXTS.say(
+              "story.passed",
+              now.title(origin),
+              names(direct),
+              passers.equals(direct) && direct.size() > 1 ? 2 : 1,
+              names(later),
+              names(passers.isEmpty() ? direct : passers)),
           deaf.isEmpty() ? again() : cutOff());
     }
 

@@ -1,9 +1,11 @@
 package hearsay.lab;
 
+import hearsay.crdt.CounterRule;
 import hearsay.crdt.Tally;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
 import java.math.BigInteger;
@@ -94,6 +96,12 @@ public final class VerdictPanel {
 
   private static Map<String, Tally> lost(ClusterSnapshot snapshot) {
     var lost = new TreeMap<String, Tally>(NodeNames.ORDER);
+    // A node that was removed has no card to wear its loss.
+    if (snapshot.rule() == CounterRule.PN
+        && snapshot.operations().acknowledged().keySet().stream()
+            .anyMatch(actor -> !snapshot.nodes().containsKey(actor.name()))) {
+      lost.putAll(PnOperations.byNode(PnOperations.lost(snapshot)));
+    }
     for (var node : snapshot.nodes().values()) {
       if (!node.lost().equals(Tally.ZERO)) {
         lost.put(node.name(), node.lost());

@@ -57,7 +57,7 @@ public record WhyText(List<String> lines) {
     var room = MAX_LINES - 1 - lines.size();
     lacks.stream()
         .limit(room)
-        .map(lack -> words(lack, snapshot.running().size(), times, nowMillis))
+        .map(lack -> words(lack, snapshot, times, nowMillis))
         .forEach(lines::add);
     if (lacks.isEmpty()) {
       lines.add(withoutLacks(verdict, snapshot));
@@ -86,7 +86,7 @@ public record WhyText(List<String> lines) {
 
   /// "n2 lacks +1 of n1, since 0:12; last heard from a holder 14 s ago".
   private static String words(
-      Explanation.Lack lack, int running, JournalTimes times, long nowMillis) {
+      Explanation.Lack lack, ClusterSnapshot snapshot, JournalTimes times, long nowMillis) {
     var since = lack.sinceNanos();
     var heard = lack.lastHeardNanos();
     var words =
@@ -94,7 +94,9 @@ public record WhyText(List<String> lines) {
     if (heard != null) {
       return TEXTS.say("why.heard", words, ago(nowMillis - times.wallMillisOf(heard)));
     }
-    return lack.nodes().size() == running
+    var isLost =
+        snapshot.node(lack.of()).stream().anyMatch(of -> of.lost().covers(lack.operations()));
+    return isLost || lack.nodes().size() == snapshot.running().size()
         ? TEXTS.say("why.unheld", words)
         : TEXTS.say("why.unheard", words);
   }

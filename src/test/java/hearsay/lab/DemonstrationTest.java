@@ -32,11 +32,9 @@ class DemonstrationTest {
       assertThat(lab.caption().action()).as("is still offered").isInstanceOf(Caption.DoAgain.class);
 
       lab.model().offers().act(lab.caption().action());
-      lab.until(
-          () -> lab.model().sessions().recordingProperty().get().startsWith("On real sockets"));
+      lab.until(() -> lab.model().sessions().recordingProperty().get().startsWith("Real sockets"));
 
-      assertThat(lab.model().sessions().recordingProperty().get())
-          .endsWith("the same values at the end");
+      assertThat(lab.model().sessions().recordingProperty().get()).endsWith("the same values");
       assertThat(Verdict.of(lab.now()).words())
           .isEqualTo("Agree, but wrong: all say 1, 2 acknowledged");
     }
@@ -54,11 +52,9 @@ class DemonstrationTest {
           .isEqualTo("Agree, but wrong: all say 1, 2 acknowledged");
 
       lab.model().offers().act(lab.caption().action());
-      lab.until(
-          () -> lab.model().sessions().recordingProperty().get().startsWith("On real sockets"));
+      lab.until(() -> lab.model().sessions().recordingProperty().get().startsWith("Real sockets"));
 
-      assertThat(lab.model().sessions().recordingProperty().get())
-          .endsWith("the same values at the end");
+      assertThat(lab.model().sessions().recordingProperty().get()).endsWith("the same values");
     }
   }
 

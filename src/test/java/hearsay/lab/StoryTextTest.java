@@ -283,6 +283,15 @@ class StoryTextTest {
 
     story.heal("n1", "n2").heal("n2", "n1").tell("n2", "n1");
 
-    assertThat(told(story)).isEqualTo("n1’s +1 is lost");
+    assertThat(told(story)).isEqualTo("The last click is lost: n1’s +1");
+  }
+
+  @Test
+  void onlyWhoPassedItOnIsSaidToHave() {
+    var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4").click("n3", 1);
+
+    story.tell("n3", "n2").tell("n3", "n4").tell("n2", "n1");
+
+    assertThat(told(story)).isEqualTo("n3 told n2 and n4; n2 passed it on to n1");
   }
 }

@@ -191,6 +191,7 @@ final class ClusterFold {
     environment.crashed(node, atNanos);
     links.forgot(node);
     reachability = reachability.withRunning(node, false);
+    reunion = reachability.groups().size() > 1 ? null : reunion; // its letters are given anew
     reviewLosses();
   }
 
@@ -224,6 +225,7 @@ final class ClusterFold {
     }
     operations.atWork();
     endReunion();
+    reunion = reunion == null || rule != CounterRule.PN ? reunion : reunion.after(event);
     boolean wasClicked = operations.hasWaitingClick(event.node());
     operations.applied(event, node.actor(), atNanos);
     nodes.changed(event.node(), event.after());

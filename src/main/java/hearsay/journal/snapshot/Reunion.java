@@ -3,6 +3,7 @@ package hearsay.journal.snapshot;
 import hearsay.crdt.ActorId;
 import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
+import hearsay.journal.event.JournalEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,6 +46,21 @@ public record Reunion(PVector<Group> sides, PMap<String, PMap<String, Tally>> br
       }
     }
     return new Reunion(sides, brings);
+  }
+
+  /// What is counted while the sides meet is brought by its side, too.
+  ///
+  /// @return null if its node is of none: then no sum can be told
+  @Nullable Reunion after(JournalEvent.OperationsApplied operation) {
+    var counted = new Tally(operation.increments(), operation.decrements());
+    for (var side : sides) {
+      if (side.members().contains(operation.node())) {
+        var brought = HashTreePMap.from(broughtBy(side));
+        var all = PnOperations.plus(brought.getOrDefault(operation.node(), Tally.ZERO), counted);
+        return new Reunion(sides, brings.plus(side.letter(), brought.plus(operation.node(), all)));
+      }
+    }
+    return null;
   }
 
   /// Who hears whom is over.

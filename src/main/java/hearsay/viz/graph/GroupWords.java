@@ -11,7 +11,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /// What is said about groups.
@@ -42,17 +41,9 @@ final class GroupWords {
   static String says(ClusterSnapshot snapshot, Group group) {
     var reunion = snapshot.reunion();
     if (reunion != null && snapshot.rule() == CounterRule.PN && snapshot.groups().size() == 1) {
-      var brought = reunion.broughtBy(group);
-      return brought.isEmpty() && isAhead(snapshot, group)
-          ? values(snapshot, group)
-          : brings(brought);
+      return brings(reunion.broughtBy(group));
     }
     return values(snapshot, group) + oneWay(snapshot.groups(), group);
-  }
-
-  /// Whether it holds what nobody else does, as when it has counted since the sides met.
-  private static boolean isAhead(ClusterSnapshot snapshot, Group group) {
-    return !snapshot.heldOnlyBy(Set.copyOf(group.members())).equals(Tally.ZERO);
   }
 
   private static String values(ClusterSnapshot snapshot, Group group) {

@@ -1,6 +1,7 @@
 package hearsay.viz.graph;
 
 import hearsay.crdt.StateHash;
+import hearsay.crdt.Tally;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.viz.draw.Surface;
@@ -80,7 +81,9 @@ public record StateMark(int cells) {
       return false;
     }
     var own = snapshot.running().getFirst();
-    boolean isSumRight = own.state().value().equals(snapshot.operations().value());
+    boolean isSumRight =
+        own.state().value().equals(snapshot.operations().value())
+            && snapshot.nodes().values().stream().allMatch(node -> node.lost().equals(Tally.ZERO));
     // What foreign nodes counted is in nobody's sum here.
     return (isSumRight || Verdict.of(snapshot) instanceof Verdict.Converged)
         && snapshot.nodes().values().stream()

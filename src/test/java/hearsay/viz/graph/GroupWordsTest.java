@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.CounterRule;
 import hearsay.journal.Story;
+import hearsay.journal.event.Link;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class GroupWordsTest {
@@ -21,7 +23,7 @@ class GroupWordsTest {
 
     story.click("n2", 1);
 
-    assertThat(sides(story)).containsExactlyInAnyOrder("brings +1 of n1", "1 node, says 1");
+    assertThat(sides(story)).containsExactlyInAnyOrder("brings +1 of n1", "brings +1 of n2");
   }
 
   private static List<String> sides(Story story) {
@@ -39,5 +41,17 @@ class GroupWordsTest {
     Story.mesh("n1", "n2", "n3").forEach(link -> story.heal(link.from(), link.to()));
 
     assertThat(sides(story)).hasSize(3).containsOnlyOnce("brings +1 of n1");
+  }
+
+  @Test
+  void sidesThatACrashPartsAnewAreNotThoseThatMet() {
+    var star =
+        Set.of(
+            new Link("n1", "n2"), new Link("n2", "n1"), new Link("n1", "n3"), new Link("n3", "n1"));
+    var story = Story.of(CounterRule.PN, star, "n1", "n2", "n3").cut("n1", "n2").click("n2", 1);
+    story.heal("n1", "n2").heal("n2", "n1");
+    assertThat(story.snapshot().reunion()).isNotNull();
+
+    assertThat(story.crash("n1").snapshot().reunion()).isNull();
   }
 }

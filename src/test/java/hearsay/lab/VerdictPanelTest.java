@@ -1,0 +1,28 @@
+package hearsay.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.crdt.CounterRule;
+import hearsay.journal.Story;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class VerdictPanelTest {
+  @Test
+  void whatARemovedNodeTookAlongIsNamedBeforeTheOthersAgree() {
+    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").partition(Set.of("n1"), Set.of("n2"));
+
+    story.click("n1", 1).click("n3", 1).remove("n3");
+
+    assertThat(VerdictPanel.judge(story.snapshot()).detail()).contains("lost: +1 of n3");
+  }
+
+  @Test
+  void aClickWhileSidesMeetIsPartOfTheirSum() {
+    var story = Story.of(CounterRule.PN, "n1", "n2").cut("n1", "n2").click("n1", 1);
+
+    story.heal("n1", "n2").heal("n2", "n1").click("n2", -1).tell("n1", "n2").tell("n2", "n1");
+
+    assertThat(VerdictPanel.judge(story.snapshot()).detail()).isEqualTo("A’s +1 and B’s −1 met");
+  }
+}
