@@ -290,7 +290,12 @@ public sealed interface JournalEvent {
     }
   }
 
-  record SocketClosed(Link link, long connection, String reason) implements LinkEvent {}
+  record SocketClosed(Link link, long connection, String reason) implements LinkEvent {
+    /// Whether a cut closed it; the journal may tell of that cut a moment later.
+    public boolean isCut() {
+      return reason.equals("link cut");
+    }
+  }
 
   record Paused() implements ClusterEvent {}
 

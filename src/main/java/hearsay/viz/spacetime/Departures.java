@@ -4,7 +4,6 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.transport.LossReason;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -42,11 +41,10 @@ final class Departures {
     } else if (entry.event() instanceof JournalEvent.LinkFaultsChanged(var link, var faults)
         && faults.isSevered()) {
       foreignEnd(link).ifPresent(node -> cut(node, entry));
-    } else if (entry.event() instanceof JournalEvent.SocketClosed(var link, var socket, var why)) {
-      if (why.equals(LossReason.SEVERED.words())) {
-        foreignEnd(link).ifPresent(node -> cut(node, entry));
-      }
-      return foreignEnd(link).flatMap(node -> closed(node, socket, entry));
+    } else if (entry.event() instanceof JournalEvent.SocketClosed event) {
+      var foreign = foreignEnd(event.link());
+      foreign.filter(_ -> event.isCut()).ifPresent(node -> cut(node, entry));
+      return foreign.flatMap(node -> closed(node, event.connection(), entry));
     } else if (entry.event() instanceof JournalEvent.NodeRemoved(var node)) {
       visits.remove(node);
     }
