@@ -49,10 +49,7 @@ class RoundTripTest {
     var read = SessionFixtures.read(SessionFixtures.packed(SessionFixtures.of(journal)));
 
     SessionFixtures.assertSame(read.journal(), journal, 97);
-    assertThat(read)
-        .usingRecursiveComparison()
-        .ignoringFields("journal")
-        .isEqualTo(SessionFixtures.of(journal));
+    assertThat(read).isEqualTo(SessionFixtures.of(read.journal()));
   }
 
   @Test
