@@ -13,6 +13,7 @@ public enum Corner {
   FRAME_TWICE(1_200, "a frame came twice"),
   FRAME_OVERTAKEN(1_200, "a frame was overtaken"),
   FRAME_FORGED(800, "a stranger repeated a frame in the name of another node"),
+  CLOCK_OFF(1_000, "the clock of a node was off by more than the time between two rounds"),
   TREE_PRUNED(4_000, "a duplicate pruned a link of the broadcast tree"),
   TREE_GRAFTED(4_000, "a repair grafted a link back"),
   FAR_APART(1_000, "all agreed, and not all were linked with each other"),

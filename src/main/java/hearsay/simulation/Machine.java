@@ -359,6 +359,10 @@ final class Machine {
           () -> {
             if (wakeNanos == next) {
               wakeNanos = Long.MAX_VALUE;
+              long offNanos = Math.abs(nowNanos() - world.agenda().nowNanos());
+              if (offNanos > world.settings().syncIntervalNanos()) {
+                world.sightings().saw(Corner.CLOCK_OFF);
+              }
               receive(new Event.Tick(), null);
             }
           });
