@@ -1,6 +1,5 @@
 package hearsay.viz.timeline;
 
-import hearsay.journal.event.JournalEvent;
 import hearsay.journal.trace.EventWords;
 import java.util.Set;
 
@@ -16,9 +15,10 @@ record EventFilter(Set<EventWords.Kind> kinds, String node, EventQuery query) {
     kinds = Set.copyOf(kinds);
   }
 
-  boolean takes(JournalEvent event) {
+  boolean takes(ListedEvent listed) {
+    var event = listed.event();
     return (query.hasKind() || kinds.contains(EventWords.kind(event)))
         && (node.isEmpty() || EventWords.nodes(event).contains(node))
-        && query.takes(event);
+        && query.takes(listed);
   }
 }

@@ -9,6 +9,7 @@ import hearsay.viz.control.Said;
 import hearsay.viz.control.Tips;
 import java.util.EnumSet;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
@@ -31,7 +32,8 @@ final class EventFilterBar extends HBox {
   private final EventSearch search;
   private final Label count = new Label();
 
-  EventFilterBar(Insight insight, PaneChoice panes) {
+  /// @param title what people call a node
+  EventFilterBar(Insight insight, PaneChoice panes, UnaryOperator<String> title) {
     this.insight = insight;
     search = new EventSearch(panes);
     getStyleClass().add("event-filters");
@@ -49,7 +51,7 @@ final class EventFilterBar extends HBox {
         () ->
             selected.get().isEmpty()
                 ? TEXTS.say("node.selected")
-                : TEXTS.say("node.only", selected.get()),
+                : TEXTS.say("node.only", title.apply(selected.get())),
         selected);
     onlyNode.disableProperty().bind(selected.isEmpty().and(onlyNode.selectedProperty().not()));
     count.setId("eventCount");

@@ -82,9 +82,13 @@ final class EventIndex implements JournalCursor.Reader {
 
   @Override
   public void take(JournalEntry entry) {
-    if (filter.takes(entry.event())) {
+    if (filter.takes(new ListedEvent(entry.event(), this::names))) {
       add(entry.position());
     }
+  }
+
+  private ClusterSnapshot names() {
+    return journal == null ? ClusterSnapshot.EMPTY : journal.latest();
   }
 
   private int forgetBefore(long begin) {

@@ -53,7 +53,7 @@ public final class EventList extends VBox {
       PulseListeners pulses) {
     this.insight = insight;
     this.timeline = timeline;
-    filters = new EventFilterBar(insight, panes);
+    filters = new EventFilterBar(insight, panes, node -> timeline.journal().latest().title(node));
     setId("eventList");
     getStyleClass().add("event-list");
     list.setId("events");
@@ -173,6 +173,6 @@ public final class EventList extends VBox {
         .formatted(
             entry.position(),
             timeline.timeText(entry.wallMillis()),
-            EventWords.line(entry.event()));
+            EventWords.line(entry.event(), timeline.journal()::latest));
   }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// as `node=n2` or `value>3`. All of them must hold; one with a minus before it must not.
 ///
 /// @param hasKind whether it says itself of which kind they are
-record EventQuery(List<Predicate<JournalEvent>> terms, boolean hasKind) {
+record EventQuery(List<Predicate<ListedEvent>> terms, boolean hasKind) {
   private static final Texts TEXTS = Texts.of(EventQuery.class);
 
   /// All events.
@@ -51,7 +51,7 @@ record EventQuery(List<Predicate<JournalEvent>> terms, boolean hasKind) {
 
   /// @throws IllegalArgumentException if that can't be looked for; the message is for people
   static EventQuery parse(String text) {
-    var terms = new ArrayList<Predicate<JournalEvent>>();
+    var terms = new ArrayList<Predicate<ListedEvent>>();
     var hasKind = false;
     var matcher = TERM.matcher(text);
     while (matcher.find()) {
@@ -69,7 +69,7 @@ record EventQuery(List<Predicate<JournalEvent>> terms, boolean hasKind) {
     return new EventQuery(terms, hasKind);
   }
 
-  boolean takes(JournalEvent event) {
+  boolean takes(ListedEvent event) {
     return terms.stream().allMatch(term -> term.test(event));
   }
 
@@ -87,29 +87,29 @@ record EventQuery(List<Predicate<JournalEvent>> terms, boolean hasKind) {
     throw new IllegalArgumentException(TEXTS.say("query.field", Printable.shortened(name)));
   }
 
-  private static Predicate<JournalEvent> word(String word) {
-    return event -> EventWords.line(event).toLowerCase(Locale.ROOT).contains(word);
+  private static Predicate<ListedEvent> word(String word) {
+    return event -> event.line().toLowerCase(Locale.ROOT).contains(word);
   }
 
-  private static Predicate<JournalEvent> regex(String regex) {
+  private static Predicate<ListedEvent> regex(String regex) {
     try {
       var pattern = Pattern.compile(regex, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
-      return event -> PatientLine.has(EventWords.line(event), pattern);
+      return event -> PatientLine.has(event.line(), pattern);
     } catch (PatternSyntaxException
         | StackOverflowError e) { // the latter where it is nested deeply
       throw new IllegalArgumentException(TEXTS.say("query.regex", Printable.shortened(regex)), e);
     }
   }
 
-  private static Predicate<JournalEvent> condition(Field field, String sign, String value) {
+  private static Predicate<ListedEvent> condition(Field field, String sign, String value) {
     if (value.isEmpty()) {
       return event -> true; // its other side is still to be typed
     }
-    Predicate<JournalEvent> condition =
+    Predicate<ListedEvent> condition =
         switch (field) {
-          case NODE -> event -> isAny(value, EventWords.nodes(event));
-          case FROM -> event -> isAny(value, ends(event, true));
-          case TO -> event -> isAny(value, ends(event, false));
+          case NODE -> listed -> isAny(value, EventWords.nodes(listed.event()), listed);
+          case FROM -> listed -> isAny(value, ends(listed.event(), true), listed);
+          case TO -> listed -> isAny(value, ends(listed.event(), false), listed);
           case KIND -> kind(value);
           case VALUE -> compared(sign, value, event -> state(event).map(CounterState::value));
           case VERSION -> compared(sign, value, event -> state(event).map(CounterState::version));
@@ -119,9 +119,9 @@ record EventQuery(List<Predicate<JournalEvent>> terms, boolean hasKind) {
   }
 
   /// @param names one, or several with commas between
-  private static boolean isAny(String names, List<String> nodes) {
+  private static boolean isAny(String names, List<String> nodes, ListedEvent listed) {
     return List.of(names.split(",")).stream()
-        .anyMatch(name -> nodes.stream().anyMatch(name::equalsIgnoreCase));
+        .anyMatch(name -> nodes.stream().anyMatch(node -> listed.isCalled(node, name)));
   }
 
   /// Who speaks comes first.
@@ -133,24 +133,24 @@ record EventQuery(List<Predicate<JournalEvent>> terms, boolean hasKind) {
   }
 
   /// In English or as the list names it; its beginning is enough.
-  private static Predicate<JournalEvent> kind(String value) {
+  private static Predicate<ListedEvent> kind(String value) {
     var wanted = value.equals("frame") ? "message" : value;
     for (var kind : EventWords.Kind.values()) {
       var name = kind.name().toLowerCase(Locale.ROOT);
       if (name.startsWith(wanted)
           || TEXTS.say("kind." + name).toLowerCase(Locale.ROOT).startsWith(wanted)) {
-        return event -> EventWords.kind(event) == kind;
+        return listed -> EventWords.kind(listed.event()) == kind;
       }
     }
     throw new IllegalArgumentException(TEXTS.say("query.kind", Printable.shortened(value)));
   }
 
-  private static Predicate<JournalEvent> compared(
+  private static Predicate<ListedEvent> compared(
       String sign, String value, Function<JournalEvent, Optional<BigInteger>> figure) {
     var limit = number(value);
-    return event ->
+    return listed ->
         figure
-            .apply(event)
+            .apply(listed.event())
             .map(found -> found.compareTo(limit))
             .filter(
                 order ->

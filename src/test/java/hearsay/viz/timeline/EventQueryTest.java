@@ -3,18 +3,23 @@ package hearsay.viz.timeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.PnCounter;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Note;
-import hearsay.journal.trace.EventWords;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.protocol.Message;
+import hearsay.protocol.PeerAddress;
+import hearsay.protocol.Summary;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EventQueryTest {
   private final Story story = story();
@@ -50,8 +55,9 @@ class EventQueryTest {
     assertThat(
             story.entries().stream()
                 .map(JournalEntry::event)
+                .map(event -> new ListedEvent(event, () -> ClusterSnapshot.EMPTY))
                 .filter(query::takes)
-                .map(EventWords::line)
+                .map(ListedEvent::line)
                 .collect(Collectors.joining(" / ")))
         .isEqualTo(found);
   }
@@ -91,9 +97,31 @@ class EventQueryTest {
         new JournalEvent.OperationsApplied(
             "n1", 1, 0, PnCounter.empty(), PnCounter.empty(), new Note(words, null, false));
     try {
-      assertThat(EventQuery.parse(text).takes(event)).isFalse();
+      assertThat(EventQuery.parse(text).takes(new ListedEvent(event, () -> ClusterSnapshot.EMPTY)))
+          .isFalse();
     } catch (IllegalArgumentException e) {
       assertThat(e).message().hasSizeBetween(1, 400);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ada sends", "from=ADA sends", "node=127.0.0.1:7009 sends"})
+  void aForeignNodeIsListedAndFoundByTheNameThatItTold(String text) {
+    var address = "127.0.0.1:7009";
+    var actor = new ActorId("ada", 1);
+    story
+        .happens(
+            new JournalEvent.NodeStarted(
+                address, PeerAddress.parse(address), actor, PnCounter.empty(), true))
+        .heal(address, "n1")
+        .send(address, "n1", new Message.Digest(Summary.of(actor, PnCounter.empty())));
+
+    assertThat(
+            story.entries().stream().map(entry -> new ListedEvent(entry.event(), story::snapshot)))
+        .filteredOn(EventQuery.parse(text)::takes)
+        .extracting(ListedEvent::line)
+        .singleElement()
+        .asString()
+        .startsWith("ada sends n1 a digest");
   }
 }

@@ -1,0 +1,22 @@
+package hearsay.viz.timeline;
+
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.trace.EventWords;
+import java.util.function.Supplier;
+
+/// An event as the list shows it: with foreign nodes by the names that they told.
+///
+/// @param names a moment that knows them; asked only if there are such
+record ListedEvent(JournalEvent event, Supplier<ClusterSnapshot> names) {
+  String line() {
+    return EventWords.line(event, names);
+  }
+
+  /// Whether a node of it is called so; a foreign one answers to its address, too.
+  boolean isCalled(String node, String name) {
+    return name.equalsIgnoreCase(node)
+        || (NodeNames.isAddress(node) && name.equalsIgnoreCase(names.get().title(node)));
+  }
+}
