@@ -30,6 +30,7 @@ public final class PaneChoice {
   private final BooleanProperty cramped = new SimpleBooleanProperty();
   private final DoubleProperty rightWidth = new SimpleDoubleProperty();
   private final DoubleProperty bottomHeight = new SimpleDoubleProperty();
+  private final IntegerProperty rightTab = new SimpleIntegerProperty();
   private final IntegerProperty bottomTab = new SimpleIntegerProperty();
   private final ObservableMap<String, String> filters =
       FXCollections.observableMap(new TreeMap<>());
@@ -71,6 +72,7 @@ public final class PaneChoice {
   /// As at a first start, but for what was kept under names.
   void reset() {
     remember(LabSettings.Panes.FIRST);
+    rightTab.set(0);
   }
 
   /// Whether they were seen before, and need no explaining.
@@ -101,6 +103,11 @@ public final class PaneChoice {
   /// Pixels at the normal size of text.
   public DoubleProperty bottomHeightProperty() {
     return bottomHeight;
+  }
+
+  /// Number of the tab shown right of the graph, from 0; not kept for the next start.
+  public IntegerProperty rightTabProperty() {
+    return rightTab;
   }
 
   /// Number of the tab shown below, from 0.

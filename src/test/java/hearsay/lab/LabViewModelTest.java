@@ -327,9 +327,11 @@ class LabViewModelTest {
     lab.until(() -> lab.value("n1") == 1);
 
     viewModel.discovery().shownProperty().set(true);
+    viewModel.panes().rightTabProperty().set(1);
 
     viewModel.start().asAtFirstStart();
 
+    assertThat(viewModel.panes().rightTabProperty().get()).isZero();
     assertThat(viewModel.discovery().shownProperty().get()).isFalse();
     lab.until(() -> lab.value("n5") == 0 && lab.value("n1") == 0);
     assertThat(viewModel.choice().shape().topologyProperty().get()).isEqualTo(Topology.MESH);

@@ -20,7 +20,6 @@ import hearsay.viz.timeline.TimelinePane;
 import java.util.List;
 import java.util.function.Supplier;
 import javafx.beans.property.SimpleBooleanProperty;
-import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
@@ -172,7 +171,7 @@ record Panes(LabViewModel model, FileMenu files) {
                             model.trials(),
                             model.appearance()),
                     isExpert)),
-            new SimpleIntegerProperty(0));
+            model.panes().rightTabProperty());
     // Where the pane is too narrow for them in one line, they take two.
     var header = new FlowPane(tabs.header().getChildren().toArray(Node[]::new));
     header.getStyleClass().setAll(tabs.header().getStyleClass());
