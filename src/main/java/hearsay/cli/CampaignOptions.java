@@ -9,9 +9,11 @@ import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionFile;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.trace.EventWords;
 import hearsay.lab.LabOptions;
 import hearsay.lab.Moment;
 import hearsay.lab.PointInTime;
+import hearsay.lesson.record.Parting;
 import hearsay.lesson.record.Reenactment;
 import hearsay.node.Mistake;
 import hearsay.simulation.Campaign;
@@ -251,19 +253,31 @@ final class CampaignOptions {
         keep(session, schedule.settings().seed(), new Moment(at, "", ""));
       }
       if (isReal) {
-        var differences = Reenactment.of(journal).play().differences();
-        words()
-            .println("Real nodes end " + (differences.isEmpty() ? "the same way" : "otherwise:"));
-        differences.forEach(words()::println);
-        if (!differences.isEmpty()) {
-          words()
-              .println(
-                  "This compares, and checks no law: real nodes have their own timing and sound"
-                      + " disks, so that other operations may die with a crash, or be refused.");
-        }
+        tell(Reenactment.of(journal).play());
       }
     }
     return failure.isPresent() ? ExitCode.SOFTWARE : ExitCode.OK;
+  }
+
+  private void tell(Reenactment.Outcome real) {
+    if (real.differences().isEmpty()) {
+      words().println("Real nodes end the same way");
+      return;
+    }
+    words().println("Real nodes end otherwise:");
+    real.differences().forEach(words()::println);
+    real.parting()
+        .map(Parting::deed)
+        .ifPresent(
+            deed ->
+                words()
+                    .println(
+                        "They were last alike before event %d of the recording: %s"
+                            .formatted(deed.position() + 1, EventWords.line(deed.event()))));
+    words()
+        .println(
+            "This compares, and checks no law: real nodes have their own timing and sound"
+                + " disks, so that other operations may die with a crash, or be refused.");
   }
 
   /// A recording opens at its end if that has a name.

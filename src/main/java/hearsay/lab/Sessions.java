@@ -256,20 +256,14 @@ public final class Sessions {
         progress -> {
           var again = Reenactment.of(journal);
           var real = again.play(Duration.ofSeconds(2), progress);
+          var text = new ReenactmentText(real, again.isPartial());
           return () -> {
-            var isSame = real.differences().isEmpty();
             shown.show(
-                () -> TEXTS.say(isSame ? "session.real.same" : "session.real.other"),
-                new Session(real.journal(), List.of(), layout, System.currentTimeMillis()));
+                text::title,
+                new Session(real.journal(), text.marks(), layout, System.currentTimeMillis()));
             shown.explore();
             timeline.backToLive();
-            if (!isSame) {
-              notices.add(
-                  Notice.calm(
-                      TEXTS.say("session.real.differs", real.differences().size()),
-                      TEXTS.say(
-                          again.isPartial() ? "session.real.partial" : "session.real.remedy")));
-            }
+            text.notice().ifPresent(notices::add);
           };
         },
         TEXTS.say("session.real.failed"),

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleConsumer;
 
@@ -56,7 +57,8 @@ public final class Reenactment {
   ///
   /// @param journal of the real nodes
   /// @param differences of their ends from the recorded ones, in lines for people; empty if none
-  public record Outcome(Journal journal, List<String> differences) {}
+  /// @param parting empty if they end the same way
+  public record Outcome(Journal journal, List<String> differences, Optional<Parting> parting) {}
 
   private Reenactment(ClusterStarted start, Journal journal, List<JournalEntry> entries) {
     int begun = LessonRecorder.begun(entries);
@@ -118,10 +120,14 @@ public final class Reenactment {
   public Outcome play(Duration rest, DoubleConsumer progress)
       throws IOException, InterruptedException {
     try (var cluster = begin()) {
-      perform(cluster, progress);
+      var deeds = perform(cluster, progress);
       var differences = compare(cluster);
       Thread.sleep(rest);
-      return new Outcome(cluster.journal().recordedUntil(cluster.journal().end()), differences);
+      var real = cluster.journal().recordedUntil(cluster.journal().end());
+      return new Outcome(
+          real,
+          differences,
+          differences.isEmpty() ? Optional.empty() : Parting.among(deeds, journal, end, real));
     }
   }
 
@@ -132,14 +138,15 @@ public final class Reenactment {
         : Cluster.fork(beginning, settings());
   }
 
-  private void perform(Cluster cluster, DoubleConsumer progress)
+  /// @return where each deed was done
+  private List<Parting> perform(Cluster cluster, DoubleConsumer progress)
       throws IOException, InterruptedException {
     var faults = new LinkedHashMap<Link, LinkFaults>();
     long lastNanos = beginning.atNanos();
     double hopNanos = beginning.hopNanos() * beginning.clockRate();
     var topology = start.topology();
     long deeds = entries.stream().filter(entry -> isDeed(entry.event(), "")).count();
-    long done = 0;
+    var done = new ArrayList<Parting>();
     cluster.time().pause();
     cluster.time().setHopNanos(Math.min(start.hopNanos(), MAX_HOP_NANOS));
     for (var entry : entries) {
@@ -158,13 +165,15 @@ public final class Reenactment {
         change(cluster, faults);
         pass(cluster, entry, lastNanos, hopNanos);
         lastNanos = entry.atNanos();
+        done.add(new Parting(entry, cluster.journal().end()));
         perform(cluster, event);
-        progress.accept(DEEDS_PART * ++done / deeds);
+        progress.accept(DEEDS_PART * done.size() / deeds);
         topology = event instanceof JournalEvent.TopologyChanged next ? next.topology() : topology;
       }
     }
     change(cluster, faults);
     cluster.time().resume();
+    return done;
   }
 
   /// @param topology the present one: links also change when a node comes or goes

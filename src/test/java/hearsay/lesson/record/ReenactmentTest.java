@@ -7,6 +7,8 @@ import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterSettings;
 import hearsay.crdt.CounterRule;
 import hearsay.journal.Journal;
+import hearsay.journal.Story;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
@@ -36,6 +38,7 @@ class ReenactmentTest {
   private static ClusterSnapshot sameEnd(Journal recording) throws Exception {
     var outcome = Reenactment.of(recording).play();
     assertThat(outcome.differences()).isEmpty();
+    assertThat(outcome.parting()).isEmpty();
     return outcome.journal().latest();
   }
 
@@ -121,5 +124,33 @@ class ReenactmentTest {
 
       assertThat(done).containsExactly(0.45, 0.9);
     }
+  }
+
+  @Test
+  void whereRealNodesEndOtherwiseItIsSaidBeforeWhichDeedTheyWereLastAlike() throws Exception {
+    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
+    int refused = story.entries().size();
+    story
+        .clicked("n2", 5)
+        .happens(new JournalEvent.OperationsRefused("n2", 5, 0, "its disk is full"))
+        .click("n1", 2)
+        .tell("n1", "n2");
+
+    var outcome = Reenactment.of(story.spread(1)).play();
+
+    assertThat(outcome.differences())
+        .contains(
+            "n1 shows 3 at version 3 in the recording, and shows 8 at version 8 on real sockets");
+    var parting = outcome.parting().orElseThrow();
+    assertThat(parting.deed().position()).isEqualTo(refused);
+    assertThat(
+            outcome
+                .journal()
+                .snapshotAt(parting.realPosition())
+                .node("n1")
+                .orElseThrow()
+                .state()
+                .value())
+        .isEqualTo(1);
   }
 }
