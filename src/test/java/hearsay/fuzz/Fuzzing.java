@@ -98,6 +98,9 @@ final class Fuzzing {
   private List<String> command(Readers reader, Path corpus) throws IOException {
     var command = new ArrayList<String>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    if (options.stream().noneMatch(option -> option.startsWith("-max_total_time"))) {
+      command.add("-XX:TieredStopAtLevel=1"); // some thousand tries are over before it would pay
+    }
     command.addAll(
         List.of(
             "-XX:+UseSerialGC",
