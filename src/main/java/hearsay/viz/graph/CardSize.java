@@ -4,7 +4,7 @@ package hearsay.viz.graph;
 public enum CardSize {
   /// All there is to say.
   FULL,
-  /// Name, state mark, value and +.
+  /// Name, state mark, value and +; a − where text is large.
   SMALL,
   /// A disc with the value, or only the state mark; a click opens a card.
   DOT

@@ -12,24 +12,35 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// Name, mark, value and +; the rest is in the menu and, for the selected node, in the picture.
+/// Name, mark, value, + and a − below it; the rest is in the menu and, for the selected node, in
+/// the picture.
 final class SmallFace implements CardFace {
   private final HBox box = new HBox();
 
   /// A small card has this much room for a name; the address of a foreign node is cut to it.
   private static final int NAME_CHARACTERS = 6;
 
+  /// With smaller text a − would be too flat to be hit; the menu has it, too.
+  private static final double SMALLEST_EM_WITH_MINUS = 16;
+
+  private final VBox buttons = new VBox();
   private final Label name = new Label();
   private final Label letter = new Label();
   private final MarkIcon mark = MarkIcon.explained();
   private final ValueLabel value;
   private final OperationButton plus;
+  private final OperationButton minus;
 
   SmallFace(LabViewModel model, String node) {
     name.getStyleClass().add("name");
     name.setMinWidth(Region.USE_PREF_SIZE);
     value = new ValueLabel(node);
     plus = new OperationButton(model.operations(), node, 1);
+    // Not before the value, as on a full card: so near, it would be read as its sign.
+    minus = new OperationButton(model.operations(), node, -1);
+    buttons.getStyleClass().add("buttons");
+    buttons.setAlignment(Pos.CENTER);
+    buttons.getChildren().addAll(plus, minus);
     letter.getStyleClass().add("letter");
     var signs = new HBox(mark, letter);
     signs.getStyleClass().add("signs");
@@ -43,7 +54,7 @@ final class SmallFace implements CardFace {
     HBox.setHgrow(value, Priority.ALWAYS);
     box.getStyleClass().addAll("face", "small-face");
     box.setAlignment(Pos.CENTER);
-    box.getChildren().addAll(side, value, plus);
+    box.getChildren().addAll(side, value, buttons);
   }
 
   @Override
@@ -58,7 +69,10 @@ final class SmallFace implements CardFace {
     letter.setVisible(model.group() >= 0);
     mark.show(model.mark());
     value.show(model.value());
-    Presence.set(plus, model.lifecycle() != Lifecycle.TRACED && !model.isForeign());
-    plus.setDisable(model.isDown() || model.isPast());
+    var hasMinus = metrics.em() >= SMALLEST_EM_WITH_MINUS;
+    Presence.set(buttons, model.lifecycle() != Lifecycle.TRACED && !model.isForeign());
+    Presence.set(minus, hasMinus);
+    Styles.toggle(buttons, "both", hasMinus);
+    buttons.setDisable(model.isDown() || model.isPast());
   }
 }

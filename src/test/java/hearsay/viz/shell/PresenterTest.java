@@ -171,4 +171,22 @@ class PresenterTest {
 
     lab.until(() -> !file.load().settings().panes().isBottomShown());
   }
+
+  @Test
+  void theSmallestWindowHasTheProjectorOnItsBarAndThenStillAMinusOnEachCard() {
+    lab.run(
+        () -> {
+          lab.stage().setWidth(LabSettings.MIN_WIDTH);
+          lab.stage().setHeight(LabSettings.MIN_HEIGHT);
+        });
+    lab.until(() -> lab.isShown("#more"));
+
+    assertThat(lab.isShown("#projector")).isTrue();
+    lab.click("#projector");
+    lab.until(() -> lab.node("#node-n2").getStyleClass().contains("small"));
+    lab.until(() -> lab.isInside("#minus-n2") && lab.areApart("#minus-n2", "#plus-n2"));
+    lab.click("#minus-n2");
+
+    lab.untilWords("Converged on −1");
+  }
 }
