@@ -38,9 +38,15 @@ final class Laws {
     /// What a disk was ever asked to keep.
     Tally promised = Tally.ZERO;
 
+    /// Of what was acknowledged, what only others remember: the node has forgotten it.
+    Tally forgotten = Tally.ZERO;
+
     /// Whether operations may be lost with whoever knew them.
     boolean isMortal;
   }
+
+  /// Entries of a state.
+  private static final int MAX_QUOTED = 6;
 
   private final TreeMap<ActorId, Account> accounts = new TreeMap<>();
 
@@ -60,8 +66,14 @@ final class Laws {
     }
   }
 
-  private static Object plain(Object part) {
-    return part instanceof Tally tally ? Language.inEnglish(() -> NodeNames.signed(tally)) : part;
+  /// As it stands in a line that people read.
+  static Object plain(Object part) {
+    return switch (part) {
+      case Tally tally -> Language.inEnglish(() -> NodeNames.signed(tally));
+      case PnCounter state when state.size() > MAX_QUOTED ->
+          "%s in %d entries".formatted(state.value(), state.size());
+      default -> part;
+    };
   }
 
   private Account account(ActorId actor) {
@@ -131,12 +143,22 @@ final class Laws {
   void reborn(ActorId actor, PnCounter others) {
     var account = account(actor);
     account.acknowledged = others.tally(actor);
+    account.forgotten = account.acknowledged;
     account.isMortal = false;
   }
 
-  /// From now on what this node acknowledged so far lives in the memory of others alone.
+  /// From now on what this node acknowledged so far lives in the memory of others alone. And it may
+  /// have been the last to remember what another one forgot: no counter would keep that.
   void mortal(String node) {
-    accounts.forEach((actor, account) -> account.isMortal |= actor.name().equals(node));
+    accounts.forEach(
+        (actor, account) -> {
+          account.isMortal |= actor.name().equals(node);
+          account.acknowledged =
+              new Tally(
+                  account.acknowledged.increments() - account.forgotten.increments(),
+                  account.acknowledged.decrements() - account.forgotten.decrements());
+          account.forgotten = Tally.ZERO;
+        });
   }
 
   /// A node that keeps a log came back.

@@ -176,6 +176,8 @@ public final class Simulation {
     }
     linksChanged();
     machines().forEach(this::start);
+    // Whoever joins has to be told, as on real sockets.
+    first = RecoveredState.empty(settings.rule());
   }
 
   private boolean start(Machine machine) {
@@ -305,7 +307,8 @@ public final class Simulation {
     }
     throw new Laws.Broken(
         Law.AGREEMENT,
-        "after %d intervals the nodes hold %s".formatted(MAX_INTERVALS, world.network().states()));
+        "after %d intervals the nodes hold %s"
+            .formatted(MAX_INTERVALS, world.network().states().stream().map(Laws::plain).toList()));
   }
 
   /// Under the Part 0 rule the same version may stand for two counters for good.

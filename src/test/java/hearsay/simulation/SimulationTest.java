@@ -11,12 +11,16 @@ import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.trace.EventWords;
 import hearsay.journal.verdict.Verdict;
+import hearsay.node.Mistake;
 import hearsay.simulation.Schedule.Planned;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -131,5 +135,43 @@ class SimulationTest {
     var snapshot = Journal.recorded(ClusterSnapshot.EMPTY, entries).latest();
     assertThat(Verdict.of(snapshot)).isEqualTo(new Verdict.Converged(4, BigInteger.valueOf(3)));
     assertThat(snapshot.nodes()).hasSize(4);
+  }
+
+  @Test
+  void amnesiaIsNotBlamedForWhatDiedWithTheLastNodeThatKnewIt() {
+    var plain = SimulationSettings.of(2, CounterRule.PN, false, 1);
+    var settings = plain.with(plain.topology(), Mistake.AMNESIA);
+    var forgotten =
+        List.of(
+            new Planned(0, new Deed.Operate("n1", 1, 0)),
+            new Planned(SECOND, new Deed.Split(Set.of("n1"))),
+            new Planned(2 * SECOND, new Deed.Crash("n1")),
+            new Planned(3 * SECOND, new Deed.Restart("n1")));
+    Function<Deed, Optional<Violation>> then =
+        deed -> {
+          var deeds = new ArrayList<>(forgotten);
+          deeds.add(new Planned(4 * SECOND, deed));
+          return Simulation.run(new Schedule(settings, deeds)).violation();
+        };
+
+    assertThat(then.apply(new Deed.Crash("n2"))).isEmpty();
+    assertThat(then.apply(new Deed.Operate("n1", 1, 0))).map(Violation::law).contains(Law.TOTAL);
+  }
+
+  @Test
+  void whatTheFirstNodesKnowCountsAsAcknowledgedAndWhoJoinsHasToBeTold() {
+    var plain = SimulationSettings.of(1, CounterRule.PN, false, 1).sized(1, 3);
+    var settings = plain.with(plain.topology(), Mistake.SUMS);
+
+    var entries =
+        Simulation.record(new Schedule(settings, List.of(new Planned(SECOND, new Deed.Join()))))
+            .entries();
+
+    assertThat(Verdict.of(ClusterSnapshot.EMPTY.with(entries)))
+        .isEqualTo(new Verdict.Converged(2, BigInteger.valueOf(3)));
+    assertThat(entries.stream().map(JournalEntry::event))
+        .filteredOn(JournalEvent.NodeStarted.class::isInstance)
+        .map(started -> ((JournalEvent.NodeStarted) started).state().value().intValueExact())
+        .containsExactly(3, 0);
   }
 }

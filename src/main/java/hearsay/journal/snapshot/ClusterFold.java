@@ -163,6 +163,9 @@ final class ClusterFold {
   private void nodeStarted(JournalEvent.NodeStarted event) {
     endReunion();
     var lost = operations.ledger().lineages().lostOf(event.node());
+    if (event.isOwn() && nodes.nodes().isEmpty()) {
+      operations.began(event.state());
+    }
     nodes.started(event, startedHow(event), lost, atNanos);
     if (!event.isOwn()) {
       return;
@@ -196,11 +199,11 @@ final class ClusterFold {
   }
 
   private void nodeRemoved(String node) {
+    environment.removed(node, ClusterSnapshot.title(nodes.nodes(), node));
     nodes.removed(node);
     links.removed(node);
     flights.removed(node);
     operations.removed(node);
-    environment.removed(node);
     if (reachability.knows(node)) {
       regroup();
     }

@@ -13,6 +13,7 @@ import hearsay.node.Mistake;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -100,6 +101,10 @@ public record ClusterSnapshot(
   /// What people call a node: by the name that it counts under, which a foreign one must have told,
   /// unless a node of this process is called the same. Other words stay as they are.
   public String title(String node) {
+    return nodes.containsKey(node) ? title(nodes, node) : environment.formerName(node);
+  }
+
+  static String title(Map<String, NodeSnapshot> nodes, String node) {
     var shown = nodes.get(node);
     if (shown == null || (shown.isForeign() && shown.told() == null)) {
       return node;

@@ -1,6 +1,7 @@
 package hearsay.journal.snapshot;
 
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.NodeNames;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 
@@ -9,6 +10,9 @@ import org.pcollections.HashTreePMap;
 /// Whether the server knows a node follows from their last exchange. That a registration lapsed
 /// nobody tells: a node that crashed, or a server that stopped, counts as not knowing at once.
 final class EnvironmentFold {
+  /// After so many names of nodes that have left, the earlier ones are forgotten.
+  private static final int MAX_DEPARTED = 1_024;
+
   private Environment environment;
 
   EnvironmentFold(Environment environment) {
@@ -22,7 +26,11 @@ final class EnvironmentFold {
   void amnesiaChanged(boolean isOn) {
     environment =
         new Environment(
-            environment.isLogged(), isOn, environment.discovery(), environment.begunWith());
+            environment.isLogged(),
+            isOn,
+            environment.discovery(),
+            environment.begunWith(),
+            environment.departed());
   }
 
   /// A server starts, empty: the nodes' next heartbeats are answered by "unknown here".
@@ -87,7 +95,22 @@ final class EnvironmentFold {
     }
   }
 
-  void removed(String node) {
+  /// @param title what people called it
+  void removed(String node, String title) {
+    if (NodeNames.isAddress(node) && !title.equals(node)) {
+      var known = environment.departed();
+      var kept =
+          known == null || known.size() >= MAX_DEPARTED
+              ? HashTreePMap.<String, String>empty()
+              : known;
+      environment =
+          new Environment(
+              environment.isLogged(),
+              environment.isAmnesiac(),
+              environment.discovery(),
+              environment.begunWith(),
+              kept.plus(node, title));
+    }
     var discovery = environment.discovery();
     if (discovery != null) {
       changed(
@@ -100,6 +123,10 @@ final class EnvironmentFold {
   private void changed(DiscoverySnapshot discovery) {
     environment =
         new Environment(
-            environment.isLogged(), environment.isAmnesiac(), discovery, environment.begunWith());
+            environment.isLogged(),
+            environment.isAmnesiac(),
+            discovery,
+            environment.begunWith(),
+            environment.departed());
   }
 }

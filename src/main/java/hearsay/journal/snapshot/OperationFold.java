@@ -2,6 +2,7 @@ package hearsay.journal.snapshot;
 
 import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterRule;
+import hearsay.crdt.CounterState;
 import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
 import hearsay.crdt.VersionedCounter;
@@ -80,6 +81,16 @@ final class OperationFold {
       }
     }
     ledger = ledger().withoutWaiting(event.node());
+  }
+
+  /// What the first node of a cluster knows, somebody acknowledged before the journal began. A fork
+  /// has the ledger of its past.
+  void began(CounterState state) {
+    if (state instanceof PnCounter past
+        && !ledger.isSettling()
+        && ledger().acknowledged().isEmpty()) {
+      past.forEach((actor, tally) -> ledger = ledger.acknowledging(actor, tally));
+    }
   }
 
   void removed(String node) {

@@ -106,7 +106,7 @@ class EventQueryTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ada sends", "from=ADA sends", "node=127.0.0.1:7009 sends"})
-  void aForeignNodeIsListedAndFoundByTheNameThatItTold(String text) {
+  void aForeignNodeIsListedAndFoundByTheNameThatItToldAlsoOnceItHasLeft(String text) {
     var address = "127.0.0.1:7009";
     var actor = new ActorId("ada", 1);
     story
@@ -115,7 +115,13 @@ class EventQueryTest {
                 address, PeerAddress.parse(address), actor, PnCounter.empty(), true))
         .heal(address, "n1")
         .send(address, "n1", new Message.Digest(Summary.of(actor, PnCounter.empty())));
+    assertFoundAsAda(text);
 
+    story.happens(new JournalEvent.NodeRemoved(address));
+    assertFoundAsAda(text);
+  }
+
+  private void assertFoundAsAda(String text) {
     assertThat(
             story.entries().stream().map(entry -> new ListedEvent(entry.event(), story::snapshot)))
         .filteredOn(EventQuery.parse(text)::takes)
