@@ -45,7 +45,8 @@ public final class Captions {
     }
   }
 
-  /// Something was done since: an Undo that stands there would take that back instead.
+  /// Something was done since: an Undo that stands there would seem to be for that, and hides its
+  /// story.
   void withdrawUndo() {
     if (current.get().action() instanceof Caption.Undo) {
       clear();

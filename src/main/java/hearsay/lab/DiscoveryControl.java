@@ -204,6 +204,12 @@ public final class DiscoveryControl {
     return url.replaceFirst("^https?://", "").replaceFirst("/$", "");
   }
 
+  /// Hidden at every level, as at a first start.
+  void forgetShown() {
+    isWanted = false;
+    showIfAllowed();
+  }
+
   private void remember(boolean isShown) {
     if (isAllowed()) {
       isWanted = isShown;

@@ -86,7 +86,7 @@ public final class LabViewModel implements AutoCloseable {
     panes = new PaneChoice(settings, appearance.levelProperty());
     links = new LinkCommands(gate, captions);
     nodes = new NodeCommands(gate, captions, notices);
-    operations = new OperationCommands(gate);
+    operations = new OperationCommands(gate, captions);
     pace = new PaceControl(gate, captions, running.settings().hopNanos());
     twin = new Twin(running, timeline, appearance, positions);
     choice = new ClusterChoice(running, twin, gate, captions, notices, pace);

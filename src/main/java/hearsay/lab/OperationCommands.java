@@ -11,11 +11,13 @@ import javafx.collections.ObservableMap;
 /// became of an operation comes back through the journal. Application thread only.
 public final class OperationCommands {
   private final CommandGate gate;
+  private final Captions captions;
   private final ArmedOperations armed = new ArmedOperations();
   private final Refusals refusals = new Refusals();
   private final StringProperty considered = new SimpleStringProperty("");
 
-  OperationCommands(CommandGate gate) {
+  OperationCommands(CommandGate gate, Captions captions) {
+    this.captions = captions;
     this.gate = gate.of(Control.PLUS_MINUS);
   }
 
@@ -39,6 +41,7 @@ public final class OperationCommands {
   public void operate(String node, int amount) {
     refusals.forget(node);
     if (gate.isOpenFor(node)) {
+      captions.withdrawUndo();
       gate.operate(cluster -> cluster.operate(node, amount));
     }
   }
@@ -63,6 +66,7 @@ public final class OperationCommands {
     var taken = armed.take();
     taken.keySet().forEach(refusals::forget);
     if (!taken.isEmpty()) {
+      captions.withdrawUndo();
       gate.operate(cluster -> cluster.fireTogether(taken));
     }
   }

@@ -33,8 +33,8 @@ record ReenactmentText(Reenactment.Outcome real, boolean isPartial) {
     var why = TEXTS.say(isPartial ? "session.real.partial" : "session.real.remedy");
     return Optional.of(
         Notice.calm(
-            TEXTS.say("session.real.differs", real.differences().size()),
-            real.parting().map(parting -> where(parting) + " " + why).orElse(why)));
+            TEXTS.say("session.real.differs", real.differences().size()) + ". " + why,
+            real.parting().map(ReenactmentText::where).orElse("")));
   }
 
   private static String where(Parting parting) {

@@ -27,11 +27,16 @@ public record SideBySide(LabViewModel lab) {
 
   /// There is one place beside the cluster: a second one that runs there ends, if somebody says so.
   private void inPlaceOfTwin(Runnable compare) {
+    Runnable inspected =
+        () -> {
+          lab.panes().rightTabProperty().set(0); // the inspector says what differs
+          compare.run();
+        };
     if (!lab.twin().isRunning()) {
-      compare.run();
+      inspected.run();
       return;
     }
-    lab.choice().ask(() -> TEXTS.say("beside.instead"), () -> TEXTS.say("beside.yes"), compare);
+    lab.choice().ask(() -> TEXTS.say("beside.instead"), () -> TEXTS.say("beside.yes"), inspected);
   }
 
   private void keepNow() {

@@ -70,10 +70,10 @@ public final class StartChoice {
   /// Forgets all choices: another cluster starts as it would for somebody new, and looks so.
   public void asAtFirstStart() {
     chosen.set(LabSettings.FIRST.start());
+    lab.discovery().forgetShown();
     lab.appearance().reset();
     lab.panes().reset();
     lab.positions().clear();
-    lab.discovery().shownProperty().set(false);
     lab.choice().startAsFirst();
   }
 

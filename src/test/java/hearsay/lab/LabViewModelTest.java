@@ -338,6 +338,8 @@ class LabViewModelTest {
     assertThat(viewModel.appearance().levelProperty().get()).isEqualTo(LabViewModel.Level.LECTURE);
     assertThat(viewModel.appearance().projectorProperty().get()).isFalse();
     assertThat(viewModel.sessions().hasLastRun()).isTrue();
+    viewModel.appearance().levelProperty().set(LabViewModel.Level.EXPERT);
+    assertThat(viewModel.discovery().shownProperty().get()).isFalse();
   }
 
   @Test
@@ -364,5 +366,15 @@ class LabViewModelTest {
         .link(link)
         .map(at -> at.faults().equals(LinkFaults.SEVERED))
         .orElseThrow();
+  }
+
+  @Test
+  void aClickAfterACutTakesTheCaptionAwayThatWouldHideItsStory() {
+    viewModel.links().apply(viewModel.partitions().halves().cut());
+    lab.until(() -> lab.caption().action() instanceof Caption.Undo);
+
+    viewModel.operations().operate("n1", 1);
+
+    assertThat(lab.caption().isShown()).isFalse();
   }
 }

@@ -100,4 +100,19 @@ class TrialsTest {
     lab.until(() -> lab.model().choice().gossipProperty().get().fanout() == 2);
     lab.until(() -> lab.value("n1") == 2 && lab.value("n3") == 2);
   }
+
+  @Test
+  void aRunThatOnlyGossipedOtherwiseDoesNotTakeThePlaceOfTheOneInWhichOneCounted() {
+    var model = lab.model();
+    model.operations().operate("n1", 1);
+    lab.until(() -> lab.value("n3") == 1);
+    model.choice().gossip(new Gossip(2, 500, 1));
+    lab.until(() -> model.choice().gossipProperty().get().fanout() == 2 && !model.isBusy());
+    var counted = model.sessions().putAway().lastRun().orElseThrow();
+
+    model.choice().startOver();
+
+    lab.until(() -> lab.value("n3") == 0);
+    assertThat(model.sessions().putAway().lastRun()).containsSame(counted);
+  }
 }

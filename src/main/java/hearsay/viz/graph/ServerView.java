@@ -22,6 +22,8 @@ final class ServerView extends Pane {
   /// Among more nodes, ways are clutter and heartbeats flicker: the server only counts.
   static final int MAX_WAYS = 60;
 
+  private static final double LINE_EM = 1.25;
+
   private final LabViewModel model;
   private final GesturePane gestures;
   private final ServerCard card;
@@ -106,11 +108,14 @@ final class ServerView extends Pane {
     var em = taken.em();
     setStyle(Styles.fontSize(em));
     if (taken.isUpright()) {
-      news.resizeRelocate(box.x(), box.bottom() + em / 2, box.width(), 5 * em);
+      // Below the area stand the captions.
+      var room = Math.clamp(area.bottom() - box.bottom() - em / 2, 0, 5 * em);
+      news.resizeRelocate(box.x(), box.bottom() + em / 2, box.width(), room);
     } else {
       var room = Math.max(0, area.right() - box.right() - 2 * em);
       news.resizeRelocate(box.right() + em, box.y(), room, box.height());
     }
+    news.setVisible(news.getHeight() >= LINE_EM * em);
     return taken.cards();
   }
 

@@ -119,6 +119,7 @@ final class ViewMenu {
     stage.setMaximized(false);
     stage.setWidth(LabSettings.FIRST.start().size().width());
     stage.setHeight(LabSettings.FIRST.start().size().height());
+    pen.wipe();
     lab.start().asAtFirstStart();
   }
 }
