@@ -22,7 +22,10 @@ final class ServerView extends Pane {
   /// Among more nodes, ways are clutter and heartbeats flicker: the server only counts.
   static final int MAX_WAYS = 60;
 
-  private static final double LINE_EM = 1.25;
+  private static final double TWO_LINES_EM = 2.6;
+
+  /// Pixels. Where two lines of that have no room, the crosses on the ways tell it alone.
+  private static final double SMALLEST_NEWS = 12;
 
   private final LabViewModel model;
   private final GesturePane gestures;
@@ -115,7 +118,9 @@ final class ServerView extends Pane {
       var room = Math.max(0, area.right() - box.right() - 2 * em);
       news.resizeRelocate(box.right() + em, box.y(), room, box.height());
     }
-    news.setVisible(news.getHeight() >= LINE_EM * em);
+    var newsEm = Math.min(em, Math.floor(news.getHeight() / TWO_LINES_EM));
+    news.setStyle(Styles.fontSize(Math.max(newsEm, SMALLEST_NEWS)));
+    news.setVisible(newsEm >= Math.min(em, SMALLEST_NEWS));
     return taken.cards();
   }
 
