@@ -15,6 +15,7 @@ import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.LineOrder;
 import hearsay.journal.RandomStory;
+import hearsay.journal.Story;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -266,5 +267,24 @@ class RoundTripTest {
       writer.interrupt();
       writer.join();
     }
+  }
+
+  @Test
+  void whoLeftBeforeTheJournalBeginsKeepsItsName() throws Exception {
+    var address = "127.0.0.1:7009";
+    var ada = new ActorId("ada", 1);
+    var story =
+        Story.of(CounterRule.PN, "n1")
+            .happens(
+                new JournalEvent.NodeStarted(
+                    address, PeerAddress.parse(address), ada, PnCounter.empty(), true))
+            .heal(address, "n1");
+    story.send(address, "n1", new Message.Digest(Summary.of(ada, PnCounter.empty())));
+    var base = story.happens(new JournalEvent.NodeRemoved(address)).snapshot();
+    var session = SessionFixtures.of(Journal.recorded(base, List.of()));
+
+    var read = SessionFixtures.read(SessionFixtures.packed(session));
+
+    assertThat(read.journal().latest().title(address)).isEqualTo("ada");
   }
 }
