@@ -2,6 +2,7 @@ package hearsay.lab;
 
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
@@ -12,6 +13,9 @@ import java.util.function.Supplier;
 ///
 /// @param last the last moment that was read; what follows is its end
 record EndedRun(Journal journal, ClusterSnapshot last) {
+  /// Among so many a fork says that it is one.
+  private static final int FIRST_ENTRIES = 4;
+
   /// Whether nobody counted in it, and nothing in it is cut or down: nobody would miss it.
   boolean isBlank() {
     var operations = last.operations();
@@ -25,6 +29,12 @@ record EndedRun(Journal journal, ClusterSnapshot last) {
     return last.operations().recent().isEmpty()
         && last.severedLinks().isEmpty()
         && last.down().isEmpty();
+  }
+
+  /// Whether it went on from another run, whose history it does not hold.
+  boolean isFork() {
+    return journal.read(0, FIRST_ENTRIES).stream()
+        .anyMatch(entry -> entry.event() instanceof JournalEvent.Forked);
   }
 
   /// All that happened, as a recording. Takes as long as folding it.

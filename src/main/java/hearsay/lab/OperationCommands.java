@@ -2,6 +2,7 @@ package hearsay.lab;
 
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.trace.EventWords;
 import hearsay.lesson.Page.Control;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
@@ -73,6 +74,9 @@ public final class OperationCommands {
 
   void heard(JournalEvent event) {
     refusals.heard(event);
+    if (event instanceof JournalEvent.OperationsRefused) {
+      captions.say(EventWords.line(event)); // a small card has no room for it
+    }
   }
 
   /// @param now the moment shown

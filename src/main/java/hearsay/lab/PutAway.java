@@ -14,7 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// What went from sight and is in no file: the run that ended last, and a few that somebody cared
-/// for, by writing notes on them or looking at them again. Application thread only.
+/// for, by writing notes on them, looking at them again, or going on from them. Application thread
+/// only.
 public final class PutAway {
   private static final Texts TEXTS = Texts.of(PutAway.class);
 
@@ -139,13 +140,16 @@ public final class PutAway {
   ///
   /// @param note as that of an [Item], @param shown the journal that was in sight until now
   /// @param isShownKept what [#left] said of that journal; false if it was the run's own
-  void ended(Supplier<Session> run, String note, Journal shown, boolean isShownKept) {
+  /// @param isFork whether it went on from another, as after new gossip: then the last one stays,
+  ///   too
+  void ended(
+      Supplier<Session> run, String note, Journal shown, boolean isShownKept, boolean isFork) {
     latest = isShownKept ? latest : null;
     var former = lastRun;
     var wasShown = isLastRun(shown);
     lastRun = new Item(() -> TEXTS.say("session.last"), run, note);
     isLastRunBack = false;
-    if (former != null && (wasShown || former.isNoted())) {
+    if (former != null && (wasShown || isFork || former.isNoted())) {
       var earlier = new Item(() -> TEXTS.say("session.earlier"), former.session(), former.note());
       keep(earlier);
       latest = wasShown ? earlier : latest;

@@ -74,7 +74,11 @@ final class ShownSession {
     var session = run.kept(bookmarks, places(own), lines);
     var isKept = forgetRecording();
     putAway.ended(
-        session, putAway.unsavedNote(run.journal(), bookmarks), timeline.journal(), isKept);
+        session,
+        putAway.unsavedNote(run.journal(), bookmarks),
+        timeline.journal(),
+        isKept,
+        run.isFork());
   }
 
   void show(Supplier<String> title, Session session) {

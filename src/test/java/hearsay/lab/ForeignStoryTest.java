@@ -64,7 +64,7 @@ class ForeignStoryTest {
 
   @Test
   void itsFramesAreToldByItsName() {
-    var delivery = story.entries().getLast().event();
+    var delivery = story.entries().getLast();
 
     assertThat(EventWords.line(delivery, story::snapshot)).contains("ada").doesNotContain(ADA);
   }

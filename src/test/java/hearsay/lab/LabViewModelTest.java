@@ -377,4 +377,14 @@ class LabViewModelTest {
 
     assertThat(lab.caption().isShown()).isFalse();
   }
+
+  @Test
+  void aRefusalIsSaidBelowTheGraphAsNotEveryCardHasRoomForIt() {
+    viewModel.choice().startOver(CounterRule.PART0);
+    lab.until(() -> lab.now().rule() == CounterRule.PART0 && !viewModel.isBusy());
+
+    viewModel.operations().operate("n2", -1);
+
+    lab.until(() -> lab.caption().text().startsWith("n2 refused −1"));
+  }
 }

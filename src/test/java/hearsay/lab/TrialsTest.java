@@ -115,4 +115,23 @@ class TrialsTest {
     lab.until(() -> lab.value("n3") == 0);
     assertThat(model.sessions().putAway().lastRun()).containsSame(counted);
   }
+
+  @Test
+  void theRunInWhichOneCountedOutlastsTwoChangesOfGossipWithANodeDown() {
+    var model = lab.model();
+    model.operations().operate("n1", 1);
+    lab.until(() -> lab.value("n3") == 1);
+    model.nodes().crash("n2");
+    lab.until(() -> !lab.now().down().isEmpty());
+
+    for (int fanout : new int[] {1, 2}) {
+      model.choice().gossip(new Gossip(fanout, 500, 1));
+      lab.until(() -> model.choice().gossipProperty().get().fanout() == fanout && !model.isBusy());
+    }
+
+    assertThat(model.sessions().putAway().others())
+        .map(run -> run.session().get().journal().latest().operations().recent())
+        .singleElement()
+        .satisfies(counted -> assertThat(counted).hasSize(1));
+  }
 }

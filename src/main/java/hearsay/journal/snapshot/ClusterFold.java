@@ -199,7 +199,7 @@ final class ClusterFold {
   }
 
   private void nodeRemoved(String node) {
-    environment.removed(node, ClusterSnapshot.title(nodes.nodes(), node));
+    environment.removed(node, ClusterSnapshot.title(nodes.nodes(), node), position);
     nodes.removed(node);
     links.removed(node);
     flights.removed(node);

@@ -101,7 +101,20 @@ public record ClusterSnapshot(
   /// What people call a node: by the name that it counts under, which a foreign one must have told,
   /// unless a node of this process is called the same. Other words stay as they are.
   public String title(String node) {
-    return nodes.containsKey(node) ? title(nodes, node) : environment.formerName(node);
+    if (nodes.containsKey(node)) {
+      return title(nodes, node);
+    }
+    var former = environment.departedFrom(node);
+    return former.isEmpty() ? node : former.getLast().name();
+  }
+
+  /// The same as of an earlier entry: another node may have had that address then.
+  public String title(String node, long entryPosition) {
+    return environment.departedFrom(node).stream()
+        .filter(former -> former.position() >= entryPosition)
+        .findFirst()
+        .map(Environment.Departed::name)
+        .orElseGet(() -> title(node));
   }
 
   static String title(Map<String, NodeSnapshot> nodes, String node) {

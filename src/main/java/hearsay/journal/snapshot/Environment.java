@@ -1,9 +1,10 @@
 package hearsay.journal.snapshot;
 
 import hearsay.node.Mistake;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.pcollections.PMap;
+import org.pcollections.PVector;
 
 /// What the nodes rely on besides each other.
 ///
@@ -13,13 +14,13 @@ import org.pcollections.PMap;
 /// @param discovery the server they register with, null if there is none
 /// @param begunWith the mistake that the cluster started with, null if none. What is broken now
 ///   [#mistake] tells
-/// @param departed the names of foreign nodes that have left, by their addresses; null if none has
+/// @param departed foreign nodes that have left, the earliest first; null if none has
 public record Environment(
     boolean isLogged,
     boolean isAmnesiac,
     @Nullable DiscoverySnapshot discovery,
     @Nullable Mistake begunWith,
-    @Nullable PMap<String, String> departed) {
+    @Nullable PVector<Departed> departed) {
   public static final Environment NONE = new Environment(false, false, null, null);
 
   /// Nobody has left yet.
@@ -31,9 +32,16 @@ public record Environment(
     this(isLogged, isAmnesiac, discovery, begunWith, null);
   }
 
-  /// What a foreign node that has left was called; else the words themselves.
-  String formerName(String address) {
-    return departed == null ? address : departed.getOrDefault(address, address);
+  /// A foreign node that has left; another one may come at its address.
+  ///
+  /// @param position of the entry that says so
+  public record Departed(String address, String name, long position) {}
+
+  /// Those that were at an address, the earliest first.
+  List<Departed> departedFrom(String address) {
+    return departed == null
+        ? List.of()
+        : departed.stream().filter(node -> node.address().equals(address)).toList();
   }
 
   /// Which law the nodes break on purpose. Amnesia comes and goes while they run.

@@ -4,14 +4,15 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
+import org.pcollections.TreePVector;
 
 /// What happens to what the nodes rely on: their logs and the discovery server.
 ///
 /// Whether the server knows a node follows from their last exchange. That a registration lapsed
 /// nobody tells: a node that crashed, or a server that stopped, counts as not knowing at once.
 final class EnvironmentFold {
-  /// After so many names of nodes that have left, the earlier ones are forgotten.
-  private static final int MAX_DEPARTED = 1_024;
+  /// Of more nodes that have left, the earliest are forgotten.
+  private static final int MAX_DEPARTED = 256;
 
   private Environment environment;
 
@@ -95,21 +96,19 @@ final class EnvironmentFold {
     }
   }
 
-  /// @param title what people called it
-  void removed(String node, String title) {
+  /// @param title what people called it, @param position of the entry
+  void removed(String node, String title, long position) {
     if (NodeNames.isAddress(node) && !title.equals(node)) {
       var known = environment.departed();
-      var kept =
-          known == null || known.size() >= MAX_DEPARTED
-              ? HashTreePMap.<String, String>empty()
-              : known;
+      var kept = known == null ? TreePVector.<Environment.Departed>empty() : known;
+      kept = kept.plus(new Environment.Departed(node, title, position));
       environment =
           new Environment(
               environment.isLogged(),
               environment.isAmnesiac(),
               environment.discovery(),
               environment.begunWith(),
-              kept.plus(node, title));
+              kept.size() > MAX_DEPARTED ? kept.minus(0) : kept);
     }
     var discovery = environment.discovery();
     if (discovery != null) {

@@ -1,6 +1,7 @@
 package hearsay.journal.trace;
 
 import hearsay.crdt.Tally;
+import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.KeptWords;
 import hearsay.journal.event.Link;
@@ -116,11 +117,14 @@ public final class EventWords {
 
   /// The same with foreign nodes by the names that they told, not by their addresses.
   ///
-  /// @param moment is asked only if there are such
-  public static String line(JournalEvent event, Supplier<ClusterSnapshot> moment) {
-    var line = line(event);
-    for (var node : nodes(event)) {
-      line = NodeNames.isAddress(node) ? line.replace(node, moment.get().title(node)) : line;
+  /// @param moment of the entry or a later one; asked only if there are such
+  public static String line(JournalEntry entry, Supplier<ClusterSnapshot> moment) {
+    var line = line(entry.event());
+    for (var node : nodes(entry.event())) {
+      line =
+          NodeNames.isAddress(node)
+              ? line.replace(node, moment.get().title(node, entry.position()))
+              : line;
     }
     return line;
   }

@@ -94,7 +94,7 @@ final class FullFace implements CardFace {
     arranged = lifecycle;
     var isDown = lifecycle == Lifecycle.CRASHED || lifecycle == Lifecycle.FAILED;
     HBox.setHgrow(value, isDown ? Priority.NEVER : Priority.ALWAYS);
-    value.setMinWidth(isDown ? Region.USE_PREF_SIZE : 0);
+    value.setMinWidth(isDown || lifecycle == Lifecycle.FOREIGN ? Region.USE_PREF_SIZE : 0);
     HBox.setHgrow(disk, Priority.ALWAYS);
     switch (lifecycle) {
       case RUNNING -> {

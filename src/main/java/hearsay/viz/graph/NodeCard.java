@@ -151,8 +151,12 @@ public final class NodeCard extends Region {
     stripeGaps.setVisible(
         next.group() >= 0 && !isDot && !GroupStyle.dashes(next.group()).isEmpty());
     roundBar.setVisible(next.roundPercent() >= 0 && size.size() == CardSize.FULL);
-    badge.setText(next.armed() != 0 ? next.armedText() : next.lostText());
-    badge.setVisible(!badge.getText().isEmpty() && !isDot);
+    if (isDot) {
+      badge.setText(next.armed() == 0 ? "" : next.armed() > 0 ? "+1" : "−1");
+    } else {
+      badge.setText(next.armed() != 0 ? next.armedText() : next.lostText());
+    }
+    badge.setVisible(!badge.getText().isEmpty());
     lightUp(next.light(), isDot);
   }
 

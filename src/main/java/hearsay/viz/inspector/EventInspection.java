@@ -42,8 +42,7 @@ final class EventInspection {
         position < context.end() ? "" : TEXTS.say("event.future"),
         Tone.QUIET,
         List.of(
-            Section.of(
-                "", new Row.Words(EventWords.line(entry.event(), context::snapshot), Tone.PLAIN)),
+            Section.of("", new Row.Words(EventWords.line(entry, context::snapshot), Tone.PLAIN)),
             when(context, entry, zone),
             Section.of(
                 TEXTS.say("event.fields"),

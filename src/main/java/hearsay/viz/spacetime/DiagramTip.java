@@ -48,7 +48,7 @@ final class DiagramTip extends Label {
     var isOnItsWay =
         hit.selection() instanceof Selection.Frame
             && entry.event() instanceof JournalEvent.FrameSent;
-    var what = EventWords.line(entry.event(), timeline.journal()::latest);
+    var what = EventWords.line(entry, timeline.journal()::latest);
     return (isOnItsWay ? TEXTS.say("tip.on_its_way", what) : what)
         + " · "
         + timeline.timeText(entry.wallMillis());

@@ -46,7 +46,7 @@ final class EventCell extends ListCell<JournalEntry> {
     position.setText(TEXTS.say("event.number", entry.position() + 1));
     kind.setText(
         TEXTS.say("kind." + EventWords.kind(entry.event()).name().toLowerCase(Locale.ROOT)));
-    words.setText(EventWords.line(entry.event(), timeline.journal()::latest));
+    words.setText(EventWords.line(entry, timeline.journal()::latest));
     setGraphic(row);
     setAccessibleText(time.getText() + ", " + words.getText());
   }

@@ -82,7 +82,7 @@ final class EventIndex implements JournalCursor.Reader {
 
   @Override
   public void take(JournalEntry entry) {
-    if (filter.takes(new ListedEvent(entry.event(), this::names))) {
+    if (filter.takes(new ListedEvent(entry, this::names))) {
       add(entry.position());
     }
   }

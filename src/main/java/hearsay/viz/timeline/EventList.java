@@ -173,6 +173,6 @@ public final class EventList extends VBox {
         .formatted(
             entry.position(),
             timeline.timeText(entry.wallMillis()),
-            EventWords.line(entry.event(), timeline.journal()::latest));
+            EventWords.line(entry, timeline.journal()::latest));
   }
 }

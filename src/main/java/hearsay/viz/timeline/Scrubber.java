@@ -251,7 +251,7 @@ final class Scrubber extends Region {
       var words =
           flag(event.getX())
               .map(Bookmark::text)
-              .orElseGet(() -> EventWords.line(entry.event(), timeline.journal()::latest));
+              .orElseGet(() -> EventWords.line(entry, timeline.journal()::latest));
       hint.setText(timeline.timeText(at) + " · " + words);
       var width = Math.min(hint.prefWidth(-1), Math.min(HINT_EM * em, getWidth()));
       hint.resize(width, hint.prefHeight(width));

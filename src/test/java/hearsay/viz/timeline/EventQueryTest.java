@@ -22,6 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EventQueryTest {
+  private static final String ADDRESS = "127.0.0.1:7009";
+
   private final Story story = story();
 
   private static Story story() {
@@ -54,8 +56,7 @@ class EventQueryTest {
 
     assertThat(
             story.entries().stream()
-                .map(JournalEntry::event)
-                .map(event -> new ListedEvent(event, () -> ClusterSnapshot.EMPTY))
+                .map(entry -> new ListedEvent(entry, () -> ClusterSnapshot.EMPTY))
                 .filter(query::takes)
                 .map(ListedEvent::line)
                 .collect(Collectors.joining(" / ")))
@@ -97,7 +98,11 @@ class EventQueryTest {
         new JournalEvent.OperationsApplied(
             "n1", 1, 0, PnCounter.empty(), PnCounter.empty(), new Note(words, null, false));
     try {
-      assertThat(EventQuery.parse(text).takes(new ListedEvent(event, () -> ClusterSnapshot.EMPTY)))
+      assertThat(
+              EventQuery.parse(text)
+                  .takes(
+                      new ListedEvent(
+                          new JournalEntry(0, 0, 0, event), () -> ClusterSnapshot.EMPTY)))
           .isFalse();
     } catch (IllegalArgumentException e) {
       assertThat(e).message().hasSizeBetween(1, 400);
@@ -106,24 +111,29 @@ class EventQueryTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ada sends", "from=ADA sends", "node=127.0.0.1:7009 sends"})
-  void aForeignNodeIsListedAndFoundByTheNameThatItToldAlsoOnceItHasLeft(String text) {
-    var address = "127.0.0.1:7009";
-    var actor = new ActorId("ada", 1);
+  void aForeignNodeIsListedAndFoundByTheNameThatItToldAlsoWhenAnotherHasItsAddress(String text) {
+    speaks("ada");
+    assertFoundAsAda(text);
+
+    story.happens(new JournalEvent.NodeRemoved(ADDRESS));
+    assertFoundAsAda(text);
+
+    speaks("bob");
+    assertFoundAsAda(text + " -bob");
+  }
+
+  private void speaks(String name) {
+    var actor = new ActorId(name, 1);
     story
         .happens(
             new JournalEvent.NodeStarted(
-                address, PeerAddress.parse(address), actor, PnCounter.empty(), true))
-        .heal(address, "n1")
-        .send(address, "n1", new Message.Digest(Summary.of(actor, PnCounter.empty())));
-    assertFoundAsAda(text);
-
-    story.happens(new JournalEvent.NodeRemoved(address));
-    assertFoundAsAda(text);
+                ADDRESS, PeerAddress.parse(ADDRESS), actor, PnCounter.empty(), true))
+        .heal(ADDRESS, "n1")
+        .send(ADDRESS, "n1", new Message.Digest(Summary.of(actor, PnCounter.empty())));
   }
 
   private void assertFoundAsAda(String text) {
-    assertThat(
-            story.entries().stream().map(entry -> new ListedEvent(entry.event(), story::snapshot)))
+    assertThat(story.entries().stream().map(entry -> new ListedEvent(entry, story::snapshot)))
         .filteredOn(EventQuery.parse(text)::takes)
         .extracting(ListedEvent::line)
         .singleElement()
