@@ -118,10 +118,18 @@ final class ServerView extends Pane {
       var room = Math.max(0, area.right() - box.right() - 2 * em);
       news.resizeRelocate(box.right() + em, box.y(), room, box.height());
     }
-    var newsEm = Math.min(em, Math.floor(news.getHeight() / TWO_LINES_EM));
-    news.setStyle(Styles.fontSize(Math.max(newsEm, SMALLEST_NEWS)));
-    news.setVisible(newsEm >= Math.min(em, SMALLEST_NEWS));
+    fitNews(em);
     return taken.cards();
+  }
+
+  private void fitNews(double em) {
+    var fitting = Math.min(em, Math.floor(news.getHeight() / TWO_LINES_EM));
+    var style = Styles.fontSize(Math.max(fitting, SMALLEST_NEWS));
+    news.setVisible(fitting >= Math.min(em, SMALLEST_NEWS));
+    if (!style.equals(news.getStyle())) {
+      news.setStyle(style);
+      applyCss(); // too late for the toolkit, as below
+    }
   }
 
   /// Its parts are in the scene only while it is shown: hardly any start needs them.
