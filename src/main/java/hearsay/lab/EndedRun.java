@@ -21,12 +21,6 @@ record EndedRun(Journal journal, ClusterSnapshot last) {
     var operations = last.operations();
     return operations.increments().signum() == 0
         && operations.decrements().signum() == 0
-        && addsNothing();
-  }
-
-  /// The same, but it may have begun with what its nodes held in the run before.
-  boolean addsNothing() {
-    return last.operations().recent().isEmpty()
         && last.severedLinks().isEmpty()
         && last.down().isEmpty();
   }

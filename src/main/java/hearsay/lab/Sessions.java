@@ -195,7 +195,7 @@ public final class Sessions {
     var bookmarks = timeline.runningBookmarks();
     // The second click of a double one on "Start over" must not cost the run that the first kept.
     former
-        .filter(run -> !hasLastRun() || !run.addsNothing() || !bookmarks.isEmpty())
+        .filter(run -> !hasLastRun() || !run.isBlank() || !bookmarks.isEmpty())
         .ifPresentOrElse(run -> shown.ended(run, bookmarks), shown::forgetRecording);
   }
 

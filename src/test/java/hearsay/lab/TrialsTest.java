@@ -102,18 +102,24 @@ class TrialsTest {
   }
 
   @Test
-  void aRunThatOnlyGossipedOtherwiseDoesNotTakeThePlaceOfTheOneInWhichOneCounted() {
+  void aForkInWhichOneOnlyHealedIsKeptAndSoIsTheRunThatItCameFrom() {
     var model = lab.model();
+    model.links().apply(model.partitions().halves().cut());
+    lab.until(() -> !lab.now().severedLinks().isEmpty());
     model.operations().operate("n1", 1);
-    lab.until(() -> lab.value("n3") == 1);
+    lab.until(() -> lab.value("n1") == 1);
     model.choice().gossip(new Gossip(2, 500, 1));
     lab.until(() -> model.choice().gossipProperty().get().fanout() == 2 && !model.isBusy());
+    model.links().healAll();
+    lab.until(() -> lab.now().severedLinks().isEmpty() && lab.now().isAgreed());
     var counted = model.sessions().putAway().lastRun().orElseThrow();
 
     model.choice().startOver();
 
-    lab.until(() -> lab.value("n3") == 0);
-    assertThat(model.sessions().putAway().lastRun()).containsSame(counted);
+    lab.until(() -> lab.value("n1") == 0);
+    var away = model.sessions().putAway();
+    assertThat(away.lastRun().orElseThrow()).isNotSameAs(counted);
+    assertThat(away.others()).map(PutAway.Item::session).containsExactly(counted.session());
   }
 
   @Test

@@ -3,5 +3,5 @@
 /// Start with [hearsay.lesson.record.LessonRecorder]. Acts are read from the journal, become the
 /// commands that do the same, and are laid out in pages; what each page is to reach is read off the
 /// cluster before and after it. A [hearsay.lesson.record.Reenactment] does the same deeds to real
-/// nodes instead, and compares the ends.
+/// nodes instead, compares the ends, and finds where the two runs part.
 package hearsay.lesson.record;

@@ -86,12 +86,7 @@ class PresenterTest {
 
   @Test
   void theSheetFitsTheSmallestWindowAndAMenuKeepsItsKeysFromIt() {
-    lab.run(
-        () -> {
-          lab.stage().setWidth(LabSettings.MIN_WIDTH);
-          lab.stage().setHeight(LabSettings.MIN_HEIGHT);
-        });
-    lab.until(() -> lab.isShown("#more"));
+    makeSmallest();
     lab.robot().clickOn("#more");
     lab.robot().type(KeyCode.DIGIT1, KeyCode.ESCAPE);
     assertThat(lab.values()).containsOnly(0L);
@@ -174,12 +169,7 @@ class PresenterTest {
 
   @Test
   void theSmallestWindowHasTheProjectorOnItsBarAndThenStillAMinusOnEachCard() {
-    lab.run(
-        () -> {
-          lab.stage().setWidth(LabSettings.MIN_WIDTH);
-          lab.stage().setHeight(LabSettings.MIN_HEIGHT);
-        });
-    lab.until(() -> lab.isShown("#more"));
+    makeSmallest();
 
     assertThat(lab.isShown("#projector")).isTrue();
     lab.click("#projector");
@@ -188,5 +178,14 @@ class PresenterTest {
     lab.click("#minus-n2");
 
     lab.untilWords("Converged on −1");
+  }
+
+  private void makeSmallest() {
+    lab.run(
+        () -> {
+          lab.stage().setWidth(LabSettings.MIN_WIDTH);
+          lab.stage().setHeight(LabSettings.MIN_HEIGHT);
+        });
+    lab.until(() -> lab.isShown("#more"));
   }
 }
