@@ -36,7 +36,12 @@ final class CoachMarks extends Pane {
   private final Label inspector = mark(TEXTS.say("coach.inspector"));
   private final Label timeline = mark(TEXTS.say("coach.timeline"));
   private final EventHandler<InputEvent> leaving = event -> leave();
-  private final Runnable placing = this::place;
+  private final Runnable looking = this::look;
+  private final Runnable placing = this::placeIfStale;
+
+  /// Whether anything may have moved since they were placed: to find their places takes longer than
+  /// all else in a picture at rest.
+  private boolean isStale = true;
 
   /// Where no mark may lie.
   private final List<Bounds> taken = new ArrayList<>();
@@ -71,6 +76,7 @@ final class CoachMarks extends Pane {
 
   private void show(Pane window) {
     window.getChildren().add(this);
+    getScene().addPreLayoutPulseListener(looking);
     getScene().addPostLayoutPulseListener(placing);
     // Not the click or key that led here.
     Platform.runLater(() -> listen(true));
@@ -88,8 +94,20 @@ final class CoachMarks extends Pane {
 
   private void leave() {
     listen(false);
+    getScene().removePreLayoutPulseListener(looking);
     getScene().removePostLayoutPulseListener(placing);
     ((Pane) getParent()).getChildren().remove(this);
+  }
+
+  private void look() {
+    isStale |= getScene().getRoot().isNeedsLayout();
+  }
+
+  private void placeIfStale() {
+    if (isStale) {
+      isStale = false;
+      place();
+    }
   }
 
   /// Each has its place beside what it speaks of, where it covers nothing to press and no other.

@@ -7,6 +7,8 @@ import hearsay.lab.LabViewModel;
 import hearsay.lab.SettingsFile;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -114,6 +116,17 @@ class PresenterTest {
     lab.explainPanes();
     lab.robot().type(KeyCode.E);
     lab.until(() -> lab.isShown("#coachMarks"));
+    var marks = lab.node("#coachMarks");
+    Callable<Double> lowest =
+        () ->
+            marks.lookupAll(".coach-mark").stream()
+                .mapToDouble(Node::getLayoutY)
+                .max()
+                .orElseThrow();
+    lab.until(() -> lowest.call() > 0);
+    double before = lab.onFx(lowest);
+    lab.run(() -> lab.stage().setHeight(lab.stage().getHeight() - 100));
+    lab.until(() -> lowest.call() < before - 20);
 
     lab.robot().type(KeyCode.L);
     lab.until(() -> !lab.isShown("#coachMarks"));
