@@ -5,6 +5,8 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /// What is done to a cluster from outside. One that makes no sense by the time it comes (a node
 /// that is down crashes) does nothing, so that any of them can be left out of a schedule.
@@ -31,6 +33,27 @@ public sealed interface Deed {
       case Spoil(var node, var mishap) -> "disk of %s: %s".formatted(node, mishap.words);
       case Replay(var node, var inTheNameOf) ->
           "a stranger repeats to %s what it has overheard, as %s".formatted(node, inTheNameOf);
+    };
+  }
+
+  /// The same, done to nodes that have other names now.
+  default Deed renamed(UnaryOperator<String> name) {
+    UnaryOperator<Link> way = link -> new Link(name.apply(link.from()), name.apply(link.to()));
+    return switch (this) {
+      case Operate(var node, long increments, long decrements) ->
+          new Operate(name.apply(node), increments, decrements);
+      case Sever(var link) -> new Sever(way.apply(link));
+      case Heal(var link) -> new Heal(way.apply(link));
+      case Disturb(var link, var faults) -> new Disturb(way.apply(link), faults);
+      case Split(var apart) -> new Split(apart.stream().map(name).collect(Collectors.toSet()));
+      case Crash(var node) -> new Crash(name.apply(node));
+      case LosePower(var node) -> new LosePower(name.apply(node));
+      case Restart(var node) -> new Restart(name.apply(node));
+      case Stall(var node, long nanos) -> new Stall(name.apply(node), nanos);
+      case Leave(var node) -> new Leave(name.apply(node));
+      case Spoil(var node, var mishap) -> new Spoil(name.apply(node), mishap);
+      case Replay(var node, var as) -> new Replay(name.apply(node), name.apply(as));
+      case DisturbAll _, HealAll _, Join _ -> this;
     };
   }
 

@@ -3,9 +3,12 @@ package hearsay.simulation;
 import hearsay.node.NodeSettings;
 import hearsay.simulation.Schedule.Planned;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 /// Makes a schedule that breaks a law as small as it can, so that a person sees why: first the
 /// cluster, then what is done to it, by delta debugging (Zeller and Hildebrandt: "Simplifying and
@@ -74,9 +77,32 @@ public final class Shrinker {
     var settings = smallest.settings();
     for (int nodes = 1; nodes < smallest.settings().nodes(); nodes++) {
       if (isKept(new Schedule(settings.sized(nodes, settings.ancestors()), smallest.deeds()))) {
-        return;
+        break;
       }
     }
+    for (int node = smallest.settings().nodes(); node >= 1; node--) {
+      withoutIdle(node).ifPresent(this::isKept);
+    }
+  }
+
+  /// Those after this node move up; nothing if anything is done to it, or it is the only one.
+  private Optional<Schedule> withoutIdle(int node) {
+    var settings = smallest.settings();
+    var named = new HashSet<Integer>();
+    UnaryOperator<String> movingUp =
+        name -> {
+          int number = Integer.parseInt(name.substring(1));
+          named.add(number);
+          return number > node ? "n" + (number - 1) : name;
+        };
+    var deeds =
+        smallest.deeds().stream()
+            .map(planned -> new Planned(planned.atNanos(), planned.deed().renamed(movingUp)))
+            .toList();
+    return settings.nodes() == 1 || named.contains(node)
+        ? Optional.empty()
+        : Optional.of(
+            new Schedule(settings.sized(settings.nodes() - 1, settings.ancestors()), deeds));
   }
 
   /// Leaves out ever smaller parts.

@@ -2,8 +2,11 @@ package hearsay.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.crdt.CounterRule;
 import hearsay.node.Mistake;
+import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -23,5 +26,23 @@ class ShrinkerTest {
 
     assertThat(small.deeds()).hasSizeLessThanOrEqualTo(10);
     assertThat(Simulation.run(small).violation()).isPresent();
+  }
+
+  @Test
+  void nodesToWhichNothingIsDoneAreLeftOutWhereverTheyStand() {
+    var settings = SimulationSettings.of(7, CounterRule.PN, false, 1);
+    var failing =
+        new Schedule(
+            settings.with(settings.topology(), Mistake.SUMS),
+            List.of(
+                new Schedule.Planned(1_000_000_000, new Deed.Operate("n4", 1, 0)),
+                new Schedule.Planned(1_000_000_000, new Deed.Operate("n7", 1, 0))));
+
+    var small = Shrinker.shrink(failing, () -> false);
+
+    assertThat(small.settings().nodes()).isEqualTo(2);
+    assertThat(small.deeds())
+        .map(planned -> planned.deed().words())
+        .containsExactlyInAnyOrder("n1 counts +1 −0", "n2 counts +1 −0");
   }
 }
