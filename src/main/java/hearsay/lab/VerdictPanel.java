@@ -21,7 +21,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 public final class VerdictPanel {
   private final ReadOnlyObjectWrapper<VerdictText> verdict =
       new ReadOnlyObjectWrapper<>(
-          VerdictText.of(new Verdict.NobodyRuns(), BigInteger.ZERO, Map.of()));
+          VerdictText.of(new Verdict.NobodyRuns(), BigInteger.ZERO, BigInteger.ZERO, Map.of()));
   private final ReadOnlyObjectWrapper<WhyText> why = new ReadOnlyObjectWrapper<>(WhyText.NONE);
   private final BooleanProperty whyAsked = new SimpleBooleanProperty();
 
@@ -77,7 +77,8 @@ public final class VerdictPanel {
   /// What is to be said of the cluster at this moment. Any thread.
   public static VerdictText judge(ClusterSnapshot snapshot) {
     var judged = verdict(snapshot);
-    return VerdictText.of(judged, snapshot.operations().value(), lost(snapshot))
+    var operations = snapshot.operations();
+    return VerdictText.of(judged, operations.increments(), operations.decrements(), lost(snapshot))
         .unlessOutranked(judged, snapshot)
         .removing(judged, snapshot.nodes().keySet())
         .after(snapshot.reunion(), judged)

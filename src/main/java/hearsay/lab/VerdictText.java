@@ -55,10 +55,11 @@ public record VerdictText(Shape shape, Tone tone, String words, String detail, L
     heal = List.copyOf(heal);
   }
 
-  /// @param acknowledged the sum of all acknowledged operations
+  /// @param increments all that were acknowledged, @param decrements likewise
   /// @param lost those of them that are lost, by the node that had acknowledged them
-  static VerdictText of(Verdict verdict, BigInteger acknowledged, Map<String, Tally> lost) {
-    var sum = NodeNames.number(acknowledged);
+  static VerdictText of(
+      Verdict verdict, BigInteger increments, BigInteger decrements, Map<String, Tally> lost) {
+    var sum = sum(increments, decrements);
     var total = TEXTS.say("verdict.total", sum);
     return switch (verdict) {
       case Verdict.Converged(var nodes, _) ->
@@ -191,6 +192,14 @@ public record VerdictText(Shape shape, Tone tone, String words, String detail, L
             ? ""
             : NodeNames.number(before) + " → " + NodeNames.number(value) + ": ";
     return new VerdictText(shape, tone, words, from + met, heal);
+  }
+
+  /// With its parts where it has two: "0 acknowledged" would read as if nobody had clicked.
+  private static String sum(BigInteger increments, BigInteger decrements) {
+    var sum = NodeNames.number(increments.subtract(decrements));
+    return increments.signum() == 0 || decrements.signum() == 0
+        ? sum
+        : "%s − %s = %s".formatted(NodeNames.number(increments), NodeNames.number(decrements), sum);
   }
 
   private static VerdictText of(Verdict verdict, Shape shape, Tone tone, String detail) {

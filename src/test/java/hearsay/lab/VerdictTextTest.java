@@ -136,7 +136,8 @@ class VerdictTextTest {
   @Test
   void lossesAreNamedWhileTheStatesDiffer() {
     var text =
-        VerdictText.of(new Verdict.Spreading(1, 5), number(7_000), Map.of("n2", new Tally(1, 0)));
+        VerdictText.of(
+            new Verdict.Spreading(1, 5), number(7_000), number(0), Map.of("n2", new Tally(1, 0)));
 
     assertThat(text.detail()).isEqualTo("7,000 acknowledged · lost: +1 of n2");
   }
@@ -172,12 +173,19 @@ class VerdictTextTest {
     assertThat(agreed(story).spoken()).isEqualTo("Converged on 4, 1 → 4: A’s +1 and B’s +2 met");
   }
 
+  @Test
+  void clicksThatCancelOutAreNotCalledNone() {
+    var text = VerdictText.of(new Verdict.Spreading(1, 5), number(3), number(3), Map.of());
+
+    assertThat(text.detail()).isEqualTo("3 − 3 = 0 acknowledged");
+  }
+
   private static VerdictText agreed(Story story) {
     return text(story.verdict()).after(story.snapshot().reunion(), story.verdict());
   }
 
   private static VerdictText text(Verdict verdict) {
-    return VerdictText.of(verdict, number(7), Map.of());
+    return VerdictText.of(verdict, number(7), number(0), Map.of());
   }
 
   private static BigInteger number(long value) {
