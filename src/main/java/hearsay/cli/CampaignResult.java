@@ -41,12 +41,11 @@ record CampaignResult(long first, long count, long next, double seconds, Report 
     var speed =
         String.format(
             Locale.ROOT,
-            "%,d of %,d schedules in %.1f s, which were %,.1f minutes to them (%,.0f times as"
-                + " fast)",
+            "%,d of %,d schedules in %.1f s, which were %s to them (%,.1f times as fast)",
             report.schedules(),
             count,
             seconds,
-            virtualSeconds() / 60,
+            virtualTime(),
             speed());
     var held =
         String.format(
@@ -102,6 +101,12 @@ record CampaignResult(long first, long count, long next, double seconds, Report 
 
   private double virtualSeconds() {
     return report.virtualNanos() / NANOS;
+  }
+
+  private String virtualTime() {
+    return virtualSeconds() < 600
+        ? String.format(Locale.ROOT, "%.1f s", virtualSeconds())
+        : String.format(Locale.ROOT, "%,.0f minutes", virtualSeconds() / 60);
   }
 
   /// How many times as fast as real time.
