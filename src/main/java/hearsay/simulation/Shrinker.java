@@ -147,8 +147,12 @@ public final class Shrinker {
       }
     }
     long calmNanos = (index + 1) * 5 * NodeSettings.DEFAULT_SYNC_INTERVAL_NANOS;
-    if (planned.atNanos() != calmNanos) {
-      isKept(with(index, new Planned(calmNanos, smallest.deeds().get(index).deed())));
+    var deed = smallest.deeds().get(index).deed();
+    if (planned.atNanos() != calmNanos
+        && !isKept(with(index, new Planned(calmNanos, deed)))
+        && index > 0) {
+      // Two that must cross do so for certain in one moment, however many nodes there are.
+      isKept(with(index, new Planned(smallest.deeds().get(index - 1).atNanos(), deed)));
     }
   }
 
