@@ -24,6 +24,9 @@ import picocli.CommandLine.Spec;
 /// `hearsay maelstrom`: one node under Jepsen's checker.
 @Command(name = "maelstrom")
 final class MaelstromCommand implements Callable<Integer> {
+  /// Many times the largest frame, as it is written here.
+  private static final int MAX_LINE_CHARS = 16 << 20;
+
   @Spec private CommandSpec spec;
 
   @Option(
@@ -53,11 +56,27 @@ final class MaelstromCommand implements Callable<Integer> {
     try (var node =
         new MaelstromNode(
             settings, this::log, SystemClock.shared(), new SecureRandom(), out::println)) {
-      for (var line = in.readLine(); line != null; line = in.readLine()) {
+      for (var line = line(in); line != null; line = line(in)) {
         node.receive(line);
       }
     }
     return ExitCode.OK;
+  }
+
+  /// The next one, or null at the end. Of one that is too long only the beginning, which is no
+  /// message.
+  private static @Nullable String line(BufferedReader in) throws IOException {
+    var line = new StringBuilder();
+    int next = in.read();
+    if (next < 0) {
+      return null;
+    }
+    for (; next >= 0 && next != '\n'; next = in.read()) {
+      if (line.length() < MAX_LINE_CHARS) {
+        line.append((char) next);
+      }
+    }
+    return line.toString();
   }
 
   private @Nullable WriteAheadLog log(String node) {

@@ -49,6 +49,22 @@ class MaelstromProcessTest {
     assertThat(process.waitFor()).isZero();
   }
 
+  @Test
+  void aLineThatIsLongerThanMemoryIsPassedOver() throws Exception {
+    var start = SelfStart.with(List.of("maelstrom")).redirectError(Redirect.DISCARD);
+    start.environment().put("_JAVA_OPTIONS", "-Xmx96m");
+    var process = start.start();
+    try (var in = process.getOutputStream()) {
+      var mebibyte = "a".repeat(1 << 20).getBytes(StandardCharsets.UTF_8);
+      for (int i = 0; i < 100; i++) {
+        in.write(mebibyte);
+      }
+      in.write(("\n" + REQUESTS).getBytes(StandardCharsets.UTF_8));
+    }
+
+    assertThat(process.inputReader(StandardCharsets.UTF_8).readAllLines()).hasSize(3);
+  }
+
   /// Takes a minute for each fault: `-Dhearsay.maelstrom.processes=true`.
   @ParameterizedTest
   @EnumSource
