@@ -3,6 +3,7 @@ package hearsay.cli;
 import static java.util.Objects.requireNonNullElse;
 
 import hearsay.crdt.CounterRule;
+import hearsay.file.WholeFile;
 import hearsay.http.Json;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
@@ -94,21 +95,26 @@ final class CampaignOptions {
     var result =
         run.toTheEnd(
             early -> {
-              say(early, List.of(), nodes);
+              say(said(early, List.of(), nodes));
               words()
                   .printf(
                       "To go on: %s --schedules %d%n",
                       command(early.next(), nodes), first + count - early.next());
             });
     var report = result.report();
-    var missed = wishes.equals(Schedule.Wishes.NONE) ? report.missed() : List.<Corner>of();
-    say(result, missed, nodes);
+    boolean isAnyKind = wishes.equals(Schedule.Wishes.NONE);
+    var missed = isAnyKind ? report.missed() : List.<Corner>of();
+    var json = said(result, missed, nodes);
     var failure = report.failures().stream().findFirst();
     if (failure.isPresent()) {
-      return show(failed(failure.get(), wishes, nodes), failure);
+      return show(failed(failure.get(), wishes, nodes), failure, json);
     }
     if (count == 1) {
-      return show(Schedule.draw(first, wishes), failure);
+      return show(Schedule.draw(first, wishes), failure, json);
+    }
+    say(json);
+    if (!isJson) {
+      words().println(result.reached(isAnyKind));
     }
     if (isRunWanted()) {
       words().println("No run broke a law: there is none to save or show; --seed S picks one");
@@ -121,16 +127,20 @@ final class CampaignOptions {
     return missed.isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
   }
 
-  private void say(CampaignResult result, List<Corner> missed, @Nullable NumberRange nodes) {
-    if (isJson) {
-      say(result.json(missed, failure -> command(failure.seed(), nodes) + " --open"));
-    } else {
+  /// Tells people, unless a program asked.
+  ///
+  /// @return what that is to be told, once nothing more comes of it
+  private ObjectNode said(CampaignResult result, List<Corner> missed, @Nullable NumberRange nodes) {
+    if (!isJson) {
       result.lines().forEach(words()::println);
     }
+    return result.json(missed, failure -> command(failure.seed(), nodes) + " --open");
   }
 
   private void say(ObjectNode json) {
-    spec.commandLine().getOut().println(new String(Json.bytes(json), StandardCharsets.UTF_8));
+    if (isJson) {
+      spec.commandLine().getOut().println(new String(Json.bytes(json), StandardCharsets.UTF_8));
+    }
   }
 
   /// What would be ignored is refused.
@@ -155,12 +165,9 @@ final class CampaignOptions {
         (mistake == Mistake.NONE ? Counterexample.ofPart0() : Counterexample.find(mistake))
             .orElseThrow(() -> new IOException(CommandTexts.say("simulate.small")));
     found.lines().forEach(words()::println);
-    if (isJson) {
-      var json = Json.object().put("nodes", found.schedule().settings().nodes());
-      found.steps().forEach(json.putArray("steps")::add);
-      say(json.put("words", found.violation().words()));
-    }
-    return show(found.schedule(), Optional.empty());
+    var json = Json.object().put("nodes", found.schedule().settings().nodes());
+    found.steps().forEach(json.putArray("steps")::add);
+    return show(found.schedule(), Optional.empty(), json.put("words", found.violation().words()));
   }
 
   /// Takes what is there for people.
@@ -172,7 +179,7 @@ final class CampaignOptions {
     spec.commandLine().getErr().println(spec.qualifiedName() + ": " + line);
   }
 
-  private void check(long count, @Nullable NumberRange nodes) {
+  private void check(long count, @Nullable NumberRange nodes) throws IOException {
     if (count < 1) {
       throw new ParameterException(spec.commandLine(), CommandTexts.say("simulate.schedules"));
     }
@@ -183,6 +190,9 @@ final class CampaignOptions {
     }
     if (mistake != Mistake.NONE && rule == CounterRule.PART0) {
       throw new ParameterException(spec.commandLine(), CommandTexts.say("mistake.rule"));
+    }
+    if (save != null) {
+      WholeFile.checkPlace(save);
     }
   }
 
@@ -234,32 +244,39 @@ final class CampaignOptions {
         + (mistake == Mistake.NONE ? "" : " --mistake " + mistake.name().toLowerCase(Locale.ROOT));
   }
 
-  /// Does with one run whatever was asked for.
-  private int show(Schedule schedule, Optional<Campaign.Failure> failure)
+  /// Does with one run whatever was asked for; the window comes last, as it may stay for long.
+  ///
+  /// @param json what a program is told of it so far
+  private int show(Schedule schedule, Optional<Campaign.Failure> failure, ObjectNode json)
       throws IOException, InterruptedException {
-    if (isRunWanted()) {
-      var outcome = Simulation.record(schedule);
-      // A law broken on purpose is followed until it shows what comes of it.
-      boolean isTold = outcome.violation().isPresent() && mistake != Mistake.NONE;
-      var entries = isTold ? Simulation.demonstrate(schedule) : outcome.entries();
-      var journal = Journal.recorded(ClusterSnapshot.EMPTY, entries);
-      if (save != null || isOpened) {
-        var marks =
-            isLeast && !isTold
-                ? List.of(new Bookmark(journal.end(), "An operation is lost"))
-                : marks(outcome.violation(), schedule.settings().rule(), journal.end());
-        var session = new Session(journal, marks, Map.of(), System.currentTimeMillis());
-        var at = new PointInTime(PointInTime.Unit.EVENTS, marks.getFirst().position());
-        keep(session, schedule.settings().seed(), new Moment(at, "", ""));
-      }
-      if (isReal) {
-        tell(Reenactment.of(journal).play());
-      }
+    var session = isRunWanted() ? session(schedule) : null;
+    if (session != null && isReal) {
+      tell(Reenactment.of(session.journal()).play(), json.putObject("real"));
+    }
+    say(json);
+    if (session != null && (save != null || isOpened)) {
+      keep(session, schedule.settings().seed());
     }
     return failure.isPresent() ? ExitCode.SOFTWARE : ExitCode.OK;
   }
 
-  private void tell(Reenactment.Outcome real) {
+  private Session session(Schedule schedule) {
+    var outcome = Simulation.record(schedule);
+    // A law broken on purpose is followed until it shows what comes of it.
+    boolean isTold = outcome.violation().isPresent() && mistake != Mistake.NONE;
+    var entries = isTold ? Simulation.demonstrate(schedule) : outcome.entries();
+    var journal = Journal.recorded(ClusterSnapshot.EMPTY, entries);
+    var marks =
+        isLeast && !isTold
+            ? List.of(new Bookmark(journal.end(), "An operation is lost"))
+            : marks(outcome.violation(), schedule.settings().rule(), journal.end());
+    return new Session(journal, marks, Map.of(), System.currentTimeMillis());
+  }
+
+  private void tell(Reenactment.Outcome real, ObjectNode json) {
+    json.put("endsAlike", real.differences().isEmpty());
+    real.differences().forEach(json.putArray("differences")::add);
+    real.parting().ifPresent(at -> json.put("lastAlikeBefore", at.deed().position() + 1));
     if (real.differences().isEmpty()) {
       words().println("Real nodes end the same way");
       return;
@@ -294,9 +311,7 @@ final class CampaignOptions {
         : List.of(broken);
   }
 
-  /// @param first what a window shows of it at first
-  private void keep(Session session, long seed, Moment first)
-      throws IOException, InterruptedException {
+  private void keep(Session session, long seed) throws IOException, InterruptedException {
     var file = save;
     if (file == null) {
       file = Files.createTempDirectory("hearsay-").resolve("seed-" + seed + SessionFile.EXTENSION);
@@ -307,6 +322,8 @@ final class CampaignOptions {
     }
     if (isOpened) {
       words().flush();
+      var at = new PointInTime(PointInTime.Unit.EVENTS, session.bookmarks().getFirst().position());
+      var first = new Moment(at, "", "");
       new LabOpening(LabOptions.of(file, first), words(), spec.commandLine().getErr()).run();
     }
     if (save == null) {

@@ -6,6 +6,7 @@ import hearsay.simulation.Campaign.Report;
 import hearsay.simulation.Corner;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -60,6 +61,30 @@ record CampaignResult(long first, long count, long next, double seconds, Report 
       return Stream.of(speed);
     }
     return report.ofPart0() > 0 ? Stream.of(speed, held, excused) : Stream.of(speed, held);
+  }
+
+  /// To how many of the dark corners it came, for people.
+  ///
+  /// @param isAnyKind whether the schedules were drawn freely: only then must they come to all
+  String reached(boolean isAnyKind) {
+    var rarest =
+        report.corners().entrySet().stream()
+            .min(
+                Map.Entry.<Corner, Long>comparingByValue()
+                    .thenComparing(Map.Entry.comparingByKey()))
+            .map(
+                it ->
+                    String.format(
+                        Locale.ROOT,
+                        " The rarest, in %,d: %s.",
+                        it.getValue(),
+                        it.getKey().words()));
+    return "They came to %d of %d dark corners, which --json lists.%s%s"
+        .formatted(
+            report.corners().size(),
+            Corner.values().length,
+            rarest.orElse(""),
+            isAnyKind ? "" : " Schedules of one kind need not come to all.");
   }
 
   /// For programs.

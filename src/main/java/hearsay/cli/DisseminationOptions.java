@@ -9,9 +9,11 @@ import hearsay.simulation.scale.ScalePoint;
 import hearsay.simulation.scale.ScaleSweep;
 import hearsay.simulation.scale.ScaleTable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -116,6 +118,7 @@ final class DisseminationOptions {
             point -> {
               points.add(point);
               progress.clear();
+              writeSoFar(points);
               out.println(line(point));
             },
             progress::show);
@@ -123,6 +126,21 @@ final class DisseminationOptions {
     for (var way : Dissemination.values()) {
       out.println(verdict(way, ScalePoint.holdsFrom(points, way)));
     }
+    write(points);
+  }
+
+  /// After each row, too: who interrupts a long count keeps what it had.
+  private void writeSoFar(List<ScalePoint> points) {
+    try {
+      if (csv != null && !WholeFile.isStream(csv)) {
+        write(points);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
+  }
+
+  private void write(List<ScalePoint> points) throws IOException {
     if (csv != null) {
       var text = ScaleTable.csv(points).getBytes(StandardCharsets.UTF_8);
       WholeFile.write(csv, file -> file.write(text));

@@ -13,6 +13,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,45 @@ class SimulateCommandTest {
     assertThat(err.toString()).isEmpty();
     assertThat(code).isZero();
     assertThat(out.toString()).contains("20 of 20 schedules", "All laws held");
+    assertThat(out.toString())
+        .containsPattern("came to 1?[0-9] of 20 dark corners.* The rarest, in ");
+  }
+
+  @Test
+  void aProgramIsToldHowRealNodesEnd() {
+    run("--mistake sums --real --json");
+
+    var real = Json.parse(out.toString().getBytes(UTF_8)).path("real");
+    assertThat(real.path("endsAlike").isBoolean()).isTrue();
+    assertThat(real.path("endsAlike").asBoolean()).isEqualTo(real.path("differences").isEmpty());
+  }
+
+  @Test
+  void aSessionWithoutAPlaceIsRefusedBeforeTheCampaign() {
+    int code = run("--schedules 5 --save " + directory.resolve("nowhere/run.hearsay"));
+
+    assertThat(code).isEqualTo(1);
+    assertThat(out.toString()).isEmpty();
+  }
+
+  @Test
+  void aRowThatWasShownIsInTheTableAlready() {
+    var file = directory.resolve("scale.csv");
+    var isThere = new ArrayList<Boolean>();
+    var watching =
+        new PrintWriter(out) {
+          @Override
+          public void println(String line) {
+            if (line.startsWith("       10 ")) {
+              isThere.add(Files.exists(file));
+            }
+          }
+        };
+
+    RootCommand.execute(
+        watching, watching, "simulate", "--dissemination", "--nodes=10..30", "--csv=" + file);
+
+    assertThat(isThere).containsExactly(true);
   }
 
   @Test
