@@ -16,13 +16,14 @@ import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
+import javafx.scene.input.DragEvent;
 import javafx.scene.input.InputEvent;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Pane;
 
 /// Three hints at what lies beside the graph, on the first visit to it. They lie beside it, too.
-/// The next click or key takes them away for good.
+/// The next click, key or dragged file takes them away for good.
 final class CoachMarks extends Pane {
   private static final Texts TEXTS = Texts.of(CoachMarks.class);
 
@@ -83,7 +84,7 @@ final class CoachMarks extends Pane {
   }
 
   private void listen(boolean isOn) {
-    for (var type : List.of(MouseEvent.MOUSE_PRESSED, KeyEvent.KEY_PRESSED)) {
+    for (var type : List.of(MouseEvent.MOUSE_PRESSED, KeyEvent.KEY_PRESSED, DragEvent.DRAG_OVER)) {
       if (isOn) {
         getScene().addEventFilter(type, leaving);
       } else {

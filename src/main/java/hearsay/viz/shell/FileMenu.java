@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
@@ -289,15 +290,22 @@ final class FileMenu {
 
   /// Lets a session or a lesson be dragged onto the window.
   void acceptDrops(Scene scene, BooleanProperty isHovered) {
+    var isInside = new AtomicBoolean();
+    scene.setOnDragEntered(event -> isInside.set(true));
     scene.setOnDragOver(
         event -> {
           if (ours(event.getDragboard().getFiles()).isPresent()) {
             event.acceptTransferModes(TransferMode.COPY);
-            isHovered.set(true);
+            // GTK goes on while it fetches the files: they may have been dropped meanwhile.
+            isHovered.set(isInside.get());
           }
           event.consume();
         });
-    scene.setOnDragExited(event -> isHovered.set(false));
+    scene.setOnDragExited(
+        event -> {
+          isInside.set(false);
+          isHovered.set(false);
+        });
     scene.setOnDragDropped(
         event -> {
           var file = ours(event.getDragboard().getFiles());
