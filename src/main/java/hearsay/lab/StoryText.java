@@ -1,5 +1,6 @@
 package hearsay.lab;
 
+import hearsay.crdt.CounterRule;
 import hearsay.crdt.PnCounter;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -35,7 +36,7 @@ public record StoryText(String words, String more) {
       // While nodes are apart, who can hear whom says more.
       case 1 ->
           now.groups().size() < 2 && isLost(news.getFirst(), now)
-              ? new StoryText(TEXTS.say("story.lost.one", whose(news.getFirst(), now)), "")
+              ? lostAlone(news.getFirst(), now)
               : new Teller(news.getFirst(), now).tell();
       default -> concurrent(news, now);
     };
@@ -70,6 +71,10 @@ public record StoryText(String words, String more) {
         ? new StoryText(TEXTS.say("story.count", who, news.size()), sum(news))
         : new StoryText(
             TEXTS.say("story.concurrent", who), TEXTS.say("story.concurrent.more", news.size()));
+  }
+
+  private static StoryText lostAlone(Spread spread, ClusterSnapshot now) {
+    return new StoryText(TEXTS.say("story.lost.one", whose(spread, now)), "");
   }
 
   private static String whose(Spread spread, ClusterSnapshot now) {
@@ -162,6 +167,17 @@ public record StoryText(String words, String more) {
             present(now).contains(origin) ? TEXTS.say("story.alone.more") : "");
       }
       var isDone = heard.size() + deaf.size() == others.size();
+      if (!isDone && spread.cost().flying() == 0) {
+        if (isLost(spread, now)) {
+          return lostAlone(spread, now);
+        }
+        var waiting = new HashSet<>(others);
+        waiting.removeIf(node -> heard.contains(node) || deaf.contains(node));
+        if (waiting.stream().allMatch(this::hasRefused)) {
+          return new StoryText(
+              TEXTS.say("story.refused", whose(spread, now), names(waiting), waiting.size()), "");
+        }
+      }
       return isDone ? done() : isOnlyFromOrigin() ? beginning() : underWay();
     }
 
@@ -245,6 +261,16 @@ public record StoryText(String words, String more) {
           && now.node(node).filter(NodeSnapshot::isRunning).orElse(null) instanceof NodeSnapshot it
           && PnOperations.of(it.state())
               .covers(after.deltaSince(PnOperations.of(operation.before())));
+    }
+
+    /// Under Part 0, who was told takes only a version that is higher than its own.
+    private boolean hasRefused(String node) {
+      var after = spread.operation().after();
+      return after.rule() == CounterRule.PART0
+          && spread.told().contains(node)
+          && now.node(node)
+              .filter(it -> it.isRunning() && it.shownVersion().compareTo(after.version()) >= 0)
+              .isPresent();
     }
 
     private boolean isSilent() {
