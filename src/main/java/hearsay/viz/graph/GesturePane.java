@@ -78,7 +78,7 @@ final class GesturePane extends Pane {
   /// Points out a dot, which moves on.
   void point(Point at, double radius, String words, Point mouse) {
     showOnly(dot);
-    handle.hide();
+    handle.makeWay(mouse);
     dot.setCenterX(at.x());
     dot.setCenterY(at.y());
     dot.setRadius(radius);

@@ -366,8 +366,8 @@ public final class GraphView extends Region {
     }
 
     @Override
-    public Optional<PointedDot> dotNear(Point point) {
-      return PointedDot.near(point, flights, painter, now, level() == LabViewModel.Level.LECTURE);
+    public Optional<PointedDot> dotNear(Point point, boolean isNewsOnly) {
+      return PointedDot.near(point, flights, painter, now, isNewsOnly);
     }
 
     @Override

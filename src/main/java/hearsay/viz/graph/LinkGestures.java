@@ -28,7 +28,9 @@ final class LinkGestures {
     Set<Link> crossed(Segment knife);
 
     /// The moving dot that a click at this point means: the nearest one around it, if any.
-    Optional<PointedDot> dotNear(Point point);
+    ///
+    /// @param isNewsOnly whether those that teach nothing leave what is below them to the mouse
+    Optional<PointedDot> dotNear(Point point, boolean isNewsOnly);
 
     /// Whether the past is shown.
     boolean isPast();
@@ -136,15 +138,16 @@ final class LinkGestures {
       return Target.NOTHING;
     }
     var handled = shown.handle().at(mouse);
+    // Scissors lie in the way of the dots, and who goes to meet one comes upon them.
+    var dot = scenery.dotNear(mouse, isLecture() || handled != null);
+    if (dot.isPresent()) {
+      return new Target.Dot(dot.get());
+    }
     if (handled != null) {
       // It may have been cut since the handle came.
       var same =
           scenery.links().lines().stream().filter(line -> line.pair().equals(handled.pair()));
       return new Target.Way(same.findAny().orElse(handled), Meaning.CUT);
-    }
-    var dot = scenery.dotNear(mouse);
-    if (dot.isPresent()) {
-      return new Target.Dot(dot.get());
     }
     return way(mouse, isLecture() && !scenery.isPast() ? Meaning.CUT : Meaning.ASK);
   }
@@ -207,7 +210,7 @@ final class LinkGestures {
     if (hovering != null
         && !isCutting
         && !sights.holds()
-        && (isOnDot || scenery.dotNear(hovering).isPresent())) {
+        && (isOnDot || scenery.dotNear(hovering, isLecture()).isPresent())) {
       hover(hovering);
     }
   }

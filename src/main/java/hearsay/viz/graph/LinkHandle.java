@@ -42,6 +42,12 @@ final class LinkHandle extends StackPane {
     setVisible(false);
   }
 
+  /// For a dot. If the mouse is on it, it is there again once the dot has passed.
+  void makeWay(Point mouse) {
+    line = at(mouse);
+    setVisible(false);
+  }
+
   /// On the link, toward the end that is farther away; next to it where it is too short for that.
   static Point beside(Segment link, Point mouse) {
     var at = link.nearestFraction(mouse);

@@ -62,6 +62,7 @@ public final class LabWindow {
     pen.over(scene);
     files.acceptDrops(scene, panels.dropHoveredProperty());
     FocusHome.keep(scene, graph);
+    MenuPlaces.keepWithin(stage);
     scene.addEventFilter(InputEvent.ANY, event -> clock.touched());
     var root = (Region) scene.getRoot();
     viewModel.partitions().seenAt(graph::places);

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.MouseButton;
 import javafx.stage.PopupWindow;
@@ -71,6 +72,41 @@ class SelectionOnScreenTest {
     lab.click("#link-handle");
 
     lab.until(() -> lab.severed().equals(Set.of(ACROSS, ACROSS.reversed())));
+  }
+
+  @Test
+  void scissorsMakeWayForNewsThatComesBy() {
+    lab.until(() -> lab.isShown("#inspectorPane"));
+    lab.untilSnapshot(now -> now.flights().isEmpty());
+    lab.viewModel().cluster().time().pause();
+    var ahead = Segment.between(card("n1"), card("n2")).at(0.6);
+    lab.robot().moveTo(ahead.x(), ahead.y());
+    lab.until(() -> lab.isShown("#link-handle"));
+    lab.robot().moveTo("#link-handle");
+
+    lab.run(() -> lab.viewModel().operations().operate("n1", 1));
+    pauseHalfway(flight -> lab.now().isNews(flight));
+    lab.until(() -> !lab.isShown("#link-handle"));
+    lab.robot().clickOn(MouseButton.PRIMARY);
+
+    lab.until(() -> selection() instanceof Selection.Frame);
+    assertThat(lab.severed()).isEmpty();
+  }
+
+  @Test
+  void aMenuStaysWithinTheWindow() {
+    lab.run(() -> lab.stage().setWidth(800));
+    lab.until(() -> lab.stage().getScene().getWidth() == 800 && lab.isInside("#more"));
+
+    lab.robot().moveTo("#more").press(MouseButton.PRIMARY).release(MouseButton.PRIMARY);
+
+    lab.until(
+        () ->
+            Window.getWindows().stream()
+                .filter(ContextMenu.class::isInstance)
+                .map(menu -> ((ContextMenu) menu).getSkin().getNode())
+                .map(menu -> menu.localToScreen(menu.getLayoutBounds()))
+                .anyMatch(menu -> menu.getMaxX() <= lab.stage().getWidth() + 1));
   }
 
   @Test
