@@ -31,10 +31,11 @@ record ScaleDrawing(List<ScalePoint> points, int mostNodes) {
 
   void draw(ChartSurface surface, ChartColors colors) {
     double em = surface.em();
-    double left = 3 * em + Backdrop.width(longest("row.news", "row.next", "row.bytes"), em);
+    double left =
+        3 * em + Backdrop.width(longest("row.news", "row.next", "row.bytes", "row.blind"), em);
     double right = 2 * em + Backdrop.width(longest("way.hearsay", "way.push_pull", "way.push"), em);
     double top = 2.4 * em;
-    double height = surface.height() - top - 4 * ROW_EMS * em - 0.6 * em;
+    double height = surface.height() - top - 6 * ROW_EMS * em - 0.6 * em;
     var plot =
         new Area(left, top, Math.max(1, surface.width() - left - right), Math.max(1, height));
     double most = TOP * Dissemination.PUSH.theory(mostNodes);
@@ -123,6 +124,15 @@ record ScaleDrawing(List<ScalePoint> points, int mostNodes) {
     row(1, "row.news", ScalePoint::news, 1, surface, plot, colors);
     row(2, "row.next", ScalePoint::nextNews, 1, surface, plot, colors);
     row(3, "row.bytes", ScalePoint::bytes, 0, surface, plot, colors);
+    row(4, "row.blind", point -> 100 * point.blindShare(), 0, surface, plot, colors);
+    row(
+        5,
+        "row.theory",
+        point -> 100 * ScalePoint.blindTheory(point.nodes()),
+        0,
+        surface,
+        plot,
+        colors);
   }
 
   private void row(
