@@ -34,6 +34,7 @@ final class TimeBar extends FoldingBar {
   private static final Texts TEXTS = Texts.of(TimeBar.class);
 
   private static final PseudoClass PAST = PseudoClass.getPseudoClass("past");
+  private static final PseudoClass PAUSED = PseudoClass.getPseudoClass("paused");
   private static final PseudoClass PLAYING = PseudoClass.getPseudoClass("playing");
   private static final double[] SPEEDS = {0.25, 1, 4};
 
@@ -204,6 +205,7 @@ final class TimeBar extends FoldingBar {
             ? TEXTS.say("clock.live", time, position)
             : TEXTS.say("clock.past", time, position, timeline.endProperty().get());
     clock.setAccessibleText(timeAndEvent);
+    pill.pseudoClassStateChanged(PAUSED, isLive && showing.snapshot().isPaused());
     sayTime();
     sayWhen();
   }
