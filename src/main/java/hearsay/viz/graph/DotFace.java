@@ -36,7 +36,11 @@ final class DotFace implements CardFace {
     disc.setId("open-" + node);
     disc.getStyleClass().setAll("disc");
     disc.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
-    disc.setOnAction(any -> open.run());
+    disc.setOnAction(
+        any -> {
+          disc.setTooltip(null); // it would lie on the card, which says the same
+          open.run();
+        });
     disc.setOnMouseEntered(any -> explain());
     disc.setMinSize(0, 0);
     disc.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
@@ -70,10 +74,12 @@ final class DotFace implements CardFace {
 
   /// Not before the mouse comes by: each tip is a window with a scene of its own.
   private void explain() {
+    if (disc.getTooltip() != null) {
+      return;
+    }
     var tooltip = new Tooltip();
     tooltip.textProperty().bind(disc.accessibleTextProperty());
     tooltip.setShowDelay(TOOLTIP_DELAY);
     disc.setTooltip(tooltip);
-    disc.setOnMouseEntered(null);
   }
 }
