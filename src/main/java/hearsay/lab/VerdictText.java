@@ -211,6 +211,11 @@ public record VerdictText(Shape shape, Tone tone, String words, String detail, L
     return detail.isEmpty() ? words : words + ", " + detail;
   }
 
+  /// In one line, where no pill sets its two parts apart.
+  public String written() {
+    return joined(words, detail);
+  }
+
   private static Tally sum(Map<String, Tally> operations) {
     return operations.values().stream().reduce(Tally.ZERO, PnOperations::plus);
   }

@@ -62,7 +62,7 @@ final class GraphSet {
     return new VBox(
         graph,
         words("picture-story", model.story().textProperty().map(StoryText::words)),
-        words("picture-verdict", model.judgement().verdictProperty().map(VerdictText::spoken)));
+        words("picture-verdict", model.judgement().verdictProperty().map(VerdictText::written)));
   }
 
   private static Label words(String styleClass, ObservableValue<String> text) {
