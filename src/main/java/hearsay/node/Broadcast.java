@@ -26,13 +26,16 @@ final class Broadcast {
     this.tree = new BroadcastTree(view, fanout);
   }
 
-  /// There is news of this actor: it goes to its eager peers with the next [#flush].
+  /// There is news of these actors: it goes to their eager peers with the next [#flush].
   ///
   /// @param source who brought it and needs it least, or null if it was made here
-  void spread(ActorId actor, @Nullable Peer source, long nowNanos) {
-    for (var peer : tree.eager(actor)) {
-      if (peer != source) {
-        coalescer.add(peer, actor, nowNanos);
+  void spread(List<ActorId> actors, @Nullable Peer source, long nowNanos) {
+    tree.begin(actors);
+    for (var actor : actors) {
+      for (var peer : tree.eager(actor)) {
+        if (peer != source) {
+          coalescer.add(peer, actor, nowNanos);
+        }
       }
     }
   }

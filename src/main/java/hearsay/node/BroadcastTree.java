@@ -60,6 +60,18 @@ final class BroadcastTree {
     this.fanout = fanout;
   }
 
+  /// There is news of these actors. Those that have no branch yet begin alike, after one look at
+  /// the view: a frame may name hundreds.
+  void begin(List<ActorId> actors) {
+    boolean hasLooked = false;
+    for (var actor : actors) {
+      if (branches.find(actor) < 0) {
+        begin(actor, hasLooked ? firstLinks : firstLinks());
+        hasLooked = true;
+      }
+    }
+  }
+
   /// The peers to which news of this actor goes.
   List<Peer> eager(ActorId actor) {
     return eager(branch(actor));
@@ -196,18 +208,22 @@ final class BroadcastTree {
 
   private int branch(ActorId actor) {
     int branch = branches.find(actor);
-    return branch < 0 ? begin(actor) : branch;
+    return branch < 0 ? begin(actor, firstLinks()) : branch;
   }
 
-  private int begin(ActorId actor) {
+  private List<Peer> firstLinks() {
+    var first = view.first(fanout);
+    if (!first.equals(firstLinks)) {
+      firstLinks = first.stream().limit(Long.SIZE).toList();
+    }
+    return firstLinks;
+  }
+
+  private int begin(ActorId actor, List<Peer> first) {
     if (branches.size() >= MAX_ACTORS) {
       branches.clear();
       links.clear();
       parents.clear();
-    }
-    var first = view.first(fanout);
-    if (!first.equals(firstLinks)) {
-      firstLinks = first.stream().limit(Long.SIZE).toList();
     }
     int branch = branches.of(actor);
     if (branch == pruned.length) {
@@ -215,7 +231,7 @@ final class BroadcastTree {
       stopping = Arrays.copyOf(stopping, 2 * branch);
       stoppedNanos = Arrays.copyOf(stoppedNanos, 2 * branch);
     }
-    links.add(firstLinks);
+    links.add(first);
     parents.add(null);
     pruned[branch] = 0;
     stopping[branch] = 0;

@@ -72,7 +72,7 @@ final class PnReplication implements Replication {
     var before = state;
     become(after(operation), nowNanos);
     if (!operation.isNothing()) {
-      broadcast.spread(actor(), null, nowNanos);
+      broadcast.spread(List.of(actor()), null, nowNanos);
       broadcast.flush(state, nowNanos);
       disturbRound(nowNanos);
     }
@@ -314,7 +314,7 @@ final class PnReplication implements Replication {
         disturbRound(nowNanos);
       }
     }
-    learned.forEach((actor, _) -> broadcast.spread(actor, from, nowNanos));
+    broadcast.spread(actorsOf(learned), from, nowNanos);
     entries.actorsWhere(state, Tally::covers).forEach(actor -> broadcast.settled(actor, from));
     broadcast.flush(state, nowNanos);
     return learned;
@@ -325,7 +325,7 @@ final class PnReplication implements Replication {
     var hidden = self.renew(own, theirs, nowNanos);
     if (!hidden.equals(Tally.ZERO)) {
       become(state.plus(actor(), hidden.increments(), hidden.decrements()), nowNanos);
-      broadcast.spread(actor(), null, nowNanos);
+      broadcast.spread(List.of(actor()), null, nowNanos);
       broadcast.flush(state, nowNanos);
     }
     outbox.publish(
