@@ -32,6 +32,12 @@ record ListenAddress(String host, int port) {
     return new ListenAddress(address.host(), isAnyPort ? 0 : address.port());
   }
 
+  /// As it is written. The reader of options asks, and Java would take long to make up an answer.
+  @Override
+  public String toString() {
+    return host + ":" + port;
+  }
+
   /// Whether it means all interfaces, so that it is no address for others.
   boolean isWildcard() {
     try {

@@ -59,14 +59,15 @@ final class PatientTime {
 
   /// Looks whether the process keeps up, unless that was done just now.
   ///
-  /// @param onCaughtUp runs when it does
+  /// @param onCaughtUp runs when it does, if time stood still until then
   void look(Runnable onCaughtUp) {
     if (last.isOld(realNanos.getAsLong())) {
       var next = begin();
       afterBacklog.accept(
           () -> {
-            end(next);
-            onCaughtUp.run();
+            if (end(next)) {
+              onCaughtUp.run();
+            }
           });
     }
   }
@@ -77,10 +78,12 @@ final class PatientTime {
     return last;
   }
 
-  private synchronized void end(Look look) {
+  /// Whether time stood still for this look.
+  private synchronized boolean end(Look look) {
+    var waitedNanos = look.waitedNanos(realNanos.getAsLong());
     if (look == last) {
-      var waitedNanos = look.waitedNanos(realNanos.getAsLong());
       last = new Look(look.begunNanos, look.lostNanos + waitedNanos, false);
     }
+    return waitedNanos > 0;
   }
 }

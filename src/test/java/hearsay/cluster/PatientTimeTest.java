@@ -28,7 +28,7 @@ class PatientTimeTest {
       assertThat(time.nowNanos()).isEqualTo(real.get());
       assertThat(time.isStanding()).isFalse();
     }
-    assertThat(timesCaughtUp).isEqualTo(10);
+    assertThat(timesCaughtUp).as("nobody is woken to hear that nothing stood still").isZero();
   }
 
   @Test
@@ -42,6 +42,7 @@ class PatientTimeTest {
 
     assertThat(whileBehind).isEqualTo(5 + MAX_AHEAD_NANOS);
     assertThat(wasStanding).isTrue();
+    assertThat(timesCaughtUp).isOne();
     assertThat(time.isStanding()).isFalse();
     assertThat(time.nowNanos()).isEqualTo(whileBehind + 7);
   }
