@@ -19,6 +19,10 @@ final class Bench {
 
   /// @param isQuick in a small size, to see that everything runs; the figures mean nothing then
   Bench(boolean isQuick) {
+    this(isQuick, Venue.ANYWHERE);
+  }
+
+  Bench(boolean isQuick, Venue venue) {
     effort = Effort.quickIf(isQuick);
     benchmarks.put("visible", new VisibleOnAll());
     benchmarks.put("succession", new Succession());
@@ -30,13 +34,13 @@ final class Bench {
     benchmarks.put("journal", new JournalRate());
     benchmarks.put("seek", new SeekTime());
     benchmarks.put("durable", new DurableRate());
-    benchmarks.put("restart", new Restart());
+    benchmarks.put("restart", new Restart(venue));
     benchmarks.put("recover", new RecoveryTime());
     benchmarks.put("discovery", new DiscoveryRate());
     benchmarks.put("start", new ColdStart());
     benchmarks.put("graph", new Graph());
     benchmarks.put("diagram", new Diagram());
-    benchmarks.put("window", new Window());
+    benchmarks.put("window", new Window(venue));
     benchmarks.put("close", new Closing());
     benchmarks.put("crowd", new Crowd());
     probes = new ArrayList<>(Window.probes());

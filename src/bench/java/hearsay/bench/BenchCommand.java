@@ -1,8 +1,10 @@
 package hearsay.bench;
 
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -42,6 +44,15 @@ final class BenchCommand implements Callable<Integer> {
       description = "In a small size, to see that everything runs. The figures mean nothing.")
   private boolean isQuick;
 
+  @Option(names = "--screen", description = "For window: on the display instead of without one.")
+  private boolean isOnScreen;
+
+  @Option(
+      names = "--launcher",
+      paramLabel = "FILE",
+      description = "For restart: the packaged program, as target/dist/hearsay/bin/hearsay.")
+  private @Nullable Path launcher;
+
   private BenchCommand() {}
 
   static void main(String[] args) {
@@ -52,7 +63,8 @@ final class BenchCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     var out = spec.commandLine().getOut();
     try {
-      var results = new Bench(isQuick).run(only, line -> say(out, line));
+      var results =
+          new Bench(isQuick, new Venue(isOnScreen, launcher)).run(only, line -> say(out, line));
       if (isJson) {
         out.println(results.toJson());
       }

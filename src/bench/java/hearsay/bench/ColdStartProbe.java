@@ -9,6 +9,9 @@ record ColdStartProbe(Journalling journal) implements Probe {
   /// After the last change rounds back off, to ten sync intervals at most; by then they have.
   private static final Duration SETTLING = Duration.ofSeconds(4);
 
+  /// Processor time is counted in steps: in a single span one of them is a fifth of the budget.
+  private static final int SPANS = 4;
+
   @Override
   public String name() {
     return "start-journal-" + journal.word();
@@ -43,7 +46,7 @@ record ColdStartProbe(Journalling journal) implements Probe {
     var bytesBefore = traffic.bytesSent();
     var cpuBefore = cpuMillis();
     var started = System.nanoTime();
-    sleep(effort.span());
+    sleep(effort.span().multipliedBy(SPANS));
     var seconds = (System.nanoTime() - started) / 1e9;
     marks.mark("cpu", (cpuMillis() - cpuBefore) / seconds);
     marks.mark("traffic", (traffic.bytesSent() - bytesBefore) / seconds);

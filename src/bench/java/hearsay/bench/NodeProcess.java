@@ -1,6 +1,5 @@
 package hearsay.bench;
 
-import hearsay.cli.SelfStart;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
@@ -29,9 +28,10 @@ final class NodeProcess implements AutoCloseable {
   /// Starts it and returns when it says where it is to be asked.
   ///
   /// @throws IOException if it ends before; the message is its last words
-  static NodeProcess start(Path data) throws IOException {
+  static NodeProcess start(Venue venue, Path data) throws IOException {
     var process =
-        SelfStart.with(
+        venue
+            .program(
                 List.of(
                     "node",
                     "--listen",

@@ -1,6 +1,5 @@
 package hearsay.bench;
 
-import hearsay.cli.SelfStart;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterSettings;
 import java.io.IOException;
@@ -9,7 +8,7 @@ import java.util.Locale;
 
 /// How long it takes from a crash to the first operation that is acknowledged again: a node in this
 /// process, a node of the app's cluster, and a node in a process of its own.
-final class Restart implements Benchmark {
+record Restart(Venue venue) implements Benchmark {
   private static final Budget BUDGET = new Budget.AtMost(400);
   private static final int CLICKS = 20;
 
@@ -61,7 +60,7 @@ final class Restart implements Benchmark {
         .noting("in the app's cluster; " + logOf(CLICKS));
   }
 
-  private static Figure asProcess(DiskFolder folder, Effort effort)
+  private Figure asProcess(DiskFolder folder, Effort effort)
       throws IOException, InterruptedException {
     var nanos = new long[effort.restarts()];
     var floor = new long[effort.restarts()];
@@ -69,14 +68,15 @@ final class Restart implements Benchmark {
       floor[round] = bareStart();
       nanos[round] = killAndStart(folder, round, effort);
     }
-    return figure("kill -9 to serving, process", Journalling.OFF, nanos)
+    var what = venue.launcher() == null ? "process" : "packaged";
+    return figure("kill -9 to serving, " + what, Journalling.OFF, nanos)
         .beside(Percentiles.of(floor).median() / 1e6)
         .noting(logOf(effort.logRecords()) + "; over HTTP; beside a process that says its version");
   }
 
-  private static long bareStart() throws IOException, InterruptedException {
+  private long bareStart() throws IOException, InterruptedException {
     var started = System.nanoTime();
-    var process = SelfStart.with(List.of("--version")).redirectErrorStream(true).start();
+    var process = venue.program(List.of("--version")).redirectErrorStream(true).start();
     var words = process.inputReader().readAllAsString();
     if (process.waitFor() != 0) {
       throw new IOException("--version ended with %d: %s".formatted(process.exitValue(), words));
@@ -84,15 +84,15 @@ final class Restart implements Benchmark {
     return System.nanoTime() - started;
   }
 
-  private static long killAndStart(DiskFolder folder, int round, Effort effort)
+  private long killAndStart(DiskFolder folder, int round, Effort effort)
       throws IOException, InterruptedException {
     var left = LongLog.write(folder.path("killed" + round), effort.logRecords());
-    try (var killed = NodeProcess.start(folder.path("killing" + round))) {
+    try (var killed = NodeProcess.start(venue, folder.path("killing" + round))) {
       killed.countOne();
 
       var started = System.nanoTime();
       killed.kill();
-      try (var node = NodeProcess.start(left.directory())) {
+      try (var node = NodeProcess.start(venue, left.directory())) {
         node.countOne();
         return System.nanoTime() - started;
       }

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What the lab's window costs who leaves it open, and whether it keeps up with who clicks. Without
-/// a display and with the software renderer, so that every machine can be asked.
-final class Window implements Benchmark {
-  private static final int FEW = 5;
+/// What the lab's window costs who leaves it open, and whether it keeps up with who clicks. With
+/// the software renderer, so that every machine can be asked.
+record Window(Venue venue) implements Benchmark {
+  static final int FEW = 5;
   private static final List<Integer> MANY = List.of(60, 150, 1_000);
 
   /// What the toolkit takes for the dots of one click among few, and for a dot for each of very
@@ -25,8 +25,8 @@ final class Window implements Benchmark {
 
   @Override
   public List<Figure> run(Effort effort) throws IOException, InterruptedException {
-    var few = ProbeRun.of(new WindowProbe(FEW).name(), effort, Graph.HEADLESS);
-    var bare = ProbeRun.of(FEW_DOTS.name(), effort, Graph.HEADLESS);
+    var few = ProbeRun.of(new WindowProbe(FEW).name(), effort, venue.windowOptions());
+    var bare = ProbeRun.of(FEW_DOTS.name(), effort, venue.windowOptions());
     var figures = new ArrayList<Figure>();
     figures.add(
         Figure.of(
@@ -47,10 +47,14 @@ final class Window implements Benchmark {
     figures.add(
         cpu("Explore, a click a second", 300, few.value("clicked-cpu"))
             .beside(bare.value("moving-cpu"))
-            .noting("floor: four dots move in an empty window"));
+            .noting("the first ten; floor: four dots move in an empty window"));
+    figures.add(
+        cpu("Explore, a click a second, later", 300, few.value("later-cpu"))
+            .beside(bare.value("moving-cpu"))
+            .noting("after thirty, when most of what they need is compiled"));
     // In a small size all of them are the same few nodes.
     for (var nodes : effort.equals(Effort.QUICK) ? MANY.subList(0, 1) : MANY) {
-      var run = ProbeRun.of(new WindowProbe(nodes).name(), effort, Graph.HEADLESS);
+      var run = ProbeRun.of(new WindowProbe(nodes).name(), effort, venue.windowOptions());
       figures.add(
           Figure.of(
                   "Explore, %d nodes, a click a second".formatted(nodes),
@@ -61,7 +65,8 @@ final class Window implements Benchmark {
               .noting("%.0f ms of processor time a second".formatted(run.value("clicked-cpu"))));
     }
     if (!effort.equals(Effort.QUICK)) {
-      var dots = ProbeRun.of(MANY_DOTS.name(), effort, Graph.HEADLESS).value("moving-pictures");
+      var dots =
+          ProbeRun.of(MANY_DOTS.name(), effort, venue.windowOptions()).value("moving-pictures");
       figures.add(
           Figure.of(
                   "1,000 dots move in an empty window",

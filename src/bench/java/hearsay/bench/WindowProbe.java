@@ -57,10 +57,7 @@ record WindowProbe(int nodes) implements Probe {
         });
     rest(isQuick ? effort.span() : SETTLING);
     watch("idle", pictures, marks, () -> rest(effort.span()));
-    watch(
-        "clicked",
-        pictures,
-        marks,
+    Play clicks =
         () -> {
           for (var click = 0; click < (isQuick ? 1 : CLICKS); click++) {
             var node = "n" + (click % size + 1);
@@ -71,7 +68,13 @@ record WindowProbe(int nodes) implements Probe {
                 });
             rest(isQuick ? effort.span() : Duration.ofSeconds(1));
           }
-        });
+        };
+    watch("clicked", pictures, marks, clicks);
+    if (nodes == Window.FEW) {
+      clicks.run();
+      clicks.run();
+      watch("later", pictures, marks, clicks);
+    }
     onScreen(
         () -> {
           window.close();

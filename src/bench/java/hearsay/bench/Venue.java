@@ -1,0 +1,30 @@
+package hearsay.bench;
+
+import hearsay.cli.SelfStart;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Where windows are shown and which program is started.
+///
+/// @param isOnScreen whether windows open on the display. Without one the toolkit copies each
+///   picture pixel by pixel, which takes its time until that is compiled, and hands it to nobody
+/// @param launcher of a packaged program; null for the classes that this process runs on
+record Venue(boolean isOnScreen, @Nullable Path launcher) {
+  /// Needs neither a display nor a package.
+  static final Venue ANYWHERE = new Venue(false, null);
+
+  /// Java's options for a window, which is drawn by software in either case.
+  List<String> windowOptions() {
+    return isOnScreen ? List.of("-Dprism.order=sw", ProbeRun.AS_THE_WINDOW) : Graph.HEADLESS;
+  }
+
+  /// The program, ready to start with these arguments.
+  ProcessBuilder program(List<String> arguments) {
+    return launcher == null
+        ? SelfStart.with(arguments)
+        : new ProcessBuilder(
+            Stream.concat(Stream.of(launcher.toString()), arguments.stream()).toList());
+  }
+}
