@@ -44,14 +44,19 @@ public final class Partitions {
     return new Cut(where(links, rule), caption, rule);
   }
 
-  /// The left half from the right half, in both directions. With an odd number the left is smaller.
+  /// The left half from the right half, in both directions. With an odd number the left is larger:
+  /// the larger side keeps the letter A, and is read first.
   ///
   /// @param leftToRight the nodes as they stand on the screen
   public static Cut halves(List<String> leftToRight, Collection<Link> links) {
-    var middle = leftToRight.size() / 2;
+    var middle = leftSize(leftToRight);
     var left = Set.copyOf(leftToRight.subList(0, middle));
     var right = Set.copyOf(leftToRight.subList(middle, leftToRight.size()));
     return cut(links, crossing(List.of(left, right)), TEXTS.say("cut.halves"));
+  }
+
+  private static int leftSize(List<String> nodes) {
+    return Math.ceilDiv(nodes.size(), 2);
   }
 
   /// One node from all others, in both directions.
@@ -73,7 +78,7 @@ public final class Partitions {
   ///
   /// @param leftToRight the nodes as they stand on the screen
   public static Cut oneWay(List<String> leftToRight, Collection<Link> links) {
-    var left = Set.copyOf(leftToRight.subList(0, leftToRight.size() / 2));
+    var left = Set.copyOf(leftToRight.subList(0, leftSize(leftToRight)));
     return cut(
         links,
         link -> !left.contains(link.from()) && left.contains(link.to()),

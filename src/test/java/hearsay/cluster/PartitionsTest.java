@@ -21,8 +21,8 @@ class PartitionsTest {
     var cut = Partitions.halves(List.of("n5", "n3", "n1", "n2", "n4"), MESH);
 
     assertThat(cut.links()).hasSize(2 * 2 * 3);
-    assertThat(cut.links()).contains(new Link("n5", "n1"), new Link("n4", "n3"));
-    assertThat(cut.links()).doesNotContain(new Link("n5", "n3"), new Link("n1", "n2"));
+    assertThat(cut.links()).contains(new Link("n1", "n2"), new Link("n4", "n3"));
+    assertThat(cut.links()).doesNotContain(new Link("n5", "n1"), new Link("n4", "n2"));
     assertThat(cut.caption()).isEqualTo("Cut into halves");
   }
 
@@ -50,7 +50,7 @@ class PartitionsTest {
   void aOneWayCutStopsWhatGoesToTheLeft() {
     var cut = Partitions.oneWay(NODES, MESH);
 
-    assertThat(cut.links()).hasSize(6).contains(new Link("n5", "n1"), new Link("n3", "n2"));
+    assertThat(cut.links()).hasSize(6).contains(new Link("n5", "n1"), new Link("n4", "n3"));
   }
 
   @ParameterizedTest

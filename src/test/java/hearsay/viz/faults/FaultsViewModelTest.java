@@ -125,7 +125,7 @@ class FaultsViewModelTest {
     pulsed.pulse();
 
     assertThat(lab.cluster().faults(new Link("n1", "n3"))).isEqualTo(Preset.CONTINENTS.faults());
-    assertThat(lab.cluster().faults(new Link("n2", "n3"))).isEqualTo(LinkFaults.NONE);
+    assertThat(lab.cluster().faults(new Link("n1", "n2"))).isEqualTo(LinkFaults.NONE);
   }
 
   @ParameterizedTest

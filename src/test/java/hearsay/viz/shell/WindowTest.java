@@ -49,6 +49,7 @@ class WindowTest {
     lab.untilSnapshot(now -> Verdict.of(now) instanceof Verdict.CutOff);
     var left = lab.groupOf(order.getFirst());
     assertThat(left).doesNotContain(order.getLast());
+    lab.untilSnapshot(now -> now.groups().getFirst().members().contains(order.getFirst()));
     var twoTruths =
         LabOnScreen.NODES.stream().map(node -> left.contains(node) ? "1" : "2").toList();
     lab.until(() -> lab.shownValues().equals(twoTruths));
