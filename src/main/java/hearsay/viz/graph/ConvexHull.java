@@ -5,6 +5,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The smallest convex polygon around points (Andrew's monotone chain, 1979).
 record ConvexHull(List<Point> corners) {
@@ -70,6 +72,40 @@ record ConvexHull(List<Point> corners) {
         .beside(Point::y, box.bottom(), -1);
   }
 
+  /// What is left of it where two hulls that overlap meet as soap bubbles do: along the line
+  /// through the crossings of their outlines. All of it if that line does not part their middles.
+  ///
+  /// @param own of which this is a part, @param gap how far it stays from the line
+  ConvexHull yielding(ConvexHull own, ConvexHull other, double gap) {
+    var crossings =
+        own.sides()
+            .flatMap(side -> other.sides().filter(side::crosses).map(it -> crossing(side, it)))
+            .sorted(Comparator.comparingDouble(Point::x).thenComparingDouble(Point::y))
+            .toList();
+    if (crossings.size() < 2 || crossings.getFirst().distance(crossings.getLast()) < 1) {
+      return this;
+    }
+    var from = crossings.getFirst();
+    var to = crossings.getLast();
+    ToDoubleFunction<Point> aside = point -> turn(from, to, point) / from.distance(to);
+    var sign = own.side(aside);
+    return sign == other.side(aside) ? this : beside(aside, sign * gap, sign);
+  }
+
+  private int side(ToDoubleFunction<Point> aside) {
+    return corners.stream().mapToDouble(aside).sum() < 0 ? -1 : 1;
+  }
+
+  private Stream<Segment> sides() {
+    return IntStream.range(0, corners.size())
+        .mapToObj(i -> new Segment(corners.get(i), corners.get((i + 1) % corners.size())));
+  }
+
+  private static Point crossing(Segment side, Segment other) {
+    var before = turn(other.start(), other.end(), side.start());
+    return side.at(before / (before - turn(other.start(), other.end(), side.end())));
+  }
+
   /// What of it lies on one side of a line.
   ///
   /// @param sign 1 for the side where coordinates are larger, -1 for the other
@@ -108,7 +144,12 @@ record ConvexHull(List<Point> corners) {
             new Point(box.right(), box.y()),
             new Point(box.right(), box.bottom()),
             new Point(box.x(), box.bottom()));
-    return !isPartedBySideOf(corners, boxCorners) && !isPartedBySideOf(boxCorners, corners);
+    return touches(new ConvexHull(boxCorners));
+  }
+
+  /// The same of another hull.
+  boolean touches(ConvexHull other) {
+    return !isPartedBySideOf(corners, other.corners) && !isPartedBySideOf(other.corners, corners);
   }
 
   private static boolean isPartedBySideOf(List<Point> polygon, List<Point> others) {

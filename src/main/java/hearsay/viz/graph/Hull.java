@@ -11,11 +11,14 @@ import org.jspecify.annotations.Nullable;
 /// @param title "Side A"
 /// @param label where the title and what the members say stand; null where they would cover a card:
 ///   the cards tell their group as well
-/// @param isBrief whether there is room for nothing but a letter, which is the title then
+/// @param isBrief whether there is room for nothing but the title; among discs that is a letter
 public record Hull(
     int group, List<Point> outline, String title, @Nullable Point label, boolean isBrief) {
   /// What a letter takes of the width of all the words.
-  static final double BRIEF = 0.16;
+  private static final double LETTER = 0.16;
+
+  /// The same of "Side A", in any language.
+  private static final double TITLE = 0.42;
 
   public Hull {
     outline = List.copyOf(outline);
@@ -23,7 +26,12 @@ public record Hull(
 
   /// The place of its words, as large as given; none while it has none.
   Stream<Box> words(double width, double height) {
-    var size = isBrief ? new Point(BRIEF * width, BRIEF * width) : new Point(width, height);
-    return Stream.ofNullable(label).map(at -> new Box(at.x(), at.y(), size.x(), size.y()));
+    var size = isBrief ? brief(title, width) : new Box(0, 0, width, height);
+    return Stream.ofNullable(label).map(at -> new Box(at.x(), at.y(), size.width(), size.height()));
+  }
+
+  /// The room for a title alone, if all the words would be so wide.
+  static Box brief(String title, double width) {
+    return new Box(0, 0, (title.contains(" ") ? TITLE : LETTER) * width, LETTER * width);
   }
 }

@@ -25,6 +25,9 @@ final class HullLayout {
   /// How far outside it ends, unseen, where the group goes on there.
   private static final double BEYOND = 20;
 
+  /// Between two outlines that would lie on each other, in pixels.
+  private static final double SEAM = 5;
+
   /// Of the height of a card.
   private static final double CORNER = 0.15;
 
@@ -83,15 +86,14 @@ final class HullLayout {
           var places = new Candidates(own, foreign, outline, others, List.copyOf(taken), around);
           var isDiscs = plan.metrics().size() == CardSize.DOT;
           var at = isDiscs && outlines.size() > MAX_WITH_WORDS ? null : places.best(around.label());
-          // Cards tell their side by themselves, discs only by a colour.
-          var isBrief = at == null && isDiscs;
-          var letter = Hull.BRIEF * around.label().width();
+          var isBrief = at == null;
+          var title = isBrief && isDiscs ? group.letter() : GroupWords.title(group);
           var hull =
               new Hull(
                   group.index(),
                   outline.within(edge).corners(),
-                  isBrief ? group.letter() : GroupWords.title(group),
-                  isBrief ? places.best(new Box(0, 0, letter, letter)) : at,
+                  title,
+                  isBrief ? places.best(Hull.brief(title, around.label().width())) : at,
                   isBrief);
           hull.words(around.label().width(), around.label().height()).forEach(taken::add);
           hulls.add(hull);
@@ -110,7 +112,19 @@ final class HullLayout {
         outlines.put(group, outline(own, strangers(plan, group, groups), margin));
       }
     }
+    var whole = List.copyOf(outlines.values());
+    outlines.replaceAll((_, outline) -> beside(outline, whole));
     return outlines;
+  }
+
+  private static ConvexHull beside(ConvexHull outline, List<ConvexHull> all) {
+    var left = outline;
+    for (var other : all) {
+      if (other != outline && other.touches(outline)) {
+        left = left.yielding(outline, other, SEAM / 2);
+      }
+    }
+    return left;
   }
 
   /// The cards that a hull must not enclose. A disc that is on no side, as it is down, stays among
@@ -192,7 +206,16 @@ final class HullLayout {
     }
 
     private boolean isOwn(Box box, Box words) {
-      return distance(own, words) < FARTHEST * box.height() && isNearest(box) && isNearest(words);
+      return distance(own, words) < FARTHEST * box.height()
+          && isNearest(box)
+          && isNearest(words)
+          && (!isAbove(foreign, words) || isAbove(own, words));
+    }
+
+    /// Words are read as the heading of what stands right below them.
+    private static boolean isAbove(List<Box> cards, Box words) {
+      var below = new Box(words.x(), words.bottom(), words.width(), words.height());
+      return cards.stream().anyMatch(below::overlaps);
     }
 
     private boolean isNearest(Box words) {

@@ -6,6 +6,7 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.Group;
 import hearsay.lab.LabViewModel.Level;
 import hearsay.viz.draw.TextSize;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,34 @@ class HullLayoutTest {
           .as("%d high", height)
           .noneMatch(hull -> hull.outline().isEmpty());
     }
+  }
+
+  @Test
+  void theHullsOfTwoHalvesDoNotLieOnEachOther() {
+    var sides = Map.of("n1", 0, "n2", 1, "n3", 1, "n4", 0, "n5", 0);
+    var overlapping = new ArrayList<String>();
+    for (var width = 560; width <= 1280; width += 40) {
+      for (var height = 380; height <= 600; height += 20) {
+        var hulls = new Picture(sides, width, height, false).hulls();
+        var left = ConvexHull.of(hulls.getFirst().outline());
+        var right = ConvexHull.of(hulls.getLast().outline());
+        if (!left.corners().isEmpty() && !right.corners().isEmpty() && left.touches(right)) {
+          overlapping.add(width + " × " + height);
+        }
+      }
+    }
+
+    assertThat(overlapping).isEmpty();
+  }
+
+  @Test
+  void whereItsWordsHaveNoRoomASideKeepsItsTitle() {
+    var sides = Map.of("n1", 0, "n2", 1, "n3", 1, "n4", 0, "n5", 0);
+
+    var hulls = new Picture(sides, 800, 410, true).hulls();
+
+    assertThat(hulls).anyMatch(Hull::isBrief).noneMatch(hull -> hull.label() == null);
+    assertThat(hulls).extracting(Hull::title).containsExactly("Side A", "Side B");
   }
 
   @Test
