@@ -2,7 +2,9 @@ package hearsay.viz.graph;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.PriorityQueue;
 import java.util.stream.Stream;
 
 /// The way from a card to a point, around other cards: one that runs behind a card seems to end
@@ -16,22 +18,47 @@ final class Detour {
 
   private Detour() {}
 
-  /// The legs of the shortest free way with one bend at most; the straight one if none is free.
+  /// A way as far as it has come.
+  private record Way(List<Segment> legs, double length) {
+    Point end() {
+      return legs.getLast().end();
+    }
+
+    Way to(Point next) {
+      var leg = new Segment(end(), next);
+      return new Way(Stream.concat(legs.stream(), Stream.of(leg)).toList(), length + leg.length());
+    }
+  }
+
+  /// The legs of the shortest free way; the straight one if none is free. It bends at the corners
+  /// of cards only (A* in the visibility graph; Lozano-Pérez and Wesley, 1979).
   static List<Segment> legs(Box from, Point to, Collection<Box> cards) {
-    var straight = List.of(new Segment(from.exitToward(to), to));
-    if (cards.size() > MAX_CARDS) {
-      return straight;
-    }
+    var straight = new Segment(from.exitToward(to), to);
     var others = cards.stream().filter(card -> !card.equals(from)).toList();
-    if (isFree(straight, others)) {
-      return straight;
+    if (cards.size() > MAX_CARDS || isFree(straight, others)) {
+      return List.of(straight);
     }
-    return others.stream()
-        .flatMap(card -> corners(card.grown(APART)))
-        .map(bend -> List.of(new Segment(nearest(from, bend), bend), new Segment(bend, to)))
-        .filter(legs -> isFree(legs, others))
-        .min(Comparator.comparingDouble(legs -> legs.getFirst().length() + legs.getLast().length()))
-        .orElse(straight);
+    var unreached = new LinkedHashSet<Point>();
+    others.forEach(card -> corners(card.grown(APART)).forEach(unreached::add));
+    var ways =
+        new PriorityQueue<Way>(
+            Comparator.comparingDouble(way -> way.length() + way.end().distance(to)));
+    for (var bend : unreached) {
+      var first = new Segment(nearest(from, bend), bend);
+      ways.add(new Way(List.of(first), first.length()));
+    }
+    unreached.add(to);
+    while (!ways.isEmpty()) {
+      var way = ways.remove();
+      if (unreached.contains(way.end()) && isFree(way.legs().getLast(), others)) {
+        if (way.end().equals(to)) {
+          return way.legs();
+        }
+        unreached.remove(way.end());
+        unreached.forEach(next -> ways.add(way.to(next)));
+      }
+    }
+    return List.of(straight);
   }
 
   /// A little inside, for the corners of cards are round.
@@ -42,10 +69,8 @@ final class Detour {
         Math.clamp(to.y(), inner.y(), inner.bottom()));
   }
 
-  private static boolean isFree(List<Segment> legs, List<Box> cards) {
-    return cards.stream()
-        .flatMap(card -> diagonals(card.grown(APART / 4)))
-        .noneMatch(diagonal -> legs.stream().anyMatch(diagonal::crosses));
+  private static boolean isFree(Segment leg, List<Box> cards) {
+    return cards.stream().flatMap(card -> diagonals(card.grown(APART / 4))).noneMatch(leg::crosses);
   }
 
   private static Stream<Point> corners(Box box) {

@@ -13,6 +13,7 @@ import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerLayoutTest {
   private static final TextSize DESK = TextSize.of(Level.EXPLORE, false, 1);
@@ -120,6 +121,27 @@ class ServerLayoutTest {
                     assertThat(way)
                         .as("%s behind %s", node, other)
                         .noneMatch(leg -> !other.equals(node) && passes(leg, card))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {6, 7, 8, 9, 10, 12, 14})
+  void amongMoreCardsAWayBendsAsOftenAsItMust(int count) {
+    for (var area : List.of(new Box(0, 0, 936, 350), new Box(0, 0, 1280, 650))) {
+      for (var topology : List.of("mesh", "star", "grid")) {
+        var place = ServerLayout.place(area, names(count), topology, DESK);
+        var cards = plan(place, names(count), topology, DESK).boxes();
+
+        var ways = ServerLayout.connect(place, cards).ways();
+
+        ways.forEach(
+            (node, way) ->
+                cards.forEach(
+                    (other, card) ->
+                        assertThat(way)
+                            .as("%s behind %s, %s in %s", node, other, topology, area)
+                            .noneMatch(leg -> !other.equals(node) && passes(leg, card))));
+      }
+    }
   }
 
   @Test
