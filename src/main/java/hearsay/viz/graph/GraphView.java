@@ -48,6 +48,7 @@ public final class GraphView extends Region {
   private final ServerView server;
   private final LinkGestures linkGestures;
   private final MarkLog marks = new MarkLog();
+  private final RecentFlights recent = new RecentFlights();
   private final Lens lens;
   private final CardPlaces places;
   private final SightPane sights;
@@ -317,6 +318,7 @@ public final class GraphView extends Region {
           server.paintExchanges(surface, serverPainter, wallNanos);
           painter.paint(surface, flights, ended, showsWays, lighting, clusterNanos, wallNanos);
         });
+    recent.show(flights, now);
     linkGestures.dotsMoved();
     server.speak(wallNanos);
     words.show(
@@ -367,7 +369,7 @@ public final class GraphView extends Region {
 
     @Override
     public Optional<PointedDot> dotNear(Point point, boolean isNewsOnly) {
-      return PointedDot.near(point, flights, painter, now, isNewsOnly);
+      return recent.near(point, painter, now, isNewsOnly);
     }
 
     @Override

@@ -1,0 +1,51 @@
+package hearsay.viz.graph;
+
+import static hearsay.viz.graph.GraphWorld.HOP_NANOS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.lab.ShownMoment;
+import hearsay.node.Reception;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class RecentFlightsTest {
+  /// Of cluster time: 30 ms as it is seen.
+  private static final long MOMENT_NANOS = 1_000_000;
+
+  private final GraphWorld world = GraphWorld.mesh(3);
+  private final RecentFlights recent = new RecentFlights();
+  private final GraphPainter painter = new GraphPainter(Palette.of(false), world.plan(), false);
+  private final Point nearTheEnd =
+      Segment.between(world.plan().box("n1"), world.plan().box("n2")).at(0.95);
+
+  @BeforeEach
+  void newsLands() {
+    var frame = world.click("n1").send("n1", "n2", HOP_NANOS);
+    clickAt(HOP_NANOS - MOMENT_NANOS, false);
+    world.deliver(frame, "n1", "n2", Reception.TAUGHT);
+  }
+
+  @Test
+  void aDotThatHasJustLandedIsStillMeant() {
+    assertThat(clickAt(HOP_NANOS + MOMENT_NANOS, false)).isPresent();
+  }
+
+  @Test
+  void laterTheLinkIsMeant() {
+    assertThat(clickAt(HOP_NANOS + 1_000_000_000L, false)).isEmpty();
+  }
+
+  @Test
+  void nobodySawItFlyWhoHasJumpedThere() {
+    assertThat(clickAt(HOP_NANOS + MOMENT_NANOS, true)).isEmpty();
+  }
+
+  private Optional<PointedDot> clickAt(long clusterNanos, boolean isJump) {
+    var snapshot = world.snapshot();
+    var now = new ShownMoment(snapshot, snapshot, List.of(), isJump, true, clusterNanos, 0);
+    recent.show(FlightTable.of(snapshot, world.plan()), now);
+    return recent.near(nearTheEnd, painter, now, true);
+  }
+}
