@@ -144,6 +144,6 @@ class FaultsPreviewTest {
 
     var preview = FaultsPreview.of(now, Map.of(LINK, LATE, LINK.reversed(), LATE));
 
-    assertThat(preview.caption()).isEqualTo("n1–n2: 2000 ms late");
+    assertThat(preview.caption()).isEqualTo("n1–n2: 2 s late");
   }
 }

@@ -14,7 +14,7 @@ public final class FaultWords {
   private static final Texts TEXTS = Texts.of(FaultWords.class);
   private static final MathContext THREE_DIGITS = new MathContext(3);
   private static final double NANOS_PER_MILLI = 1e6;
-  private static final double NANOS_PER_SECOND = 1e9;
+  private static final double MILLIS_PER_SECOND = 1e3;
 
   private FaultWords() {}
 
@@ -49,16 +49,17 @@ public final class FaultWords {
     return TEXTS.say("percent", spoken(probability * 100));
   }
 
-  /// "200 ms", of a span of cluster time as it is seen.
+  /// "200 ms", "1.8 s", of a span of cluster time as it is seen.
   public static String span(long clusterNanos, double clockRate) {
-    return TEXTS.say("millis", spoken(realMillis(clusterNanos, clockRate)));
+    var millis = realMillis(clusterNanos, clockRate);
+    return Math.round(millis) < MILLIS_PER_SECOND
+        ? TEXTS.say("millis", spoken(millis))
+        : TEXTS.say("seconds", spoken(millis / MILLIS_PER_SECOND));
   }
 
   /// "150 ms", "1.2 s", of real time.
   static String span(long nanos) {
-    return nanos < NANOS_PER_SECOND
-        ? span(nanos, 1)
-        : TEXTS.say("seconds", spoken(nanos / NANOS_PER_SECOND));
+    return span(nanos, 1);
   }
 
   private static String spoken(double value) {

@@ -170,7 +170,7 @@ class EventWordsTest {
         arguments(faulty(LinkFaults.NONE), "n1→n2: no faults"),
         arguments(
             faulty(new LinkFaults(false, 100_000_000, 1_250_000_000, 0.2, 0.015, 1)),
-            "n1→n2: 100 ms late, up to 1250 ms jitter, loses 20 %, doubles 1.5 %,"
+            "n1→n2: 100 ms late, up to 1.25 s jitter, loses 20 %, doubles 1.5 %,"
                 + " reorders 100 %"),
         arguments(
             new JournalEvent.SocketOpened(LINK, 1, 41_000), "Socket n1→n2 opened, port 41000"),
