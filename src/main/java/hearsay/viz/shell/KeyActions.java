@@ -106,9 +106,9 @@ record KeyActions(LabViewModel lab, Panels panels, TeacherPen pen, Stage stage) 
     }
   }
 
-  /// Some remotes send B for a black screen.
+  /// Some remotes send B for a black screen, and who fills the screen holds one.
   private void bookmarkOrBlank() {
-    if (lab.panes().allowed().get()) {
+    if (lab.panes().allowed().get() && !stage.isFullScreen()) {
       lab.panes().bottomProperty().set(true);
       lab.timeline().names().ask(lab.timeline().positionProperty().get());
     } else {

@@ -59,6 +59,19 @@ class PresenterTest {
   }
 
   @Test
+  void onAFullScreenTheRemotesBIsBlackAtAnyLevel() {
+    lab.run(() -> lab.viewModel().appearance().levelProperty().set(LabViewModel.Level.EXPLORE));
+    lab.fillScreen();
+    lab.robot().type(KeyCode.F11);
+    lab.until(() -> lab.stage().isFullScreen());
+
+    lab.robot().type(KeyCode.B);
+
+    lab.until(() -> lab.isShown(".blank"));
+    assertThat(lab.isShown(".bookmark-name")).isFalse();
+  }
+
+  @Test
   void aBlackScreenLeavesWithAnyKeyWhichDoesNothingElse() {
     lab.robot().type(KeyCode.PERIOD);
     lab.until(() -> lab.isShown(".blank"));
