@@ -28,6 +28,14 @@ final class SimulateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    int exitCode = simulate();
+    if (spec.commandLine().getOut().checkError()) {
+      throw new IOException(CommandTexts.say("output.closed"));
+    }
+    return exitCode;
+  }
+
+  private int simulate() throws IOException, InterruptedException {
     var seed = reported == null ? null : reported.number();
     if (reported != null && reported.isOfAnother(Version.commit())) {
       var words = CommandTexts.say("simulate.commit", reported.commit(), Version.commit());

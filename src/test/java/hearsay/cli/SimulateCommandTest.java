@@ -33,6 +33,19 @@ class SimulateCommandTest {
   }
 
   @Test
+  void aReportThatCouldNotBeWrittenIsNoSuccess() {
+    var full = new PrintWriter(out);
+    full.close();
+
+    int code =
+        RootCommand.execute(
+            full, new PrintWriter(err, true), "simulate", "--schedules", "2", "--json");
+
+    assertThat(code).isOne();
+    assertThat(err.toString()).contains("standard output");
+  }
+
+  @Test
   void aRumourIsCountedAndWrittenAsATable() throws IOException {
     var file = directory.resolve("scale.csv");
 
