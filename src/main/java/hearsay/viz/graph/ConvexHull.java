@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -92,6 +93,26 @@ record ConvexHull(List<Point> corners) {
     return sign == other.side(aside) ? this : beside(aside, sign * gap, sign);
   }
 
+  /// What is left once a straight cut has taken off a box, as far from some others as it can be.
+  /// Empty if no line parts it from them.
+  Optional<ConvexHull> sparing(Box spared, List<Box> kept) {
+    var inside = kept.stream().flatMap(box -> cornersOf(box).stream()).toList();
+    var best = Optional.<ConvexHull>empty();
+    var widest = 0.0;
+    for (var i = 0; i < ROUNDING_STEPS; i++) {
+      var cos = Math.cos(2 * Math.PI * i / ROUNDING_STEPS);
+      var sin = Math.sin(2 * Math.PI * i / ROUNDING_STEPS);
+      ToDoubleFunction<Point> along = point -> cos * point.x() + sin * point.y();
+      var line = cornersOf(spared).stream().mapToDouble(along).min().orElseThrow();
+      var room = line - inside.stream().mapToDouble(along).max().orElseThrow();
+      if (room > widest) {
+        widest = room;
+        best = Optional.of(beside(along, line, -1));
+      }
+    }
+    return best;
+  }
+
   private int side(ToDoubleFunction<Point> aside) {
     return corners.stream().mapToDouble(aside).sum() < 0 ? -1 : 1;
   }
@@ -138,13 +159,15 @@ record ConvexHull(List<Point> corners) {
   /// Whether a box shares any area with the hull: no straight line parts them (separating axis
   /// theorem).
   boolean touches(Box box) {
-    var boxCorners =
-        List.of(
-            new Point(box.x(), box.y()),
-            new Point(box.right(), box.y()),
-            new Point(box.right(), box.bottom()),
-            new Point(box.x(), box.bottom()));
-    return touches(new ConvexHull(boxCorners));
+    return touches(new ConvexHull(cornersOf(box)));
+  }
+
+  private static List<Point> cornersOf(Box box) {
+    return List.of(
+        new Point(box.x(), box.y()),
+        new Point(box.right(), box.y()),
+        new Point(box.right(), box.bottom()),
+        new Point(box.x(), box.bottom()));
   }
 
   /// The same of another hull.

@@ -28,8 +28,8 @@ final class HullLayout {
   /// Between two outlines that would lie on each other, in pixels.
   private static final double SEAM = 5;
 
-  /// Of the height of a card.
-  private static final double CORNER = 0.15;
+  /// How far an outline may pass behind one of its cards, of that card's height.
+  private static final double BEHIND = 0.4;
 
   private static final double LABEL_STEP = 12;
   private static final double CLEARANCE = 6;
@@ -138,18 +138,18 @@ final class HullLayout {
         : boxes(plan, group, false);
   }
 
-  /// Where cards stand close, a tight one that passes below a foreign corner is better than none.
+  /// Where cards stand close, it makes way for foreign ones and passes behind the corners of its
+  /// own.
   private static ConvexHull outline(List<Box> own, List<Box> foreign, double margin) {
-    var roomy = ConvexHull.around(own, margin);
-    if (foreign.stream().noneMatch(roomy::touches)) {
-      return roomy;
+    var outline = ConvexHull.around(own, margin);
+    var cores = own.stream().map(card -> card.grown(-BEHIND * card.height())).toList();
+    for (var card : foreign) {
+      var spared = card.grown(SEAM / 2);
+      if (outline.touches(spared)) {
+        outline = outline.sparing(spared, cores).orElse(NO_OUTLINE);
+      }
     }
-    var tight = ConvexHull.around(own, 0.4 * margin);
-    return foreign.stream()
-            .map(card -> card.grown(-CORNER * card.height()))
-            .anyMatch(tight::touches)
-        ? NO_OUTLINE
-        : tight;
+    return outline;
   }
 
   private static List<Box> boxes(CardPlan plan, Group group, boolean isMember) {

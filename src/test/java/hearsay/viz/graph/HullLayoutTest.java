@@ -77,6 +77,29 @@ class HullLayoutTest {
   }
 
   @Test
+  void aHullMakesWayForAForeignCardInsteadOfLeaving() {
+    var halves = Map.of("n1", 0, "n2", 1, "n3", 1, "n4", 1, "n5", 0, "n6", 0);
+    var isolated = Map.of("n1", 0, "n2", 1, "n3", 0, "n4", 0, "n5", 0);
+
+    for (var picture :
+        List.of(new Picture(halves, 800, 420, false), new Picture(isolated, 935, 400, false))) {
+      for (var hull : picture.hulls()) {
+        var outline = new ConvexHull(hull.outline());
+        var members = picture.groups().get(hull.group()).members();
+        assertThat(picture.plan().boxes())
+            .allSatisfy(
+                (node, card) ->
+                    assertThat(
+                            members.contains(node)
+                                ? outline.contains(card.center())
+                                : !outline.touches(card))
+                        .as("%s and %s", hull.title(), node)
+                        .isTrue());
+      }
+    }
+  }
+
+  @Test
   void whereItsWordsHaveNoRoomASideKeepsItsTitle() {
     var sides = Map.of("n1", 0, "n2", 1, "n3", 1, "n4", 0, "n5", 0);
 
