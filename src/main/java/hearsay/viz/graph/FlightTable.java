@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.function.ToDoubleFunction;
+import java.util.function.IntToDoubleFunction;
 
 /// The frames on their way at one moment, ready to be drawn many times: the painter asks for places
 /// by number and nothing is allocated per dot. Immutable; made anew when the snapshot has other
@@ -193,12 +193,12 @@ public final class FlightTable {
   /// The dot nearest to a point, in reach of it.
   ///
   /// @param isNewsOnly whether those that teach nothing are passed over, however near they are
-  /// @param reach by kind of dot, in pixels
+  /// @param reach of each dot, in pixels
   /// @param sinceNanos where it was from then on counts as well: a hand is slower than a dot
   OptionalInt near(
       Point point,
       boolean isNewsOnly,
-      ToDoubleFunction<DotKind> reach,
+      IntToDoubleFunction reach,
       long sinceNanos,
       long clusterNanos) {
     var nearest = OptionalInt.empty();
@@ -209,7 +209,7 @@ public final class FlightTable {
       var distance = way.distance(point);
       if (!isGone(dot, fraction)
           && (news[dot] || !isNewsOnly)
-          && distance <= reach.applyAsDouble(kinds[dot])
+          && distance <= reach.applyAsDouble(dot)
           && distance < least) {
         nearest = OptionalInt.of(dot);
         least = distance;

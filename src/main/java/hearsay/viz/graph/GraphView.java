@@ -369,7 +369,7 @@ public final class GraphView extends Region {
 
     @Override
     public Optional<PointedDot> dotNear(Point point, boolean isNewsOnly) {
-      return recent.near(point, painter, now, isNewsOnly);
+      return recent.near(point, links.frame(), painter, now, isNewsOnly);
     }
 
     @Override

@@ -1,16 +1,22 @@
 package hearsay.viz.graph;
 
+import hearsay.journal.event.Link;
 import hearsay.lab.Selection;
 import hearsay.lab.ShownMoment;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
 
 /// The dots that a hand may mean: those of now, and those that it saw a moment ago and that have
 /// landed since. Application thread only.
 final class RecentFlights {
   /// How long a dot can be gone from under a mouse that still meant it. Real time.
   private static final long REACTION_NANOS = 200_000_000;
+
+  /// How far from moving news a click on its link still means it, in pixels: a hand that chases a
+  /// dot is a hundred off.
+  private static final double ALONG_LINK = 160;
 
   private static final double RING = 6;
 
@@ -33,13 +39,26 @@ final class RecentFlights {
 
   /// The dot nearest to a point; one that still flies before one that has landed.
   ///
-  /// @param isNewsOnly whether those that teach nothing leave what is below them to the mouse
+  /// @param isCutting whether a click there would cut if it met none: then only news counts, and
+  ///   from far along the link, for a miss would kill it
   Optional<PointedDot> near(
-      Point point, GraphPainter painter, ShownMoment now, boolean isNewsOnly) {
+      Point point, LinkFrame links, GraphPainter painter, ShownMoment now, boolean isCutting) {
     var nanos = now.clusterNanos();
+    var isStill = now.snapshot().isPaused() || !now.isLive();
+    var endangered =
+        isCutting && !isStill
+            ? LinkHits.at(links, point)
+                .filter(line -> !line.isCut())
+                .map(line -> line.pair().undirected())
+            : Optional.<Link>empty();
     for (var shown : tables) {
       var flights = shown.flights();
-      var found = flights.near(point, isNewsOnly, painter::reach, since(now), nanos);
+      IntToDoubleFunction reach =
+          dot ->
+              endangered.filter(flights.link(dot).undirected()::equals).isPresent()
+                  ? ALONG_LINK
+                  : painter.reach(flights.kind(dot));
+      var found = flights.near(point, isCutting, reach, since(now), nanos);
       if (found.isPresent()) {
         var dot = found.getAsInt();
         var frame =
@@ -47,7 +66,7 @@ final class RecentFlights {
         return Optional.of(
             new PointedDot(frame, flights.place(dot, nanos), painter.dotRadius() + RING));
       }
-      if (now.snapshot().isPaused() || !now.isLive()) {
+      if (isStill) {
         break; // what stands still is hit where it stands
       }
     }

@@ -17,8 +17,8 @@ class RecentFlightsTest {
   private final GraphWorld world = GraphWorld.mesh(3);
   private final RecentFlights recent = new RecentFlights();
   private final GraphPainter painter = new GraphPainter(Palette.of(false), world.plan(), false);
-  private final Point nearTheEnd =
-      Segment.between(world.plan().box("n1"), world.plan().box("n2")).at(0.95);
+  private final Segment way = Segment.between(world.plan().box("n1"), world.plan().box("n2"));
+  private Point mouse = way.at(0.95);
 
   @BeforeEach
   void newsLands() {
@@ -30,6 +30,16 @@ class RecentFlightsTest {
   @Test
   void aDotThatHasJustLandedIsStillMeant() {
     assertThat(clickAt(HOP_NANOS + MOMENT_NANOS, false)).isPresent();
+  }
+
+  @Test
+  void aMissAlongTheLinkMeansItsNewsAndAMissBesideItNothing() {
+    var along = way.at(1 - 140 / way.length());
+    mouse = along;
+    assertThat(clickAt(HOP_NANOS + MOMENT_NANOS, false)).isPresent();
+
+    mouse = new Point(along.x() - 30, along.y() + 30);
+    assertThat(clickAt(HOP_NANOS + MOMENT_NANOS, false)).isEmpty();
   }
 
   @Test
@@ -46,6 +56,7 @@ class RecentFlightsTest {
     var snapshot = world.snapshot();
     var now = new ShownMoment(snapshot, snapshot, List.of(), isJump, true, clusterNanos, 0);
     recent.show(FlightTable.of(snapshot, world.plan()), now);
-    return recent.near(nearTheEnd, painter, now, true);
+    var links = DrawnLinks.of(snapshot, world.plan(), List.of(), LinkFrames.Interest.NONE);
+    return recent.near(mouse, links, painter, now, true);
   }
 }
