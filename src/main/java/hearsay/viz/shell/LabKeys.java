@@ -3,6 +3,7 @@ package hearsay.viz.shell;
 import hearsay.lab.KeyChoice;
 import hearsay.lab.KeyCommand;
 import hearsay.lab.LabViewModel;
+import hearsay.lab.Selection;
 import hearsay.lab.Timeline;
 import hearsay.viz.graph.GraphView;
 import java.util.EnumMap;
@@ -296,6 +297,8 @@ final class LabKeys {
       viewModel.twin().end();
     } else if (!timeline.isLive() && !timeline.isRecording()) {
       timeline.backToLive();
+    } else if (!viewModel.insight().selectionProperty().get().equals(Selection.NONE)) {
+      viewModel.insight().selectionProperty().set(Selection.NONE);
     } else if (!viewModel.insight().selectedNodeProperty().get().isEmpty()) {
       viewModel.insight().selectedNodeProperty().set("");
     } else {

@@ -2,8 +2,10 @@ package hearsay.viz.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.event.Link;
 import hearsay.lab.LabSettings;
 import hearsay.lab.LabViewModel;
+import hearsay.lab.Selection;
 import hearsay.lab.SettingsFile;
 import java.nio.file.Path;
 import java.util.Set;
@@ -69,6 +71,16 @@ class PresenterTest {
 
     lab.until(() -> lab.isShown(".blank"));
     assertThat(lab.isShown(".bookmark-name")).isFalse();
+  }
+
+  @Test
+  void escapeLetsGoOfWhatWasClicked() {
+    var selection = lab.viewModel().insight().selectionProperty();
+    lab.run(() -> selection.set(new Selection.Direction(new Link("n1", "n2"))));
+
+    lab.robot().type(KeyCode.ESCAPE);
+
+    lab.until(() -> selection.get().equals(Selection.NONE));
   }
 
   @Test
