@@ -189,7 +189,7 @@ public final class EventWords {
             "operation.counted",
             applied.node(),
             signed(applied.increments(), applied.decrements()),
-            applied.after().value().toString());
+            NodeNames.number(applied.after().value()));
   }
 
   private static String started(JournalEvent.NodeStarted started) {
@@ -201,7 +201,7 @@ public final class EventWords {
     var state = started.state();
     return state.version().signum() == 0
         ? TEXTS.say("node.started.empty", node, address.toString())
-        : TEXTS.say("node.started", node, address.toString(), state.value().toString());
+        : TEXTS.say("node.started", node, address.toString(), NodeNames.number(state.value()));
   }
 
   private static String tree(JournalEvent.TreeChanged changed) {

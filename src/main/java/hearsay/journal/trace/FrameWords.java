@@ -2,6 +2,7 @@ package hearsay.journal.trace;
 
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.NodeNames;
 import hearsay.protocol.Message;
 import hearsay.protocol.MessageKind;
 import hearsay.text.Texts;
@@ -41,7 +42,8 @@ public final class FrameWords {
     var said =
         switch (delivered.reception()) {
           case TAUGHT ->
-              TEXTS.say("frame.taught", to, from, kind, delivered.after().value().toString());
+              TEXTS.say(
+                  "frame.taught", to, from, kind, NodeNames.number(delivered.after().value()));
           case KNEW -> TEXTS.say("frame.knew", to, from, kind);
           case REFUSED -> TEXTS.say("frame.refused", to, from, kind);
           case IGNORED -> TEXTS.say("frame.ignored", to, from, kind);

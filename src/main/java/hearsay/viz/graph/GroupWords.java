@@ -57,7 +57,7 @@ final class GroupWords {
       return "";
     }
     var front = states.stream().max(Comparator.comparing(state -> state.version())).orElseThrow();
-    var holding = states.stream().filter(state -> state.hash().equals(front.hash())).count();
+    var holding = states.stream().filter(state -> state.value().equals(front.value())).count();
     var value = NumberText.of(front.value());
     if (count == 1) {
       return TEXTS.say("side.one", value);

@@ -27,6 +27,9 @@ final class ServerView extends Pane {
   /// Pixels. Where two lines of that have no room, the crosses on the ways tell it alone.
   private static final double SMALLEST_NEWS = 12;
 
+  /// Room for "n14 registers:", or "connection refused" in two lines.
+  private static final double LINE_EM = 7.5;
+
   private final LabViewModel model;
   private final GesturePane gestures;
   private final ServerCard card;
@@ -124,6 +127,7 @@ final class ServerView extends Pane {
 
   private void fitNews(double em) {
     var fitting = Math.min(em, Math.floor(news.getHeight() / TWO_LINES_EM));
+    fitting = Math.min(fitting, Math.floor(news.getWidth() / LINE_EM));
     var style = Styles.fontSize(Math.max(fitting, SMALLEST_NEWS));
     news.setVisible(fitting >= Math.min(em, SMALLEST_NEWS));
     if (!style.equals(news.getStyle())) {
