@@ -78,7 +78,7 @@ final class HeardStage implements Stage, AutoCloseable {
             .toList();
     SpokenEvents.of(events).stream()
         // What a node says by then may include what others told it meanwhile.
-        .map(line -> line.replaceAll(", now -?[0-9]+$", ""))
+        .map(line -> line.replaceAll(", now −?[0-9,]+$", ""))
         // Nobody is first among those that are clicked at once.
         .sorted(command instanceof Command.Together ? naturalOrder() : (one, other) -> 0)
         .forEach(listener);
