@@ -111,7 +111,7 @@ final class ProbeRun {
         var mark = Marks.parse(line);
         if (mark.isPresent()) {
           reached.put(mark.get().name(), new Reached(mark.get().value(), millisSince(started)));
-        } else {
+        } else if (!line.isBlank()) {
           lastWords = line;
         }
       }

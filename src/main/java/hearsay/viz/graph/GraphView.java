@@ -368,8 +368,8 @@ public final class GraphView extends Region {
     }
 
     @Override
-    public Optional<PointedDot> dotNear(Point point, boolean isNewsOnly) {
-      return recent.near(point, links.frame(), painter, now, isNewsOnly);
+    public Optional<PointedDot> dotNear(Point point, boolean isCutting) {
+      return recent.near(point, links.frame(), painter, now, isCutting);
     }
 
     @Override

@@ -29,8 +29,8 @@ final class LinkGestures {
 
     /// The moving dot that a click at this point means: the nearest one around it, if any.
     ///
-    /// @param isNewsOnly whether those that teach nothing leave what is below them to the mouse
-    Optional<PointedDot> dotNear(Point point, boolean isNewsOnly);
+    /// @param isCutting whether a click that meets no dot would cut; see [RecentFlights#near]
+    Optional<PointedDot> dotNear(Point point, boolean isCutting);
 
     /// Whether the past is shown.
     boolean isPast();
