@@ -1,5 +1,6 @@
 package hearsay.protocol;
 
+import hearsay.crdt.ActorId;
 import hearsay.protocol.MalformedFrameException.Rule;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -69,9 +70,15 @@ final class ByteReader {
     return (int) count;
   }
 
-  /// `length` bytes of well-formed UTF-8.
-  String utf8(int length) {
+  /// A name of 1 to 255 bytes of well-formed UTF-8, and an incarnation.
+  ActorId actor(int length) {
     int at = advance(length);
+    long incarnation = u64();
+    var known = SharedActors.find(bytes, at, length, incarnation);
+    return known != null ? known : SharedActors.of(utf8(at, length), incarnation);
+  }
+
+  private String utf8(int at, int length) {
     var text = new String(bytes, at, length, StandardCharsets.UTF_8);
     // Decoding puts U+FFFD for what it can't read, so only well-formed bytes come back.
     if (text.indexOf('\uFFFD') < 0) {

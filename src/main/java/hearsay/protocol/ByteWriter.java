@@ -5,9 +5,13 @@ import java.util.Arrays;
 
 /// A growing array of bytes with the wire's number formats, big-endian.
 final class ByteWriter {
-  // Holds a frame with one entry without growing.
-  private byte[] bytes = new byte[64];
+  private byte[] bytes;
   private int size;
+
+  /// @param expectedBytes how many to make room for; more may come
+  ByteWriter(int expectedBytes) {
+    bytes = new byte[expectedBytes];
+  }
 
   int size() {
     return size;

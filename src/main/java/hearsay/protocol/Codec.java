@@ -18,12 +18,17 @@ public final class Codec {
   /// Entries or actors that surely fit in one frame, whatever their names and totals.
   public static final int MAX_ENTRIES_PER_PAGE = 2_000;
 
+  /// What a frame mostly takes at most besides its entries, and for each of them.
+  private static final int USUAL_HEAD_BYTES = 64;
+
+  private static final int USUAL_ENTRY_BYTES = 16;
+
   private Codec() {}
 
   /// The frame as it goes on the wire. Its body takes at most [#MAX_BODY_BYTES]: messages that may
   /// be long come through [Pages].
   public static byte[] encode(Frame frame) {
-    var out = begun(frame.sender(), frame.message().kind().code());
+    var out = begun(frame.sender(), frame.message().kind().code(), frame.message().size());
     switch (frame.message()) {
       case Message.Pull(var state) -> versioned(out, state);
       case Message.Push(var state) -> versioned(out, state);
@@ -49,13 +54,13 @@ public final class Codec {
 
   /// The frame that a connection may begin with.
   public static byte[] encode(Introduction introduction) {
-    var out = begun(introduction.sender(), Wire.INTRODUCTION);
+    var out = begun(introduction.sender(), Wire.INTRODUCTION, 0);
     inBody(out, () -> out.bytes(introduction.cluster().getBytes(StandardCharsets.UTF_8)));
     return out.toByteArray();
   }
 
-  private static ByteWriter begun(PeerAddress sender, int kind) {
-    var out = new ByteWriter();
+  private static ByteWriter begun(PeerAddress sender, int kind, int entries) {
+    var out = new ByteWriter(USUAL_HEAD_BYTES + entries * USUAL_ENTRY_BYTES);
     var address = sender.toString().getBytes(StandardCharsets.US_ASCII);
     out.u8(address.length);
     out.bytes(address);

@@ -98,8 +98,7 @@ record MessageReader(ByteReader in) {
   private ActorId actor() {
     int length = in.u8();
     check(length > 0, Rule.ACTOR_NAME, "an actor's name is empty");
-    var name = in.utf8(length);
-    return SharedActors.of(name, in.u64());
+    return in.actor(length);
   }
 
   private long total() {

@@ -19,11 +19,41 @@ final class SharedActors {
 
   private SharedActors() {}
 
+  /// The actor that was read before, if its name is plain ASCII, without decoding these bytes: a
+  /// thousand nodes that all count read fifteen million names. Else null.
+  static @Nullable ActorId find(byte[] bytes, int at, int length, long incarnation) {
+    int nameHash = 0;
+    for (int i = at; i < at + length; i++) {
+      nameHash = 31 * nameHash + bytes[i]; // as String.hashCode
+    }
+    for (int probe = 1; probe <= PROBES; probe++) {
+      var known = RECENT[place(nameHash, incarnation, probe)];
+      if (known == null
+          || known.incarnation() == incarnation && spells(bytes, at, length, known.name())) {
+        return known;
+      }
+    }
+    return null;
+  }
+
+  /// A byte beyond ASCII is negative, and no character.
+  private static boolean spells(byte[] bytes, int at, int length, String name) {
+    boolean isAlike = name.length() == length;
+    for (int i = 0; isAlike && i < length; i++) {
+      isAlike = name.charAt(i) == bytes[at + i];
+    }
+    return isAlike;
+  }
+
+  private static int place(int nameHash, long incarnation, int probe) {
+    int hash = 31 * nameHash + Long.hashCode(incarnation);
+    return ((hash ^ hash >>> 16) + probe) & (PLACES - 1);
+  }
+
   /// The actor that was read before, or a new one.
   static ActorId of(String name, long incarnation) {
-    int hash = 31 * name.hashCode() + Long.hashCode(incarnation);
     for (int probe = 1; ; probe++) {
-      int place = ((hash ^ hash >>> 16) + probe) & (PLACES - 1);
+      int place = place(name.hashCode(), incarnation, probe);
       var known = RECENT[place];
       if (known != null && known.incarnation() == incarnation && known.name().equals(name)) {
         return known;

@@ -94,6 +94,16 @@ class CodecTest {
   }
 
   @Test
+  void actorsThatWereReadBeforeAreNotTakenForOthersWhoseNamesHashAlike() {
+    // "Aa" and "BB" have one hash; "Ã©" is what the bytes of "é" say in Latin-1.
+    for (var name : List.of("Aa", "BB", "Aa", "Ã©", "é", "Ã©", "\0", "\0\0")) {
+      var frame = new Frame(SENDER, new Message.Prune(List.of(new ActorId(name, 7))));
+
+      assertThat(decode(Codec.encode(frame))).containsExactly(frame);
+    }
+  }
+
+  @Test
   void fullPageOfLongestEntriesFitsInAFrame() {
     var page = longestEntries(Codec.MAX_ENTRIES_PER_PAGE);
     var frame = new Frame(SENDER, new Message.State(page));
