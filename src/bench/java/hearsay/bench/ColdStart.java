@@ -39,11 +39,19 @@ final class ColdStart implements Benchmark {
         Footprint.resident(
             nodes + "resident", journal, new Budget.AtMost(80), run.value("resident")),
         Figure.of(
-            nodes + "idle CPU",
-            journal,
-            Unit.CPU_MILLIS_PER_SECOND,
-            new Budget.AtMost(10),
-            run.value("cpu")),
+                nodes + "idle CPU",
+                journal,
+                Unit.CPU_MILLIS_PER_SECOND,
+                new Budget.AtMost(10),
+                run.value("cpu"))
+            .noting("in its first half minute"),
+        Figure.of(
+                nodes + "idle CPU, later",
+                journal,
+                Unit.CPU_MILLIS_PER_SECOND,
+                new Budget.AtMost(10),
+                run.value("later-cpu"))
+            .noting("in its second minute, when most of what rounds need is compiled"),
         Figure.of(
             nodes + "idle traffic",
             journal,

@@ -12,6 +12,9 @@ record ColdStartProbe(Journalling journal) implements Probe {
   /// Processor time is counted in steps: in a single span one of them is a fifth of the budget.
   private static final int SPANS = 4;
 
+  /// At five rounds a second it takes a minute until most of what they need is compiled.
+  private static final int WARMING_SPANS = 8;
+
   @Override
   public String name() {
     return "start-journal-" + journal.word();
@@ -44,12 +47,21 @@ record ColdStartProbe(Journalling journal) implements Probe {
     Footprint.now().mark(marks);
 
     var bytesBefore = traffic.bytesSent();
+    var started = System.nanoTime();
+    marks.mark("cpu", cpuAtRest(effort));
+    var seconds = (System.nanoTime() - started) / 1e9;
+    marks.mark("traffic", (traffic.bytesSent() - bytesBefore) / seconds);
+
+    sleep(effort.span().multipliedBy(WARMING_SPANS));
+    marks.mark("later-cpu", cpuAtRest(effort));
+  }
+
+  /// In milliseconds a second.
+  private static double cpuAtRest(Effort effort) throws InterruptedException {
     var cpuBefore = cpuMillis();
     var started = System.nanoTime();
     sleep(effort.span().multipliedBy(SPANS));
-    var seconds = (System.nanoTime() - started) / 1e9;
-    marks.mark("cpu", (cpuMillis() - cpuBefore) / seconds);
-    marks.mark("traffic", (traffic.bytesSent() - bytesBefore) / seconds);
+    return (cpuMillis() - cpuBefore) / ((System.nanoTime() - started) / 1e9);
   }
 
   private static void sleep(Duration duration) throws InterruptedException {

@@ -25,7 +25,7 @@ final class ProbeRun {
   static final String AS_THE_WINDOW = "@src/main/launcher/window.options";
 
   /// A probe that takes longer hangs, and is ended.
-  private static final Duration LIMIT = Duration.ofSeconds(75);
+  private static final Duration LIMIT = Duration.ofSeconds(150);
 
   private final Map<String, Reached> reached = new LinkedHashMap<>();
   private double endedMillis;
@@ -34,11 +34,12 @@ final class ProbeRun {
 
   /// The fresh process: no command line is understood here, for that takes memory, too.
   static void main(String[] probeAndIsQuick) {
-    try (var out = new PrintWriter(System.out, true)) {
+    var out = new PrintWriter(System.out, true); // not closed: a failure is still to be told
+    try {
       new Bench(Boolean.parseBoolean(probeAndIsQuick[1])).probe(probeAndIsQuick[0], out);
       System.exit(0);
     } catch (Throwable failure) {
-      System.out.println(failure);
+      out.println(failure);
       System.exit(1);
     }
   }

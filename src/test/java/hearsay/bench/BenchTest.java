@@ -3,6 +3,7 @@ package hearsay.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -34,5 +35,12 @@ class BenchTest {
     assertThatThrownBy(() -> bench.run(Set.of("speed"), _ -> {}))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("no benchmark is called 'speed': there are " + String.join(", ", names()));
+  }
+
+  @Test
+  void probeThatFailsInItsProcessSaysWhy() {
+    assertThatThrownBy(() -> ProbeRun.of("no-such-probe", Effort.QUICK, List.of()))
+        .isInstanceOf(IOException.class)
+        .hasMessageMatching("no-such-probe ended with 1: .*Exception.*");
   }
 }
