@@ -68,7 +68,7 @@ public record StoryText(String words, String more) {
     // Where a law is broken, to have heard of an operation is not to count it, or not once.
     return now.environment().mistake() == Mistake.NONE
             && news.stream().allMatch(spread -> spread.heard().keySet().containsAll(all))
-        ? new StoryText(TEXTS.say("story.count", who, news.size()), sum(news))
+        ? new StoryText(TEXTS.say("story.count", who, news.size()), sum(news, now))
         : new StoryText(
             TEXTS.say("story.concurrent", who), TEXTS.say("story.concurrent.more", news.size()));
   }
@@ -88,15 +88,24 @@ public record StoryText(String words, String more) {
         && now.operations().lineages().lost().containsAll(applied.numbers());
   }
 
-  /// ": 5 → 7"
-  private static String sum(List<Spread> news) {
-    var before = news.getFirst().operation().before().value();
-    var after =
+  /// ": 5 → 7", which ends in what all say. Where earlier clicks are still on their way, nobody can
+  /// tell yet what that will be.
+  private static String sum(List<Spread> news, ClusterSnapshot now) {
+    var values =
+        now.nodes().values().stream()
+            .filter(node -> node.isRunning() && !node.isForeign())
+            .map(NodeSnapshot::shownValue)
+            .distinct()
+            .toList();
+    if (values.size() != 1) {
+      return "";
+    }
+    var before =
         news.stream()
             .map(Spread::amount)
             .map(amount -> BigInteger.valueOf(amount.increments() - amount.decrements()))
-            .reduce(before, BigInteger::add);
-    return ": " + NodeNames.number(before) + " → " + NodeNames.number(after);
+            .reduce(values.getFirst(), BigInteger::subtract);
+    return ": " + NodeNames.number(before) + " → " + NodeNames.number(values.getFirst());
   }
 
   private static Set<String> present(ClusterSnapshot now) {

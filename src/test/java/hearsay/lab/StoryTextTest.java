@@ -173,6 +173,21 @@ class StoryTextTest {
   }
 
   @Test
+  void sumOfClicksThatCrossedEndsInWhatAllSayThoughAnEarlierOneCameLate() {
+    var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4").click("n3", 4);
+    story.tell("n3", "n4").click("n4", 1).click("n1", 1).click("n2", 1);
+    story.tell("n1", "n2").tell("n2", "n1");
+    story.click("n1", 1).click("n2", 1);
+    story.tell("n1", "n2").tell("n2", "n1").tell("n1", "n3").tell("n1", "n4");
+
+    assertThat(told(story)).isEqualTo("n1 and n2: concurrent. Both count");
+
+    story.tell("n4", "n1").tell("n4", "n2").tell("n4", "n3");
+
+    assertThat(told(story)).isEqualTo("n1 and n2: concurrent. Both count: 7 → 9");
+  }
+
+  @Test
   void whoJumpsToAMomentIsToldTheSame() {
     var story = Story.of(CounterRule.PN, "n1", "n2", "n3").click("n1", 1).click("n2", 1);
     story.tell("n1", "n3");
