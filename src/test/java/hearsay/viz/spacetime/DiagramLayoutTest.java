@@ -3,9 +3,11 @@ package hearsay.viz.spacetime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.ActorId;
+import hearsay.crdt.CounterRule;
 import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
 import hearsay.journal.LineOrder;
+import hearsay.journal.Story;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -319,5 +321,18 @@ class DiagramLayoutTest {
   void onlyAFewStepsLeaveTheFirstPictureMostlyEmpty() {
     assertThat(FirstSpan.isTooWide(index(2, 10, 1), FrameFilter.ALL)).isTrue();
     assertThat(FirstSpan.isTooWide(index(2, 500, 1), FrameFilter.ALL)).isFalse();
+  }
+
+  @Test
+  void inTheEvenOrderAPartitionBeginsBetweenTheClicksBeforeAndAfterIt() {
+    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).cut("n1", "n2");
+    var journal = story.click("n1", 1).spread(1_000);
+    var index = DiagramReader.all(journal, journal.end());
+
+    var frame = frame(index, new Viewport(Axis.ORDER, 0, 10, false), Selection.NONE);
+
+    var marks = frame.marks();
+    assertThat(frame.bands().getFirst().x1())
+        .isStrictlyBetween(marks.get(marks.size() - 2).x(), marks.getLast().x());
   }
 }
