@@ -19,6 +19,9 @@ public final class PartitionOffers {
   /// A longer menu is not read; the other nodes are isolated from their card.
   private static final int MAX_ISOLATIONS = 9;
 
+  /// Of the graph's width: so far aside two cards still seem to stand above one another.
+  private static final double NEARLY_ABOVE = 0.01;
+
   private final Supplier<ClusterSnapshot> snapshot;
   private long seed;
   private Supplier<Map<String, Session.Place>> places = Map::of;
@@ -60,13 +63,23 @@ public final class PartitionOffers {
         .toList();
   }
 
+  /// Whether there are more nodes than [#isolations].
+  public boolean areMoreToIsolate() {
+    return snapshot.get().nodes().size() > MAX_ISOLATIONS;
+  }
+
   /// Nodes not drawn yet stand at the left; those above one another are in the order of their
-  /// names.
+  /// names. So in a ring the first, on top, is left of the one at the bottom, and its half is A.
   public List<String> leftToRight() {
     var seen = places.get();
     var corner = new Session.Place(0, 0);
-    return names().stream()
-        .sorted(Comparator.comparingDouble(name -> seen.getOrDefault(name, corner).x()))
+    var names = names();
+    return names.stream()
+        .sorted(
+            Comparator.comparingDouble(
+                name ->
+                    seen.getOrDefault(name, corner).x()
+                        - (name.equals(names.getFirst()) ? NEARLY_ABOVE : 0)))
         .toList();
   }
 

@@ -6,6 +6,7 @@ import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.PnCounter;
 import hearsay.journal.Journal;
+import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
@@ -13,8 +14,11 @@ import hearsay.journal.file.Session;
 import hearsay.protocol.PeerAddress;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PartitionOffersTest {
   /// As they stand in a circle, which is not the order of their names.
@@ -59,5 +63,29 @@ class PartitionOffersTest {
               .count();
       assertThat(borders).isEqualTo(groups).isBetween(2L, 3L);
     }
+  }
+
+  @Test
+  void firstOfAnEvenRingIsInTheLeftHalfThoughTheOneBelowStandsAHairFurtherLeft() {
+    var offers = new PartitionOffers(Story.of(CounterRule.PN, "n1", "n2", "n3", "n4")::snapshot, 1);
+    offers.seenAt(
+        () ->
+            Map.of(
+                "n1", new Session.Place(0.5, 0),
+                "n2", new Session.Place(1, 0.5),
+                "n3", new Session.Place(0.498, 1),
+                "n4", new Session.Place(0, 0.5)));
+
+    assertThat(offers.leftToRight()).containsExactly("n4", "n1", "n3", "n2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9, false", "10, true"})
+  void whoIsNotOfferedForIsolationIsHintedAt(int nodes, boolean areMore) {
+    var names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toArray(String[]::new);
+    var offers = new PartitionOffers(Story.of(CounterRule.PN, names)::snapshot, 1);
+
+    assertThat(offers.isolations()).hasSize(9);
+    assertThat(offers.areMoreToIsolate()).isEqualTo(areMore);
   }
 }

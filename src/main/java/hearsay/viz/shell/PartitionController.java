@@ -39,6 +39,7 @@ public final class PartitionController {
   @FXML private Button oneWay;
   @FXML private Button random;
   @FXML private Label isolate;
+  @FXML private Label others;
   @FXML private Label knife;
   @FXML private FlowPane isolations;
 
@@ -60,6 +61,8 @@ public final class PartitionController {
   private void initialize() {
     List.of(halves, oneWay, random).forEach(this::watch);
     Said.by(isolate.textProperty(), () -> TEXTS.say("isolate"));
+    Said.by(others.textProperty(), () -> TEXTS.say("isolate.others"));
+    others.managedProperty().bind(others.visibleProperty());
     Said.by(knife.textProperty(), () -> TEXTS.say("partition.knife"));
     Presence.bind(oneWay, isOneWay);
     var shown = panels.partitionShownProperty();
@@ -85,6 +88,7 @@ public final class PartitionController {
       offer(random, partitions.random());
       isolations.getChildren().setAll(isolationButtons(partitions));
       fitIsolations();
+      others.setVisible(partitions.areMoreToIsolate());
       halves.requestFocus();
     }
   }
