@@ -1,6 +1,7 @@
 package hearsay.cli;
 
 import hearsay.runtime.api.PatientOutput;
+import hearsay.runtime.api.Termination;
 import java.io.FilterOutputStream;
 import java.io.PrintStream;
 import java.util.Set;
@@ -21,15 +22,15 @@ final class Console {
     }
   }
 
-  /// Drops what this thread prints as an error from now on. The toolkit of a process that is told
-  /// to stop ends its renderer first, and then complains that it can't draw.
-  static void ignoreErrorsOf(BooleanSupplier isThatThread) {
+  /// Drops what this thread prints as an error once the process has begun to end. The toolkit of a
+  /// process that is told to stop ends its renderer first, and then complains that it can't draw.
+  static void ignoreLastErrorsOf(BooleanSupplier isThatThread) {
     var heard = System.err;
     var filter =
         new FilterOutputStream(heard) {
           @Override
           public void write(byte[] bytes, int from, int count) {
-            if (!isThatThread.getAsBoolean()) {
+            if (!isThatThread.getAsBoolean() || !Termination.hasBegun()) {
               heard.write(bytes, from, count);
             }
           }

@@ -37,10 +37,10 @@ record LabOpening(LabOptions options, PrintWriter out, PrintWriter err) {
       return withoutDisplay();
     }
     Display.chooseRenderer();
+    Console.ignoreLastErrorsOf(LabApplication::isItsThread);
     var revoke =
         Stop.gracefully(
             () -> {
-              Console.ignoreErrorsOf(LabApplication::isItsThread);
               LabApplication.end();
               return 0;
             });

@@ -50,6 +50,7 @@ class LabEndTest {
     assertThat(logs).isNotEmptyDirectory();
 
     assertThat(lab.terminate()).isZero();
+    assertThat(lab.lines()).noneMatch(line -> line.contains("\tat "));
     assertThat(logs).isEmptyDirectory();
     assertThat(Files.readString(settings)).containsPattern("\"isLogged\" ?: true");
   }

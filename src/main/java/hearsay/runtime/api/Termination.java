@@ -4,6 +4,17 @@ package hearsay.runtime.api;
 public final class Termination {
   private Termination() {}
 
+  /// Whether the process has begun to end. All that waits for that runs at once and in no order, so
+  /// that an action of [#run] may hear of it after others have acted.
+  public static boolean hasBegun() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+      return false;
+    } catch (IllegalStateException ending) {
+      return true;
+    }
+  }
+
   /// Runs the action when the process begins to end, whatever the reason. The process waits for it.
   ///
   /// @return revokes it, unless the process ends already
