@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param title "Side A"
 /// @param label where the title and what the members say stand; null where they would cover a card:
 ///   the cards tell their group as well
-/// @param isBrief whether there is room for nothing but the title; among discs that is a letter
+/// @param isBrief whether there is room for nothing but the title; among discs that may be a letter
 public record Hull(
     int group, List<Point> outline, String title, @Nullable Point label, boolean isBrief) {
   /// What a letter takes of the width of all the words.

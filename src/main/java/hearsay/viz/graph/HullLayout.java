@@ -46,7 +46,7 @@ final class HullLayout {
   /// Of a side with no more discs than this none may be missed.
   private static final int MANY = 20;
 
-  /// Rather none than one that covers a card or stands in another group's hull.
+  /// Rather none than one that covers a card or a wall, or stands in another group's hull.
   private static final double FORBIDDEN = 10_000;
 
   /// Nearer to the cards of others than this, a label could be taken for theirs.
@@ -84,21 +84,27 @@ final class HullLayout {
           var own = near(around.area(), boxes(plan, group, true));
           var foreign = near(around.area(), boxes(plan, group, false));
           var places = new Candidates(own, foreign, outline, others, List.copyOf(taken), around);
-          var isDiscs = plan.metrics().size() == CardSize.DOT;
-          var at = isDiscs && outlines.size() > MAX_WITH_WORDS ? null : places.best(around.label());
-          var isBrief = at == null;
-          var title = isBrief && isDiscs ? group.letter() : GroupWords.title(group);
-          var hull =
-              new Hull(
-                  group.index(),
-                  outline.within(edge).corners(),
-                  title,
-                  isBrief ? places.best(Hull.brief(title, around.label().width())) : at,
-                  isBrief);
+          var hull = named(group, outline.within(edge).corners(), places, outlines.size());
           hull.words(around.label().width(), around.label().height()).forEach(taken::add);
           hulls.add(hull);
         });
     return hulls;
+  }
+
+  /// With as much as there is a place for: all its words, its title, or among discs its letter.
+  private static Hull named(Group group, List<Point> corners, Candidates places, int groups) {
+    var room = places.around().label();
+    var isDiscs = places.around().plan().metrics().size() == CardSize.DOT;
+    var title = GroupWords.title(group);
+    if (!isDiscs || groups <= MAX_WITH_WORDS) {
+      var whole = places.best(room);
+      var at = whole != null ? whole : places.best(Hull.brief(title, room.width()));
+      if (at != null || !isDiscs) {
+        return new Hull(group.index(), corners, title, at, whole == null);
+      }
+    }
+    var at = places.best(Hull.brief(group.letter(), room.width()));
+    return new Hull(group.index(), corners, group.letter(), at, true);
   }
 
   private static Map<Group, ConvexHull> outlines(List<Group> groups, CardPlan plan) {
@@ -238,7 +244,7 @@ final class HullLayout {
           Stream.concat(
                   (isCrowd ? foreign : around.plan().boxes().values()).stream(), taken.stream())
               .anyMatch(other -> other.grown(CLEARANCE).overlaps(box));
-      if (isOnCard || others.stream().anyMatch(other -> other.touches(box))) {
+      if (isOnCard || others.stream().anyMatch(other -> other.touches(box)) || isOnWall(box)) {
         return FORBIDDEN;
       }
       var hidden = isCrowd ? own.stream().filter(box::overlaps).count() : 0;
@@ -270,18 +276,25 @@ final class HullLayout {
     }
 
     private long covered(Box box) {
-      if (around.links().isThinned()) {
-        return 0;
-      }
       var wide = box.grown(CLEARANCE);
-      var falling =
-          new Segment(new Point(wide.x(), wide.y()), new Point(wide.right(), wide.bottom()));
-      var rising =
-          new Segment(new Point(wide.x(), wide.bottom()), new Point(wide.right(), wide.y()));
-      return around.links().lines().stream()
-          .map(LinkLine::segment)
-          .filter(link -> link.crosses(falling) || link.crosses(rising))
-          .count();
+      return around.links().isThinned()
+          ? 0
+          : around.links().lines().stream().filter(line -> isAcross(line.segment(), wide)).count();
+    }
+
+    private boolean isOnWall(Box box) {
+      var wide = box.grown(CLEARANCE);
+      return around.links().walls().stream()
+          .map(Wall::segment)
+          .anyMatch(
+              wall ->
+                  isAcross(wall, wide) || wide.contains(wall.at(0)) || wide.contains(wall.at(1)));
+    }
+
+    private static boolean isAcross(Segment line, Box box) {
+      var falling = new Segment(new Point(box.x(), box.y()), new Point(box.right(), box.bottom()));
+      var rising = new Segment(new Point(box.x(), box.bottom()), new Point(box.right(), box.y()));
+      return line.crosses(falling) || line.crosses(rising);
     }
   }
 }

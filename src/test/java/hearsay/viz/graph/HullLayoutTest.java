@@ -8,10 +8,12 @@ import hearsay.lab.LabViewModel.Level;
 import hearsay.viz.draw.TextSize;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -217,20 +219,47 @@ class HullLayoutTest {
   }
 
   @Test
-  void sidesOfDiscsThatLeaveNoRoomForWordsHaveTheirLetters() {
+  void sidesOfDiscsThatLeaveNoRoomForWordsHaveTheirTitles() {
+    var titles = new HashSet<String>();
+    for (var height = 260; height <= 420; height += 20) {
+      var hulls = twoSidesOfSixty(30, 930, height).hulls();
+
+      assertThat(hulls).as("%d high", height).allMatch(hull -> hull.label() != null);
+      hulls.stream().filter(Hull::isBrief).map(Hull::title).forEach(titles::add);
+    }
+
+    assertThat(titles).containsAnyOf("Side A", "Side B");
+  }
+
+  @Test
+  void wordsOfASideKeepOffTheWall() {
+    for (var width = 1_100; width <= 1_900; width += 50) {
+      var sides = twoSidesOfSixty(20, width, 560);
+      var wall = sides.around().links().walls().getFirst().segment();
+      var room = sides.around().label();
+
+      assertThat(sides.hulls().stream().flatMap(hull -> hull.words(room.width(), room.height())))
+          .as("%d wide", width)
+          .hasSize(2)
+          .noneMatch(
+              words ->
+                  IntStream.rangeClosed(0, 100)
+                      .anyMatch(step -> words.contains(wall.at(step / 100.0))));
+    }
+  }
+
+  private record Sides(HullLayout.Surroundings around, List<Hull> hulls) {}
+
+  private static Sides twoSidesOfSixty(int left, int width, int height) {
     var world = GraphWorld.mesh(60);
-    world.sever(world.names.subList(0, 30), world.names.subList(30, 60));
+    world.sever(world.names.subList(0, left), world.names.subList(left, 60));
     var now = world.snapshot();
     var text = TextSize.of(Level.EXPLORE, false, 1);
-    var plan = CrowdLayout.plan(930, 340, now, Map.of(), text, Seating.of(now, Set.of()));
-    var label = GroupWords.room(now.sides(), 16);
+    var plan = CrowdLayout.plan(width, height, now, Map.of(), text, Seating.of(now, Set.of()));
+    var links = DrawnLinks.of(now, plan, now.sides(), LinkFrames.Interest.NONE);
     var around =
         new HullLayout.Surroundings(
-            plan, LinkFrame.EMPTY, new Box(0, 0, 930, 340), label, List.of());
-
-    assertThat(HullLayout.hulls(now.sides(), around))
-        .allMatch(hull -> hull.label() != null)
-        .extracting(Hull::title)
-        .containsExactlyInAnyOrder("A", "B");
+            plan, links, new Box(0, 0, width, height), GroupWords.room(now.sides(), 16), List.of());
+    return new Sides(around, HullLayout.hulls(now.sides(), around));
   }
 }
