@@ -19,10 +19,13 @@ public final class PastBanner extends HBox {
   /// So much of the width at most; opposite lies the legend.
   private static final double CORNER = 0.45;
 
+  private static final String BEFORE_DATE = " · ";
+
   private final Sessions sessions;
   private final Timeline timeline;
   private final Label words = new Label();
   private final Button leave = new Button();
+  private String wholeText = "";
 
   public PastBanner(Timeline timeline, PulseListeners pulses, Sessions sessions) {
     this.sessions = sessions;
@@ -40,9 +43,7 @@ public final class PastBanner extends HBox {
     getChildren().addAll(icon, words, leave);
     setVisible(false);
     // How much of it fits is not asked again otherwise.
-    parentProperty()
-        .flatMap(around -> ((Region) around).widthProperty())
-        .subscribe(width -> nameLeave());
+    parentProperty().flatMap(around -> ((Region) around).widthProperty()).subscribe(width -> fit());
     pulses.add(this::pulsed);
   }
 
@@ -60,24 +61,33 @@ public final class PastBanner extends HBox {
       return;
     }
     var text = text(showing);
-    if (!text.equals(words.getText())) {
-      words.setText(text);
+    if (!text.equals(wholeText)) {
+      wholeText = text;
       // The name of a recording may be longer than the corner.
       words.setTooltip(timeline.isRecording() ? new Tooltip(text) : null);
-      nameLeave();
+      fit();
     }
   }
 
-  /// Where both don't fit, which moment it is matters more: the button is a cross then.
-  private void nameLeave() {
+  /// Where not all fits, which moment it is matters most: first the button becomes a cross, then a
+  /// recording goes without its date.
+  private void fit() {
     var name = TEXTS.say(timeline.isRecording() ? "past.close" : "live.back");
     leave.setAccessibleText(name);
     leave.setText(name);
+    words.setText(wholeText);
     applyCss();
-    if (computePrefWidth(-1) < super.computePrefWidth(-1)) {
+    if (isCut()) {
       leave.setText("×");
     }
+    if (isCut() && wholeText.contains(BEFORE_DATE)) {
+      words.setText(wholeText.substring(0, wholeText.lastIndexOf(BEFORE_DATE)));
+    }
     requestLayout();
+  }
+
+  private boolean isCut() {
+    return computePrefWidth(-1) < super.computePrefWidth(-1);
   }
 
   private String text(ShownMoment showing) {

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
+import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.control.skin.VirtualFlow;
@@ -279,7 +280,11 @@ class PastOnScreenTest {
     lab.run(() -> lab.viewModel().sessions().open(file));
 
     lab.until(() -> lab.isShown("#pastBanner"));
-    lab.until(() -> lab.text("#pastWords").startsWith("Recording: lesson.hearsay · saved "));
+    lab.until(() -> lab.text("#pastWords").equals("Recording: lesson.hearsay"));
+    Label words = lab.robot().lookup("#pastWords").query();
+    assertThat(lab.onFx(() -> words.getTooltip().getText()))
+        .as("the date, for which the corner has no room")
+        .startsWith("Recording: lesson.hearsay · saved ");
     assertThat(lab.text("#livePill")).isEqualTo("To its end");
     assertThat(lab.shownValues()).isEqualTo(List.of("0", "0", "0", "0", "0"));
     lab.click("#playRecording");
