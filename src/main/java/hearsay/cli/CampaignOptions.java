@@ -203,7 +203,8 @@ final class CampaignOptions {
     complain(
         "%d@%s breaks a law: %s. %s"
             .formatted(failure.seed(), Version.commit(), broken.law().words(), broken.words()));
-    words().printf("Again: %s --open%n", command(failure.seed(), nodes));
+    // In the same stream, or it could overtake what it is about.
+    spec.commandLine().getErr().printf("Again: %s --open%n", command(failure.seed(), nodes));
     var small = Shrinker.shrink(Schedule.draw(failure.seed(), wishes), () -> false);
     var settings = small.settings();
     words()

@@ -169,10 +169,11 @@ class SimulateCommandTest {
     int code = run("--schedules 50 --mistake sums --save " + file);
 
     assertThat(code).isEqualTo(1);
-    assertThat(err.toString()).containsPattern("hearsay simulate: [0-9]+@\\S+ breaks a law: ");
-    assertThat(out.toString())
-        .containsPattern("Again: hearsay simulate --seed [0-9]+ --mistake sums --open")
-        .contains("The smallest that was found:");
+    assertThat(err.toString())
+        .containsPattern(
+            "hearsay simulate: ([0-9]+)@\\S+ breaks a law: .*\\R"
+                + "Again: hearsay simulate --seed \\1 --mistake sums --open");
+    assertThat(out.toString()).contains("The smallest that was found:");
     var session = SessionFile.read(file, part -> {});
     assertThat(session.bookmarks().getFirst().name()).startsWith("No longer true: ");
     assertThat(session.bookmarks().getLast().position())
