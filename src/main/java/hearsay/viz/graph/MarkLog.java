@@ -31,6 +31,9 @@ final class MarkLog {
 
   private final ArrayDeque<Mark> marks = new ArrayDeque<>();
 
+  /// Whether marks of an agreement may be among them: a flood must not search them for each frame.
+  private boolean mayShine;
+
   /// What marks that are one have in common.
   private record Together(Mark.Kind kind, String from, String to, long slot) {
     static Together of(Mark mark) {
@@ -69,14 +72,21 @@ final class MarkLog {
           && faults.isSevered()) {
         darken(link::equals);
       }
-      if (mayAgree
-          && entry.event() instanceof JournalEvent.FrameDelivered delivered
-          && delivered.reception() == Reception.TAUGHT) {
+      if (mayShine && teaches(entry.event())) {
+        mayShine = false;
+        darken(_ -> true); // who learns something did not know all
+      }
+      if (mayAgree && teaches(entry.event())) {
         at = at.with(fresh.subList(folded, i + 1));
         folded = i + 1;
         agree(at, entry);
       }
     }
+  }
+
+  private static boolean teaches(JournalEvent event) {
+    return event instanceof JournalEvent.FrameDelivered frame
+        && frame.reception() == Reception.TAUGHT;
   }
 
   /// A way that carries nothing any more does not go on shining.
@@ -125,11 +135,12 @@ final class MarkLog {
     };
   }
 
-  /// If all agree now, the ways by which the latest news came light up.
+  /// If all agree now, and rightly, the ways by which the latest news came light up.
   private void agree(ClusterSnapshot at, JournalEntry entry) {
-    if (at.operations().recent().isEmpty() || !at.isAgreed()) {
+    if (at.operations().recent().isEmpty() || !StateMark.areAgreed(at)) {
       return;
     }
+    mayShine = true;
     for (var node : at.running()) {
       var way = new Link(node.taughtBy(), node.name());
       // Who heard it long ago may have done so by a link that is cut by now, or gone.

@@ -161,4 +161,21 @@ class MarkLogTest {
         .extracting(Mark::link)
         .containsExactly(new Link("n2", "n3"));
   }
+
+  @Test
+  void noWayShinesOnceSomebodyLearnsSomethingElse() {
+    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").click("n1", 1);
+    story.tell("n1", "n2").tell("n2", "n3").click("n3", 1).tell("n3", "n2");
+
+    assertThat(marks(story.entries(), 1)).noneMatch(mark -> mark.kind() == Mark.Kind.AGREED);
+  }
+
+  @Test
+  void noWayShinesWhereAllAgreeOnATotalThatLacksAClick() {
+    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1).click("n2", 1);
+    story.click("n2", 1).tell("n2", "n1");
+
+    assertThat(story.snapshot().isAgreed()).isTrue();
+    assertThat(marks(story.entries(), 1)).noneMatch(mark -> mark.kind() == Mark.Kind.AGREED);
+  }
 }
