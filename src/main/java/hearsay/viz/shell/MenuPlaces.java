@@ -17,7 +17,7 @@ final class MenuPlaces {
         change -> {
           while (change.next()) {
             for (var window : change.getAddedSubList()) {
-              if (window instanceof ContextMenu menu && stage.equals(menu.getOwnerWindow())) {
+              if (window instanceof ContextMenu menu && isOf(stage, menu)) {
                 Platform.runLater(() -> moveIn(menu, stage)); // it has its size and place then
               }
             }
@@ -35,9 +35,20 @@ final class MenuPlaces {
             });
   }
 
+  private static boolean isOf(Stage stage, ContextMenu menu) {
+    return menu.getOwnerWindow() instanceof ContextMenu parent
+        ? isOf(stage, parent)
+        : stage.equals(menu.getOwnerWindow());
+  }
+
+  /// A submenu goes to the other side of its menu, which it would else cover.
   private static void moveIn(ContextMenu menu, Stage stage) {
     var width = menu.getSkin().getNode().getLayoutBounds().getWidth();
-    var last = Math.max(stage.getX(), stage.getX() + stage.getWidth() - width);
-    menu.setAnchorX(Math.min(menu.getAnchorX(), last));
+    var last = stage.getX() + stage.getWidth() - width;
+    if (menu.getAnchorX() > last) {
+      var x =
+          menu.getOwnerWindow() instanceof ContextMenu parent ? parent.getAnchorX() - width : last;
+      menu.setAnchorX(Math.max(stage.getX(), x));
+    }
   }
 }

@@ -18,9 +18,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import javafx.geometry.Point2D;
+import javafx.scene.AccessibleAction;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuItem;
 import javafx.scene.input.MouseButton;
 import javafx.stage.PopupWindow;
 import javafx.stage.Window;
@@ -107,6 +110,27 @@ class SelectionOnScreenTest {
                 .map(menu -> ((ContextMenu) menu).getSkin().getNode())
                 .map(menu -> menu.localToScreen(menu.getLayoutBounds()))
                 .anyMatch(menu -> menu.getMaxX() <= lab.stage().getWidth() + 1));
+  }
+
+  @Test
+  void aSubmenuWithoutRoomAtTheRightOpensAtTheLeftOfItsMenu() {
+    lab.run(() -> lab.stage().setWidth(800));
+    lab.until(() -> lab.stage().getScene().getWidth() == 800);
+    var submenu = lab.onFx(() -> new Menu("More", null, new MenuItem("What lies beyond the edge")));
+    var menu = lab.onFx(() -> new ContextMenu(submenu));
+    lab.run(() -> menu.show(lab.stage(), 700, 200));
+
+    lab.run(() -> submenu.getStyleableNode().executeAccessibleAction(AccessibleAction.SHOW_MENU));
+
+    lab.until(
+        () ->
+            Window.getWindows().stream()
+                .anyMatch(
+                    window ->
+                        window instanceof ContextMenu opened
+                            && menu.equals(opened.getOwnerWindow())
+                            && opened.getAnchorX() < menu.getAnchorX()));
+    lab.run(menu::hide);
   }
 
   @Test
