@@ -66,6 +66,16 @@ final class Laws {
     }
   }
 
+  /// Names the first entry that fell: the value of the whole may have risen all the same.
+  ///
+  /// @param words of who knew it, the entry as it was, its actor, and the entry as it is
+  private void checkCovered(Law law, PnCounter before, PnCounter after, String words, String who) {
+    if (!after.covers(before)) {
+      var actor = before.deltaSince(after).actorAt(0);
+      check(law, false, words, who, before.tally(actor), actor, after.tally(actor));
+    }
+  }
+
   /// As it stands in a line that people read.
   static Object plain(Object part) {
     return switch (part) {
@@ -262,7 +272,7 @@ final class Laws {
   }
 
   private void changed(String node, PnCounter before, PnCounter after) {
-    check(Law.MEMORY, after.covers(before), "%s knew %s, and now %s", node, before, after);
+    checkCovered(Law.MEMORY, before, after, "%s knew %s of %s, and now %s", node);
     var news = after.deltaSince(before);
     for (int i = 0; i < news.size(); i++) {
       var account = accounts.get(news.actorAt(i));
@@ -292,7 +302,7 @@ final class Laws {
   /// @param known what any node knew when all was healed
   /// @return how many acknowledged operations died with all who knew them
   long total(PnCounter known, PnCounter agreed) {
-    check(Law.TOTAL, agreed.covers(known), "somebody knew %s, and all agree on %s", known, agreed);
+    checkCovered(Law.TOTAL, known, agreed, "%s knew %s of %s, and all agree on %s", "somebody");
     long lost = 0;
     for (var entry : accounts.entrySet()) {
       var account = entry.getValue();

@@ -17,6 +17,9 @@ public final class Shrinker {
   /// Some seconds. Mostly a few hundred runs are enough.
   private static final int MAX_RUNS = 3_000;
 
+  /// Seeds with which a cluster of another size is tried.
+  private static final int CHANCES = 6;
+
   private final Law law;
   private final BooleanSupplier isCancelled;
   private Schedule smallest;
@@ -44,6 +47,7 @@ public final class Shrinker {
       before = smallest;
       shrinkCluster();
       shrinkDeeds();
+      tryWithoutJoin();
     } while (smallest != before);
     return smallest;
   }
@@ -81,7 +85,27 @@ public final class Shrinker {
       }
     }
     for (int node = smallest.settings().nodes(); node >= 1; node--) {
-      withoutIdle(node).ifPresent(this::isKept);
+      withoutIdle(node).ifPresent(this::tryByAnyChance);
+    }
+  }
+
+  /// A node that moves up has another's luck, as with a write that a crash tears or not.
+  private void tryByAnyChance(Schedule candidate) {
+    var settings = candidate.settings();
+    for (int more = 0; more < CHANCES; more++) {
+      if (isKept(new Schedule(settings.seeded(settings.seed() + more), candidate.deeds()))) {
+        return;
+      }
+    }
+  }
+
+  /// Who comes first is there from the start, under the same name.
+  private void tryWithoutJoin() {
+    var settings = smallest.settings();
+    int first = smallest.deeds().stream().map(Planned::deed).toList().indexOf(new Deed.Join());
+    if (first >= 0 && settings.nodes() < SimulationSettings.MAX_NODES) {
+      var larger = settings.sized(settings.nodes() + 1, settings.ancestors());
+      tryByAnyChance(new Schedule(larger, without(first, first + 1).deeds()));
     }
   }
 

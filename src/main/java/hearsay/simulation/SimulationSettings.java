@@ -76,6 +76,22 @@ public record SimulationSettings(
         mistake);
   }
 
+  SimulationSettings seeded(long other) {
+    return new SimulationSettings(
+        other,
+        nodes,
+        topology,
+        rule,
+        isLogged,
+        hopNanos,
+        syncIntervalNanos,
+        isDeaf,
+        driftPart,
+        diskNanos,
+        ancestors,
+        mistake);
+  }
+
   SimulationSettings with(Topology links, Mistake other) {
     return new SimulationSettings(
         seed,

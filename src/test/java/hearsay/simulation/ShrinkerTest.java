@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ShrinkerTest {
@@ -44,5 +45,17 @@ class ShrinkerTest {
     assertThat(small.deeds())
         .map(planned -> planned.deed().words())
         .containsExactlyInAnyOrder("n1 counts +1 −0", "n2 counts +1 −0");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2010, HASTE, 1", "2048, AMNESIA, 2"})
+  void neitherLuckNorNodesThatOnlyComeKeepAClusterLarge(long seed, Mistake mistake, int nodes) {
+    var failing = Schedule.draw(seed, new Schedule.Wishes(0, 0, null, mistake));
+
+    var small = Shrinker.shrink(failing, () -> false);
+
+    assertThat(Simulation.run(small).violation()).isPresent();
+    assertThat(small.settings().nodes()).isEqualTo(nodes);
+    assertThat(small.deeds()).noneMatch(planned -> planned.deed() instanceof Deed.Join);
   }
 }

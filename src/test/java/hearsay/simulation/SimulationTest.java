@@ -174,4 +174,23 @@ class SimulationTest {
         .map(started -> ((JournalEvent.NodeStarted) started).state().value().intValueExact())
         .containsExactly(3, 0);
   }
+
+  @Test
+  void aClickThatTheLogLostAndPeersBroughtBackIsNotCalledLost() {
+    var deeds =
+        List.of(
+            new Schedule.Planned(1_000_000_000, new Deed.Operate("n1", 1, 0)),
+            new Schedule.Planned(1_000_000_000, new Deed.Crash("n1")));
+    var failing =
+        LongStream.range(0, 100)
+            .mapToObj(seed -> SimulationSettings.of(3, CounterRule.PN, true, seed))
+            .map(settings -> new Schedule(settings.with(settings.topology(), Mistake.HASTE), deeds))
+            .filter(schedule -> Simulation.run(schedule).violation().isPresent())
+            .findFirst()
+            .orElseThrow();
+
+    var end = ClusterSnapshot.EMPTY.with(Simulation.demonstrate(failing));
+
+    assertThat(Verdict.of(end)).isInstanceOf(Verdict.Converged.class);
+  }
 }
