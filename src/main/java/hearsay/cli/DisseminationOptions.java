@@ -4,7 +4,6 @@ import hearsay.file.WholeFile;
 import hearsay.lab.WorkerThreads;
 import hearsay.simulation.scale.Dissemination;
 import hearsay.simulation.scale.MassFailure;
-import hearsay.simulation.scale.Reach;
 import hearsay.simulation.scale.ScalePoint;
 import hearsay.simulation.scale.ScaleSweep;
 import hearsay.simulation.scale.ScaleTable;
@@ -13,7 +12,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -26,7 +24,6 @@ import picocli.CommandLine.Spec;
 /// `hearsay simulate --dissemination`: how a rumour spreads among very many nodes.
 final class DisseminationOptions {
   private static final NumberRange NODES = new NumberRange(ScaleSweep.MIN_NODES, 100_000);
-  private static final int PERCENT_STEP = 10;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
@@ -83,9 +80,6 @@ final class DisseminationOptions {
     if (percent != null && nodes != null && nodes.from() < nodes.to()) {
       throw bad(CommandTexts.say("simulate.one", nodes));
     }
-    if (percent != null && csv != null) {
-      throw bad(CommandTexts.say("simulate.csv"));
-    }
     // Java would try for minutes before it gives up.
     if (nodes != null
         && nodes.to() * ScaleSweep.BYTES_PER_NODE > Runtime.getRuntime().maxMemory()) {
@@ -118,7 +112,7 @@ final class DisseminationOptions {
             point -> {
               points.add(point);
               progress.clear();
-              writeSoFar(points);
+              writeSoFar(ScaleTable.csv(points));
               out.println(line(point));
             },
             progress::show);
@@ -126,23 +120,23 @@ final class DisseminationOptions {
     for (var way : Dissemination.values()) {
       out.println(verdict(way, ScalePoint.holdsFrom(points, way)));
     }
-    write(points);
+    write(ScaleTable.csv(points));
   }
 
   /// After each row, too: who interrupts a long count keeps what it had.
-  private void writeSoFar(List<ScalePoint> points) {
+  private void writeSoFar(String table) {
     try {
       if (csv != null && !WholeFile.isStream(csv)) {
-        write(points);
+        write(table);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e.getMessage(), e);
     }
   }
 
-  private void write(List<ScalePoint> points) throws IOException {
+  private void write(String table) throws IOException {
     if (csv != null) {
-      var text = ScaleTable.csv(points).getBytes(StandardCharsets.UTF_8);
+      var text = table.getBytes(StandardCharsets.UTF_8);
       WholeFile.write(csv, file -> file.write(text));
     }
   }
@@ -175,22 +169,20 @@ final class DisseminationOptions {
         : name + ": still more than a round from theory";
   }
 
-  private void kill(NumberRange killed, WorkerThreads workers) {
+  private void kill(NumberRange killed, WorkerThreads workers) throws IOException {
     int count = nodes == null ? MassFailure.NODES : nodes.from();
     var out = spec.commandLine().getOut();
     out.println(words("%d nodes, of which so many are killed at once", count));
     out.println(
         "  killed   first rumour: at once   in the end    after   | tenth: at once  redundancy "
             + " hops");
-    for (int share = killed.from(); share <= killed.to(); share = next(share, killed.to())) {
-      var failure = MassFailure.run(share, count, seed, workers);
-      out.println(line(failure));
+    var failures = new ArrayList<MassFailure>();
+    for (int share : MassFailure.percents(killed.from(), killed.to())) {
+      failures.add(MassFailure.run(share, count, seed, workers));
+      writeSoFar(ScaleTable.csvOfFailures(failures));
+      out.println(line(failures.getLast()));
     }
-  }
-
-  /// In steps of ten, and the last one, too.
-  private static int next(int share, int last) {
-    return share == last ? last + 1 : Math.min(share + PERCENT_STEP, last);
+    write(ScaleTable.csvOfFailures(failures));
   }
 
   private static String line(MassFailure failure) {
@@ -200,17 +192,12 @@ final class DisseminationOptions {
     return words(
         "%6d %%  %18.1f %%  %10.1f %%  %7s  | %12.1f %%  %10.2f  %4d",
         failure.percent(),
-        percent(first),
-        percent(repaired),
-        repaired.heard() < repaired.nodes() ? "not all" : words("%.1f s", repaired.nanos() / 1e9),
-        percent(last),
+        first.percent(),
+        repaired.percent(),
+        failure.isRepaired() ? words("%.1f s", repaired.nanos() / 1e9) : "not all",
+        last.percent(),
         last.redundancy(),
         last.lastHop());
-  }
-
-  /// Rounded down: 100 % is all.
-  private static double percent(Reach reach) {
-    return Math.floor(1_000.0 * reach.heard() / reach.nodes()) / 10;
   }
 
   private static String words(String pattern, Object... parts) {

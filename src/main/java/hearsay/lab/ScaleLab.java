@@ -1,6 +1,7 @@
 package hearsay.lab;
 
 import hearsay.cluster.CommandQueue;
+import hearsay.simulation.scale.MassFailure;
 import hearsay.simulation.scale.ScalePoint;
 import hearsay.simulation.scale.ScaleSweep;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Queue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.beans.property.ReadOnlyDoubleWrapper;
@@ -17,8 +19,9 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import org.jspecify.annotations.Nullable;
 
-/// One rumour among more and more simulated nodes: counted in the background, and each point is
-/// there as soon as it is known. Application thread only.
+/// One rumour among more and more simulated nodes, or among those that a mass failure leaves:
+/// counted in the background, and each point is there as soon as it is known. Application thread
+/// only.
 public final class ScaleLab {
   /// [#progressProperty] while nothing is counted.
   public static final double IDLE = -1;
@@ -26,21 +29,26 @@ public final class ScaleLab {
   private static final long SEED = 1;
   private static final List<Integer> ENDS = List.of(1_000, 10_000, 100_000, ScaleSweep.MAX_NODES);
 
-  /// A sweep under way, and what it has found that was not shown yet.
+  /// Among so many a part may be killed: the larger number is that of the paper.
+  public static final List<Integer> CROWDS = List.of(1_000, MassFailure.NODES);
+
+  /// How many percent are killed.
+  public static final List<Integer> KILLED = MassFailure.percents(10, 95);
+
+  /// A count under way, and what it has found that was not shown yet.
   private static final class Run {
     final WorkerThreads workers = new WorkerThreads();
-    final Queue<ScalePoint> found = new ConcurrentLinkedQueue<>();
+    final Queue<Runnable> found = new ConcurrentLinkedQueue<>();
     final CompletableFuture<Boolean> end;
     volatile double progress;
 
-    Run(int mostNodes, CommandQueue background) {
-      end = background.submit(() -> count(mostNodes));
+    Run(Consumer<Run> counting, CommandQueue background) {
+      end = background.submit(() -> count(counting));
     }
 
-    private boolean count(int mostNodes) {
+    private boolean count(Consumer<Run> counting) {
       try (workers) {
-        ScaleSweep.between(ScaleSweep.MIN_NODES, mostNodes, SEED)
-            .run(workers, found::add, done -> progress = done);
+        counting.accept(this);
         return true;
       }
     }
@@ -48,6 +56,7 @@ public final class ScaleLab {
 
   private final CommandQueue background = new CommandQueue("hearsay-scale");
   private final ObservableList<ScalePoint> points = FXCollections.observableArrayList();
+  private final ObservableList<MassFailure> massFailures = FXCollections.observableArrayList();
   private final ReadOnlyDoubleWrapper progress = new ReadOnlyDoubleWrapper(IDLE);
   private final ReadOnlyStringWrapper failure = new ReadOnlyStringWrapper("");
   private @Nullable Run run;
@@ -60,6 +69,11 @@ public final class ScaleLab {
   /// What was counted, for reading.
   public ObservableList<ScalePoint> points() {
     return points;
+  }
+
+  /// What came of killing ever more nodes, for reading.
+  public ObservableList<MassFailure> massFailures() {
+    return massFailures;
   }
 
   /// 0 to 1, or [#IDLE].
@@ -81,13 +95,37 @@ public final class ScaleLab {
     return ENDS.stream().filter(end -> end * ScaleSweep.BYTES_PER_NODE <= heapBytes);
   }
 
-  /// Begins anew.
+  /// Begins anew with the [#points].
   public void start(int mostNodes) {
+    begin(
+        points,
+        counted ->
+            ScaleSweep.between(ScaleSweep.MIN_NODES, mostNodes, SEED)
+                .run(
+                    counted.workers,
+                    point -> counted.found.add(() -> points.add(point)),
+                    done -> counted.progress = done));
+  }
+
+  /// Begins anew with the [#massFailures], each among so many nodes.
+  public void startKilling(int nodes) {
+    begin(
+        massFailures,
+        counted -> {
+          for (int percent : KILLED) {
+            var next = MassFailure.run(percent, nodes, SEED, counted.workers);
+            counted.found.add(() -> massFailures.add(next));
+            counted.progress = (KILLED.indexOf(percent) + 1.0) / KILLED.size();
+          }
+        });
+  }
+
+  private void begin(List<?> results, Consumer<Run> counting) {
     cancel();
-    points.clear();
+    results.clear();
     failure.set("");
     progress.set(0);
-    run = new Run(mostNodes, background);
+    run = new Run(counting, background);
   }
 
   /// Leaves it at the points that are there.
@@ -105,8 +143,8 @@ public final class ScaleLab {
       return;
     }
     boolean isOver = present.end.isDone(); // asked first: then all that was found is there
-    for (ScalePoint next; (next = present.found.poll()) != null; ) {
-      points.add(next);
+    for (Runnable next; (next = present.found.poll()) != null; ) {
+      next.run();
     }
     progress.set(isOver ? IDLE : present.progress);
     if (isOver) {

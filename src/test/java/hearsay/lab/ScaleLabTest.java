@@ -3,6 +3,7 @@ package hearsay.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import hearsay.simulation.scale.MassFailure;
 import hearsay.simulation.scale.ScalePoint;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,20 @@ class ScaleLabTest {
 
     assertThat(lab.points()).extracting(ScalePoint::nodes).containsExactly(10, 30, 100);
     assertThat(lab.failureProperty().get()).isEmpty();
+  }
+
+  @Test
+  void massFailuresComeInOrderAndLeaveThePointsAlone() {
+    lab.start(10);
+    await().atMost(LIMIT).until(this::isIdle);
+
+    lab.startKilling(100);
+    await().atMost(LIMIT).until(this::isIdle);
+
+    assertThat(lab.massFailures())
+        .extracting(MassFailure::percent)
+        .containsExactly(10, 20, 30, 40, 50, 60, 70, 80, 90, 95);
+    assertThat(lab.points()).hasSize(1);
   }
 
   @Test

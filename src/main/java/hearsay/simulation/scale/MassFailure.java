@@ -1,6 +1,8 @@
 package hearsay.simulation.scale;
 
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /// A part of many nodes fails at one moment: the experiment by which HyParView and Plumtree were
 /// introduced (Leitão, Pereira, Rodrigues: Epidemic Broadcast Trees, 2007, section 5).
@@ -24,6 +26,18 @@ public record MassFailure(int percent, Reach first, Reach repaired, Reach last) 
 
   /// Who has not heard by then knows nobody who lives.
   private static final long REPAIR_NANOS = 60_000_000_000L;
+
+  /// Whether all survivors heard the first rumour in the end.
+  public boolean isRepaired() {
+    return repaired.heard() == repaired.nodes();
+  }
+
+  /// The shares that are tried between two, in percent: in steps of ten, and the last one, too.
+  public static List<Integer> percents(int from, int to) {
+    return IntStream.concat(IntStream.iterate(from, it -> it < to, it -> it + 10), IntStream.of(to))
+        .boxed()
+        .toList();
+  }
 
   /// @param percent 1 to 99
   public static MassFailure run(int percent, int nodes, long seed, Workers workers) {

@@ -14,6 +14,11 @@ public record Reach(
     return (double) heard / nodes;
   }
 
+  /// The same in percent, rounded down to a tenth: 100 is all.
+  public double percent() {
+    return Math.floor(1_000.0 * heard / nodes) / 10;
+  }
+
   /// Relative message redundancy: news that told nothing, for each node that heard (Leitão,
   /// Pereira, Rodrigues: Epidemic Broadcast Trees, 2007, section 4). 0 is a tree.
   public double redundancy() {

@@ -3,6 +3,7 @@ package hearsay.viz.chart;
 import hearsay.simulation.scale.Dissemination;
 import hearsay.simulation.scale.ScalePoint;
 import hearsay.simulation.scale.ScaleSweep;
+import hearsay.simulation.scale.ScaleTable;
 import hearsay.text.Language;
 import hearsay.text.Texts;
 import hearsay.viz.draw.Argb;
@@ -15,7 +16,7 @@ import java.util.function.ToDoubleFunction;
 /// a line for what theory says. Below, in the same columns, what it took. Pure.
 ///
 /// @param mostNodes at the right edge
-record ScaleDrawing(List<ScalePoint> points, int mostNodes) {
+record ScaleDrawing(List<ScalePoint> points, int mostNodes) implements Finding {
   private static final Texts TEXTS = Texts.of(ScaleDrawing.class);
 
   /// Pieces of a curve, each straight.
@@ -29,7 +30,8 @@ record ScaleDrawing(List<ScalePoint> points, int mostNodes) {
   /// Chance may take a little longer than theory.
   private static final double TOP = 1.08;
 
-  void draw(ChartSurface surface, ChartColors colors) {
+  @Override
+  public void draw(ChartSurface surface, ChartColors colors) {
     double em = surface.em();
     double left =
         3 * em + Backdrop.width(longest("row.news", "row.next", "row.bytes", "row.blind"), em);
@@ -165,8 +167,14 @@ record ScaleDrawing(List<ScalePoint> points, int mostNodes) {
     return String.format(Language.spoken(), "%,." + digits + "f", value);
   }
 
-  /// What the picture says, for who does not see it: how it ended.
-  String spoken() {
+  @Override
+  public String csv() {
+    return ScaleTable.csv(points);
+  }
+
+  /// How it ended.
+  @Override
+  public String spoken() {
     if (points.isEmpty()) {
       return "";
     }
@@ -178,8 +186,9 @@ record ScaleDrawing(List<ScalePoint> points, int mostNodes) {
     return said.toString();
   }
 
-  /// From how many nodes on theory holds, in words; empty without points.
-  String verdict() {
+  /// From how many nodes on theory holds, in words.
+  @Override
+  public String verdict() {
     if (points.isEmpty()) {
       return "";
     }

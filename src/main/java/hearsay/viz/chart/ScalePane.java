@@ -17,10 +17,16 @@ import java.util.List;
 import java.util.stream.Stream;
 import javafx.beans.InvalidationListener;
 import javafx.beans.binding.Bindings;
+import javafx.beans.property.BooleanProperty;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.RadioButton;
+import javafx.scene.control.ToggleGroup;
 import javafx.scene.image.Image;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
@@ -28,8 +34,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 
-/// How far a rumour has to go among 10 to a million nodes: counts it, and draws the points as they
-/// come. Application thread only.
+/// How far a rumour has to go among 10 to a million nodes, and how far it comes once many are
+/// killed: counts it, and draws the points as they come. Application thread only.
 public final class ScalePane extends VBox {
   private static final Texts TEXTS = Texts.of(ScalePane.class);
 
@@ -46,8 +52,14 @@ public final class ScalePane extends VBox {
   private final PixelLayer pixels = new PixelLayer();
   private final Pane chart = new Pane(pixels);
   private final ChoiceBox<Integer> end = new ChoiceBox<>();
+  private final ChoiceBox<Integer> crowd = new ChoiceBox<>();
 
-  /// @param export what stands at the right of the buttons
+  /// The second of the two questions.
+  private final RadioButton kill = new RadioButton();
+
+  private final BooleanProperty isKilling = kill.selectedProperty();
+
+  /// @param export what stands at the right of the buttons; disabled while nothing is counted
   public ScalePane(ScaleLab lab, Appearance appearance, Region export) {
     this.lab = lab;
     this.appearance = appearance;
@@ -55,16 +67,22 @@ public final class ScalePane extends VBox {
     getStyleClass().add("scale");
     end.getItems().setAll(ScaleLab.ends());
     end.setValue(end.getItems().getLast());
-    Said.again(end, this::nameEnds);
+    crowd.getItems().setAll(ScaleLab.CROWDS);
+    crowd.setValue(crowd.getItems().getFirst());
+    Stream.of(end, crowd).forEach(sizes -> Said.again(sizes, () -> name(sizes)));
+    var about = label("", "quiet");
+    Said.by(
+        about.textProperty(),
+        () -> TEXTS.say(isKilling.get() ? "kill.about" : "scale.about"),
+        isKilling);
     var words = label("", "words");
-    Said.by(words.textProperty(), this::verdict, lab.progressProperty(), lab.failureProperty());
-    getChildren()
-        .addAll(
-            label(() -> TEXTS.say("scale.question"), "heading"),
-            label(() -> TEXTS.say("scale.about"), "quiet"),
-            actions(export),
-            chart,
-            words);
+    Said.by(
+        words.textProperty(),
+        this::verdict,
+        lab.progressProperty(),
+        lab.failureProperty(),
+        isKilling);
+    getChildren().addAll(questions(), about, actions(export), chart, words);
     VBox.setVgrow(chart, Priority.ALWAYS);
     chart.setMinSize(0, 0);
     chart.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
@@ -78,11 +96,13 @@ public final class ScalePane extends VBox {
                 heightProperty()));
     InvalidationListener changed = any -> draw();
     lab.points().addListener(changed);
+    lab.massFailures().addListener(changed);
     for (var sign :
         List.of(
             chart.widthProperty(),
             chart.heightProperty(),
             end.valueProperty(),
+            isKilling,
             appearance.darkProperty(),
             appearance.textSize())) {
       sign.addListener(changed);
@@ -96,8 +116,34 @@ public final class ScalePane extends VBox {
     return Math.min(wanted, Math.max(LEAST_EM, room));
   }
 
-  private void nameEnds() {
-    end.setConverter(
+  /// One is counted at a time, and that one is shown.
+  private Node questions() {
+    var spread = new RadioButton();
+    kill.setId("scaleKill");
+    Said.by(spread.textProperty(), () -> TEXTS.say("scale.question"));
+    Said.by(kill.textProperty(), () -> TEXTS.say("kill.question"));
+    var group = new ToggleGroup();
+    var isRunning = lab.progressProperty().greaterThanOrEqualTo(0);
+    for (var question : List.of(spread, kill)) {
+      question.setToggleGroup(group);
+      question.disableProperty().bind(isRunning.and(question.selectedProperty().not()));
+    }
+    spread.setSelected(true);
+    var questions = new FlowPane(spread, kill);
+    questions.getStyleClass().add("questions");
+    // They would keep the key from the default button.
+    questions.addEventFilter(
+        KeyEvent.KEY_PRESSED,
+        key -> {
+          if (key.getCode() == KeyCode.ENTER && !isRunning.get()) {
+            start();
+          }
+        });
+    return questions;
+  }
+
+  private static void name(ChoiceBox<Integer> sizes) {
+    sizes.setConverter(
         new StringConverter<>() {
           @Override
           public String toString(Integer nodes) {
@@ -115,8 +161,10 @@ public final class ScalePane extends VBox {
     end.setId("scaleEnd");
     var isRunning = lab.progressProperty().greaterThanOrEqualTo(0);
     end.disableProperty().bind(isRunning);
-    var start =
-        button(() -> TEXTS.say("scale.start"), "scaleStart", () -> lab.start(end.getValue()));
+    crowd.disableProperty().bind(isRunning);
+    Presence.bind(end, isKilling.not());
+    Presence.bind(crowd, isKilling);
+    var start = button(() -> TEXTS.say("scale.start"), "scaleStart", this::start);
     start.getStyleClass().add("accent");
     start.setDefaultButton(true);
     Presence.bind(start, isRunning.not());
@@ -128,14 +176,35 @@ public final class ScalePane extends VBox {
         () ->
             isRunning.get()
                 ? TEXTS.say("percent", Math.min(99, Math.round(100 * lab.progressProperty().get())))
-                : end.getItems().contains(ScaleSweep.MAX_NODES) ? "" : TEXTS.say("scale.memory"),
-        lab.progressProperty());
+                : isKilling.get() || end.getItems().contains(ScaleSweep.MAX_NODES)
+                    ? ""
+                    : TEXTS.say("scale.memory"),
+        lab.progressProperty(),
+        isKilling);
     HBox.setHgrow(progress, Priority.ALWAYS);
-    var upTo = label(() -> TEXTS.say("scale.up_to"), "name");
+    var upTo = label("", "name");
+    Said.by(
+        upTo.textProperty(),
+        () -> TEXTS.say(isKilling.get() ? "kill.among" : "scale.up_to"),
+        isKilling);
     Stream.of(upTo, start, cancel, export).forEach(it -> it.setMinWidth(USE_PREF_SIZE));
-    var actions = new HBox(upTo, end, start, cancel, progress, export);
+    export
+        .disableProperty()
+        .bind(
+            Bindings.when(isKilling)
+                .then(Bindings.isEmpty(lab.massFailures()))
+                .otherwise(Bindings.isEmpty(lab.points())));
+    var actions = new HBox(upTo, end, crowd, start, cancel, progress, export);
     actions.getStyleClass().add("field");
     return actions;
+  }
+
+  private void start() {
+    if (isKilling.get()) {
+      lab.startKilling(crowd.getValue());
+    } else {
+      lab.start(end.getValue());
+    }
   }
 
   /// Once all is counted.
@@ -146,8 +215,10 @@ public final class ScalePane extends VBox {
     return lab.progressProperty().get() == ScaleLab.IDLE ? drawing().verdict() : "";
   }
 
-  private ScaleDrawing drawing() {
-    return new ScaleDrawing(List.copyOf(lab.points()), end.getValue());
+  private Finding drawing() {
+    return isKilling.get()
+        ? new FailureDrawing(List.copyOf(lab.massFailures()))
+        : new ScaleDrawing(List.copyOf(lab.points()), end.getValue());
   }
 
   private void draw() {
@@ -176,8 +247,17 @@ public final class ScalePane extends VBox {
 
   /// The same as a file of shapes.
   public String svg() {
-    var svg = new SvgSurface(chart.getWidth(), chart.getHeight(), TEXTS.say("scale.question"));
+    var svg =
+        new SvgSurface(
+            chart.getWidth(),
+            chart.getHeight(),
+            TEXTS.say(isKilling.get() ? "kill.question" : "scale.question"));
     drawing().draw(sheet(svg), colors());
     return svg.file();
+  }
+
+  /// Its figures as comma-separated values.
+  public String csv() {
+    return drawing().csv();
   }
 }

@@ -6,7 +6,6 @@ import hearsay.file.WholeFile;
 import hearsay.lab.LabSettings;
 import hearsay.lab.LabViewModel;
 import hearsay.lab.ScaleLab;
-import hearsay.simulation.scale.ScaleTable;
 import hearsay.text.Texts;
 import hearsay.viz.chart.ScalePane;
 import hearsay.viz.control.Said;
@@ -14,7 +13,6 @@ import hearsay.viz.draw.PngWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
-import javafx.beans.binding.Bindings;
 import javafx.scene.Scene;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -56,8 +54,7 @@ final class ScaleWindow {
     Said.by(export.textProperty(), () -> TEXTS.say("scale.export"));
     var pane = new ScalePane(scale, lab.appearance(), export);
     var opened = new Stage();
-    export.disableProperty().bind(Bindings.isEmpty(scale.points()));
-    Said.again(export, () -> export.getItems().setAll(exports(opened, scale, pane)));
+    Said.again(export, () -> export.getItems().setAll(exports(opened, pane)));
     var scene = new Scene(new StackPane(pane), WIDTH, HEIGHT);
     LabTheme.dress(scene, lab.appearance());
     // A filter: the list of sizes keeps that key to itself.
@@ -83,7 +80,7 @@ final class ScaleWindow {
     opened.show();
   }
 
-  private List<MenuItem> exports(Stage owner, ScaleLab scale, ScalePane pane) {
+  private List<MenuItem> exports(Stage owner, ScalePane pane) {
     return List.of(
         export(
             owner,
@@ -91,11 +88,7 @@ final class ScaleWindow {
             "scale.png",
             () -> PngWriter.bytes(pane.picture())),
         export(owner, TEXTS.say("scale.export.svg"), "scale.svg", () -> bytes(pane.svg())),
-        export(
-            owner,
-            TEXTS.say("scale.export.csv"),
-            "scale.csv",
-            () -> bytes(ScaleTable.csv(List.copyOf(scale.points())))));
+        export(owner, TEXTS.say("scale.export.csv"), "scale.csv", () -> bytes(pane.csv())));
   }
 
   private MenuItem export(Stage owner, String words, String name, Supplier<byte[]> content) {

@@ -4,10 +4,12 @@ import java.util.Optional;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.RadioButton;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
 
-/// A rumour among thousands of simulated nodes, in the scale lab's own window.
+/// A rumour among thousands of simulated nodes, and among the survivors of a thousand, in the scale
+/// lab's own window.
 record ScaleChapter(Guide guide) {
   private static final String START = "#scaleStart";
 
@@ -26,6 +28,13 @@ record ScaleChapter(Guide guide) {
         });
     FxThread.until(() -> "all is counted", scene.lookup(START)::isVisible);
     guide.take("33-scale-lab", scene);
+    FxThread.run(
+        () -> {
+          ((RadioButton) scene.lookup("#scaleKill")).fire();
+          ((Button) scene.lookup(START)).fire();
+        });
+    FxThread.until(() -> "all are killed", scene.lookup(START)::isVisible);
+    guide.take("33-mass-failure", scene);
     FxThread.run(scene.getWindow()::hide);
     guide.hand().type(KeyCode.E);
   }
