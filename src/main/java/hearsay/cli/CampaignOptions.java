@@ -17,6 +17,7 @@ import hearsay.lab.PointInTime;
 import hearsay.lesson.record.Parting;
 import hearsay.lesson.record.Reenactment;
 import hearsay.node.Mistake;
+import hearsay.runtime.api.Termination;
 import hearsay.simulation.Campaign;
 import hearsay.simulation.Corner;
 import hearsay.simulation.Counterexample;
@@ -26,6 +27,7 @@ import hearsay.simulation.Shrinker;
 import hearsay.simulation.Simulation;
 import hearsay.simulation.SimulationSettings;
 import hearsay.simulation.Violation;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +37,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -256,7 +259,7 @@ final class CampaignOptions {
     }
     say(json);
     if (session != null && (save != null || isOpened)) {
-      keep(session, schedule.settings().seed());
+      keep(session, failure.map(Campaign.Failure::seed).orElse(schedule.settings().seed()));
     }
     return failure.isPresent() ? ExitCode.SOFTWARE : ExitCode.OK;
   }
@@ -271,7 +274,7 @@ final class CampaignOptions {
         isLeast && !isTold
             ? List.of(new Bookmark(journal.end(), "An operation is lost"))
             : marks(outcome.violation(), schedule.settings().rule(), journal.end());
-    return new Session(journal, marks, Map.of(), System.currentTimeMillis());
+    return new Session(journal, marks, Map.of(), Session.ON_NO_DAY);
   }
 
   private void tell(Reenactment.Outcome real, ObjectNode json) {
@@ -313,10 +316,7 @@ final class CampaignOptions {
   }
 
   private void keep(Session session, long seed) throws IOException, InterruptedException {
-    var file = save;
-    if (file == null) {
-      file = Files.createTempDirectory("hearsay-").resolve("seed-" + seed + SessionFile.EXTENSION);
-    }
+    var file = save != null ? save : forNow("seed-" + seed + SessionFile.EXTENSION);
     SessionFile.write(file, session, part -> {});
     if (save != null) {
       words().println("Session: " + file.toAbsolutePath());
@@ -327,9 +327,13 @@ final class CampaignOptions {
       var first = new Moment(at, "", "");
       new LabOpening(LabOptions.of(file, first), words(), spec.commandLine().getErr()).run();
     }
-    if (save == null) {
-      Files.deleteIfExists(file);
-      Files.deleteIfExists(file.getParent());
-    }
+  }
+
+  /// A place for a file that is gone when the process ends, by Ctrl-C, too.
+  private static Path forNow(String name) throws IOException {
+    var folder = Files.createTempDirectory("hearsay-");
+    var file = folder.resolve(name);
+    var _ = Termination.run(() -> Stream.of(file, folder).map(Path::toFile).forEach(File::delete));
+    return file;
   }
 }

@@ -1,14 +1,11 @@
 package hearsay.lab;
 
 import hearsay.crdt.CounterRule;
-import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
-import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.MistakeWords;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.node.Mistake;
-import hearsay.node.Reception;
 import hearsay.simulation.Counterexample;
 import hearsay.simulation.Simulation;
 import hearsay.simulation.Violation;
@@ -24,9 +21,6 @@ import java.util.function.Supplier;
 /// Application thread only.
 public final class Demonstration {
   private static final Texts TEXTS = Texts.of(Demonstration.class);
-
-  /// So many changes of state still leave the first one in the diagram.
-  private static final int MAX_FOLLOWING = 12;
 
   private final Timeline timeline;
   private final Sessions sessions;
@@ -80,25 +74,13 @@ public final class Demonstration {
         },
         journal -> {
           var isSeenLate = broken.get() >= journal.end();
-          var flag = isSeenLate ? lastVerdict(journal) : broken.get();
-          var marks = List.of(new Bookmark(flag, TEXTS.say("simulation.broken")));
-          sessions.showEnd(name, journal, marks);
-          if (isSeenLate || isSnowball(flag, journal)) {
-            timeline.seek(flag);
+          var breach = new Breach(journal, isSeenLate ? lastVerdict(journal) : broken.get());
+          sessions.showEnd(name, journal, List.of(breach.mark()));
+          if (isSeenLate || breach.isSnowball()) {
+            timeline.seek(breach.position());
           }
         },
         TEXTS.say("simulation.failed"));
-  }
-
-  /// Whether so much follows from what went wrong that the end shows nothing of it.
-  private static boolean isSnowball(long position, Journal journal) {
-    return journal.read(position, Integer.MAX_VALUE).stream()
-            .filter(
-                entry ->
-                    entry.event() instanceof JournalEvent.FrameDelivered frame
-                        && frame.reception() == Reception.TAUGHT)
-            .count()
-        > MAX_FOLLOWING;
   }
 
   /// From where on the verdict is what it is in the end. That nodes never agree is found only by

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyStringProperty;
 
 /// What happened, as files: saving it, opening what was saved, exporting it. All of it goes on in
@@ -166,7 +167,7 @@ public final class Sessions {
   ///
   /// @param name for people
   public void show(Session session, String name) {
-    Supplier<String> title = () -> TEXTS.say("session.title", name, date(session.savedMillis()));
+    Supplier<String> title = () -> title(name, session.savedMillis());
     shown.show(title, session);
     shown.explore();
     if (putAway().others().stream().anyMatch(item -> item.title().get().equals(title.get()))) {
@@ -250,19 +251,18 @@ public final class Sessions {
   /// shows how that went; says so where they end otherwise.
   public void doAgain() {
     var journal = timeline.journal();
-    var layout = shown.layout();
     begin(
         TEXTS.say("session.real.doing"),
         progress -> {
           var again = Reenactment.of(journal);
           var real = again.play(Duration.ofSeconds(2), progress);
           var text = new ReenactmentText(real, again.isPartial());
+          var breach = Breach.in(real.journal());
+          var marks = Stream.concat(breach.map(Breach::mark).stream(), text.marks().stream());
           return () -> {
-            shown.show(
-                text::title,
-                new Session(real.journal(), text.marks(), layout, System.currentTimeMillis()));
+            showEnd(text::title, real.journal(), marks.toList());
             shown.explore();
-            timeline.backToLive();
+            breach.filter(Breach::isSnowball).map(Breach::position).ifPresent(timeline::seek);
             text.notice().ifPresent(notices::add);
           };
         },
@@ -340,7 +340,9 @@ public final class Sessions {
   }
 
   private void begin(String words, BackgroundWork.Task task, String failure, String remedy) {
-    if (!work.begin(words, task, telling(failure, remedy))) {
+    if (work.begin(words, task, telling(failure, remedy))) {
+      choice.withdraw(); // what was asked was about what is left now
+    } else {
       captions.say(TEXTS.say("session.busy"));
     }
   }
@@ -372,9 +374,11 @@ public final class Sessions {
     return String.valueOf(file.getFileName());
   }
 
-  private static String date(long millis) {
-    return DateTimeFormatter.ofLocalizedDateTime(FormatStyle.MEDIUM, FormatStyle.SHORT)
-        .withLocale(Language.spoken())
-        .format(Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault()));
+  private static String title(String name, long savedMillis) {
+    var date =
+        DateTimeFormatter.ofLocalizedDateTime(FormatStyle.MEDIUM, FormatStyle.SHORT)
+            .withLocale(Language.spoken())
+            .format(Instant.ofEpochMilli(savedMillis).atZone(ZoneId.systemDefault()));
+    return savedMillis == Session.ON_NO_DAY ? name : TEXTS.say("session.title", name, date);
   }
 }

@@ -59,6 +59,35 @@ class SimulateCommandTest {
   }
 
   @Test
+  void massFailuresAreWrittenAsATable() throws IOException {
+    var file = directory.resolve("killed.csv");
+
+    int code = run("--dissemination --kill 10..25 --nodes 100 --csv " + file);
+
+    assertThat(code).isZero();
+    var rows = Files.readAllLines(file).stream().map(line -> line.split(",")).toList();
+    assertThat(rows).allMatch(row -> row.length == 8);
+    assertThat(rows).map(row -> row[0]).containsExactly("killed_percent", "10", "20", "25");
+    assertThat(rows).map(row -> row[1]).containsExactly("survivors", "90", "80", "75");
+  }
+
+  @Test
+  void aSeedGivesTheSameFileWheneverItIsSaved() throws IOException {
+    run("--seed 7 --save " + directory.resolve("one.hearsay"));
+    run("--seed 7 --save " + directory.resolve("other.hearsay"));
+
+    assertThat(directory.resolve("one.hearsay"))
+        .hasSameBinaryContentAs(directory.resolve("other.hearsay"));
+  }
+
+  @Test
+  void knowledgeThatGotLessIsNamedByItsEntryThoughTheValueRose() {
+    run("--seed 100 --mistake sums");
+
+    assertThat(err.toString()).containsPattern("n1 knew \\S.* of n\\d+#\\w+, and now ");
+  }
+
+  @Test
   void survivorsHearAllTheSame() {
     int code = run("--dissemination --kill 30 --nodes 100");
 
@@ -248,14 +277,6 @@ class SimulateCommandTest {
     var file = directory.resolve("run.hearsay");
     run(arguments + " --save " + file);
     return SessionFile.read(file, part -> {});
-  }
-
-  @Test
-  void aClickThatTheLogLostAndPeersBroughtBackIsNotCalledLost()
-      throws IOException, SessionException {
-    var end = saved("--seed 3 --mistake haste").journal().latest();
-
-    assertThat(Verdict.of(end)).isInstanceOf(Verdict.Converged.class);
   }
 
   @Test

@@ -68,6 +68,19 @@ class DemonstrationTest {
       assertThat(lab.now().running().stream().map(node -> node.state().value().intValueExact()))
           .containsExactlyInAnyOrder(1, 1, 2);
       assertThat(Verdict.of(lab.now()).words()).startsWith("Counted too often");
+
+      lab.model().offers().act(lab.caption().action());
+      lab.until(() -> lab.model().sessions().recordingProperty().get().startsWith("Real sockets"));
+      lab.pulse();
+
+      assertThat(
+              lab.now().running().stream()
+                  .map(node -> node.state().value().longValueExact())
+                  .max(Long::compare))
+          .as("on real sockets, too")
+          .contains(2L);
+      assertThat(lab.model().timeline().bookmarks().getFirst().name())
+          .isEqualTo("Here the law breaks");
     }
   }
 
@@ -81,6 +94,18 @@ class DemonstrationTest {
       var before = lab.model().timeline().journal().snapshotAt(lab.now().position() - 1);
       assertThat(Verdict.of(lab.now()).words()).startsWith("Differ for good");
       assertThat(Verdict.of(before).words()).doesNotStartWith("Differ for good");
+    }
+  }
+
+  @Test
+  void questionThatWasLeftOpenDoesNotStandOverTheRecording() throws IOException {
+    try (var lab = new PulsedLab()) {
+      var question = lab.model().gate().confirmation().questionProperty();
+      lab.model().gate().confirmation().ask(() -> "Break a law?", () -> "Yes", () -> {});
+
+      lab.model().demonstration().showPart0();
+
+      assertThat(question.get()).isEmpty();
     }
   }
 }

@@ -12,7 +12,7 @@ import java.util.Map;
 /// @param bookmarks in order of their positions
 /// @param layout where nodes were put by hand, as fractions of the graph's area
 /// @param lines how the diagram's lines were arranged
-/// @param savedMillis real time, since the epoch
+/// @param savedMillis real time, since the epoch, or [#ON_NO_DAY]
 /// @param remark what people should know of how it was read; empty if nothing
 public record Session(
     Journal journal,
@@ -21,6 +21,9 @@ public record Session(
     LineOrder lines,
     long savedMillis,
     String remark) {
+  /// When a simulated run was saved: its seed gives the same file at any time.
+  public static final long ON_NO_DAY = 0;
+
   /// A place in the graph's area.
   ///
   /// @param x 0 (left) to 1
