@@ -251,6 +251,7 @@ public final class Story {
     var after =
         switch (event.message()) {
           case Message.State state -> ((PnCounter) before).merge(state.entries());
+          case Message.Request request -> ((PnCounter) before).merge(request.entries());
           case Message.Push push ->
               ((VersionedCounter) before).adopts(push.state()) ? push.state() : before;
           default -> before;

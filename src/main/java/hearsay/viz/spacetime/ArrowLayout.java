@@ -129,8 +129,13 @@ final class ArrowLayout {
     return plot.x(viewport, at);
   }
 
+  /// A frame that nobody expected to teach has no place of its own in the even order: it sets out
+  /// after what came before it, not with that.
   private double sentAt(Arrow arrow) {
-    return index.at(viewport.axis(), wishes.shown(), arrow.sentPosition(), arrow.sentNanos());
+    var at = index.at(viewport.axis(), wishes.shown(), arrow.sentPosition(), arrow.sentNanos());
+    var isBetween =
+        viewport.axis() == Axis.ORDER && wishes.shown() == FrameFilter.NEWS && !arrow.isForNews();
+    return isBetween ? at + 0.5 : at;
   }
 
   private void lay(Arrow arrow) {

@@ -80,6 +80,12 @@ final class Bands {
     }
   }
 
+  /// Whether the next entry is the first of some links that are cut or healed at once.
+  boolean beginsChange(JournalEntry entry) {
+    return entry.event() instanceof JournalEvent.LinkFaultsChanged
+        && (changeFrom < 0 || isApart(entry));
+  }
+
   private boolean isApart(JournalEntry entry) {
     return entry.wallMillis() - changeMillis > CHANGE_MILLIS
         || entry.atNanos() - changeNanos > CHANGE_NANOS;

@@ -131,13 +131,14 @@ final class DiagramIndex {
         .forEach(arrow -> ended(arrow, Arrow.Fate.UNKNOWN, entry.position(), arrow.dueNanos()));
   }
 
-  /// Whether the entry has a place of its own in the even order; if so, it breaks the silence.
+  /// Whether the entry has a place of its own in the even order; if so, it breaks the silence. So
+  /// has a cut or a heal, or it would seem to have come with what happened last.
   private boolean isHeard(JournalEntry entry, FrameFilter shown) {
     var isShown = shown.isShown(entry.event());
     if (isShown || entry.event() instanceof JournalEvent.LinkFaultsChanged) {
       silences(shown).happened(entry.atNanos(), entry.wallMillis(), pictureNanos());
     }
-    return isShown;
+    return isShown || bands.beginsChange(entry);
   }
 
   private void take(JournalEntry entry) {

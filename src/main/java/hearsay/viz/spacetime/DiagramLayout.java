@@ -174,25 +174,16 @@ final class DiagramLayout {
   private List<Placed> bands() {
     var placed = new ArrayList<Placed>();
     for (var band : index.bands().bands()) {
-      var from = edge(band.fromPosition(), band.fromNanos());
+      var from = x(band.fromPosition(), band.fromNanos());
       var to =
           Math.max(
               from + NARROWEST_BAND,
-              band.isOpen() ? plot.right() : edge(band.toPosition(), band.toNanos()));
+              band.isOpen() ? plot.right() : x(band.toPosition(), band.toNanos()));
       if (to > plot.left() && from < plot.right()) {
         placed.add(new Placed(new BandShape(band.kind(), within(from), within(to)), band.words()));
       }
     }
     return placed;
-  }
-
-  /// In the even order a cut has no place of its own. It lies between two that have one: on the
-  /// earlier, it would seem to have come with that, and at its time.
-  private double edge(long position, long nanos) {
-    var at = index.at(viewport.axis(), wishes.shown(), position, nanos);
-    var isBetween =
-        viewport.axis() == Axis.ORDER && at == index.at(Axis.ORDER, wishes.shown(), position - 1);
-    return x(isBetween ? at + 0.5 : at);
   }
 
   private List<Gap> gaps() {

@@ -13,6 +13,9 @@ final class FirstSpan {
   /// Beyond so many times the usual span arrows can't be told apart.
   private static final double WIDEST = 3;
 
+  /// So many steps are still two pixels each: among few nodes a burst may take them.
+  private static final double STEPS_OF_A_BURST = 600;
+
   /// Operations that follow each other within a quarter of a slow hop are one burst. Cluster time.
   private static final long BURST_NANOS = 10_000_000;
 
@@ -38,7 +41,7 @@ final class FirstSpan {
     var now = index.at(Axis.ORDER, shown, index.end() - 1);
     var operations = new ArrayList<Long>();
     index.marks(
-        index.firstAt(Axis.ORDER, shown, now - WIDEST * usual),
+        index.firstAt(Axis.ORDER, shown, now - Math.max(WIDEST * usual, STEPS_OF_A_BURST)),
         index.end(),
         mark -> {
           if (mark.kind() == NodeMark.Kind.OPERATION) {

@@ -197,13 +197,14 @@ class DiagramIndexTest {
     assertThat(index.title(node)).isEqualTo("ada");
   }
 
-  @Test
-  void operationsThatWereFiredTogetherStayInViewWithAllThatCameOfThem() {
+  @ParameterizedTest
+  @ValueSource(ints = {50, 250})
+  void operationsThatWereFiredTogetherStayInViewWithAllThatCameOfThem(int frames) {
     var zero = VersionedCounter.ZERO;
     var index = index(List.of());
     for (var node : List.of("n1", "n2")) {
       index.add(at(index.end(), new JournalEvent.OperationsApplied(node, 1, 0, zero, zero)));
-      for (var i = 0; i < 50; i++) {
+      for (var i = 0; i < frames; i++) {
         index.add(
             at(
                 index.end(),
@@ -215,7 +216,8 @@ class DiagramIndexTest {
       }
     }
 
-    assertThat(FirstSpan.ofLastBurst(index, FrameFilter.ALL)).isBetween(102.0, 120.0);
+    assertThat(FirstSpan.ofLastBurst(index, FrameFilter.ALL))
+        .isBetween(2.0 * frames + 2, 2.4 * frames);
   }
 
   private static JournalEntry at(long position, JournalEvent event) {

@@ -335,4 +335,18 @@ class DiagramLayoutTest {
     assertThat(frame.bands().getFirst().x1())
         .isStrictlyBetween(marks.get(marks.size() - 2).x(), marks.getLast().x());
   }
+
+  @Test
+  void inTheEvenOrderARequestThatTeachesAfterAHealSetsOutBehindThePartition() {
+    var story = Story.of(CounterRule.PN, "n1", "n2").cut("n1", "n2").click("n1", 1);
+    story.heal("n1", "n2").heal("n2", "n1");
+    var request = new Message.Request(null, null, (PnCounter) story.node("n1").state());
+    var journal = story.deliver(story.send("n1", "n2", request)).spread(1_000);
+    var index = DiagramReader.all(journal, journal.end());
+
+    var frame = frame(index, new Viewport(Axis.ORDER, 0, 10, false), Selection.NONE);
+
+    assertThat(frame.marks().getLast().x()).isLessThan(frame.bands().getLast().x2());
+    assertThat(frame.arrows().getFirst().x1()).isGreaterThan(frame.bands().getLast().x2());
+  }
 }
