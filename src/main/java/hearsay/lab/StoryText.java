@@ -88,24 +88,19 @@ public record StoryText(String words, String more) {
         && now.operations().lineages().lost().containsAll(applied.numbers());
   }
 
-  /// ": 5 → 7", which ends in what all say. Where earlier clicks are still on their way, nobody can
-  /// tell yet what that will be.
+  /// ": 5 → 7", where that is the whole story: each counted from the one, and all say the other.
+  /// Else other clicks are part of the sum, and any number would mislead.
   private static String sum(List<Spread> news, ClusterSnapshot now) {
-    var values =
-        now.nodes().values().stream()
-            .filter(node -> node.isRunning() && !node.isForeign())
-            .map(NodeSnapshot::shownValue)
-            .distinct()
-            .toList();
-    if (values.size() != 1) {
-      return "";
-    }
-    var before =
+    var before = news.getFirst().operation().before().value();
+    var after =
         news.stream()
             .map(Spread::amount)
             .map(amount -> BigInteger.valueOf(amount.increments() - amount.decrements()))
-            .reduce(values.getFirst(), BigInteger::subtract);
-    return ": " + NodeNames.number(before) + " → " + NodeNames.number(values.getFirst());
+            .reduce(before, BigInteger::add);
+    return news.stream().allMatch(spread -> spread.operation().before().value().equals(before))
+            && now.running().stream().allMatch(node -> node.state().value().equals(after))
+        ? ": " + NodeNames.number(before) + " → " + NodeNames.number(after)
+        : "";
   }
 
   private static Set<String> present(ClusterSnapshot now) {

@@ -14,9 +14,11 @@ import hearsay.journal.trace.Spread;
 import hearsay.node.Mistake;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StoryTextTest {
   private static String told(Story story) {
@@ -173,7 +175,7 @@ class StoryTextTest {
   }
 
   @Test
-  void sumOfClicksThatCrossedEndsInWhatAllSayThoughAnEarlierOneCameLate() {
+  void clicksThatCrossedHaveNoSumWhereOtherClicksArePartOfIt() {
     var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4").click("n3", 4);
     story.tell("n3", "n4").click("n4", 1).click("n1", 1).click("n2", 1);
     story.tell("n1", "n2").tell("n2", "n1");
@@ -184,7 +186,21 @@ class StoryTextTest {
 
     story.tell("n4", "n1").tell("n4", "n2").tell("n4", "n3");
 
-    assertThat(told(story)).isEqualTo("n1 and n2: concurrent. Both count: 7 → 9");
+    assertThat(told(story)).isEqualTo("n1 and n2: concurrent. Both count");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 12})
+  void whoJumpsBehindManyQuickClicksIsToldTheSame(int nodes) {
+    var names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toArray(String[]::new);
+    var story = Story.of(CounterRule.PN, names);
+    IntStream.range(0, 2 * nodes + 2).forEach(click -> story.click(names[click % nodes], 1));
+    var journal = story.spread(1);
+
+    var jumped = LatestNews.before(journal, journal.end()).found();
+
+    assertThat(jumped).hasSize(nodes);
+    assertThat(told(story)).startsWith(StoryText.of(jumped, journal.latest()).words());
   }
 
   @Test

@@ -21,7 +21,10 @@ public final class LatestNews {
   private static final int MAX_BACK = 20_000;
 
   /// Operations before the latest from which on is read again, for it may have crossed them.
-  private static final int MAX_CROSSED = 8;
+  private static final int FEW_CROSSED = 8;
+
+  /// The same where it has crossed all of those. Of more than these, a jump tells of the last only.
+  private static final int MAX_CROSSED = 200;
 
   private final List<SpreadFold> followed = new ArrayList<>();
 
@@ -35,6 +38,11 @@ public final class LatestNews {
 
   /// What is to be told of the moment just before this position.
   public static LatestNews before(Journal journal, long position) {
+    var news = before(journal, position, FEW_CROSSED);
+    return news.followed.size() < FEW_CROSSED ? news : before(journal, position, MAX_CROSSED);
+  }
+
+  private static LatestNews before(Journal journal, long position, int operations) {
     var news = new LatestNews();
     var from =
         JournalPages.backward(journal, position)
@@ -43,7 +51,7 @@ public final class LatestNews {
                 entry ->
                     entry.event() instanceof JournalEvent.OperationClicked
                         || isFromAfar(entry.event()))
-            .limit(MAX_CROSSED)
+            .limit(operations)
             .mapToLong(JournalEntry::position)
             .min();
     if (from.isPresent()) {
@@ -71,9 +79,12 @@ public final class LatestNews {
       case JournalEvent.FrameDelivered delivered when isFromAfar(delivered) -> hear(delivered);
       case JournalEvent.OperationsApplied applied when applied.note() == null -> {
         var latest = new SpreadFold(entry, applied, now);
-        if (!followed.stream().allMatch(other -> other.isCrossedBy(latest, now))) {
-          followed.clear();
+        // Those since the last that it did not cross: so it is the same from wherever one reads.
+        int first = followed.size();
+        while (first > 0 && followed.get(first - 1).isCrossedBy(latest, now)) {
+          first--;
         }
+        followed.subList(0, first).clear();
         followed.add(latest);
         brought = null;
       }
