@@ -45,10 +45,11 @@ public final class Captions {
     }
   }
 
-  /// Something was done since: an Undo that stands there would seem to be for that, and hides its
-  /// story.
-  void withdrawUndo() {
-    if (current.get().action() instanceof Caption.Undo) {
+  /// Something was done since: an Undo that stands there would seem to be for that. It hides the
+  /// story, and so does the offer to restart a node, which its card makes, too.
+  void withdrawOutdated() {
+    if (current.get().action() instanceof Caption.Undo
+        || current.get().action() instanceof Caption.Restart) {
       clear();
     }
   }

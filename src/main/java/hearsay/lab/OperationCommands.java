@@ -42,7 +42,7 @@ public final class OperationCommands {
   public void operate(String node, int amount) {
     refusals.forget(node);
     if (gate.isOpenFor(node)) {
-      captions.withdrawUndo();
+      captions.withdrawOutdated();
       gate.operate(cluster -> cluster.operate(node, amount));
     }
   }
@@ -67,7 +67,7 @@ public final class OperationCommands {
     var taken = armed.take();
     taken.keySet().forEach(refusals::forget);
     if (!taken.isEmpty()) {
-      captions.withdrawUndo();
+      captions.withdrawOutdated();
       gate.operate(cluster -> cluster.fireTogether(taken));
     }
   }

@@ -149,7 +149,11 @@ final class RunningCluster implements AutoCloseable {
       var other = twin.cluster;
       var there = twin.captions;
       twin.submit(
-          words, PATIENCE_NANOS, () -> command.run(other), _ -> there.withdrawUndo(), there::say);
+          words,
+          PATIENCE_NANOS,
+          () -> command.run(other),
+          _ -> there.withdrawOutdated(),
+          there::say);
     }
   }
 

@@ -39,6 +39,16 @@ class MemoryTest {
   }
 
   @Test
+  void aClickAfterACrashTakesThePlaceOfTheOfferToRestart() {
+    lab.model().nodes().crash("n1");
+    lab.until(() -> lab.caption().action() instanceof Caption.Restart);
+
+    lab.model().operations().operate("n2", 1);
+
+    assertThat(lab.caption().isShown()).isFalse();
+  }
+
+  @Test
   void withALogANodeComesBackWithWhatItAcknowledged() {
     startOverWithLog();
     lab.model().operations().operate("n2", 1);
