@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// @param title what people call it; the name is that of its card
 /// @param value the counter as text, @param version "v5"; empty while a foreign node told nothing
 /// @param mark null likewise
-/// @param isFront whether none of its group knows more, while some know less: the news has reached
-///   it
+/// @param isFront whether it knows all that any of its group knows, while some know less: the news
+///   has reached it
 /// @param line what just happened, a refusal, or the time to the next round
 /// @param lineKind what the line is
 /// @param roundPercent how much of the wait for the next round is over, 0 to 100; -1 while rounds

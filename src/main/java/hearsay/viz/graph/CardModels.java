@@ -1,11 +1,14 @@
 package hearsay.viz.graph;
 
+import hearsay.crdt.CounterState;
+import hearsay.crdt.PnCounter;
 import hearsay.journal.event.KeptWords;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.text.Texts;
 import java.math.BigInteger;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -117,19 +120,28 @@ final class CardModels {
     return models;
   }
 
-  /// The nodes that know most in their group, where the others don't know it yet.
+  /// The nodes that know all that is known in their group, where the others don't know it yet.
   private static Set<String> front(ClusterSnapshot snapshot, List<Group> groups) {
     var front = new HashSet<String>();
     for (var group : groups) {
       var members = group.members().stream().flatMap(name -> snapshot.node(name).stream()).toList();
-      var most = members.stream().map(CardModels::version).reduce(BigInteger.ZERO, BigInteger::max);
-      if (members.stream().map(node -> node.state().hash()).distinct().count() > 1) {
+      var most = members.stream().max(Comparator.comparing(CardModels::version)).orElse(null);
+      if (most != null
+          && members.stream().anyMatch(node -> !node.state().hash().equals(most.state().hash()))
+          && members.stream().allMatch(node -> knowsAllOf(most.state(), node.state()))) {
         members.stream()
-            .filter(node -> version(node).equals(most))
+            .filter(node -> version(node).equals(version(most)))
             .forEach(node -> front.add(node.name()));
       }
     }
     return front;
+  }
+
+  /// Of the state with the highest version. Under Part 0 that wins, whatever it lacks.
+  private static boolean knowsAllOf(CounterState most, CounterState other) {
+    return !(most instanceof PnCounter entries && other instanceof PnCounter others)
+        || entries.hash().equals(others.hash())
+        || entries.covers(others);
   }
 
   private static BigInteger version(NodeSnapshot node) {

@@ -52,6 +52,13 @@ class CardModelsTest {
   }
 
   @Test
+  void nobodyIsAheadWhileEachLacksWhatAnotherKnows() {
+    var world = GraphWorld.mesh(3).click("n1").click("n1").click("n2");
+
+    assertThat(shown(world, NONE).values()).noneMatch(CardModel::isFront);
+  }
+
+  @Test
   void equalStatesHaveEqualMarksAndOthersDoNot() {
     var world = GraphWorld.mesh(3).click("n2");
 
