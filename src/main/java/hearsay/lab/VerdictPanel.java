@@ -21,7 +21,8 @@ import javafx.beans.property.SimpleBooleanProperty;
 public final class VerdictPanel {
   private final ReadOnlyObjectWrapper<VerdictText> verdict =
       new ReadOnlyObjectWrapper<>(
-          VerdictText.of(new Verdict.NobodyRuns(), BigInteger.ZERO, BigInteger.ZERO, Map.of()));
+          VerdictText.of(
+              new Verdict.NobodyRuns(), BigInteger.ZERO, BigInteger.ZERO, Map.of(), true));
   private final ReadOnlyObjectWrapper<WhyText> why = new ReadOnlyObjectWrapper<>(WhyText.NONE);
   private final BooleanProperty whyAsked = new SimpleBooleanProperty();
 
@@ -78,7 +79,9 @@ public final class VerdictPanel {
   public static VerdictText judge(ClusterSnapshot snapshot) {
     var judged = verdict(snapshot);
     var operations = snapshot.operations();
-    return VerdictText.of(judged, operations.increments(), operations.decrements(), lost(snapshot))
+    var isAlone = !snapshot.hasMetForeign();
+    return VerdictText.of(
+            judged, operations.increments(), operations.decrements(), lost(snapshot), isAlone)
         .unlessOutranked(judged, snapshot)
         .removing(judged, snapshot.nodes().keySet())
         .after(snapshot.reunion(), judged)

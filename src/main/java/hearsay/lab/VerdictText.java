@@ -57,10 +57,15 @@ public record VerdictText(Shape shape, Tone tone, String words, String detail, L
 
   /// @param increments all that were acknowledged, @param decrements likewise
   /// @param lost those of them that are lost, by the node that had acknowledged them
+  /// @param isAlone whether no other process can have acknowledged any
   static VerdictText of(
-      Verdict verdict, BigInteger increments, BigInteger decrements, Map<String, Tally> lost) {
+      Verdict verdict,
+      BigInteger increments,
+      BigInteger decrements,
+      Map<String, Tally> lost,
+      boolean isAlone) {
     var sum = sum(increments, decrements);
-    var total = TEXTS.say("verdict.total", sum);
+    var total = TEXTS.say(isAlone ? "verdict.total" : "verdict.total.here", sum);
     return switch (verdict) {
       case Verdict.Converged(var nodes, _) ->
           of(verdict, Shape.CHECK, Tone.GOOD, TEXTS.say("verdict.agreed", nodes));

@@ -2,11 +2,17 @@ package hearsay.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterRule;
+import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
 import hearsay.journal.Story;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.verdict.Verdict;
+import hearsay.protocol.Message;
+import hearsay.protocol.PeerAddress;
+import hearsay.protocol.Summary;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +37,23 @@ class VerdictTextTest {
         new Verdict.HeldOnlyByCrashed(Map.of("n2", new Tally(3, 0))),
         new Verdict.LostWithCrash(Map.of("n2", new Tally(3, 0))),
         new Verdict.NobodyRuns());
+  }
+
+  @Test
+  void whatWasAcknowledgedIsOfThisProcessAloneAlsoOnceAForeignNodeHasLeft() {
+    var ada = "127.0.0.1:7001";
+    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+    assertThat(VerdictPanel.judge(story.snapshot()).detail()).endsWith("1 acknowledged");
+
+    var address = new PeerAddress("127.0.0.1", 7001);
+    story.happens(
+        new JournalEvent.NodeStarted(ada, address, new ActorId(ada, 0), PnCounter.empty(), true));
+    var summary = Summary.of(new ActorId("ada", 1), PnCounter.empty());
+    story.lose(story.send(ada, "n1", new Message.Digest(summary)));
+    story.happens(new JournalEvent.NodeRemoved(ada));
+
+    assertThat(story.snapshot().nodes()).hasSize(2);
+    assertThat(VerdictPanel.judge(story.snapshot()).detail()).endsWith("1 acknowledged here");
   }
 
   @Test
@@ -137,7 +160,11 @@ class VerdictTextTest {
   void lossesAreNamedWhileTheStatesDiffer() {
     var text =
         VerdictText.of(
-            new Verdict.Spreading(1, 5), number(7_000), number(0), Map.of("n2", new Tally(1, 0)));
+            new Verdict.Spreading(1, 5),
+            number(7_000),
+            number(0),
+            Map.of("n2", new Tally(1, 0)),
+            true);
 
     assertThat(text.detail()).isEqualTo("7,000 acknowledged · lost: +1 of n2");
   }
@@ -175,7 +202,7 @@ class VerdictTextTest {
 
   @Test
   void clicksThatCancelOutAreNotCalledNone() {
-    var text = VerdictText.of(new Verdict.Spreading(1, 5), number(3), number(3), Map.of());
+    var text = VerdictText.of(new Verdict.Spreading(1, 5), number(3), number(3), Map.of(), true);
 
     assertThat(text.detail()).isEqualTo("3 − 3 = 0 acknowledged");
   }
@@ -185,7 +212,7 @@ class VerdictTextTest {
   }
 
   private static VerdictText text(Verdict verdict) {
-    return VerdictText.of(verdict, number(7), number(0), Map.of());
+    return VerdictText.of(verdict, number(7), number(0), Map.of(), true);
   }
 
   private static BigInteger number(long value) {

@@ -117,6 +117,12 @@ public record ClusterSnapshot(
         .orElseGet(() -> title(node));
   }
 
+  /// Whether a foreign node is here, or was: then states may hold what no node here acknowledged.
+  public boolean hasMetForeign() {
+    return environment.departed() != null
+        || nodes.values().stream().anyMatch(NodeSnapshot::isForeign);
+  }
+
   static String title(Map<String, NodeSnapshot> nodes, String node) {
     var shown = nodes.get(node);
     if (shown == null || (shown.isForeign() && shown.told() == null)) {
