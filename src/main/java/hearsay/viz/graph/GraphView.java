@@ -251,6 +251,7 @@ public final class GraphView extends Region {
         groupWords,
         area,
         Stream.concat(plan.boxes().values().stream(), Stream.of(sights.taken())).toList());
+    hulls.endAt(area.right());
     hulls.show(found, now.isJump());
   }
 

@@ -35,7 +35,7 @@ final class GroupWords {
     return TEXTS.say("side", group.letter());
   }
 
-  /// "3 nodes, all say 9" or, while they differ, "3 nodes, 1 of 3 says 9" with the value of the one
+  /// "3 nodes, all say 9" or, while they differ, "1 of 3 nodes says 9" with the value of the one
   /// that knows most; and whom they hear that can't hear them. Of a side that meets the others:
   /// "brings +2 of n4".
   static String says(ClusterSnapshot snapshot, Group group) {

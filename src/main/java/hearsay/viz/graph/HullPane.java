@@ -6,6 +6,9 @@ import java.util.List;
 import javafx.animation.KeyFrame;
 import javafx.animation.KeyValue;
 import javafx.animation.Timeline;
+import javafx.beans.binding.Bindings;
+import javafx.beans.property.DoubleProperty;
+import javafx.beans.property.SimpleDoubleProperty;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -22,6 +25,7 @@ final class HullPane extends Pane {
   private final Pane words = new Pane();
   private List<Hull> shown = List.of();
   private final Timeline melting = new Timeline();
+  private final DoubleProperty right = new SimpleDoubleProperty(Double.MAX_VALUE);
 
   HullPane() {
     melting.getKeyFrames().setAll(opacities(0, 1), opacities(MELTING_MILLIS, 0));
@@ -30,6 +34,11 @@ final class HullPane extends Pane {
     setManaged(false);
     words.setMouseTransparent(true);
     words.setManaged(false);
+  }
+
+  /// Words that are longer than the room that was found for them end before this, in pixels.
+  void endAt(double x) {
+    right.set(x);
   }
 
   private void clear() {
@@ -59,7 +68,7 @@ final class HullPane extends Pane {
     setOpacity(1);
     words.setOpacity(1);
     getChildren().setAll(hulls.stream().map(HullPane::outline).toList());
-    words.getChildren().setAll(hulls.stream().map(HullPane::words).toList());
+    words.getChildren().setAll(hulls.stream().map(this::words).toList());
   }
 
   private KeyFrame opacities(double millis, double opacity) {
@@ -99,7 +108,7 @@ final class HullPane extends Pane {
     return polygon;
   }
 
-  private static Node words(Hull hull) {
+  private Node words(Hull hull) {
     var title = new Label(hull.title());
     title.getStyleClass().add("hull-title");
     var says = new Label();
@@ -113,6 +122,8 @@ final class HullPane extends Pane {
     words.setVisible(at != null);
     if (at != null) {
       words.relocate(at.x(), at.y());
+      var spare = right.subtract(at.x()).subtract(words.widthProperty());
+      words.translateXProperty().bind(Bindings.min(0, spare));
     }
     return words;
   }

@@ -21,7 +21,7 @@ final class SmallFace implements CardFace {
   private static final int NAME_CHARACTERS = 6;
 
   /// With smaller text a − would be too flat to be hit; the menu has it, too.
-  private static final double SMALLEST_EM_WITH_MINUS = 16;
+  private static final double SMALLEST_EM_WITH_MINUS = 12;
 
   private final VBox buttons = new VBox();
   private final Label name = new Label();

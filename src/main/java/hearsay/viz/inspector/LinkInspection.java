@@ -138,7 +138,7 @@ final class LinkInspection {
             .collect(Collectors.joining("\n")));
   }
 
-  /// One line a socket: ":42917 → :20005" and since when.
+  /// One line a socket: ":42917→:20005" and since when.
   private String sockets(LinkSnapshot side) {
     var listener = context.snapshot().nodes().get(side.link().to());
     var address = listener == null ? null : listener.address();

@@ -55,7 +55,7 @@ class GroupsShownTest {
 
     var says = snapshot.groups().stream().map(group -> GroupWords.says(snapshot, group)).toList();
 
-    assertThat(says).containsExactlyInAnyOrder("3 nodes, 1 of 3 says 1", "1 node, says 0");
+    assertThat(says).containsExactlyInAnyOrder("1 of 3 nodes says 1", "1 node, says 0");
   }
 
   @Test
