@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import javafx.geometry.Point2D;
-import javafx.scene.AccessibleAction;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Labeled;
@@ -118,9 +117,10 @@ class SelectionOnScreenTest {
     lab.until(() -> lab.stage().getScene().getWidth() == 800);
     var submenu = lab.onFx(() -> new Menu("More", null, new MenuItem("What lies beyond the edge")));
     var menu = lab.onFx(() -> new ContextMenu(submenu));
-    lab.run(() -> menu.show(lab.stage(), 700, 200));
+    lab.run(() -> menu.show(lab.stage(), 750, 200));
+    lab.until(() -> menu.getAnchorX() < 750);
 
-    lab.run(() -> submenu.getStyleableNode().executeAccessibleAction(AccessibleAction.SHOW_MENU));
+    lab.robot().moveTo(lab.onFx(submenu::getStyleableNode));
 
     lab.until(
         () ->
