@@ -115,7 +115,8 @@ class SelectionOnScreenTest {
   void aSubmenuWithoutRoomAtTheRightOpensAtTheLeftOfItsMenu() {
     lab.run(() -> lab.stage().setWidth(800));
     lab.until(() -> lab.stage().getScene().getWidth() == 800);
-    var submenu = lab.onFx(() -> new Menu("More", null, new MenuItem("What lies beyond the edge")));
+    // Short, so that the screen has room for it: at its edge the toolkit turns it by itself.
+    var submenu = lab.onFx(() -> new Menu("More", null, new MenuItem("Beyond")));
     var menu = lab.onFx(() -> new ContextMenu(submenu));
     lab.run(() -> menu.show(lab.stage(), 750, 200));
     lab.until(() -> menu.getAnchorX() < 750);
