@@ -110,7 +110,7 @@ public final class PnCounter implements CounterState {
         mergedHash = mergedHash.with(other.actors[i], before, after);
       }
     }
-    return merged.addAll(this, next, size()).build().hashed(mergedHash);
+    return merged.addAll(this, next, size()).build().sharing(this).hashed(mergedHash);
   }
 
   /// The entries of this state that `known` lacks or has lower: `known.merge(delta)` equals
@@ -320,6 +320,17 @@ public final class PnCounter implements CounterState {
         .addAll(this, found < 0 ? position : position + 1, size())
         .build()
         .hashed(known == null ? null : known.with(actor, before, tally));
+  }
+
+  /// This state in the arrays of a smaller or equal one, where they hold the same: a journal keeps
+  /// both, and mostly only the increments differ.
+  private PnCounter sharing(PnCounter before) {
+    return size() > before.size()
+        ? this
+        : new PnCounter(
+            before.actors,
+            Arrays.equals(increments, before.increments) ? before.increments : increments,
+            Arrays.equals(decrements, before.decrements) ? before.decrements : decrements);
   }
 
   private @Nullable StateHash followedHash() {
