@@ -30,7 +30,7 @@ final class Broadcast {
   ///
   /// @param source who brought it and needs it least, or null if it was made here
   void spread(List<ActorId> actors, @Nullable Peer source, long nowNanos) {
-    tree.begin(actors);
+    tree.begin(actors, nowNanos);
     for (var actor : actors) {
       for (var peer : tree.eager(actor)) {
         if (peer != source) {

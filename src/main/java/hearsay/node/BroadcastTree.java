@@ -15,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 /// twice prunes the slower link, so that the links over which news came first remain. When repair
 /// shows that a link is missing, it is grafted back.
 ///
+/// A thousand floods at once would be mostly repetition, and the links that remained would be those
+/// whose queues happened to be short. So in a [Rush] new actors begin on the tree of the oldest
+/// one, if that has a tree by now, and then nothing is pruned (one tree shared by all senders: the
+/// same paper, section 3).
+///
 /// A peer outside the tree learns by digests, later; nothing depends on the tree being whole.
 final class BroadcastTree {
   /// Beyond this all branches are forgotten, and those of which there is news begin anew.
@@ -29,6 +34,7 @@ final class BroadcastTree {
 
   private final PeerView view;
   private final int fanout;
+  private final Rush rush = new Rush();
 
   /// A branch is one actor's links at this node. A thousand nodes that all count have a million, so
   /// that it is no object but a number: its row in the five columns below.
@@ -54,6 +60,9 @@ final class BroadcastTree {
   /// The links with which the latest branch began.
   private List<Peer> firstLinks = List.of();
 
+  /// Whether the latest actors began on fewer links than a flood.
+  private boolean isSharing;
+
   /// @param fanout to how many peers a branch begins where the view is not whole
   BroadcastTree(PeerView view, int fanout) {
     this.view = view;
@@ -62,13 +71,20 @@ final class BroadcastTree {
 
   /// There is news of these actors. Those that have no branch yet begin alike, after one look at
   /// the view: a frame may name hundreds.
-  void begin(List<ActorId> actors) {
-    boolean hasLooked = false;
+  void begin(List<ActorId> actors, long nowNanos) {
+    var fresh = new ArrayList<ActorId>();
     for (var actor : actors) {
       if (branches.find(actor) < 0) {
-        begin(actor, hasLooked ? firstLinks : firstLinks());
-        hasLooked = true;
+        fresh.add(actor);
+        rush.add(nowNanos);
       }
+    }
+    if (!fresh.isEmpty()) {
+      var flood = view.first(fanout);
+      var chosen = rush.isOn(nowNanos) && branches.size() > 0 ? onOldestTree(flood) : flood;
+      isSharing = chosen.size() < flood.size();
+      var first = kept(chosen);
+      fresh.forEach(actor -> begin(actor, first));
     }
   }
 
@@ -105,13 +121,16 @@ final class BroadcastTree {
 
   /// The peer brought old news of this actor. Returns whether it shall stop. Not if it is the
   /// parent: that is an echo, no second path, and pruning it would cut the tree. Nor if there is no
-  /// parent, because a repair was faster than the first push.
+  /// parent, because a repair was faster than the first push, or in a rush on a shared tree.
   boolean stop(ActorId actor, Peer peer, long nowNanos) {
     var branch = branch(actor);
     if (parents.get(branch) == null) {
       parents.set(branch, peer);
     }
     if (parents.get(branch) == peer) {
+      return false;
+    }
+    if (isSharing && rush.isOn(nowNanos)) {
       return false;
     }
     stoppedNanos[branch] = nowNanos;
@@ -208,11 +227,20 @@ final class BroadcastTree {
 
   private int branch(ActorId actor) {
     int branch = branches.find(actor);
-    return branch < 0 ? begin(actor, firstLinks()) : branch;
+    return branch < 0 ? begin(actor, kept(view.first(fanout))) : branch;
   }
 
-  private List<Peer> firstLinks() {
-    var first = view.first(fanout);
+  /// The oldest tree, up and down. Of a mere sample of the peers none can be spared: the parent is
+  /// hardly among them, so that news which begins here would not get to the root.
+  private List<Peer> onOldestTree(List<Peer> flood) {
+    var down = eager(0);
+    return flood.stream()
+        .filter(peer -> down.contains(peer) || parents.get(0) == peer || !view.isWhole(peer))
+        .toList();
+  }
+
+  /// These links as a list that never changes.
+  private List<Peer> kept(List<Peer> first) {
     if (!first.equals(firstLinks)) {
       firstLinks = first.stream().limit(Long.SIZE).toList();
     }

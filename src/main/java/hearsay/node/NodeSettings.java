@@ -34,6 +34,9 @@ public record NodeSettings(
   /// With so many peers or fewer that can be reached, a node speaks to all of them.
   public static final int FEW_PEERS = 16;
 
+  /// Of actors that are new to a node at one moment, so many get a tree of their own for sure.
+  public static final int MAX_FLOODS = 64;
+
   public NodeSettings {
     require(syncIntervalNanos >= 1_000_000L, "a sync interval takes at least 1 ms");
     require(fanout >= 1, "the fanout is at least 1");

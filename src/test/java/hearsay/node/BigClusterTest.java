@@ -5,10 +5,15 @@ import static hearsay.node.Nodes.MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.CounterRule;
+import hearsay.crdt.PnCounter;
+import hearsay.protocol.Codec;
+import hearsay.protocol.Frame;
+import hearsay.protocol.Message;
 import hearsay.protocol.MessageKind;
 import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +58,56 @@ class BigClusterTest {
     assertThat(isFirstHeard).isTrue();
     assertThat(isHeard).isTrue();
     assertThat(cluster.sent(MessageKind.DELTA)).isBetween(999, 1_050);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {1, 2, 3})
+  void whenAllClickAtOnceTheirNewsTakesTheTreeThatIsThere(long seed) {
+    var cluster = sparseWithATree(seed);
+
+    clickAll(cluster);
+    boolean isHeard = cluster.runUntil(cluster::isConverged, INTERVAL / 2);
+
+    assertThat(isHeard).isTrue();
+    assertThat(cluster.bytesSent).isLessThan(3 * bytesOfATreeForAll(cluster));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {1, 2, 3})
+  void whatASharedTreeMissesIsRepaired(long seed) {
+    var cluster = sparseWithATree(seed);
+    cluster.announcesUnreachablePeers = false;
+    cluster.loss = 0.2;
+    IntStream.rangeClosed(1, 10).forEach(cluster::crash);
+
+    clickAll(cluster);
+
+    assertThat(cluster.runUntil(cluster::isConverged, 15 * INTERVAL)).isTrue();
+  }
+
+  /// 300 nodes with about eight links each, of which one has clicked.
+  private static SimulatedCluster sparseWithATree(long seed) {
+    var links = randomLinks(300, 1_200, seed);
+    var cluster =
+        new SimulatedCluster(
+            CounterRule.PN, 300, seed, (a, b) -> links.contains(new Link(a, b).sorted()));
+    cluster.run(10 * INTERVAL);
+    cluster.operate(5, 1, 0);
+    cluster.run(INTERVAL);
+    cluster.resetCounts();
+    return cluster;
+  }
+
+  private static void clickAll(SimulatedCluster cluster) {
+    IntStream.rangeClosed(1, cluster.size())
+        .filter(cluster::isAlive)
+        .forEach(node -> cluster.operate(node, 1, 0));
+  }
+
+  /// Each node is told each entry once.
+  private static long bytesOfATreeForAll(SimulatedCluster cluster) {
+    var all = new Message.Delta((PnCounter) cluster.state(1));
+    return (long) cluster.size() * Codec.encode(new Frame(Nodes.address(1), all)).length;
   }
 
   @Test

@@ -6,8 +6,11 @@ import static hearsay.node.Nodes.added;
 import static hearsay.node.Nodes.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.crdt.ActorId;
+import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -151,6 +154,65 @@ class BroadcastTreeTest {
     }
 
     assertThat(tree.eager(actor(0))).hasSize(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 4", "1, 2"})
+  void beyondSoManyAtOnceActorsBeginOnTheOldestTreeUpAndDown(int beyond, int links) {
+    addPeers(4);
+    tree.taughtBy(actor(0), peer(2), 0);
+    IntStream.of(2, 3, 4).forEach(pruning -> tree.prune(actor(0), peer(pruning)));
+
+    tree.begin(actors(1, NodeSettings.MAX_FLOODS + beyond), 0);
+
+    assertThat(tree.eager(actor(1))).hasSize(links).contains(peer(2), peer(5));
+  }
+
+  @Test
+  void amongManyPeersARushSparesNone() {
+    addPeers(30);
+    tree.prune(actor(0), tree.eager(actor(0)).getFirst());
+
+    tree.begin(actors(1, 1_000), 0);
+
+    assertThat(tree.eager(actor(1))).hasSize(3);
+  }
+
+  @Test
+  void aRushThatFindsNoTreeIsPrunedAsEver() {
+    addPeers(2);
+    tree.eager(actor(0));
+    tree.begin(actors(1, 1_000), 0);
+    tree.taughtBy(actor(1), peer(2), 0);
+
+    assertThat(tree.stop(actor(1), peer(3), 0)).isTrue();
+  }
+
+  @Test
+  void onASharedTreeNobodyIsAskedToStopUntilTheRushIsOver() {
+    addPeers(2);
+    tree.prune(actor(0), peer(3));
+    tree.begin(actors(1, 1_000), 0);
+    tree.taughtBy(actor(1), peer(2), 0);
+
+    assertThat(tree.stop(actor(1), peer(3), Rush.AFTERMATH_NANOS - 1)).isFalse();
+    assertThat(tree.stop(actor(1), peer(3), Rush.AFTERMATH_NANOS)).isTrue();
+  }
+
+  @Test
+  void actorsThatKeepComingSlowlyAreNoRush() {
+    addPeers(2);
+    tree.prune(actor(0), peer(2));
+
+    for (int i = 1; i <= 1_000; i++) {
+      tree.begin(actors(i, i), i * Rush.ACTOR_NANOS);
+    }
+
+    assertThat(tree.eager(actor(1_000))).hasSize(2);
+  }
+
+  private static List<ActorId> actors(int first, int last) {
+    return IntStream.rangeClosed(first, last).mapToObj(Nodes::actor).toList();
   }
 
   private void addPeers(int count) {

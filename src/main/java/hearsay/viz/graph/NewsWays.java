@@ -3,6 +3,8 @@ package hearsay.viz.graph;
 import static java.util.Objects.requireNonNull;
 
 import hearsay.crdt.CounterRule;
+import hearsay.crdt.PnCounter;
+import hearsay.crdt.Tally;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -50,11 +52,16 @@ record NewsWays(String origin, Set<Link> eager, Map<String, String> heardFrom) {
       }
     }
     var isPassedOn = snapshot.environment().mistake() != Mistake.SILENCE;
+    // Among so many actors its tree may have begun on that of another.
+    var mayBeShared =
+        node.state() instanceof PnCounter known
+            && known.size() > NodeSettings.MAX_FLOODS
+            && !known.tally(node.actor()).equals(Tally.ZERO);
     var eager = HashSet.<Link>newHashSet(open.size());
     for (var link : open) {
       // With few peers a tree begins with all; with many nobody knows before it does.
       var isFlood = requireNonNull(peers.get(link.link().from()))[0] <= NodeSettings.FEW_PEERS;
-      if (link.pushes().getOrDefault(node.actor(), isFlood)
+      if (link.pushes().getOrDefault(node.actor(), isFlood && !mayBeShared)
           && (isPassedOn || link.link().from().equals(origin))) {
         eager.add(link.link());
       }

@@ -60,6 +60,14 @@ final class GraphWorld {
     return new ActorId(node, 1);
   }
 
+  /// The node has heard of so many actors that are gone.
+  GraphWorld knowing(String node, int actors) {
+    for (int i = 0; i < actors; i++) {
+      states.put(node, states.get(node).plus(actor("gone" + i), 1, 0));
+    }
+    return this;
+  }
+
   GraphWorld click(String node) {
     var before = states.get(node);
     var after = before.plus(actor(node), 1, 0);

@@ -7,6 +7,7 @@ import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.node.Mistake;
+import hearsay.node.NodeSettings;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,15 @@ class NewsWaysTest {
     many.send("n1", "n7", GraphWorld.HOP_NANOS);
 
     assertThat(NewsWays.of(many.snapshot(), "n1").eager()).containsExactly(new Link("n1", "n7"));
+  }
+
+  @Test
+  void amongManyActorsNoFloodIsPromisedForNewsThatMayHaveTakenASharedTree() {
+    world.knowing("n1", NodeSettings.MAX_FLOODS).click("n1");
+
+    world.send("n1", "n2", GraphWorld.HOP_NANOS);
+
+    assertThat(NewsWays.of(world.snapshot(), "n1").eager()).containsExactly(new Link("n1", "n2"));
   }
 
   @Test
