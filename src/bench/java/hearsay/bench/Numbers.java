@@ -1,5 +1,7 @@
 package hearsay.bench;
 
+import java.text.DecimalFormat;
+import java.text.DecimalFormatSymbols;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +37,7 @@ final class Numbers {
 
   /// A round number without the digits that a measured one needs.
   private static String plain(double number) {
-    return number >= 1e6
-        ? plain(number / 1e6) + " M"
-        : String.format(Locale.ROOT, number == Math.rint(number) ? "%,.0f" : "%,.1f", number);
+    var format = new DecimalFormat("#,##0.##", DecimalFormatSymbols.getInstance(Locale.ROOT));
+    return number >= 1e6 ? format.format(number / 1e6) + " M" : format.format(number);
   }
 }

@@ -15,21 +15,35 @@ final class VisibleOnAll implements Benchmark {
 
   private static final int WARM_UP_REST_MILLIS = 1;
 
+  /// So many times the first warm-up, after which Java has compiled what runs once an operation.
+  private static final int LATER = 15;
+
   @Override
   public List<Figure> run(Effort effort) throws IOException, InterruptedException {
     try (var race = Race.start(effort.nodes())) {
-      var samples = new long[race.contestants().size()][effort.rounds()];
-      for (var round = -effort.warmUpRounds(); round < effort.rounds(); round++) {
-        for (var i = 0; i < samples.length; i++) {
-          TimeUnit.MILLISECONDS.sleep(round < 0 ? WARM_UP_REST_MILLIS : REST_MILLIS);
-          var nanos = one(race.contestants().get(i), round + effort.warmUpRounds());
-          if (round >= 0) {
-            samples[i][round] = nanos;
-          }
+      var name = "visible on all of " + effort.nodes() + " nodes, ";
+      var figures = figures(samples(race, effort.warmUpRounds(), effort.rounds()), name);
+      var later = samples(race, LATER * effort.warmUpRounds(), effort.rounds());
+      figures.addAll(figures(later, name + "later, "));
+      return figures;
+    }
+  }
+
+  /// Nanoseconds, by contestant and round.
+  private static long[][] samples(Race race, int warmUpRounds, int rounds)
+      throws InterruptedException {
+    var samples = new long[race.contestants().size()][rounds];
+    var operations = Math.toIntExact(race.bare().value(0));
+    for (var round = -warmUpRounds; round < rounds; round++, operations++) {
+      for (var i = 0; i < samples.length; i++) {
+        TimeUnit.MILLISECONDS.sleep(round < 0 ? WARM_UP_REST_MILLIS : REST_MILLIS);
+        var nanos = one(race.contestants().get(i), operations);
+        if (round >= 0) {
+          samples[i][round] = nanos;
         }
       }
-      return figures(samples, effort.nodes());
     }
+    return samples;
   }
 
   /// Every operation before was one, and is visible everywhere: the next makes `operationsBefore +
@@ -40,7 +54,7 @@ final class VisibleOnAll implements Benchmark {
     return mesh.awaitAll(operationsBefore + 1L) - started;
   }
 
-  private static List<Figure> figures(long[][] samples, int nodes) {
+  private static List<Figure> figures(long[][] samples, String name) {
     var bare = Percentiles.of(samples[0]);
     var loose = Percentiles.of(samples[1]);
     var journalled = Percentiles.of(samples[2]);
@@ -48,7 +62,6 @@ final class VisibleOnAll implements Benchmark {
     for (var journal : List.of(Journalling.OFF, Journalling.ON)) {
       var ours = journal == Journalling.ON ? journalled : loose;
       var timesFloor = journal == Journalling.ON ? 1.5 : 1.25;
-      var name = "visible on all of " + nodes + " nodes, ";
       figures.add(figure(name + "p50", journal, timesFloor, ours.median(), bare.median()));
       figures.add(figure(name + "p99", journal, 2, ours.at(0.99), bare.at(0.99)));
     }
