@@ -31,7 +31,7 @@ final class Listener {
   private final ServerSocketChannel server;
   private final int port;
   private final OwnName own;
-  private final SocketWatch watch = SocketWatch.shared();
+  private final SocketWatch watch = SocketWatches.SHARED.join();
   private final TransportObserver observer;
   private final OutgoingLinks links;
   private final Rejections rejections;
@@ -185,6 +185,7 @@ final class Listener {
     for (var orphan : ConnectionNumbers.SHARED.giveUp(port)) {
       observer.incomingEnded(orphan, null, 0, LossReason.NODE_DOWN.words());
     }
+    SocketWatches.SHARED.leave(watch);
   }
 
   private List<IncomingConnection> all() {

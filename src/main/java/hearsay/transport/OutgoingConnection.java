@@ -45,7 +45,7 @@ final class OutgoingConnection {
   private final FrameEncoder encoder;
   private final TransportObserver observer;
   private final WaitingBytes waiting;
-  private final SocketWatch watch = SocketWatch.shared();
+  private final SocketWatch watch = SocketWatches.SHARED.first();
   private SocketWatch.@Nullable Watched watched;
   private @Nullable SelectionKey key;
   private long framesSent;
@@ -254,7 +254,7 @@ final class OutgoingConnection {
   void awaitClosed() {
     var deadline = System.nanoTime() + CLOSE_WAIT_NANOS;
     while (stream.channel().isRegistered()
-        && !watch.isOwnThread()
+        && !SocketWatches.SHARED.isOwnThread()
         && System.nanoTime() < deadline) {
       LockSupport.parkNanos(20_000);
     }

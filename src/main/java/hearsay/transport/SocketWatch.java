@@ -8,25 +8,18 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
-import java.util.Arrays;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 
-/// Reads all sockets of this process, and notices when a full one takes bytes again. One thread
-/// does it for many nodes: a frame pushed to nine neighbours in one process then wakes one thread
-/// instead of nine, which halved the time until the last of them had it (two cores, beside a
-/// virtual or a platform thread for each connection), and a connection costs no thread.
+/// Reads sockets, and notices when a full one takes bytes again. One thread does it for many nodes
+/// ([SocketWatches] says for which): a frame pushed to nine neighbours in one process then wakes
+/// one thread instead of nine, which halved the time until the last of them had it (two cores,
+/// beside a virtual or a platform thread for each connection), and a connection costs no thread.
 ///
 /// What is called from here must not block: it would hold up all nodes of the process.
 final class SocketWatch {
-  /// Machines with more than a few cores get more than one; nodes are spread over them.
-  private static final int MAX_WATCHES = 4;
-
-  private static final int CORES_PER_WATCH = 4;
-
   /// Room for two of the longest records of TLS, with some to spare: one encrypted, one not.
   static final int BUFFER_BYTES = 64 * 1024;
 
@@ -70,20 +63,8 @@ final class SocketWatch {
     void check(long nowNanos);
   }
 
-  private static final class Shared {
-    static final SocketWatch[] WATCHES =
-        new SocketWatch
-            [Math.clamp(
-                Runtime.getRuntime().availableProcessors() / CORES_PER_WATCH, 1, MAX_WATCHES)];
-
-    static {
-      Arrays.setAll(WATCHES, SocketWatch::new);
-    }
-
-    static final AtomicInteger NEXT = new AtomicInteger();
-  }
-
-  private SocketWatch(int index) {
+  /// It runs as long as the process but never keeps it alive.
+  SocketWatch(int index) {
     try {
       selector = Selector.open();
     } catch (IOException e) {
@@ -93,34 +74,13 @@ final class SocketWatch {
     thread.start();
   }
 
-  /// A watch for one more node. It runs as long as the process but never keeps it alive.
-  static SocketWatch shared() {
-    var next = Shared.NEXT.getAndIncrement();
-    return Shared.WATCHES[Math.floorMod(next, Shared.WATCHES.length)];
-  }
-
-  /// Whether this process is behind with reading: a peer that seems silent may have spoken.
-  static boolean isLate() {
-    var nowNanos = System.nanoTime();
-    return Arrays.stream(Shared.WATCHES).anyMatch(watch -> watch.isLate(nowNanos));
-  }
-
-  /// Runs the task when each watch has read all that waits now, on one of them.
-  static void afterRound(Runnable task) {
-    var next = task;
-    for (var watch : Shared.WATCHES) {
-      var after = next;
-      next = () -> watch.mark(after);
-    }
-    next.run();
-  }
-
-  private void mark(Runnable task) {
+  /// Runs the task when all is read that waits now.
+  void mark(Runnable task) {
     marks.add(task);
     selector.wakeup();
   }
 
-  private boolean isLate(long nowNanos) {
+  boolean isLate(long nowNanos) {
     var begunNanos = roundBegunNanos;
     return nowNanos - lateUntilNanos < 0 || (begunNanos != 0 && nowNanos - begunNanos > LATE_NANOS);
   }

@@ -78,7 +78,7 @@ public final class TcpTransport implements Transport {
   /// Runs a task on a thread of its own once this process has read what its sockets hold now, and
   /// the nodes that waited for a processor by then had one. Any thread.
   public static void afterBacklog(Runnable task) {
-    SocketWatch.afterRound(() -> Thread.startVirtualThread(task));
+    SocketWatches.SHARED.afterRound(() -> Thread.startVirtualThread(task));
   }
 
   @Override
@@ -121,7 +121,7 @@ public final class TcpTransport implements Transport {
   /// Where a thousand nodes share a busy machine, answers are there long before they are read. Were
   /// connections closed for that, each would be dialled anew, and there were less time to read.
   private void disconnect(PeerAddress peer, long silentSinceNanos) {
-    if (!SocketWatch.isLate()) {
+    if (!SocketWatches.SHARED.isLate()) {
       outgoing.disconnect(peer);
     } else if (!incoming.hasHeard(peer, silentSinceNanos)) {
       CompletableFuture.delayedExecutor(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)

@@ -23,8 +23,8 @@ class SocketWatchTest {
       var silent = new PeerAddress("127.0.0.1", listener.getLocalPort());
       node.send(silent, message(1));
       eventually(() -> assertThat(node.openConnections(silent, OUTGOING)).isOne());
-      SocketWatch.shared().execute(goOn::acquireUninterruptibly);
-      eventually(() -> assertThat(SocketWatch.isLate()).isTrue());
+      SocketWatches.SHARED.first().execute(goOn::acquireUninterruptibly);
+      eventually(() -> assertThat(SocketWatches.SHARED.isLate()).isTrue());
 
       node.disconnect(silent);
       var whileLate = node.openConnections(silent, OUTGOING);
