@@ -16,7 +16,8 @@ final class EntryWeight {
   private EntryWeight() {}
 
   /// In bytes; a state that only this entry holds counts in full, one that it shares with an
-  /// earlier entry not at all.
+  /// earlier entry not at all. One that shares some of its arrays counts in full, too: the journal
+  /// then holds less than it may.
   static long bytes(JournalEvent event) {
     return BASE_BYTES + BYTES_PER_ACTOR * (long) actors(event);
   }

@@ -32,6 +32,18 @@ class PnCounterTest {
     assertThat(PnCounter.empty().hash()).isEqualTo(StateHash.ZERO);
   }
 
+  /// A journal keeps every state of every node: of a thousand actors, that is most of its memory.
+  @Test
+  void aMergeOfMoreIncrementsKeepsNoSecondCopyOfActorsAndDecrements() throws Exception {
+    var merged = state.merge(PnCounter.of(N1, new Tally(4, 1)));
+
+    for (var name : List.of("actors", "decrements")) {
+      var column = PnCounter.class.getDeclaredField(name);
+      column.setAccessible(true);
+      assertThat(column.get(merged)).as(name).isSameAs(column.get(state));
+    }
+  }
+
   @Test
   void mergeOfNothingNewIsTheVerySameState() {
     assertThat(state.merge(state.between(N1, null))).isSameAs(state);
