@@ -51,7 +51,8 @@ final class Bench {
             new GraphProbe(),
             new DiagramProbe(),
             new ClosingProbe(),
-            new CrowdProbe()));
+            new CrowdProbe(),
+            new RushProbe()));
   }
 
   List<String> names() {

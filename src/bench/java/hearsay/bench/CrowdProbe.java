@@ -6,7 +6,7 @@ import hearsay.journal.event.Topology;
 import java.io.IOException;
 
 /// A thousand real nodes with a few links each, until one operation is visible on all of them, and
-/// then one of each.
+/// then another.
 final class CrowdProbe implements Probe {
   private static final int SEED = 1;
 
@@ -28,12 +28,6 @@ final class CrowdProbe implements Probe {
       mesh.increment(mesh.size() - 1);
       mesh.awaitAll(2);
       marks.mark("again");
-      for (var node = 0; node < mesh.size(); node++) {
-        mesh.increment(node);
-      }
-      mesh.awaitAll(2L + mesh.size());
-      marks.mark("all");
-      Footprint.now().mark(marks);
     }
   }
 }
