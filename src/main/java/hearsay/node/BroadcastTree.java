@@ -16,9 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// shows that a link is missing, it is grafted back.
 ///
 /// A thousand floods at once would be mostly repetition, and the links that remained would be those
-/// whose queues happened to be short. So in a [Rush] new actors begin on the tree of the oldest
-/// one, if that has a tree by now, and then nothing is pruned (one tree shared by all senders: the
-/// same paper, section 3).
+/// whose queues happened to be short. So in a [Rush] new actors begin on `fanout` links even where
+/// there are few, and nothing is pruned until it is over.
 ///
 /// A peer outside the tree learns by digests, later; nothing depends on the tree being whole.
 final class BroadcastTree {
@@ -60,10 +59,7 @@ final class BroadcastTree {
   /// The links with which the latest branch began.
   private List<Peer> firstLinks = List.of();
 
-  /// Whether the latest actors began on fewer links than a flood.
-  private boolean isSharing;
-
-  /// @param fanout to how many peers a branch begins where the view is not whole
+  /// @param fanout to how many peers a branch begins where the view is not whole, and in a rush
   BroadcastTree(PeerView view, int fanout) {
     this.view = view;
     this.fanout = fanout;
@@ -80,10 +76,7 @@ final class BroadcastTree {
       }
     }
     if (!fresh.isEmpty()) {
-      var flood = view.first(fanout);
-      var chosen = rush.isOn(nowNanos) && branches.size() > 0 ? onOldestTree(flood) : flood;
-      isSharing = chosen.size() < flood.size();
-      var first = kept(chosen);
+      var first = kept(rush.isOn(nowNanos) ? view.drawn(fanout) : view.first(fanout));
       fresh.forEach(actor -> begin(actor, first));
     }
   }
@@ -121,16 +114,13 @@ final class BroadcastTree {
 
   /// The peer brought old news of this actor. Returns whether it shall stop. Not if it is the
   /// parent: that is an echo, no second path, and pruning it would cut the tree. Nor if there is no
-  /// parent, because a repair was faster than the first push, or in a rush on a shared tree.
+  /// parent, because a repair was faster than the first push, or in a rush.
   boolean stop(ActorId actor, Peer peer, long nowNanos) {
     var branch = branch(actor);
     if (parents.get(branch) == null) {
       parents.set(branch, peer);
     }
-    if (parents.get(branch) == peer) {
-      return false;
-    }
-    if (isSharing && rush.isOn(nowNanos)) {
+    if (parents.get(branch) == peer || rush.isOn(nowNanos)) {
       return false;
     }
     stoppedNanos[branch] = nowNanos;
@@ -228,15 +218,6 @@ final class BroadcastTree {
   private int branch(ActorId actor) {
     int branch = branches.find(actor);
     return branch < 0 ? begin(actor, kept(view.first(fanout))) : branch;
-  }
-
-  /// The oldest tree, up and down. Of a mere sample of the peers none can be spared: the parent is
-  /// hardly among them, so that news which begins here would not get to the root.
-  private List<Peer> onOldestTree(List<Peer> flood) {
-    var down = eager(0);
-    return flood.stream()
-        .filter(peer -> down.contains(peer) || parents.get(0) == peer || !view.isWhole(peer))
-        .toList();
   }
 
   /// These links as a list that never changes.

@@ -14,7 +14,7 @@ import java.util.Optional;
 /// @param rule how it counts
 /// @param syncIntervalNanos time between two rounds while not backed off, at least 1 ms
 /// @param fanout to how many random peers, the same for all, an actor's tree starts when the node
-///   has more than [#FEW_PEERS], at least 1
+///   has more than [#FEW_PEERS] or meets more than [#MAX_FLOODS] actors at once, at least 1
 /// @param maxSyncPeers how many random peers get a digest (Part 0: a PULL) each round, at least 1
 /// @param recovered what the node starts with, and how it remembers
 /// @param mistake which law it breaks on purpose
@@ -34,7 +34,7 @@ public record NodeSettings(
   /// With so many peers or fewer that can be reached, a node speaks to all of them.
   public static final int FEW_PEERS = 16;
 
-  /// Of actors that are new to a node at one moment, so many get a tree of their own for sure.
+  /// Of actors that are new to a node at one moment, so many begin with a flood for sure.
   public static final int MAX_FLOODS = 64;
 
   public NodeSettings {

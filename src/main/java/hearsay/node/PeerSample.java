@@ -28,7 +28,7 @@ final class PeerSample {
   private final boolean areTold;
   private final RandomGenerator random;
 
-  /// Of use while the view is not whole; filled up when it is looked at.
+  /// Filled up when it is looked at, which is rare while the view is whole.
   private final List<Peer> sample = new ArrayList<>(SIZE);
 
   /// @param areTold whether of the peers this node was told of, or of the others
@@ -54,9 +54,13 @@ final class PeerSample {
 
   /// Where news begins to flow: all where they are few, else the first `fanout`.
   List<Peer> first(int fanout) {
-    return isWhole()
-        ? members()
-        : members().stream().sorted(Comparator.comparingInt(Peer::rank)).limit(fanout).toList();
+    return isWhole() ? members() : drawn(fanout);
+  }
+
+  /// At most so many at random, however few there are; the same for as long as they can be reached.
+  List<Peer> drawn(int count) {
+    fill();
+    return sample.stream().sorted(Comparator.comparingInt(Peer::rank)).limit(count).toList();
   }
 
   boolean contains(Peer peer) {

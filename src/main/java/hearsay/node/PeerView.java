@@ -27,6 +27,11 @@ final class PeerView {
     return joined(told.first(fanout), claimed.first(fanout));
   }
 
+  /// Where news begins to flow if a flood is too much: to `fanout` peers, of few as of many.
+  List<Peer> drawn(int fanout) {
+    return joined(told.drawn(fanout), claimed.drawn(fanout));
+  }
+
   /// Whether all reachable peers like this one are in the view.
   boolean isWhole(Peer peer) {
     return sampleOf(peer).isWhole();

@@ -62,20 +62,20 @@ class BigClusterTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
-  void whenAllClickAtOnceTheirNewsTakesTheTreeThatIsThere(long seed) {
-    var cluster = sparseWithATree(seed);
+  void whenAllClickAtOnceNewsIsRepeatedFarLessOftenThanThereAreLinks(long seed) {
+    var cluster = sparse(seed);
 
     clickAll(cluster);
-    boolean isHeard = cluster.runUntil(cluster::isConverged, INTERVAL / 2);
+    boolean isHeard = cluster.runUntil(cluster::isConverged, 3 * INTERVAL);
 
     assertThat(isHeard).isTrue();
-    assertThat(cluster.bytesSent).isLessThan(3 * bytesOfATreeForAll(cluster));
+    assertThat(cluster.bytesSent).isLessThan(5 * bytesOfATreeForAll(cluster));
   }
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
-  void whatASharedTreeMissesIsRepaired(long seed) {
-    var cluster = sparseWithATree(seed);
+  void whatARushMissesIsRepaired(long seed) {
+    var cluster = sparse(seed);
     cluster.announcesUnreachablePeers = false;
     cluster.loss = 0.2;
     IntStream.rangeClosed(1, 10).forEach(cluster::crash);
@@ -85,15 +85,13 @@ class BigClusterTest {
     assertThat(cluster.runUntil(cluster::isConverged, 15 * INTERVAL)).isTrue();
   }
 
-  /// 300 nodes with about eight links each, of which one has clicked.
-  private static SimulatedCluster sparseWithATree(long seed) {
+  /// 300 nodes with about eight links each.
+  private static SimulatedCluster sparse(long seed) {
     var links = randomLinks(300, 1_200, seed);
     var cluster =
         new SimulatedCluster(
             CounterRule.PN, 300, seed, (a, b) -> links.contains(new Link(a, b).sorted()));
     cluster.run(10 * INTERVAL);
-    cluster.operate(5, 1, 0);
-    cluster.run(INTERVAL);
     cluster.resetCounts();
     return cluster;
   }

@@ -157,41 +157,28 @@ class BroadcastTreeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 4", "1, 2"})
-  void beyondSoManyAtOnceActorsBeginOnTheOldestTreeUpAndDown(int beyond, int links) {
-    addPeers(4);
-    tree.taughtBy(actor(0), peer(2), 0);
-    IntStream.of(2, 3, 4).forEach(pruning -> tree.prune(actor(0), peer(pruning)));
+  @CsvSource({"8, 0, 8", "8, 1, 3", "2, 1, 2", "30, 1, 3"})
+  void beyondSoManyAtOnceActorsBeginWithTheFanout(int peerCount, int beyond, int links) {
+    addPeers(peerCount);
 
     tree.begin(actors(1, NodeSettings.MAX_FLOODS + beyond), 0);
 
-    assertThat(tree.eager(actor(1))).hasSize(links).contains(peer(2), peer(5));
+    assertThat(tree.eager(actor(1))).hasSize(links).doesNotHaveDuplicates();
   }
 
   @Test
-  void amongManyPeersARushSparesNone() {
-    addPeers(30);
-    tree.prune(actor(0), tree.eager(actor(0)).getFirst());
+  void allActorsOfARushGoToTheSamePeersAndSoShareFrames() {
+    addPeers(16);
 
-    tree.begin(actors(1, 1_000), 0);
+    tree.begin(actors(1, 100), 0);
+    tree.begin(actors(101, 200), 1);
 
-    assertThat(tree.eager(actor(1))).hasSize(3);
+    assertThat(tree.eager(actor(200))).isEqualTo(tree.eager(actor(1)));
   }
 
   @Test
-  void aRushThatFindsNoTreeIsPrunedAsEver() {
+  void nobodyIsAskedToStopUntilARushIsOver() {
     addPeers(2);
-    tree.eager(actor(0));
-    tree.begin(actors(1, 1_000), 0);
-    tree.taughtBy(actor(1), peer(2), 0);
-
-    assertThat(tree.stop(actor(1), peer(3), 0)).isTrue();
-  }
-
-  @Test
-  void onASharedTreeNobodyIsAskedToStopUntilTheRushIsOver() {
-    addPeers(2);
-    tree.prune(actor(0), peer(3));
     tree.begin(actors(1, 1_000), 0);
     tree.taughtBy(actor(1), peer(2), 0);
 
@@ -201,14 +188,13 @@ class BroadcastTreeTest {
 
   @Test
   void actorsThatKeepComingSlowlyAreNoRush() {
-    addPeers(2);
-    tree.prune(actor(0), peer(2));
+    addPeers(8);
 
     for (int i = 1; i <= 1_000; i++) {
       tree.begin(actors(i, i), i * Rush.ACTOR_NANOS);
     }
 
-    assertThat(tree.eager(actor(1_000))).hasSize(2);
+    assertThat(tree.eager(actor(1_000))).hasSize(8);
   }
 
   private static List<ActorId> actors(int first, int last) {

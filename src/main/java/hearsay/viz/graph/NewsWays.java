@@ -52,8 +52,8 @@ record NewsWays(String origin, Set<Link> eager, Map<String, String> heardFrom) {
       }
     }
     var isPassedOn = snapshot.environment().mistake() != Mistake.SILENCE;
-    // Among so many actors its tree may have begun on that of another.
-    var mayBeShared =
+    // Among so many actors its tree may have begun on few links.
+    var mayBeThin =
         node.state() instanceof PnCounter known
             && known.size() > NodeSettings.MAX_FLOODS
             && !known.tally(node.actor()).equals(Tally.ZERO);
@@ -61,7 +61,7 @@ record NewsWays(String origin, Set<Link> eager, Map<String, String> heardFrom) {
     for (var link : open) {
       // With few peers a tree begins with all; with many nobody knows before it does.
       var isFlood = requireNonNull(peers.get(link.link().from()))[0] <= NodeSettings.FEW_PEERS;
-      if (link.pushes().getOrDefault(node.actor(), isFlood && !mayBeShared)
+      if (link.pushes().getOrDefault(node.actor(), isFlood && !mayBeThin)
           && (isPassedOn || link.link().from().equals(origin))) {
         eager.add(link.link());
       }

@@ -89,7 +89,7 @@ class NewsWaysTest {
   }
 
   @Test
-  void amongManyActorsNoFloodIsPromisedForNewsThatMayHaveTakenASharedTree() {
+  void amongManyActorsNoFloodIsPromisedForNewsThatMayHaveBegunInARush() {
     world.knowing("n1", NodeSettings.MAX_FLOODS).click("n1");
 
     world.send("n1", "n2", GraphWorld.HOP_NANOS);
