@@ -26,6 +26,7 @@ public final class ClusterClock implements Clock, AutoCloseable {
   private static final long TASK_LIMIT_NANOS = 1_000_000_000L;
 
   private final PatientTime realTime;
+  private final Consumer<Runnable> afterBacklog;
   private final TimeLine time;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
@@ -41,13 +42,20 @@ public final class ClusterClock implements Clock, AutoCloseable {
   private boolean isClosed;
   private volatile @Nullable Run run;
 
+  /// Who asks whether the process keeps up, while tasks that were due then still wait; of the
+  /// clock's thread.
+  private @Nullable Asker asker;
+
+  private record Asker(long sinceNanos, Runnable onCaughtUp) {}
+
   /// Time that passes until something has come about.
   private record Run(BooleanSupplier isOver, Runnable onPaused) {}
 
   /// @param afterBacklog runs a task once all is handled that waits now, on any thread
   ClusterClock(Pace pace, Consumer<Runnable> afterBacklog) {
     this.pace = pace;
-    realTime = new PatientTime(System::nanoTime, afterBacklog);
+    this.afterBacklog = afterBacklog;
+    realTime = new PatientTime(System::nanoTime, this::afterDueTasks);
     time = new TimeLine(realTime::nowNanos);
     time.setRate(pace.rate());
     thread = Thread.ofPlatform().daemon().name("hearsay-clock").start(this::runTasks);
@@ -227,6 +235,22 @@ public final class ClusterClock implements Clock, AutoCloseable {
     }
   }
 
+  /// Deliveries that are late are a backlog, too. If time ran on ahead of them, frames that arrive
+  /// together would reach their node seconds apart, and each be passed on in frames of its own.
+  private void afterDueTasks(Runnable onCaughtUp) {
+    asker = new Asker(nowNanos(), onCaughtUp);
+  }
+
+  /// @param next the earliest task that waits
+  private void answerAsker(TaskQueue.@Nullable Task next) {
+    var waiting = asker;
+    if (waiting != null
+        && (next == null || next.atNanos > waiting.sinceNanos() || isPaused || freezes > 0)) {
+      asker = null;
+      afterBacklog.accept(waiting.onCaughtUp());
+    }
+  }
+
   /// A run whose end can't be told has ended.
   private static boolean isOver(Run run) {
     try {
@@ -251,6 +275,7 @@ public final class ClusterClock implements Clock, AutoCloseable {
     try {
       while (!isClosed) {
         var next = tasks.peek();
+        answerAsker(next);
         if (next == null) {
           handSteps = 0;
           changed.await();

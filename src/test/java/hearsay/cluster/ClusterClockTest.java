@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,27 @@ class ClusterClockTest {
       backlog.remove().run();
 
       eventually().until(() -> ran.contains("due"));
+    }
+  }
+
+  /// Else a thousand nodes pass on each frame alone, and ever more of them wait.
+  @Test
+  void timeWaitsForDeliveriesThatAreLate() {
+    var mayEnd = new Semaphore(0);
+    try (var busy = new ClusterClock(new Pace(0), Runnable::run)) {
+      busy.freeze();
+      busy.at(0, TimerKind.DELIVERY, () -> ran.add("first"));
+      busy.at(0, TimerKind.DELIVERY, mayEnd::acquireUninterruptibly);
+      busy.at(
+          busy.nowNanos() + 2 * PatientTime.MAX_AHEAD_NANOS, TimerKind.NODE, () -> ran.add("due"));
+      busy.unfreeze();
+
+      eventually().until(() -> ran.contains("first") && busy.nowNanos() == busy.nowNanos());
+      mayEnd.release();
+
+      eventually().until(() -> ran.contains("due"));
+    } finally {
+      mayEnd.release();
     }
   }
 
