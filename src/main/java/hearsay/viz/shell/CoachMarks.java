@@ -117,6 +117,8 @@ final class CoachMarks extends Pane {
     taken.clear();
     getScene().getRoot().lookupAll("*").stream()
         .filter(part -> part instanceof ButtonBase || KEPT_FREE.contains("" + part.getId()))
+        // A crowd leaves no gap: the mark would end below it, far from what it speaks of.
+        .filter(part -> !part.getStyleClass().contains("disc"))
         .filter(Presence::isSeen)
         .map(this::bounds)
         .forEach(taken::add);
