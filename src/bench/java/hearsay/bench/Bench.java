@@ -42,7 +42,7 @@ final class Bench {
     benchmarks.put("diagram", new Diagram());
     benchmarks.put("window", new Window(venue));
     benchmarks.put("close", new Closing());
-    benchmarks.put("crowd", new Crowd());
+    benchmarks.put("crowd", new Crowd(venue));
     probes = new ArrayList<>(Window.probes());
     probes.addAll(
         List.of(
@@ -52,7 +52,8 @@ final class Bench {
             new DiagramProbe(),
             new ClosingProbe(),
             new CrowdProbe(),
-            new RushProbe()));
+            new RushProbe(),
+            new WindowRushProbe()));
   }
 
   List<String> names() {

@@ -1,20 +1,26 @@
 package hearsay.bench;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// Whether a thousand TCP nodes in one process start, agree and stay small.
-final class Crowd implements Benchmark {
+/// Whether a thousand TCP nodes in one process start, agree and stay small: alone, and in the
+/// window.
+record Crowd(Venue venue) implements Benchmark {
+  /// As much as the launcher gives the window.
+  private static final String WINDOW_HEAP = "-Xmx800m";
+
   private static final int MEMORY_BUDGET_MEBIBYTES = 1_024;
 
   @Override
   public List<Figure> run(Effort effort) throws IOException, InterruptedException {
-
-    // As much heap as the launcher gives the window.
-    var options = List.of(ProbeRun.AS_THE_WINDOW, "-Xmx1g");
+    var options = List.of(ProbeRun.AS_THE_WINDOW, WINDOW_HEAP);
     var run = ProbeRun.of(new CrowdProbe().name(), effort, options);
     var rush = ProbeRun.of(new RushProbe().name(), effort, options);
+    var windowOptions = new ArrayList<>(venue.windowOptions());
+    windowOptions.add(WINDOW_HEAP);
+    var shown = ProbeRun.of(new WindowRushProbe().name(), effort, windowOptions);
     var name =
         String.format(
             Locale.ROOT, "%,d nodes, %.0f links each, ", effort.crowd(), run.value("links"));
@@ -25,11 +31,17 @@ final class Crowd implements Benchmark {
         allClick(name + "one of each on all", rush, "first"),
         allClick(name + "another of each on all", rush, "second"),
         Figure.of(name + "heap", Journalling.ON, Unit.MEBIBYTES, Budget.NONE, rush.value("heap")),
-        Footprint.resident(
-            name + "resident",
-            Journalling.ON,
-            new Budget.AtMost(MEMORY_BUDGET_MEBIBYTES),
-            rush.value("resident")));
+        resident(name + "resident", rush),
+        allClick(name + "one of each in the window", shown, "first")
+            .noting("%.0f pictures a second".formatted(shown.value("first-pictures"))),
+        allClick(name + "another in the window", shown, "second")
+            .noting("%.0f pictures a second".formatted(shown.value("second-pictures"))),
+        resident(name + "resident with the window", shown));
+  }
+
+  private static Figure resident(String name, ProbeRun rush) throws IOException {
+    var budget = new Budget.AtMost(MEMORY_BUDGET_MEBIBYTES);
+    return Footprint.resident(name, Journalling.ON, budget, rush.value("resident"));
   }
 
   private static Figure allClick(String name, ProbeRun rush, String round) throws IOException {

@@ -75,6 +75,10 @@ record WindowProbe(int nodes) implements Probe {
       clicks.run();
       watch("later", pictures, marks, clicks);
     }
+    close(window, lab);
+  }
+
+  static void close(LabWindow window, LabViewModel lab) {
     onScreen(
         () -> {
           window.close();
@@ -84,7 +88,7 @@ record WindowProbe(int nodes) implements Probe {
     Platform.exit();
   }
 
-  private static LabWindow open(LabViewModel lab) {
+  static LabWindow open(LabViewModel lab) {
     var window = new LabWindow(new Stage(), lab);
     var size = LabSettings.FIRST.start().size();
     window.show(size.width(), size.height());
