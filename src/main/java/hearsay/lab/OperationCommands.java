@@ -4,8 +4,10 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.trace.EventWords;
 import hearsay.lesson.Page.Control;
+import java.util.Map;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.collections.ObservableMap;
 
 /// Counting: at once, or armed first and then fired together; and why a node refused it. What
@@ -22,9 +24,19 @@ public final class OperationCommands {
     this.gate = gate.of(Control.PLUS_MINUS);
   }
 
-  /// Armed operations, node to +1 or -1; for reading.
-  public ObservableMap<String, Integer> armed() {
+  /// Armed operations, node to +1 or -1.
+  public Map<String, Integer> armed() {
+    return armed.amounts().get();
+  }
+
+  /// The same, to be watched.
+  public ObservableValue<Map<String, Integer>> armedProperty() {
     return armed.amounts();
+  }
+
+  /// From now on what is armed here is armed there, and the other way round.
+  void armAlongWith(OperationCommands others) {
+    armed.amounts().bindBidirectional(others.armed.amounts());
   }
 
   /// Why the last operation on a node was refused or is in doubt, to be shown on its card, until
@@ -51,6 +63,13 @@ public final class OperationCommands {
   public void arm(String node, int amount) {
     if (gate.isOpenFor(node)) {
       armed.toggle(node, amount);
+    }
+  }
+
+  /// Ctrl/⌘+A: arms +1 or -1 on each of our nodes that runs. The same again disarms them.
+  public void armAll(int amount) {
+    if (gate.isOpen()) {
+      armed.toggleAll(gate.latest(), amount);
     }
   }
 

@@ -3,6 +3,7 @@ package hearsay.lab;
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.PnCounter;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.OperationLedger;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
@@ -55,22 +56,38 @@ public record StoryText(String words, String more) {
 
   /// How it ended is what matters: all count, or one is lost.
   private static StoryText concurrent(List<Spread> news, ClusterSnapshot now) {
-    var who = names(news.stream().map(Spread::origin).toList(), now);
+    // Of so many there may be more, of which nothing is known here.
+    var isPart = news.size() >= OperationLedger.MAX_CLICKS;
+    var who =
+        isPart ? TEXTS.say("story.many") : names(news.stream().map(Spread::origin).toList(), now);
     var lost =
         news.stream()
             .filter(spread -> isLost(spread, now))
             .map(spread -> whose(spread, now))
             .toList();
+    if (isPart && !lost.isEmpty()) {
+      return new StoryText(TEXTS.say("story.lost.some", who), "");
+    }
     if (!lost.isEmpty()) {
-      return new StoryText(TEXTS.say("story.lost", who, NodeNames.sentence(lost), lost.size()), "");
+      var which =
+          lost.size() > NodeNames.MAX_NAMED
+              ? TEXTS.say("story.clicks", lost.size())
+              : NodeNames.sentence(lost);
+      return new StoryText(TEXTS.say("story.lost", who, which, lost.size()), "");
     }
     var all = present(now);
     // Where a law is broken, to have heard of an operation is not to count it, or not once.
     return now.environment().mistake() == Mistake.NONE
+            && (!isPart || isWholeSum(now))
             && news.stream().allMatch(spread -> spread.heard().keySet().containsAll(all))
         ? new StoryText(TEXTS.say("story.count", who, news.size()), sum(news, now))
         : new StoryText(
             TEXTS.say("story.concurrent", who), TEXTS.say("story.concurrent.more", news.size()));
+  }
+
+  private static boolean isWholeSum(ClusterSnapshot now) {
+    var sum = now.operations().value();
+    return now.running().stream().allMatch(node -> node.state().value().equals(sum));
   }
 
   private static StoryText lostAlone(Spread spread, ClusterSnapshot now) {

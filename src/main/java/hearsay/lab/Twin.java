@@ -240,7 +240,7 @@ public final class Twin implements AutoCloseable {
     var model = new LabViewModel(paired, LabSettings.FIRST);
     running.pair(paired, first.captions());
     paired.pair(running, model.captions());
-    Bindings.bindContentBidirectional(model.operations().armed(), first.operations().armed());
+    model.operations().armAlongWith(first.operations());
     show(
         paired,
         model,

@@ -75,7 +75,7 @@ public record VerdictText(Shape shape, Tone tone, String words, String detail, L
               Shape.SLASHES,
               Tone.APART,
               verdict.words(),
-              joined(total, String.join(", ", lacks), lost(lost)),
+              joined(total, NodeNames.some(lacks), lost(lost)),
               heal);
       // The words of agreement by chance name the lost ones themselves.
       case Verdict.AgreeButWrong(var said, var all, _) when said.equals(all) ->
@@ -247,13 +247,14 @@ public record VerdictText(Shape shape, Tone tone, String words, String detail, L
 
   /// "+1 of n4, +2 of n5".
   private static String whose(Map<String, Tally> operations) {
-    return operations.entrySet().stream()
-        .map(
-            entry ->
-                TEXTS.say(
-                    "verdict.lost.of",
-                    NodeNames.signed(entry.getValue()),
-                    NodeNames.plain(entry.getKey())))
-        .collect(Collectors.joining(", "));
+    return NodeNames.some(
+        operations.entrySet().stream()
+            .map(
+                entry ->
+                    TEXTS.say(
+                        "verdict.lost.of",
+                        NodeNames.signed(entry.getValue()),
+                        NodeNames.plain(entry.getKey())))
+            .toList());
   }
 }

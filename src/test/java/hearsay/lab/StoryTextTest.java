@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -223,6 +224,25 @@ class StoryTextTest {
     story.click("n2", 1).tell("n1", "n2");
 
     assertThat(told(story)).isEqualTo("n2 and n3: concurrent. n2’s +1 is lost");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PART0, 20, 20 nodes: concurrent. 19 clicks are lost",
+    "PART0, 40, Many nodes: concurrent. Not all count",
+    "PN, 20, 20 nodes: concurrent. All count: 0 → 20",
+    "PN, 40, Many nodes: concurrent. All count: 0 → 40"
+  })
+  void ofManyClicksNoListIsReadOutAndNoNumberThatIsNotKnown(
+      CounterRule rule, int size, String words) {
+    var nodes = IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
+    var story = Story.of(rule, nodes.toArray(String[]::new));
+
+    nodes.forEach(node -> story.click(node, 1));
+    nodes.subList(1, size).forEach(node -> story.tell(node, "n1"));
+    nodes.subList(1, size).forEach(node -> story.tell("n1", node));
+
+    assertThat(told(story)).isEqualTo(words);
   }
 
   @ParameterizedTest

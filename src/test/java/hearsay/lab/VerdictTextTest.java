@@ -9,6 +9,7 @@ import hearsay.crdt.Tally;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.verdict.Verdict;
 import hearsay.protocol.Message;
 import hearsay.protocol.PeerAddress;
@@ -16,6 +17,8 @@ import hearsay.protocol.Summary;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,6 +157,17 @@ class VerdictTextTest {
 
     assertThat(text.words()).isEqualTo("Held only by crashed n2: +3 −1");
     assertThat(text.detail()).isEqualTo("its log holds it: restart n2");
+  }
+
+  @Test
+  void ofManyLossesAFewAreNamedAndTheRestCounted() {
+    var lost = new TreeMap<String, Tally>(NodeNames.ORDER);
+    IntStream.rangeClosed(2, 20).forEach(node -> lost.put("n" + node, new Tally(1, 0)));
+
+    var text = VerdictText.of(new Verdict.Spreading(1, 20), number(20), number(0), lost, true);
+
+    assertThat(text.detail()).endsWith("+1 of n5, +1 of n6 and 14 more");
+    assertThat(new Verdict.LostWithCrash(lost).words()).contains("n6: +1 and 14 more");
   }
 
   @Test

@@ -26,7 +26,7 @@ public final class NodeNames {
   private static final int MAX_LISTED = 6;
 
   /// What is read from the back row.
-  private static final int MAX_NAMED = 4;
+  public static final int MAX_NAMED = 4;
 
   /// What one line has room for; a link is two names.
   private static final int MAX_LISTED_LINKS = 4;
@@ -65,8 +65,12 @@ public final class NodeNames {
 
   /// In [#ORDER]: "n1, n2, n3", or "n1, n2, n3, n4, n5 and 95 more".
   public static String list(Iterable<String> names) {
-    var sorted = sorted(names).stream().map(NodeNames::plain).toList();
-    return some(sorted, sorted.size() <= MAX_LISTED ? MAX_LISTED : MAX_LISTED - 1);
+    return some(sorted(names).stream().map(NodeNames::plain).toList());
+  }
+
+  /// In the order given, as many of them as are read: "+1 of n2, +1 of n3, … and 14 more".
+  public static String some(List<String> parts) {
+    return some(parts, parts.size() <= MAX_LISTED ? MAX_LISTED : MAX_LISTED - 1);
   }
 
   /// In the order given, at most so many of them: "n1–n4, n2–n5 and 2 more".

@@ -29,7 +29,7 @@ public record OperationLedger(
     PVector<Click> recentClicks,
     List<Acknowledgement> recent,
     boolean isSettling) {
-  /// Enough for every operation a class arms and fires together, and for the captions after it.
+  /// Enough for every operation that is armed by hand, and for the captions after it.
   public static final int MAX_CLICKS = 32;
 
   /// An hour of a class that clicks every second, in some 300 kB. Who lacks an older operation has

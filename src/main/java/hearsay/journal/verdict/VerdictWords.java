@@ -4,7 +4,6 @@ import hearsay.crdt.Tally;
 import hearsay.journal.event.NodeNames;
 import hearsay.text.Texts;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /// Verdicts in words.
 final class VerdictWords {
@@ -66,8 +65,11 @@ final class VerdictWords {
   }
 
   private static String named(Map<String, Tally> operations) {
-    return operations.entrySet().stream()
-        .map(entry -> NodeNames.plain(entry.getKey()) + ": " + NodeNames.signed(entry.getValue()))
-        .collect(Collectors.joining(", "));
+    return NodeNames.some(
+        operations.entrySet().stream()
+            .map(
+                entry ->
+                    NodeNames.plain(entry.getKey()) + ": " + NodeNames.signed(entry.getValue()))
+            .toList());
   }
 }

@@ -151,6 +151,7 @@ final class CardPane extends Pane {
   private boolean canBeDisc(CardModel shown, Box box) {
     var card = cards.get(shown.name());
     return Disc.canStandFor(shown, plan.metrics(shown.name()))
+        && (shown.armed() == 0 || model.operations().armed().size() > MAX_CARDS)
         && !isInReach(box)
         && !shown.name().equals(held)
         && (card == null || !card.isFocusWithin())

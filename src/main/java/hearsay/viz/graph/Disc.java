@@ -12,11 +12,20 @@ import org.jspecify.annotations.Nullable;
 /// @param isFront whether the news has reached it, while others wait for it
 /// @param group index of its group; -1 while all can hear each other
 record Disc(
-    String name, Box box, String value, @Nullable StateMark mark, boolean isFront, int group) {
+    String name,
+    Box box,
+    String value,
+    @Nullable StateMark mark,
+    boolean isFront,
+    int group,
+    boolean isArmed) {
   /// Of the line around it, in pixels; a group's is a part of the text size.
   private static final double LINE = 1.5;
 
   private static final double GROUP_LINE = 0.22;
+
+  /// Of the ring around an armed one, in pixels.
+  private static final double RING = 3;
 
   /// Of the square for its mark, in text sizes.
   private static final double MARK = 1.57;
@@ -24,20 +33,20 @@ record Disc(
   /// From the middle of digits to their base line, in text sizes.
   private static final double BASE_LINE = 0.36;
 
-  /// Whether a disc can tell all that a card would.
+  /// Whether a disc can tell all that a card would, but for the sign of what is armed.
   static boolean canStandFor(CardModel card, CardMetrics metrics) {
     return metrics.size() == CardSize.DOT
         && metrics.fit() != CardFit.ROOMY
         && card.lifecycle() == NodeSnapshot.Lifecycle.RUNNING
         && card.light().kind() == CardLight.Kind.NONE
-        && card.armed() == 0
         && !card.isSelected()
         && !card.hasLost();
   }
 
   static Disc of(CardModel card, CardMetrics metrics, Box box) {
     var mark = DotFace.isReadable(card, metrics) ? null : card.mark();
-    return new Disc(card.name(), box, card.value(), mark, card.isFront(), card.group());
+    return new Disc(
+        card.name(), box, card.value(), mark, card.isFront(), card.group(), card.armed() != 0);
   }
 
   /// @param em the text size of its card, @param isAgreed whether marks are green
@@ -47,6 +56,9 @@ record Disc(
     var face = isFront ? palette.ink() : palette.surface();
     var line = group >= 0 ? palette.group(group) : isFront ? face : palette.line();
     var ink = isFront ? palette.surface() : palette.ink();
+    if (isArmed) {
+      surface.disc(at.x(), at.y(), radius + RING, palette.accent());
+    }
     surface.disc(at.x(), at.y(), radius, line);
     if (line != face) {
       surface.disc(at.x(), at.y(), radius - (group >= 0 ? GROUP_LINE * em : LINE), face);

@@ -115,7 +115,7 @@ public final class GraphView extends Region {
     model.insight().lightProperty().addListener(any -> refresh());
     model.operations().consideredProperty().addListener(any -> consider());
     model.positions().addListener((MapChangeListener<String, double[]>) any -> requestLayout());
-    model.operations().armed().addListener((MapChangeListener<String, Integer>) any -> refresh());
+    model.operations().armedProperty().subscribe((_, _) -> refresh());
     model.operations().refusals().addListener((MapChangeListener<String, String>) any -> refresh());
   }
 

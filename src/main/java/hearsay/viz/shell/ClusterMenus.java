@@ -12,6 +12,7 @@ import hearsay.lab.Appearance;
 import hearsay.lab.ClusterChoice;
 import hearsay.lab.Demonstration;
 import hearsay.lab.LabViewModel;
+import hearsay.lab.OperationCommands;
 import hearsay.lab.Twin;
 import hearsay.node.Mistake;
 import hearsay.text.Texts;
@@ -29,7 +30,11 @@ import javafx.scene.layout.VBox;
 
 /// Which cluster runs: its rule, right or broken on purpose, its topology, and how many nodes.
 record ClusterMenus(
-    ClusterChoice choice, Appearance appearance, Twin twin, Demonstration demonstration) {
+    ClusterChoice choice,
+    Appearance appearance,
+    Twin twin,
+    Demonstration demonstration,
+    OperationCommands operations) {
   private static final Texts TEXTS = Texts.of(ClusterMenus.class);
 
   private static final List<Integer> NODE_COUNTS =
@@ -37,7 +42,11 @@ record ClusterMenus(
 
   static ClusterMenus of(LabViewModel model) {
     return new ClusterMenus(
-        model.choice(), model.appearance(), model.twin(), model.demonstration());
+        model.choice(),
+        model.appearance(),
+        model.twin(),
+        model.demonstration(),
+        model.operations());
   }
 
   /// Experts see the rules that break a law, too.
@@ -95,6 +104,7 @@ record ClusterMenus(
     var items = new ArrayList<MenuItem>();
     items.add(item(TEXTS.say("nodes.more"), choice.shape()::addOne));
     items.add(item(TEXTS.say("nodes.less"), choice.shape()::removeOne));
+    items.add(item(TEXTS.say("nodes.all"), () -> operations.armAll(1)));
     items.add(new SeparatorMenuItem());
     items.addAll(
         choices(

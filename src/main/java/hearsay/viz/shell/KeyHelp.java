@@ -25,7 +25,7 @@ record KeyHelp(String title, List<Line> lines) {
   static List<List<KeyHelp>> columns() {
     return List.of(
         List.of(
-            group("count", "click", "hold", "enter", "arrows"),
+            group("count", "click", "hold", "all", "enter", "arrows"),
             group("links", "click", "knife", "menu", "drag", "find", "undo"),
             group("lessons", "open", "answer", "link", "commit", "notes", "pen")),
         List.of(

@@ -23,7 +23,7 @@ final class KeyStrip {
   private static final Duration SHOWN = Duration.seconds(3);
 
   private static final Map<KeyCode, String> WITH_CTRL =
-      Map.of(KeyCode.Z, "name.undo", KeyCode.Y, "name.redo");
+      Map.of(KeyCode.Z, "name.undo", KeyCode.Y, "name.redo", KeyCode.A, "pressed.all");
 
   /// What can't be changed ([KeyCommand] has the rest).
   private static final Map<KeyCode, String> ALONE =

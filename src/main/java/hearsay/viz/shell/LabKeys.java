@@ -165,6 +165,9 @@ final class LabKeys {
         var isRedo = code == KeyCode.Y || event.isShiftDown();
         return undoOrRedo(scene, isRedo, isRepeat);
       }
+      case A -> {
+        return armAll(scene, amount(event), isRepeat);
+      }
       case S -> once(isRepeat, () -> files.save(scene.getWindow()));
       case O -> once(isRepeat, () -> files.open(scene.getWindow()));
       case F -> once(isRepeat, graph::search);
@@ -254,6 +257,15 @@ final class LabKeys {
       viewModel.operations().arm("n" + digit, amount);
     }
     return digit > 0;
+  }
+
+  /// In a text that is being written, the key selects all.
+  private boolean armAll(Scene scene, int amount, boolean isRepeat) {
+    if (isWriting(scene)) {
+      return false;
+    }
+    once(isRepeat, () -> viewModel.operations().armAll(amount));
+    return true;
   }
 
   private static int amount(KeyEvent event) {

@@ -126,7 +126,9 @@ public final class VerdictController {
     // said. No button moves while somebody aims at it.
     // It waits while the past is looked at.
     var isArmed =
-        Bindings.isNotEmpty(viewModel.operations().armed())
+        Bindings.createBooleanBinding(
+                () -> !viewModel.operations().armed().isEmpty(),
+                viewModel.operations().armedProperty())
             .and(viewModel.timeline().liveProperty());
     var isBusy = isBusy(viewModel).or(isArmed);
     var isSaying = Bindings.createBooleanBinding(() -> current.get().isShown(), current);

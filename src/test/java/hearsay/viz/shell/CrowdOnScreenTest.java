@@ -46,6 +46,17 @@ class CrowdOnScreenTest {
   }
 
   @Test
+  void allAreArmedByOneKeyStayPaintedAndCountTogether() {
+    lab.robot().push(KeyCode.CONTROL, KeyCode.A);
+    lab.until(() -> lab.viewModel().operations().armed().size() == NODES);
+    assertThat(lab.robot().lookup(".card").queryAll()).hasSizeLessThan(10);
+
+    lab.robot().type(KeyCode.ENTER);
+
+    lab.until(() -> lab.now().isAgreed() && lab.now().operations().value().intValue() == NODES);
+  }
+
+  @Test
   void anOpenCardIsClosedByEscapeAndByAClickThatCutsNoLink() {
     lab.click(lab.center("n1"));
     lab.until(() -> lab.isShown("#plus-n1"));
