@@ -9,7 +9,7 @@ import java.util.Locale;
 /// window.
 record Crowd(Venue venue) implements Benchmark {
   /// As much as the launcher gives the window.
-  private static final String WINDOW_HEAP = "-Xmx800m";
+  private static final String WINDOW_HEAP = "-Xmx1g";
 
   private static final int MEMORY_BUDGET_MEBIBYTES = 1_024;
 

@@ -90,8 +90,7 @@ class LauncherTest {
     assertThat(node).contains("arenas 2").containsSubsequence("-Xmx96m", "-Xmx1g", "-Xlog:gc");
     assertThat(discovery).contains("arenas 2", "-Xmx96m", "-XX:+UseSerialGC");
     assertThat(window)
-        .contains("arenas 2")
-        .containsSubsequence("-Xmx800m", "-Xmx1g")
+        .contains("arenas 2", "-Xmx1g")
         .anyMatch(word -> word.matches("@.*/lib/app/window.options"))
         .doesNotContain("-Xmx96m");
     assertThat(node).anyMatch(word -> word.endsWith("lib/app/server.aot"));
