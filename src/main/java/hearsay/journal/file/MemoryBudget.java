@@ -28,8 +28,17 @@ final class MemoryBudget {
 
   /// Counts what the values of a line take, by the marks of which one stands before each.
   void charge(String line) {
+    charge(bytes(line));
+  }
+
+  /// Nothing is left of the values of a line that was counted.
+  void refund(String line) {
+    bytes -= bytes(line);
+  }
+
+  private static long bytes(String line) {
     long marks = line.chars().filter(c -> c == ',' || c == '[' || c == '{').count();
-    charge(VALUE_BYTES * marks + line.length());
+    return VALUE_BYTES * marks + line.length();
   }
 
   /// Counts what a value takes beyond that.

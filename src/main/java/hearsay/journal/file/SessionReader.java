@@ -87,11 +87,20 @@ final class SessionReader {
     budget.charge(line);
     var kind = firstName(line);
     switch (kind) {
-      case SessionLine.STATE -> states.add(read(line, StateLine.class), budget);
+      case SessionLine.STATE -> state(line);
       case SessionLine.BASE -> base(read(line, SessionLine.Base.class).base(), header);
       case SessionLine.ENTRY -> entry(read(line, JournalEntry.class), header);
       case SessionLine.END -> end(read(line, SessionLine.End.class).end(), header);
       default -> throw wrong(TEXTS.say("line.unknown", MalformedValueException.shown(kind)));
+    }
+  }
+
+  /// Of a line whose actors are all known, no more stays than the state, which is counted apart.
+  private void state(String line) {
+    long news = states.news();
+    states.add(read(line, StateLine.class), budget);
+    if (states.news() == news) {
+      budget.refund(line);
     }
   }
 

@@ -30,6 +30,7 @@ final class States {
   private final List<PnCounter> states = new ArrayList<>();
   private final Deque<PnCounter> recent = new ArrayDeque<>();
   private final List<StateLine> unwritten = new ArrayList<>();
+  private long news;
 
   /// Those of the session that is read or written.
   static States of(DatabindContext context) {
@@ -40,7 +41,13 @@ final class States {
   @SuppressWarnings("unchecked")
   <T> T kept(T value) {
     var known = kept.size() < MAX_KEPT ? kept.putIfAbsent(value, value) : kept.get(value);
+    news += known == null ? 1 : 0;
     return known == null ? value : (T) known;
+  }
+
+  /// How many values were not [#kept] before, and so take memory of their own.
+  long news() {
+    return news;
   }
 
   /// The state that was told under this number.

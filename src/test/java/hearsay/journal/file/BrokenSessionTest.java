@@ -11,13 +11,16 @@ import hearsay.journal.event.Link;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -270,6 +273,29 @@ class BrokenSessionTest {
     assertThatThrownBy(() -> new SessionReader(bytes, 64 << 20).read())
         .isInstanceOf(SessionException.class)
         .hasMessageMatching("line \\d+: it holds more than fits in memory here \\(about 64 MB\\)");
+  }
+
+  /// 200 states of 1,000 entries take 5 MB; their text, and as many names, take far more.
+  @Test
+  void wholeStatesCostTheirTextOnlyWhereTheyNameNewActors() throws Exception {
+    assertThat(new SessionReader(wholeStates(state -> 0), 8 << 20).read().journal().end()).isZero();
+
+    assertThatThrownBy(() -> new SessionReader(wholeStates(state -> state), 8 << 20).read())
+        .hasMessageContaining("more than fits in memory");
+  }
+
+  /// @param incarnation of the actors of a state
+  private static InputStream wholeStates(IntUnaryOperator incarnation) throws IOException {
+    var file =
+        new ArrayList<>(SessionFixtures.lines(SessionFixtures.of(SessionFixtures.journal())));
+    for (int state = 0; state < 200; state++) {
+      var entry = "[\"a%04d#" + incarnation.applyAsInt(state) + "\",1,0]";
+      var entries = IntStream.range(0, 1_000).mapToObj(entry::formatted).toList();
+      file.add(
+          file.size() - 1,
+          "{\"state\":%d,\"entries\":[%s]}".formatted(state, String.join(",", entries)));
+    }
+    return new ByteArrayInputStream(text(file));
   }
 
   @Test
