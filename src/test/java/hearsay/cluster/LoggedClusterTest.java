@@ -133,9 +133,8 @@ class LoggedClusterTest {
     click("n1", 1);
     var two = Files.readAllBytes(segment);
     cluster.crash("n1");
-    // Records are of one size, so this is where the third one announces its length.
-    int third = 2 * Arrays.mismatch(one, two) - Arrays.mismatch(empty, one);
-    two[third] = one[Arrays.mismatch(empty, one)];
+    // Records are of one size, so this is where the third one would begin.
+    two[2 * written(one, two) - written(empty, one)] ^= 1;
     Files.write(segment, two);
 
     cluster.restart("n1");
@@ -145,6 +144,11 @@ class LoggedClusterTest {
         .singleElement()
         .satisfies(recovered -> assertThat(recovered.dropped()).isNotEmpty());
     assertThat(node("n1").happening()).endsWith(" from its damaged log");
+  }
+
+  /// Where a record was written: at a multiple of 8, whichever byte of its checksum differs first.
+  private static int written(byte[] before, byte[] after) {
+    return Arrays.mismatch(before, after) / 8 * 8;
   }
 
   /// Where a preallocated file's zeros begin.
