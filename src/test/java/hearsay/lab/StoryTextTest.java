@@ -245,6 +245,23 @@ class StoryTextTest {
     assertThat(told(story)).isEqualTo(words);
   }
 
+  @Test
+  void ofManyClicksNotAllAreSaidToCountWhileTheFirstIsUnheard() {
+    var nodes = IntStream.rangeClosed(1, 40).mapToObj(i -> "n" + i).toList();
+    var story = Story.of(CounterRule.PN, nodes.toArray(String[]::new));
+    nodes.forEach(node -> story.click(node, 1));
+
+    nodes.subList(2, 40).forEach(node -> story.tell(node, "n2"));
+    nodes.stream().filter(node -> !node.equals("n2")).forEach(node -> story.tell("n2", node));
+
+    // As the window reads: all that came since its last picture, and only the last clicks are
+    // known.
+    var now = story.snapshot();
+    var news = new LatestNews();
+    story.entries().forEach(entry -> news.take(entry, now));
+    assertThat(StoryText.of(news.found(), now).words()).isEqualTo("Many nodes: concurrent");
+  }
+
   @ParameterizedTest
   @EnumSource
   void anOrdinaryClickAfterAnotherIsNotCompared(CounterRule rule) {

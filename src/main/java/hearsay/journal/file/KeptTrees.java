@@ -15,13 +15,13 @@ import org.pcollections.HashTreePMap;
 /// news flows again. No state, count or verdict depends on them.
 final class KeptTrees {
   /// Links of all trees together: some 15 MB of text.
-  static final int MAX_LINKS = 500_000;
+  private static final int MAX_LINKS = 500_000;
 
   private KeptTrees() {}
 
-  /// The same snapshot, unless its trees have more links than `most`.
-  static ClusterSnapshot of(ClusterSnapshot base, int most) {
-    if (base.links().values().stream().mapToLong(link -> link.pushes().size()).sum() <= most) {
+  /// The same snapshot, unless its trees have more links than [#MAX_LINKS].
+  static ClusterSnapshot of(ClusterSnapshot base) {
+    if (base.links().values().stream().mapToLong(link -> link.pushes().size()).sum() <= MAX_LINKS) {
       return base;
     }
     var actors =

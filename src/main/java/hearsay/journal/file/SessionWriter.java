@@ -34,7 +34,7 @@ final class SessionWriter {
     var header = Header.of(session, journal);
     line(header);
     if (header.begin() > 0) {
-      line(new SessionLine.Base(KeptTrees.of(journal.base(), KeptTrees.MAX_LINKS)));
+      line(new SessionLine.Base(KeptTrees.of(journal.base())));
     }
     for (long next = header.begin(); next < journal.end(); next += CHUNK) {
       progress.accept((double) (next - header.begin()) / header.entries());
