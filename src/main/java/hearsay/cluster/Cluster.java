@@ -49,6 +49,7 @@ public final class Cluster implements Engine {
   private final TimeControl time;
   private final Clicks clicks;
   private final Guests guests;
+  private final Retirement retirement;
 
   private final CommandLock commands;
   private final Housekeeping housekeeping;
@@ -75,6 +76,7 @@ public final class Cluster implements Engine {
     this.discovery =
         new Discovery(settings, journal, members.foreign(), () -> members.size() > CROWD);
     this.population = new Population(settings, journal, members, links, discovery);
+    this.retirement = new Retirement(clock, members, links, discovery);
     this.housekeeping = new Housekeeping(this::keepHouse);
   }
 
@@ -320,21 +322,26 @@ public final class Cluster implements Engine {
   }
 
   /// Makes way for another cluster: the nodes leave the discovery server, and the embedded one
-  /// stops, so that the successor gets its port and does not take these nodes for strangers.
+  /// stops, so that the successor gets its port and does not take these nodes for strangers. Where
+  /// the system may not allow sockets for both, this one stands still and closes its connections.
   @Override
-  public void retireFromDiscovery() {
-    commands.run(discovery::retire);
+  public void retire() {
+    retire(OpenFiles.isShort());
   }
 
-  /// There was no successor: undoes [#retireFromDiscovery].
+  void retire(boolean isShortOfFiles) {
+    commands.run(() -> retirement.begin(isShortOfFiles));
+  }
+
+  /// There was no successor: undoes [#retire].
   ///
   /// @throws IOException if the port is taken meanwhile
   /// @throws IllegalStateException if the cluster is closed
   @Override
-  public void returnToDiscovery() throws IOException {
+  public void comeBack() throws IOException {
     commands.change(
         () -> {
-          discovery.returnTo(members.all().stream().filter(Member::isRunning).toList());
+          retirement.undo();
           return true;
         });
   }

@@ -93,13 +93,13 @@ public interface Engine extends AutoCloseable {
   /// @throws IOException if it can't be started; then it stays crashed
   void restart(String node) throws IOException;
 
-  /// Makes way for another cluster, on a discovery server if there is one.
-  default void retireFromDiscovery() {}
+  /// Makes way for another cluster: on a discovery server, and where sockets are short.
+  default void retire() {}
 
-  /// There was no successor: undoes [#retireFromDiscovery].
+  /// There was no successor: undoes [#retire].
   ///
   /// @throws IOException if the server's port is taken meanwhile
-  default void returnToDiscovery() throws IOException {}
+  default void comeBack() throws IOException {}
 
   /// The engine in this process, for what no other has (see [Ability]).
   ///

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 final class OpenFiles {
   private static final Texts TEXTS = Texts.of(OpenFiles.class);
   private static final Path LIMITS = Path.of("/proc/self/limits");
+  private static final Path OPEN = Path.of("/proc/self/fd");
   private static final String LIMIT = "Max open files";
 
   /// What Java, a window and logs have open besides.
@@ -25,11 +26,12 @@ final class OpenFiles {
   private OpenFiles() {}
 
   /// How many these nodes need at least: each listens, and each connection has two ends here.
-  static long needed(int nodes, Collection<Link> links) {
+  ///
+  /// @param open how many the process has now, with those on which these nodes listen
+  static long needed(int nodes, Collection<Link> links, long open) {
     var connections =
         links.stream().collect(Collectors.groupingBy(Link::from, Collectors.counting()));
-    return OTHERS
-        + nodes
+    return Math.max(OTHERS + nodes, open)
         + connections.values().stream()
             .mapToLong(count -> 2 * Math.min(count, LEAST_CONNECTIONS))
             .sum();
@@ -55,10 +57,33 @@ final class OpenFiles {
     }
   }
 
-  /// Where the system does not tell, nothing is checked.
+  /// For nodes that listen already. What is open besides counts, a twin's sockets above all. Where
+  /// the system does not tell, nothing is checked.
   static void check(int nodes, Collection<Link> links) throws IOException {
-    if (Files.isReadable(LIMITS)) {
-      check(needed(nodes, links), allowed(Files.readString(LIMITS)));
+    check(needed(nodes, links, open()), allowed());
+  }
+
+  /// Whether this process holds many sockets, and the largest cluster would not fit beside them.
+  static boolean isShort() {
+    return isShort(open(), allowed());
+  }
+
+  static boolean isShort(long open, long allowed) {
+    var largest = (long) ClusterSettings.MAX_NODES * (1 + 2 * LEAST_CONNECTIONS);
+    return open > 2 * OTHERS && open + largest > allowed;
+  }
+
+  /// How many are open now; 0 where the system does not tell.
+  private static long open() {
+    var names = OPEN.toFile().list();
+    return names == null ? 0 : names.length;
+  }
+
+  private static long allowed() {
+    try {
+      return allowed(Files.readString(LIMITS));
+    } catch (IOException untold) {
+      return Long.MAX_VALUE;
     }
   }
 }

@@ -55,7 +55,7 @@ final class Population {
   /// The nodes of another cluster's past. Who was crashed starts too, linked with nobody, and
   /// crashes before anyone else runs: so it has its port and its log to come back to.
   ///
-  /// @throws IOException if no ports or no logs can be had
+  /// @throws IOException if no ports or no logs can be had, or not enough sockets
   void goOn(ForkPoint past, TimeControl time) throws IOException {
     var prepared = members.prepare(past);
     journalStart();
@@ -69,6 +69,7 @@ final class Population {
     members.recovery().setAmnesia(past.isAmnesiac());
     prepared.values().forEach(members::announce);
     links.draw(past.links());
+    OpenFiles.check(prepared.size(), links.topology());
     journalTopology(links.topology());
     links.draw(past.faults(), prepared);
     for (var node : past.nodes()) {

@@ -293,17 +293,17 @@ final class RunningCluster implements AutoCloseable {
     }
   }
 
-  /// The old cluster makes way on the discovery server, and comes back if there is no new one.
+  /// The old cluster makes way, and comes back if there is no new one.
   private static Callable<Engine> succession(@Nullable Engine old, Callable<Engine> starting) {
     return () -> {
       if (old == null) {
         return starting.call();
       }
-      old.retireFromDiscovery();
+      old.retire();
       try {
         return starting.call();
       } catch (Exception e) {
-        old.returnToDiscovery();
+        old.comeBack();
         throw e;
       }
     };

@@ -195,7 +195,7 @@ final class PeerLink {
   /// would wait for a retransmission that comes ever later. The next frame dials.
   synchronized void disconnect() {
     if (connection != null) {
-      end(connection, "no answer", LossReason.CONNECTION_CLOSED, false);
+      end(connection, "hung up", LossReason.CONNECTION_CLOSED, false);
     }
   }
 

@@ -112,7 +112,7 @@ class ClusterDiscoveryTest {
     awaitRegistered(2);
     var usual = new DiscoveryChoice.Embedded(url().getPort());
 
-    cluster.retireFromDiscovery();
+    cluster.retire();
 
     try (var former = cluster) {
       start(3, usual);
@@ -128,7 +128,7 @@ class ClusterDiscoveryTest {
                       >= 3);
       assertThat(discovery().note()).isEmpty();
       assertThat(now().nodes()).hasSize(3);
-      assertThatIOException().isThrownBy(former::returnToDiscovery);
+      assertThatIOException().isThrownBy(former::comeBack);
     }
   }
 
@@ -137,12 +137,27 @@ class ClusterDiscoveryTest {
     start(2, new DiscoveryChoice.Embedded(0));
     awaitRegistered(2);
 
-    cluster.retireFromDiscovery();
+    cluster.retire();
     assertThat(discovery().isRunning()).as("as a fork would take it").isTrue();
-    cluster.returnToDiscovery();
+    cluster.comeBack();
 
     assertThat(events(cluster, JournalEvent.DiscoveryStarted.class)).hasSize(2);
     awaitRegistered(2);
+  }
+
+  @Test
+  void aClusterThatGaveUpItsSocketsInVainCountsOn() throws IOException {
+    start(4, new DiscoveryChoice.Embedded(0));
+    cluster.operate("n1", 1).join();
+    Clusters.awaitValue(cluster, 1);
+
+    cluster.retire(true);
+    assertThat(cluster.links()).allMatch(link -> cluster.openSockets(link) == 0);
+    assertThat(cluster.clock().isPaused()).isTrue();
+    cluster.comeBack();
+
+    cluster.operate("n2", 1).join();
+    Clusters.awaitConverged(cluster, 2);
   }
 
   @Test

@@ -16,8 +16,21 @@ class OpenFilesTest {
 
   @Test
   void aThousandNodesWithEightLinksNeedSeventeenThousandSockets() {
-    assertThat(OpenFiles.needed(1_000, Topology.RANDOM.links(THOUSAND, 1)))
+    assertThat(OpenFiles.needed(1_000, Topology.RANDOM.links(THOUSAND, 1), 0))
         .isBetween(16_500L, 17_200L);
+  }
+
+  @Test
+  void theSocketsOfATwinCountToo() {
+    assertThat(OpenFiles.needed(1_000, Topology.RANDOM.links(THOUSAND, 1), 18_000))
+        .isBetween(33_000L, 34_000L);
+  }
+
+  @Test
+  void filesAreShortOnlyWhereManyAreOpenAndFewAllowed() {
+    assertThat(OpenFiles.isShort(17_000, 20_000)).isTrue();
+    assertThat(OpenFiles.isShort(17_000, 524_288)).isFalse();
+    assertThat(OpenFiles.isShort(120, 1_024)).isFalse();
   }
 
   @Test
