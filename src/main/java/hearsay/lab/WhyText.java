@@ -28,6 +28,9 @@ public record WhyText(List<String> lines) {
   /// So many of what nodes count too much show how the law is broken.
   private static final int MAX_EXCESSES = 3;
 
+  /// Where not all lacks can be listed, so many show their kind.
+  private static final int MAX_EXAMPLES = 2;
+
   private static final Texts TEXTS = Texts.of(WhyText.class);
 
   static final WhyText NONE = new WhyText(List.of());
@@ -40,7 +43,7 @@ public record WhyText(List<String> lines) {
   /// @param nowMillis real time of the moment shown, since the epoch
   static WhyText of(ClusterSnapshot snapshot, JournalTimes times, long nowMillis) {
     var verdict = Verdict.of(snapshot);
-    var explanation = Explanation.of(snapshot);
+    var explanation = Explanation.brief(snapshot, MAX_LINES);
     var lacks = explanation.lacks();
     var lines = new ArrayList<String>();
     if (verdict instanceof Verdict.Full(var nodes)) {
@@ -55,15 +58,16 @@ public record WhyText(List<String> lines) {
       Explanation.excesses(snapshot).stream().limit(MAX_EXCESSES).forEach(lines::add);
     }
     var room = MAX_LINES - 1 - lines.size();
+    if (lacks.size() > room) {
+      lines.add(TEXTS.say("why.many", Explanation.lacking(snapshot), snapshot.running().size()));
+    }
     lacks.stream()
-        .limit(room)
+        .limit(lacks.size() > room ? Math.min(MAX_EXAMPLES, room - 1) : room)
         .map(lack -> words(lack, snapshot, times, nowMillis))
         .forEach(lines::add);
     if (lacks.isEmpty()) {
       lines.add(withoutLacks(verdict, snapshot));
       beyond(verdict, snapshot).ifPresent(lines::add);
-    } else if (lacks.size() > room) {
-      lines.set(lines.size() - 1, TEXTS.say("why.more", lacks.size() - room + 1));
     }
     explanation.dissents().stream()
         .limit(Math.max(0, MAX_LINES - lines.size()))

@@ -15,6 +15,8 @@ import hearsay.protocol.PeerAddress;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class WhyTextTest {
   private final Journal journal = new Journal(() -> 0);
@@ -54,6 +56,22 @@ class WhyTextTest {
         .containsExactly(
             "n2, n3, n4, n5, n6 and 14 more lack +1 of n1, since 0:00;"
                 + " never in contact with a holder");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void afterManyClicksItIsSaidFirstHowManyNodesLackSomething(CounterRule rule) {
+    var nodes = IntStream.rangeClosed(1, 20).mapToObj(i -> "n" + i).toList();
+    var story = Story.of(rule, nodes.toArray(String[]::new));
+    nodes.forEach(node -> story.click(node, 1));
+    nodes.subList(1, 20).forEach(node -> story.tell(node, "n1"));
+
+    var why = WhyText.of(story.snapshot(), new JournalTimes(story.spread(1), 0), 0);
+
+    var lacking = rule == CounterRule.PN ? 19 : 20;
+    assertThat(why.lines().getFirst())
+        .isEqualTo(lacking + " of 20 running nodes lack operations, for example:");
+    assertThat(why.lines()).filteredOn(line -> line.contains(" +1 of n")).hasSize(2);
   }
 
   @Test

@@ -111,7 +111,19 @@ public record Explanation(List<Lack> lacks, List<Dissent> dissents) {
 
   /// Explains a snapshot. Pure; takes some milliseconds with a hundred nodes that differ.
   public static Explanation of(ClusterSnapshot snapshot) {
-    return new Explanation(Lacks.of(snapshot), dissents(snapshot));
+    return brief(snapshot, Integer.MAX_VALUE);
+  }
+
+  /// The same for who reads only the first lacks: a thousand nodes that all clicked have a million.
+  ///
+  /// @param enough up to so many lacks, all are named; of more, at least one more than these
+  public static Explanation brief(ClusterSnapshot snapshot, int enough) {
+    return new Explanation(Lacks.of(snapshot, enough), dissents(snapshot));
+  }
+
+  /// How many running nodes lack any operation.
+  public static int lacking(ClusterSnapshot snapshot) {
+    return Lacks.lacking(snapshot);
   }
 
   private static List<Dissent> dissents(ClusterSnapshot snapshot) {

@@ -3,9 +3,11 @@ package hearsay.journal.verdict;
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.Tally;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,12 @@ final class Lacks {
 
   /// What each node holds, by either rule. "Of" names the node whose operations they are.
   interface Holdings {
+    /// What this node holds; nodes for which it is equal lack the same.
+    Object held(NodeSnapshot node);
+
+    /// Whether [#missing] would name anything, found faster.
+    boolean lacksAny(NodeSnapshot node);
+
     /// What this node lacks, by the node that acknowledged it.
     Map<String, Tally> missing(NodeSnapshot node);
 
@@ -39,15 +47,38 @@ final class Lacks {
   }
 
   /// Nodes that lack the same stand together, in order of their names.
-  static List<Explanation.Lack> of(ClusterSnapshot snapshot) {
-    return new Lacks(snapshot).list();
+  ///
+  /// @param enough once more lacks than these are found, no further nodes are looked at
+  static List<Explanation.Lack> of(ClusterSnapshot snapshot, int enough) {
+    return new Lacks(snapshot).list(enough);
   }
 
-  private List<Explanation.Lack> list() {
-    var together = new LinkedHashMap<Map<String, Tally>, List<NodeSnapshot>>();
+  /// How many running nodes lack something.
+  static int lacking(ClusterSnapshot snapshot) {
+    var holdings = new Lacks(snapshot).holdings;
+    return (int) snapshot.running().stream().filter(holdings::lacksAny).count();
+  }
+
+  private Map<Map<String, Tally>, List<NodeSnapshot>> together(int enough) {
+    var alike = new LinkedHashMap<Object, List<NodeSnapshot>>();
     for (var node : snapshot.running()) {
-      together.computeIfAbsent(holdings.missing(node), lack -> new ArrayList<>()).add(node);
+      alike.computeIfAbsent(holdings.held(node), _ -> new ArrayList<>()).add(node);
     }
+    var together = new LinkedHashMap<Map<String, Tally>, List<NodeSnapshot>>();
+    var found = 0L;
+    for (var each = alike.values().iterator(); each.hasNext() && found <= enough; ) {
+      var nodes = each.next();
+      var missing = holdings.missing(nodes.getFirst());
+      found += together.containsKey(missing) ? 0 : missing.size();
+      together.computeIfAbsent(missing, _ -> new ArrayList<>()).addAll(nodes);
+    }
+    var byName = Comparator.comparing(NodeSnapshot::name, NodeNames.ORDER);
+    together.values().forEach(nodes -> nodes.sort(byName));
+    return together;
+  }
+
+  private List<Explanation.Lack> list(int enough) {
+    var together = together(enough);
     var lacks = new ArrayList<Explanation.Lack>();
     together.forEach(
         (missing, nodes) ->

@@ -20,6 +20,16 @@ final class Part0Holdings implements Lacks.Holdings {
   }
 
   @Override
+  public Object held(NodeSnapshot node) {
+    return missingNumbers(node);
+  }
+
+  @Override
+  public boolean lacksAny(NodeSnapshot node) {
+    return !missingNumbers(node).isEmpty();
+  }
+
+  @Override
   public Map<String, Tally> missing(NodeSnapshot node) {
     return lineages.byMaker(missingNumbers(node));
   }

@@ -24,6 +24,8 @@ final class PnHoldings implements Lacks.Holdings {
   /// All that running nodes hold.
   private final PnCounter total;
 
+  private final PnCounter acknowledged;
+
   /// By node, and by whose operations they are.
   private final Map<String, Map<String, Set<ActorId>>> missingByNode = new HashMap<>();
 
@@ -33,11 +35,23 @@ final class PnHoldings implements Lacks.Holdings {
   PnHoldings(ClusterSnapshot snapshot) {
     this.operations = snapshot.operations();
     this.total = PnOperations.join(snapshot.running());
+    this.acknowledged = PnOperations.of(operations.acknowledged());
     for (var acknowledgement : operations.recent()) {
       recent
           .computeIfAbsent(acknowledgement.actor(), any -> new ArrayList<>())
           .add(acknowledgement);
     }
+  }
+
+  @Override
+  public Object held(NodeSnapshot node) {
+    return node.state();
+  }
+
+  @Override
+  public boolean lacksAny(NodeSnapshot node) {
+    var state = PnOperations.of(node.state());
+    return !state.covers(total) || !state.covers(acknowledged);
   }
 
   @Override
