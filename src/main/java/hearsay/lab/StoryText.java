@@ -2,14 +2,17 @@ package hearsay.lab;
 
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.PnCounter;
+import hearsay.journal.event.Click;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationLedger;
+import hearsay.journal.event.OperationSet;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.trace.LatestNews;
 import hearsay.journal.trace.Rumour;
 import hearsay.journal.trace.Spread;
+import hearsay.journal.verdict.Verdict;
 import hearsay.node.Mistake;
 import hearsay.text.Texts;
 import java.math.BigInteger;
@@ -33,7 +36,7 @@ public record StoryText(String words, String more) {
   /// @param news the latest operation, after those that it crossed
   static StoryText of(List<Spread> news, ClusterSnapshot now) {
     return switch (news.size()) {
-      case 0 -> NONE;
+      case 0 -> crowd(now);
       // While nodes are apart, who can hear whom says more.
       case 1 ->
           now.groups().size() < 2 && isLost(news.getFirst(), now)
@@ -85,6 +88,28 @@ public record StoryText(String words, String more) {
             TEXTS.say("story.concurrent", who), TEXTS.say("story.concurrent.more", news.size()));
   }
 
+  /// What a thousand clicks cause pushes them out of the journal, and of what a jump reads again.
+  /// The snapshot still knows that the last ones were fired together.
+  private static StoryText crowd(ClusterSnapshot now) {
+    var clicks = now.operations().recentClicks();
+    if (clicks.size() < OperationLedger.MAX_CLICKS
+        || !clicks.stream()
+            .allMatch(
+                click -> click.applied() != null && click.batch() == clicks.getFirst().batch())) {
+      return NONE;
+    }
+    var who = TEXTS.say("story.many");
+    var lost = now.operations().lineages().lost();
+    if (clicks.stream().anyMatch(click -> isLost(click, lost))) {
+      return new StoryText(TEXTS.say("story.lost.some", who), "");
+    }
+    return now.environment().mistake() == Mistake.NONE
+            && Verdict.of(now) instanceof Verdict.Converged
+            && isWholeSum(now)
+        ? new StoryText(TEXTS.say("story.count", who, clicks.size()), "")
+        : new StoryText(TEXTS.say("story.concurrent", who), "");
+  }
+
   private static boolean isWholeSum(ClusterSnapshot now) {
     var sum = now.operations().value();
     return now.running().stream().allMatch(node -> node.state().value().equals(sum));
@@ -99,10 +124,12 @@ public record StoryText(String words, String more) {
   }
 
   private static boolean isLost(Spread spread, ClusterSnapshot now) {
-    var applied = spread.click() == null ? null : spread.click().applied();
-    return applied != null
-        && !applied.numbers().isEmpty()
-        && now.operations().lineages().lost().containsAll(applied.numbers());
+    return spread.click() != null && isLost(spread.click(), now.operations().lineages().lost());
+  }
+
+  private static boolean isLost(Click click, OperationSet lost) {
+    var applied = click.applied();
+    return applied != null && !applied.numbers().isEmpty() && lost.containsAll(applied.numbers());
   }
 
   /// ": 5 → 7", where that is the whole story: each counted from the one, and all say the other.
