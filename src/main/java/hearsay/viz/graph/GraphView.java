@@ -116,6 +116,7 @@ public final class GraphView extends Region {
     model.operations().consideredProperty().addListener(any -> consider());
     model.positions().addListener((MapChangeListener<String, double[]>) any -> requestLayout());
     model.operations().armedProperty().subscribe((_, _) -> refresh());
+    model.operations().armedProperty().subscribe((_, _) -> endHint());
     model.operations().refusals().addListener((MapChangeListener<String, String>) any -> refresh());
   }
 
@@ -158,9 +159,7 @@ public final class GraphView extends Region {
         && showing.isLive()
         && fresh.stream()
             .anyMatch(entry -> entry.event() instanceof JournalEvent.OperationClicked)) {
-      isFirst = false;
-      notes.hideHint();
-      notes.count(links.frame(), ways.shown());
+      endHint();
     }
     marks.add(showing.before(), fresh);
     var isServerChanged = server.pulsed(showing);
@@ -194,6 +193,13 @@ public final class GraphView extends Region {
       refresh();
     }
     paintDots();
+  }
+
+  /// Who clicks or arms needs no hint any more.
+  private void endHint() {
+    isFirst = false;
+    notes.hideHint();
+    notes.count(links.frame(), ways.shown());
   }
 
   @Override

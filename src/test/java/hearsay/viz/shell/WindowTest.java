@@ -110,6 +110,15 @@ class WindowTest {
   }
 
   @Test
+  void theFirstHintLeavesWhenNodesAreArmed() {
+    lab.until(() -> lab.isShown("#first-hint"));
+
+    lab.run(() -> lab.viewModel().operations().armAll(1));
+
+    lab.until(() -> !lab.isShown("#first-hint"));
+  }
+
+  @Test
   void whereAllAreCrashedTheHintSaysWhatCanBeDone() {
     lab.run(() -> lab.now().nodes().keySet().forEach(lab.viewModel().nodes()::crash));
 
