@@ -4,7 +4,6 @@ import static hearsay.contract.Contract.require;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
@@ -20,25 +19,23 @@ import org.jspecify.annotations.Nullable;
 /// costs little more than a copy. Value, version and hash are worked out at most once per thread
 /// that asks; a race on these caches is harmless, as all threads find the same immutable result.
 public final class PnCounter implements CounterState {
-  private static final PnCounter EMPTY = new PnCounter(new ActorId[0], new long[0], new long[0]);
+  private static final PnCounter EMPTY = new PnCounter(new ActorId[0], new Totals(0, 1));
 
   /// A state with so many entries takes over the fingerprint of the one before, if that was asked
   /// for, with what has changed. A smaller one is soon read anew, and mostly nobody asks.
   private static final int MANY_ENTRIES = 64;
 
   private final ActorId[] actors;
-  private final long[] increments;
-  private final long[] decrements;
+  private final Totals totals;
 
   private @Nullable BigInteger value;
   private @Nullable BigInteger version;
   private @Nullable StateHash hash;
 
-  /// Takes the arrays over: actors strictly ascending, no entry of two zeros.
-  PnCounter(ActorId[] actors, long[] increments, long[] decrements) {
+  /// Takes both over: actors strictly ascending, no entry of two zeros.
+  PnCounter(ActorId[] actors, Totals totals) {
     this.actors = actors;
-    this.increments = increments;
-    this.decrements = decrements;
+    this.totals = totals;
   }
 
   public static PnCounter empty() {
@@ -60,10 +57,7 @@ public final class PnCounter implements CounterState {
   public static PnCounter of(ActorId actor, Tally tally) {
     return tally.equals(Tally.ZERO)
         ? EMPTY
-        : new PnCounter(
-            new ActorId[] {actor},
-            new long[] {tally.increments()},
-            new long[] {tally.decrements()});
+        : new PnCounterBuilder(1).add(actor, tally.increments(), tally.decrements()).build();
   }
 
   /// The tally of an actor, [Tally#ZERO] if it has no entry. (An entry of zero equals no entry and
@@ -79,11 +73,12 @@ public final class PnCounter implements CounterState {
   public PnCounter plus(ActorId actor, long moreIncrements, long moreDecrements) {
     require(moreIncrements >= 0 && moreDecrements >= 0, "operations only add to the totals");
     var now = tally(actor);
-    return with(
-        actor,
-        new Tally(
-            sumWithinLimit(actor, "increments", now.increments(), moreIncrements),
-            sumWithinLimit(actor, "decrements", now.decrements(), moreDecrements)));
+    return merge(
+        of(
+            actor,
+            new Tally(
+                sumWithinLimit(actor, "increments", now.increments(), moreIncrements),
+                sumWithinLimit(actor, "decrements", now.decrements(), moreDecrements))));
   }
 
   /// Pointwise maximum. Returns `this` (the same object) if `other` teaches nothing, and `other` if
@@ -95,22 +90,32 @@ public final class PnCounter implements CounterState {
     if (other.covers(this)) {
       return other;
     }
-    var merged = new PnCounterBuilder(size() + countMissing(other));
-    var mergedHash = followedHash();
+    // A journal keeps this state and the next: mostly they can share their actors.
+    int missing = countMissing(other);
+    var allActors = missing == 0 ? actors : new ActorId[size() + missing];
+    var merged = new Totals(allActors.length, Math.max(totals.width(), other.totals.width()));
+    var mergedHash = size() < MANY_ENTRIES ? null : hash;
     int next = 0;
+    int added = 0;
     for (int i = 0; i < other.size(); i++) {
       int found = indexOf(other.actors[i], next);
-      int position = found < 0 ? ~found : found;
-      merged.addAll(this, next, position);
-      next = found < 0 ? position : position + 1;
+      int end = found < 0 ? ~found : found + 1;
+      copyTo(next, end, allActors, merged, next + added);
+      next = end;
+      if (found < 0) {
+        allActors[end + added++] = other.actors[i];
+      }
       var before = found < 0 ? Tally.ZERO : tallyAt(found);
       var after = before.max(other.tallyAt(i));
-      merged.add(other.actors[i], after.increments(), after.decrements());
+      merged.set(end + added - 1, after.increments(), after.decrements());
       if (mergedHash != null && !after.equals(before)) {
         mergedHash = mergedHash.with(other.actors[i], before, after);
       }
     }
-    return merged.addAll(this, next, size()).build().sharing(this).hashed(mergedHash);
+    copyTo(next, size(), allActors, merged, next + added);
+    var both = new PnCounter(allActors, merged);
+    both.hash = mergedHash;
+    return both;
   }
 
   /// The entries of this state that `known` lacks or has lower: `known.merge(delta)` equals
@@ -128,7 +133,7 @@ public final class PnCounter implements CounterState {
       if (isKnown && news == null) {
         news = new PnCounterBuilder(i).addAll(this, 0, i);
       } else if (!isKnown && news != null) {
-        news.add(actors[i], increments[i], decrements[i]);
+        news.add(actors[i], incrementsAt(i), decrementsAt(i));
       }
     }
     return news == null ? this : news.build();
@@ -142,7 +147,7 @@ public final class PnCounter implements CounterState {
       int found = indexOf(actor, next);
       next = found < 0 ? ~found : found + 1;
       if (found >= 0) {
-        entries.add(actors[found], increments[found], decrements[found]);
+        entries.add(actors[found], incrementsAt(found), decrementsAt(found));
       }
     }
     return entries.build();
@@ -218,17 +223,17 @@ public final class PnCounter implements CounterState {
 
   /// The tally of the i-th actor; never [Tally#ZERO].
   public Tally tallyAt(int index) {
-    return new Tally(increments[index], decrements[index]);
+    return new Tally(incrementsAt(index), decrementsAt(index));
   }
 
   /// The increments of the i-th actor.
   public long incrementsAt(int index) {
-    return increments[index];
+    return totals.increments(index);
   }
 
   /// The decrements of the i-th actor.
   public long decrementsAt(int index) {
-    return decrements[index];
+    return totals.decrements(index);
   }
 
   /// Visits the entries in the order of their actors.
@@ -242,7 +247,7 @@ public final class PnCounter implements CounterState {
   public BigInteger value() {
     var known = value;
     if (known == null) {
-      known = exactSum(increments).subtract(exactSum(decrements));
+      known = exactSum(-1);
       value = known;
     }
     return known;
@@ -252,7 +257,7 @@ public final class PnCounter implements CounterState {
   public BigInteger version() {
     var known = version;
     if (known == null) {
-      known = exactSum(increments).add(exactSum(decrements));
+      known = exactSum(1);
       version = known;
     }
     return known;
@@ -276,10 +281,7 @@ public final class PnCounter implements CounterState {
   @Override
   public boolean equals(@Nullable Object object) {
     return object == this
-        || (object instanceof PnCounter other
-            && Arrays.equals(increments, other.increments)
-            && Arrays.equals(decrements, other.decrements)
-            && Arrays.equals(actors, other.actors));
+        || (object instanceof PnCounter other && covers(other) && other.covers(this));
   }
 
   @Override
@@ -299,53 +301,26 @@ public final class PnCounter implements CounterState {
     return text.append('}').toString();
   }
 
-  /// Copies the entries in [from, to) to arrays at `target`.
-  void copyTo(int from, int to, ActorId[] actorsOut, long[] incsOut, long[] decsOut, int target) {
-    System.arraycopy(actors, from, actorsOut, target, to - from);
-    System.arraycopy(increments, from, incsOut, target, to - from);
-    System.arraycopy(decrements, from, decsOut, target, to - from);
+  /// About how much memory its entries take, without the actors that they refer to.
+  public int bytes() {
+    return size() * (Integer.BYTES + 2 * width());
   }
 
-  private PnCounter with(ActorId actor, Tally tally) {
-    int found = indexOf(actor, 0);
-    if (tally.equals(Tally.ZERO) || (found >= 0 && tally.equals(tallyAt(found)))) {
-      return this;
+  int width() {
+    return totals.width();
+  }
+
+  /// Copies the entries in [from, to) to `target`; actors that are shared are there already.
+  void copyTo(int from, int to, ActorId[] actorsOut, Totals totalsOut, int target) {
+    if (actorsOut != actors) {
+      System.arraycopy(actors, from, actorsOut, target, to - from);
     }
-    int position = found < 0 ? ~found : found;
-    var before = found < 0 ? Tally.ZERO : tallyAt(found);
-    var known = followedHash();
-    return new PnCounterBuilder(found < 0 ? size() + 1 : size())
-        .addAll(this, 0, position)
-        .add(actor, tally.increments(), tally.decrements())
-        .addAll(this, found < 0 ? position : position + 1, size())
-        .build()
-        .hashed(known == null ? null : known.with(actor, before, tally));
-  }
-
-  /// This state in the arrays of a smaller or equal one, where they hold the same: a journal keeps
-  /// both, and mostly only the increments differ.
-  private PnCounter sharing(PnCounter before) {
-    return size() > before.size()
-        ? this
-        : new PnCounter(
-            before.actors,
-            Arrays.equals(increments, before.increments) ? before.increments : increments,
-            Arrays.equals(decrements, before.decrements) ? before.decrements : decrements);
-  }
-
-  private @Nullable StateHash followedHash() {
-    return size() < MANY_ENTRIES ? null : hash;
-  }
-
-  /// This state, whose fingerprint followed from that of the one before; null if that is not known.
-  private PnCounter hashed(@Nullable StateHash known) {
-    hash = known;
-    return this;
+    totalsOut.setAll(target, totals, from, to);
   }
 
   private boolean coversAt(int index, PnCounter other, int otherIndex) {
-    return increments[index] >= other.increments[otherIndex]
-        && decrements[index] >= other.decrements[otherIndex];
+    return incrementsAt(index) >= other.incrementsAt(otherIndex)
+        && decrementsAt(index) >= other.decrementsAt(otherIndex);
   }
 
   private int countMissing(PnCounter other) {
@@ -378,14 +353,18 @@ public final class PnCounter implements CounterState {
     return now + more;
   }
 
-  /// Exact for any array of totals in 0..2^62: their upper and lower halves are summed apart, and
-  /// neither sum of at most 2^31 halves leaves a long.
-  private static BigInteger exactSum(long[] totals) {
+  /// Exact for all totals in 0..2^62: their upper and lower halves are summed apart, and neither
+  /// sum of at most 2^31 halves leaves a long.
+  ///
+  /// @param sign with which decrements count
+  private BigInteger exactSum(int sign) {
     long upper = 0;
     long lower = 0;
-    for (long total : totals) {
-      upper += total >>> 32;
-      lower += total & 0xffff_ffffL;
+    for (int i = 0; i < size(); i++) {
+      long up = incrementsAt(i);
+      long down = decrementsAt(i);
+      upper += (up >>> 32) + sign * (down >>> 32);
+      lower += (up & 0xffff_ffffL) + sign * (down & 0xffff_ffffL);
     }
     return BigInteger.valueOf(upper).shiftLeft(32).add(BigInteger.valueOf(lower));
   }

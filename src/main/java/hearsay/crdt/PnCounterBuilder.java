@@ -7,15 +7,13 @@ import java.util.Arrays;
 /// Puts a [PnCounter] together, entry by entry in the order of actors. Not thread-safe.
 public final class PnCounterBuilder {
   private ActorId[] actors;
-  private long[] increments;
-  private long[] decrements;
+  private Totals totals;
   private int size;
 
   /// @param expectedSize how many entries to make room for; more may come
   public PnCounterBuilder(int expectedSize) {
     actors = new ActorId[expectedSize];
-    increments = new long[expectedSize];
-    decrements = new long[expectedSize];
+    totals = new Totals(expectedSize, 1);
   }
 
   /// Adds an entry: its actor above all before it, its totals in 0..[Tally#MAX] and not both 0.
@@ -28,10 +26,9 @@ public final class PnCounterBuilder {
             && actorDecrements <= Tally.MAX
             && (actorIncrements | actorDecrements) != 0,
         "totals lie in 0..2^62 and are not both 0");
-    makeRoom(1);
+    makeRoom(1, Totals.widthOf(actorIncrements, actorDecrements));
     actors[size] = actor;
-    increments[size] = actorIncrements;
-    decrements[size] = actorDecrements;
+    totals.set(size, actorIncrements, actorDecrements);
     size++;
     return this;
   }
@@ -40,8 +37,8 @@ public final class PnCounterBuilder {
   PnCounterBuilder addAll(PnCounter state, int from, int to) {
     if (from < to) {
       require(size == 0 || actors[size - 1].compareTo(state.actorAt(from)) < 0, "actors ascend");
-      makeRoom(to - from);
-      state.copyTo(from, to, actors, increments, decrements, size);
+      makeRoom(to - from, state.width());
+      state.copyTo(from, to, actors, totals, size);
       size += to - from;
     }
     return this;
@@ -57,19 +54,21 @@ public final class PnCounterBuilder {
       return PnCounter.empty();
     }
     if (size < actors.length) {
-      actors = Arrays.copyOf(actors, size);
-      increments = Arrays.copyOf(increments, size);
-      decrements = Arrays.copyOf(decrements, size);
+      resize(size, totals.width());
     }
-    return new PnCounter(actors, increments, decrements);
+    return new PnCounter(actors, totals);
   }
 
-  private void makeRoom(int more) {
-    if (size + more > actors.length) {
-      int capacity = Math.max(size + more, 2 * actors.length);
-      actors = Arrays.copyOf(actors, capacity);
-      increments = Arrays.copyOf(increments, capacity);
-      decrements = Arrays.copyOf(decrements, capacity);
+  private void makeRoom(int more, int width) {
+    boolean isFull = size + more > actors.length;
+    if (isFull || width > totals.width()) {
+      int capacity = isFull ? Math.max(size + more, 2 * actors.length) : actors.length;
+      resize(capacity, Math.max(width, totals.width()));
     }
+  }
+
+  private void resize(int capacity, int width) {
+    actors = capacity == actors.length ? actors : Arrays.copyOf(actors, capacity);
+    totals = new Totals(capacity, width).setAll(0, totals, 0, size);
   }
 }

@@ -34,13 +34,25 @@ class PnCounterTest {
 
   /// A journal keeps every state of every node: of a thousand actors, that is most of its memory.
   @Test
-  void aMergeOfMoreIncrementsKeepsNoSecondCopyOfActorsAndDecrements() throws Exception {
+  void aMergeOfMoreIncrementsKeepsNoSecondCopyOfActors() throws Exception {
     var merged = state.merge(PnCounter.of(N1, new Tally(4, 1)));
 
-    for (var name : List.of("actors", "decrements")) {
-      var column = PnCounter.class.getDeclaredField(name);
-      column.setAccessible(true);
-      assertThat(column.get(merged)).as(name).isSameAs(column.get(state));
+    var actors = PnCounter.class.getDeclaredField("actors");
+    actors.setAccessible(true);
+    assertThat(actors.get(merged)).isSameAs(actors.get(state));
+  }
+
+  @Test
+  void totalsTakeNoMoreBytesThanTheLargestNeedsAndLoseNothingWhenItGrows() {
+    for (int width = 1; width < Long.BYTES; width++) {
+      long largest = (1L << Byte.SIZE * width) - 1;
+      var full = state.merge(PnCounter.of(N1, new Tally(9, largest)));
+
+      var grown = full.plus(N1, 0, 1);
+
+      assertThat(full.bytes()).isEqualTo(state.size() * (4 + 2 * width));
+      assertThat(grown.tally(N1)).isEqualTo(new Tally(9, largest + 1));
+      assertThat(grown.between(N1, null)).isEqualTo(state.between(N1, null));
     }
   }
 

@@ -132,7 +132,7 @@ class JournalTest {
       states.add(PnCounter.of(new ActorId("n" + i, i), new Tally(1, 0)));
     }
     var state = states.stream().reduce(PnCounter.empty(), PnCounter::merge);
-    long bytes = EntryWeight.BASE_BYTES + 200L * EntryWeight.BYTES_PER_ACTOR;
+    long bytes = EntryWeight.BASE_BYTES + state.bytes();
     var journal = new Journal(clock(), 100_000, 10_000 * bytes);
 
     for (int i = 0; i < 20_000; i++) {
