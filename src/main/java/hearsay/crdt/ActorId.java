@@ -18,9 +18,6 @@ public final class ActorId implements Comparable<ActorId> {
   /// begin alike, and a state is searched by them.
   private static final int STRIDE = 16;
 
-  /// So far [#search] goes step by step before it halves.
-  private static final int NEAR = 16;
-
   private final String name;
   private final long incarnation;
 
@@ -49,26 +46,30 @@ public final class ActorId implements Comparable<ActorId> {
   }
 
   /// The index of this actor among ascending ones, at or after `from`, or the complement of where
-  /// it would stand. Cheapest for who walks through two such rows side by side: mostly the very
-  /// same object comes soon, and no name has to be read.
+  /// it would stand. Cheapest for who walks through two such rows side by side: the steps double
+  /// until one is too far (Bentley, Yao: An almost optimal algorithm for unbounded searching,
+  /// 1976).
   public int search(ActorId[] ascending, int from) {
-    int end = Math.min(ascending.length, from + NEAR);
-    for (int i = from; i < end; i++) {
-      if (ascending[i] == this) {
-        return i;
-      }
-      if (ascending[i].head >= head) {
-        return compareTo(ascending[i]) < 0 ? ~i : among(ascending, i);
-      }
-    }
-    return Arrays.binarySearch(ascending, end, ascending.length, this);
+    return search(ascending, from, ascending.length);
   }
 
-  /// Among names that begin alike, of which the first is not above this one.
-  private int among(ActorId[] ascending, int from) {
-    return equals(ascending[from])
-        ? from
-        : Arrays.binarySearch(ascending, from + 1, ascending.length, this);
+  /// The same among those below the index `to`.
+  public int search(ActorId[] ascending, int from, int to) {
+    int low = from;
+    int high = to;
+    while (low < high) {
+      int probe = low + Math.min(low - from, (high - low) >>> 1);
+      int order = ascending[probe] == this ? 0 : compareTo(ascending[probe]);
+      if (order == 0) {
+        return probe;
+      }
+      if (order < 0) {
+        high = probe;
+      } else {
+        low = probe + 1;
+      }
+    }
+    return ~low;
   }
 
   @Override

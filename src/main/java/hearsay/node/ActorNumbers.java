@@ -12,10 +12,10 @@ import java.util.List;
 /// Actors are found by their order, which no stranger can spoil as he could their hashes, and
 /// fastest if they are asked for in that order, as frames list them.
 final class ActorNumbers {
-  /// So far behind the one that was found last the next is looked for step by step.
-  private static final int NEAR = 12;
-
   private ActorId[] byNumber = new ActorId[1];
+
+  /// The same actors in their own order.
+  private ActorId[] sorted = new ActorId[1];
 
   /// All numbers, in the order of their actors.
   private int[] ascending = new int[1];
@@ -43,9 +43,12 @@ final class ActorNumbers {
     if (!seek(actor)) {
       if (size == byNumber.length) {
         byNumber = Arrays.copyOf(byNumber, 2 * size);
+        sorted = Arrays.copyOf(sorted, 2 * size);
         ascending = Arrays.copyOf(ascending, 2 * size);
       }
       System.arraycopy(ascending, finger, ascending, finger + 1, size - finger);
+      System.arraycopy(sorted, finger, sorted, finger + 1, size - finger);
+      sorted[finger] = actor;
       ascending[finger] = size;
       byNumber[size++] = actor;
     }
@@ -57,7 +60,7 @@ final class ActorNumbers {
     var actors = new ArrayList<ActorId>(numbers.cardinality());
     for (int i = 0; i < size; i++) {
       if (numbers.get(ascending[i])) {
-        actors.add(byNumber[ascending[i]]);
+        actors.add(sorted[i]);
       }
     }
     return actors;
@@ -66,28 +69,16 @@ final class ActorNumbers {
   /// Numbers begin at 0 again.
   void clear() {
     Arrays.fill(byNumber, 0, size, null);
+    Arrays.fill(sorted, 0, size, null);
     size = 0;
     finger = 0;
   }
 
   /// Puts the finger where the actor stands, or would; returns whether it does.
   private boolean seek(ActorId actor) {
-    int low = finger > 0 && actor.compareTo(byNumber[ascending[finger - 1]]) > 0 ? finger : 0;
-    int near = low + NEAR;
-    int high = size;
-    while (low < high) {
-      finger = low < near ? low : (low + high) >>> 1;
-      int order = actor.compareTo(byNumber[ascending[finger]]);
-      if (order == 0) {
-        return true;
-      }
-      if (order < 0) {
-        high = finger;
-      } else {
-        low = finger + 1;
-      }
-    }
-    finger = low;
-    return false;
+    int from = finger > 0 && actor.compareTo(sorted[finger - 1]) > 0 ? finger : 0;
+    int found = actor.search(sorted, from, size);
+    finger = found < 0 ? ~found : found;
+    return found >= 0;
   }
 }

@@ -2,6 +2,7 @@ package hearsay.node;
 
 import hearsay.crdt.ActorId;
 import hearsay.crdt.PnCounter;
+import hearsay.crdt.Tally;
 import hearsay.protocol.Message;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -45,9 +46,11 @@ final class Broadcast {
     actors.forEach(actor -> tree.taughtBy(actor, peer, nowNanos));
   }
 
-  /// The peer is known to have this actor's present total.
-  void settled(ActorId actor, Peer peer) {
-    coalescer.drop(peer, actor);
+  /// The peer has these entries, and needs no news of those that are as in the state.
+  void settled(PnCounter entries, PnCounter state, Peer peer) {
+    if (coalescer.isWaiting(peer)) {
+      entries.actorsWhere(state, Tally::covers).forEach(actor -> coalescer.drop(peer, actor));
+    }
   }
 
   /// Sends what may go now, with the totals of now.

@@ -148,6 +148,12 @@ final class Coalescer {
     lane.waiting.set(numbers.of(actor));
   }
 
+  /// Whether any news waits for this peer.
+  boolean isWaiting(Peer peer) {
+    var lane = lanes.get(peer);
+    return lane != null && !lane.waiting.isEmpty();
+  }
+
   /// The peer turned out to know this actor's present total.
   void drop(Peer peer, ActorId actor) {
     var lane = lanes.get(peer);

@@ -315,7 +315,7 @@ final class PnReplication implements Replication {
       }
     }
     broadcast.spread(actorsOf(learned), from, nowNanos);
-    entries.actorsWhere(state, Tally::covers).forEach(actor -> broadcast.settled(actor, from));
+    broadcast.settled(entries, state, from);
     broadcast.flush(state, nowNanos);
     return learned;
   }
