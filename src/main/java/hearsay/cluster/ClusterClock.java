@@ -229,7 +229,7 @@ public final class ClusterClock implements Clock, AutoCloseable {
   private void perform(TaskQueue.Task task) {
     try {
       task.action.run();
-      realTime.look(this::goOn);
+      realTime.look(pace.rate(), this::goOn);
     } catch (Throwable broken) {
       report(broken);
     }

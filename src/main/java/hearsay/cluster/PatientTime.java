@@ -12,6 +12,11 @@ import java.util.function.LongSupplier;
 final class PatientTime {
   static final long MAX_AHEAD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /// Instead of that after a look that found the process behind, in cluster time; it doubles with
+  /// each that does not. News waits some milliseconds for more to go with it: if those had always
+  /// passed before a node's next frame was read, the busiest nodes would send the most frames.
+  static final long BUSY_AHEAD_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
   /// Who has not caught up by then never will, and the others must go on.
   static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -19,18 +24,20 @@ final class PatientTime {
   private final Consumer<Runnable> afterBacklog;
   private volatile Look last;
 
+  /// Whether time stood still for the last look that has ended.
+  private boolean isBehind;
+
   /// A look at whether the process keeps up.
   ///
   /// @param lostNanos for how long time had stood still before, in all
-  private record Look(long begunNanos, long lostNanos, boolean isUnderWay) {
+  /// @param aheadNanos how far time goes on meanwhile
+  private record Look(long begunNanos, long lostNanos, long aheadNanos, boolean isUnderWay) {
     long waitedNanos(long realNanos) {
-      var aheadNanos = realNanos - begunNanos - MAX_AHEAD_NANOS;
-      return isUnderWay ? Math.clamp(aheadNanos, 0, MAX_WAIT_NANOS) : 0;
+      return isUnderWay ? Math.clamp(realNanos - begunNanos - aheadNanos, 0, MAX_WAIT_NANOS) : 0;
     }
 
     boolean isOld(long realNanos) {
-      var validNanos = MAX_AHEAD_NANOS + (isUnderWay ? MAX_WAIT_NANOS : 0);
-      return realNanos - begunNanos >= validNanos;
+      return realNanos - begunNanos >= aheadNanos + (isUnderWay ? MAX_WAIT_NANOS : 0);
     }
   }
 
@@ -38,7 +45,7 @@ final class PatientTime {
   PatientTime(LongSupplier realNanos, Consumer<Runnable> afterBacklog) {
     this.realNanos = realNanos;
     this.afterBacklog = afterBacklog;
-    this.last = new Look(realNanos.getAsLong() - MAX_AHEAD_NANOS, 0, false);
+    this.last = new Look(realNanos.getAsLong() - MAX_AHEAD_NANOS, 0, MAX_AHEAD_NANOS, false);
   }
 
   long nowNanos() {
@@ -60,9 +67,10 @@ final class PatientTime {
   /// Looks whether the process keeps up, unless that was done just now.
   ///
   /// @param onCaughtUp runs when it does, if time stood still until then
-  void look(Runnable onCaughtUp) {
+  /// @param rate cluster seconds in one of this time, above 0
+  void look(double rate, Runnable onCaughtUp) {
     if (last.isOld(realNanos.getAsLong())) {
-      var next = begin();
+      var next = begin(rate);
       afterBacklog.accept(
           () -> {
             if (end(next)) {
@@ -72,9 +80,12 @@ final class PatientTime {
     }
   }
 
-  private synchronized Look begin() {
+  private synchronized Look begin(double rate) {
     var real = realNanos.getAsLong();
-    last = new Look(real, last.lostNanos + last.waitedNanos(real), true);
+    var aheadNanos =
+        Math.min(
+            MAX_AHEAD_NANOS, isBehind ? (long) (BUSY_AHEAD_NANOS / rate) : 2 * last.aheadNanos);
+    last = new Look(real, last.lostNanos + last.waitedNanos(real), aheadNanos, true);
     return last;
   }
 
@@ -82,7 +93,8 @@ final class PatientTime {
   private synchronized boolean end(Look look) {
     var waitedNanos = look.waitedNanos(realNanos.getAsLong());
     if (look == last) {
-      last = new Look(look.begunNanos, look.lostNanos + waitedNanos, false);
+      last = new Look(look.begunNanos, look.lostNanos + waitedNanos, look.aheadNanos, false);
+      isBehind = waitedNanos > 0;
     }
     return waitedNanos > 0;
   }

@@ -15,7 +15,7 @@ class PatientTimeTest {
   private int timesCaughtUp;
 
   private void look() {
-    time.look(() -> timesCaughtUp++);
+    time.look(1, () -> timesCaughtUp++);
   }
 
   @Test
@@ -71,5 +71,40 @@ class PatientTimeTest {
     assertThat(afterwards).isEqualTo(5 + MAX_AHEAD_NANOS + 3);
     assertThat(time.nowNanos()).isEqualTo(afterwards);
     assertThat(backlog).hasSize(1);
+  }
+
+  @Test
+  void aProcessThatStaysBehindIsGivenTimeInSmallSteps() {
+    fallBehind(1);
+
+    assertThat(fallBehind(1)).isEqualTo(PatientTime.BUSY_AHEAD_NANOS);
+    assertThat(fallBehind(1 / 30.0)).as("a slow pace has them anyway").isEqualTo(MAX_AHEAD_NANOS);
+  }
+
+  @Test
+  void onceItKeepsUpAgainTheStepsGrowBack() {
+    fallBehind(1);
+    keepUp(1);
+    assertThat(fallBehind(1)).isEqualTo(2 * PatientTime.BUSY_AHEAD_NANOS);
+
+    keepUp(10);
+    assertThat(fallBehind(1)).isEqualTo(MAX_AHEAD_NANOS);
+  }
+
+  /// Returns how much time passed meanwhile.
+  private long fallBehind(double rate) {
+    var before = time.nowNanos();
+    time.look(rate, () -> {});
+    real.addAndGet(10 * MAX_AHEAD_NANOS);
+    backlog.remove().run();
+    return time.nowNanos() - before;
+  }
+
+  private void keepUp(int looks) {
+    for (var i = 0; i < looks; i++) {
+      look();
+      backlog.remove().run();
+      real.addAndGet(MAX_AHEAD_NANOS);
+    }
   }
 }
