@@ -10,7 +10,6 @@ import java.util.List;
 /// What the latest operation took, in figures.
 final class CostText {
   private static final Texts TEXTS = Texts.of(CostText.class);
-  private static final double NANOS_PER_SECOND = 1e9;
   private static final int BYTES_PER_KB = 1_000;
 
   private CostText() {}
@@ -34,8 +33,7 @@ final class CostText {
     }
     var hearings = spread.heard().values();
     var hops = hearings.stream().mapToInt(Rumour.Heard::hop).max().orElse(0);
-    var last = hearings.stream().mapToLong(Rumour.Heard::atNanos).max().orElse(0);
-    var seconds = (last - spread.atNanos()) / now.clockRate() / NANOS_PER_SECOND;
+    var seconds = Rumour.seconds(hearings, now.clockRate());
     var cost = spread.cost();
     return TEXTS.say(
         "cost",

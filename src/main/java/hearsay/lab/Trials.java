@@ -165,9 +165,8 @@ public final class Trials {
 
   private static Run run(Rumour rumour, double clockRate) {
     var all = rumour.heard().values();
-    var times = all.stream().mapToLong(Rumour.Heard::atNanos).summaryStatistics();
     var hops = all.stream().mapToInt(Rumour.Heard::hop).max().orElse(0);
-    return new Run((times.getMax() - times.getMin()) / clockRate / 1e9, hops);
+    return new Run(Rumour.seconds(all, clockRate), hops);
   }
 
   private static List<String> running(ClusterSnapshot now) {

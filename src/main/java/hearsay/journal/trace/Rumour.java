@@ -5,6 +5,7 @@ import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Note;
 import hearsay.text.Texts;
+import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,22 @@ public record Rumour(
   /// @param by the frame that brought it, null at the origin; of a foreign node the first that was
   ///   sent to it with the operation, null if none was
   /// @param from who sent that, null where `by` is
+  /// @param afterMillis real time since the operation; 0 if there was a pause or another pace
   public record Heard(
-      int hop, long position, long atNanos, @Nullable FrameKey by, @Nullable String from) {}
+      int hop,
+      long position,
+      long atNanos,
+      @Nullable FrameKey by,
+      @Nullable String from,
+      long afterMillis) {}
+
+  /// Real seconds from the first of some hearings to the last. Cluster time leaves pauses out, and
+  /// is exact; but it also stands still for nodes that can't keep up, and that time was taken, too.
+  ///
+  /// @param clockRate cluster seconds in a real one
+  public static double seconds(Collection<Heard> hearings, double clockRate) {
+    var times = hearings.stream().mapToLong(Heard::atNanos).summaryStatistics();
+    long wholeMillis = hearings.stream().mapToLong(Heard::afterMillis).max().orElse(0) - 1;
+    return Math.max((times.getMax() - times.getMin()) / clockRate / 1e9, wholeMillis / 1e3);
+  }
 }

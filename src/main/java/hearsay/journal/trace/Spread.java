@@ -11,14 +11,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param operation as its node acknowledged it
 /// @param click of the user; null if it is too old or there was none
-/// @param atNanos cluster time of it
 /// @param heard who first heard of it when from whom, its own node among them
 /// @param told whom its own node told itself
 /// @param cost of the frames that told of it
 public record Spread(
     JournalEvent.OperationsApplied operation,
     @Nullable Click click,
-    long atNanos,
     Map<String, Rumour.Heard> heard,
     Set<String> told,
     Cost cost) {

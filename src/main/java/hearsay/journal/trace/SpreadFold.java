@@ -20,7 +20,6 @@ final class SpreadFold {
 
   private boolean isOriginDown;
 
-  private final JournalEntry entry;
   private final JournalEvent.OperationsApplied operation;
   private final @Nullable Click click;
   private final RumourFold rumour;
@@ -33,7 +32,6 @@ final class SpreadFold {
 
   /// @param now the cluster after it
   SpreadFold(JournalEntry entry, JournalEvent.OperationsApplied operation, ClusterSnapshot now) {
-    this.entry = entry;
     this.operation = operation;
     click = now.operations().applied(operation.node(), operation.before()).orElse(null);
     present = now.nodes().keySet();
@@ -110,7 +108,6 @@ final class SpreadFold {
     return new Spread(
         operation,
         click,
-        entry.atNanos(),
         rumour.heard(),
         told,
         new Spread.Cost(frames, bytes, flying.size(), again));

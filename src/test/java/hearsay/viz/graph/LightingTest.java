@@ -32,9 +32,9 @@ class LightingTest {
             "n1",
             new Tally(1, 0),
             Map.of(
-                "n1", new Rumour.Heard(0, 0, 0, null, null),
-                "n2", new Rumour.Heard(1, now - 1, 0, frame, "n1"),
-                "n3", new Rumour.Heard(2, now, 0, frame, "n2")));
+                "n1", new Rumour.Heard(0, 0, 0, null, null, 0),
+                "n2", new Rumour.Heard(1, now - 1, 0, frame, "n1", 0),
+                "n3", new Rumour.Heard(2, now, 0, frame, "n2", 0)));
 
     var lighting = lit(Selection.NONE, new Light.Trace(rumour));
 
