@@ -3,7 +3,9 @@ package hearsay.viz.graph;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.Flight;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.OptionalInt;
@@ -51,12 +53,14 @@ public final class FlightTable {
   private final FrameKey[] frames;
   private final long[] positions;
   private final boolean isPrelude;
+  private final int omitted;
 
   FlightTable(List<Dot> dots) {
-    this(dots, false);
+    this(dots, false, 0);
   }
 
-  private FlightTable(List<Dot> dots, boolean isPrelude) {
+  private FlightTable(List<Dot> dots, boolean isPrelude, int omitted) {
+    this.omitted = omitted;
     this.isPrelude = isPrelude;
     kinds = dots.stream().map(Dot::kind).toArray(DotKind[]::new);
     counts = dots.stream().mapToInt(Dot::count).toArray();
@@ -82,18 +86,26 @@ public final class FlightTable {
 
   /// The flights of a snapshot, on the ways between the cards of a plan.
   public static FlightTable of(ClusterSnapshot snapshot, CardPlan plan) {
-    var shortest = (long) (SHORTEST_SHOWN_NANOS * snapshot.clockRate());
+    var sample = FlightSample.of(snapshot);
+    var dots = dots(sample.news(), true, plan);
+    dots.addAll(dots(sample.old(), false, plan));
+    var shown = dots.size() + sample.omitted() > MAX_SINGLE ? merged(dots) : dots;
+    shown.sort(FlightTable::topFirst);
+    return new FlightTable(shown, snapshot.operations().acknowledged().isEmpty(), sample.omitted());
+  }
+
+  private static List<Dot> dots(List<Flight> flights, boolean areNews, CardPlan plan) {
     var dots = new ArrayList<Dot>();
-    for (var flight : snapshot.flights().values()) {
+    for (var flight : flights) {
       var from = plan.find(flight.link().from());
       var to = plan.find(flight.link().to());
-      if (from != null && to != null && flight.dueNanos() - flight.sentAtNanos() >= shortest) {
+      if (from != null && to != null) {
         dots.add(
             new Dot(
                 flight.link(),
                 DotKind.of(flight.message().kind()),
                 1,
-                snapshot.isNews(flight),
+                areNews,
                 flight.isForeign(),
                 Segment.between(from, to),
                 flight.sentAtNanos(),
@@ -102,9 +114,7 @@ public final class FlightTable {
                 flight.position()));
       }
     }
-    var shown = dots.size() > MAX_SINGLE ? merged(dots) : dots;
-    shown.sort(FlightTable::topFirst);
-    return new FlightTable(shown, snapshot.operations().acknowledged().isEmpty());
+    return dots;
   }
 
   /// In which dots lie on each other, news above all and then the latest: the same whatever way the
@@ -151,6 +161,16 @@ public final class FlightTable {
   /// Whether nobody has counted yet: what flies then asks to be ignored.
   boolean isPrelude() {
     return isPrelude;
+  }
+
+  /// How many frames its dots stand for.
+  int frames() {
+    return Arrays.stream(counts).sum();
+  }
+
+  /// How many more are on their way: see [FlightSample].
+  int omitted() {
+    return omitted;
   }
 
   public int size() {

@@ -82,14 +82,23 @@ final class GraphNotes extends Pane {
     return new Box(area.x(), area.y(), area.width(), Math.max(1, area.height() - height));
   }
 
-  /// Says how many links are drawn where that is not all.
-  void count(LinkFrame links, NewsWays ways) {
+  /// Says how many links and frames are drawn where that is not all.
+  void count(LinkFrame links, NewsWays ways, FlightTable flights) {
     if (links.isThinned()) {
       long inUse = links.shown().filter(line -> !line.isCut()).count();
       var drawn =
           ways.isTree()
               ? TEXTS.say("links.tree", links.shown().count(), links.count(), ways.origin())
               : TEXTS.say("links.drawn", inUse, links.count());
+      if (flights.omitted() > 0) {
+        drawn =
+            TEXTS.say(
+                "frames.drawn",
+                flights.frames(),
+                flights.frames() + flights.omitted(),
+                ways.isTree() ? links.shown().count() : inUse,
+                links.count());
+      }
       thinned.setText(hasRoomForHint ? drawn : hint.getText() + " · " + drawn);
     }
   }

@@ -178,6 +178,7 @@ public final class GraphView extends Region {
       plan();
     } else if (before.flights() != next.flights()) {
       flights = FlightTable.of(next, plan);
+      notes.count(links.frame(), ways.shown(), flights);
     }
     if ((isServerChanged || areLinksDue) && !isStale) {
       drawLinks();
@@ -199,7 +200,7 @@ public final class GraphView extends Region {
   private void endHint() {
     isFirst = false;
     notes.hideHint();
-    notes.count(links.frame(), ways.shown());
+    notes.count(links.frame(), ways.shown(), flights);
   }
 
   @Override
@@ -249,7 +250,7 @@ public final class GraphView extends Region {
     var isHinting = isFirst && now.isLive() && !model.lessons().isPlaying();
     notes.show(groups, links.frame(), level(), isHinting, server.isVisible(), snapshot);
     notes.place(area, plan, sights.taken());
-    notes.count(links.frame(), ways.shown());
+    notes.count(links.frame(), ways.shown(), flights);
     var around = new HullLayout.Surroundings(plan, links.frame(), area, label, notes.taken());
     var found = HullLayout.hulls(groups, around);
     groupWords = found.stream().flatMap(hull -> hull.words(label.width(), label.height())).toList();
@@ -270,7 +271,7 @@ public final class GraphView extends Region {
     paintedScale = outputScale();
     pixels.fit(getWidth(), getHeight(), paintedScale);
     links.draw(now, palette(), serverPainter);
-    notes.count(links.frame(), ways.shown());
+    notes.count(links.frame(), ways.shown(), flights);
     linkGestures.changed();
     ways.correct(gestures, plan, popover);
   }
