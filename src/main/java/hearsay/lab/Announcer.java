@@ -52,10 +52,11 @@ public final class Announcer {
             fresh.stream()
                 .map(JournalEntry::event)
                 .filter(event -> !isHunt || !(event instanceof JournalEvent.LinkEvent))
-                .toList());
+                .toList(),
+            MAX_EVENTS);
     var lines = new ArrayList<>(waiting);
     waiting.clear();
-    lines.addAll(events.subList(Math.max(0, events.size() - MAX_EVENTS), events.size()));
+    lines.addAll(events);
     if (!lines.isEmpty()) {
       line.set(String.join(" ", lines.stream().map(Announcer::sentence).toList()));
     }

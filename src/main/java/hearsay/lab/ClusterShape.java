@@ -13,6 +13,7 @@ import hearsay.lesson.Page.Control;
 import hearsay.text.Texts;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +50,8 @@ public final class ClusterShape {
 
   /// At most so many will be left when the removals that wait for their turn are done.
   private int staying = ClusterSettings.MAX_NODES;
+
+  private Map<String, NodeSnapshot> counted = Map.of();
 
   ClusterShape(RunningCluster running, CommandGate gate, Captions captions, Notices notices) {
     this.running = running;
@@ -241,7 +244,10 @@ public final class ClusterShape {
     if (!running.isBusy()) {
       staying = ClusterSettings.MAX_NODES;
     }
-    nodes.set((int) snapshot.nodes().values().stream().filter(node -> !node.isForeign()).count());
+    if (snapshot.nodes() != counted) {
+      counted = snapshot.nodes();
+      nodes.set((int) counted.values().stream().filter(node -> !node.isForeign()).count());
+    }
   }
 
   /// The cluster was replaced; it has the topology that was asked for then.

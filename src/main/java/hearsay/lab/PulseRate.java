@@ -30,6 +30,9 @@ final class PulseRate {
   /// Among more directions of links, sockets come and go with each round.
   static final int MANY_LINKS = 300;
 
+  /// So many entries in one reading come of nodes that want all the processor there is.
+  static final int FLOOD_ENTRIES = 1_000;
+
   private static final long SECOND_NANOS = 1_000_000_000L;
 
   /// Of the wall clock, when the last picture was made.
@@ -39,10 +42,12 @@ final class PulseRate {
   private long livelyUntilNanos;
   private long quietUntilNanos;
   private long fadedAtNanos;
+  private long floodedUntilNanos;
 
   PulseRate(long realNanos) {
     quietUntilNanos = realNanos;
     fadedAtNanos = realNanos;
+    floodedUntilNanos = realNanos;
     touched(realNanos);
   }
 
@@ -54,7 +59,7 @@ final class PulseRate {
   /// Milliseconds until another picture is worth making; 0 for the screen's next frame.
   int pauseMillis(long realNanos) {
     if (realNanos - livelyUntilNanos < 0) {
-      return 0;
+      return realNanos - floodedUntilNanos < 0 ? QUIET_MILLIS : 0;
     }
     return realNanos - quietUntilNanos < 0 ? QUIET_MILLIS : REST_MILLIS;
   }
@@ -100,6 +105,10 @@ final class PulseRate {
       fadedAtNanos = Math.max(fadedAtNanos, realNanos + afterglowNanos(entry));
     }
     var snapshot = showing.snapshot();
+    // In real time no dot is seen to move, and each picture would hold the nodes up.
+    if (showing.isLive() && snapshot.hopNanos() == 0 && showing.fresh().size() >= FLOOD_ENTRIES) {
+      floodedUntilNanos = realNanos + SECOND_NANOS;
+    }
     var isFlying = !snapshot.isPaused() && !snapshot.flights().isEmpty();
     if (isAsked
         || showing.isJump()

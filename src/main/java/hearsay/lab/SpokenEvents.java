@@ -9,19 +9,22 @@ import hearsay.journal.trace.EventWords;
 import hearsay.journal.trace.FaultWords;
 import hearsay.node.Reception;
 import hearsay.text.Texts;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// Events as one would tell them: none that nobody could listen to, no addresses, and one sentence
 /// for all links that were changed alike.
 final class SpokenEvents {
   private static final Texts SPEECH = Texts.of(SpokenEvents.class, "speech");
 
-  private final List<String> lines = new ArrayList<>();
+  /// Not yet in words: of a flood only the last are spoken.
+  private final List<Supplier<String>> lines = new ArrayList<>();
 
   /// Links that were changed one after the other, by what is wrong with them now.
   private final Map<LinkFaults, Set<Link>> changed = new LinkedHashMap<>();
@@ -30,7 +33,7 @@ final class SpokenEvents {
   private final Map<News, List<String>> taught = new LinkedHashMap<>();
 
   /// @param value that the counter has now
-  private record News(String from, String value) {}
+  private record News(String from, BigInteger value) {}
 
   /// Nodes that started one after the other.
   private final List<String> started = new ArrayList<>();
@@ -41,7 +44,9 @@ final class SpokenEvents {
   private SpokenEvents() {}
 
   /// Sentences for those that are worth one, in their order.
-  static List<String> of(List<JournalEvent> events) {
+  ///
+  /// @param most of more sentences than these, the last ones
+  static List<String> of(List<JournalEvent> events, int most) {
     // Whoever comes or goes has the others linked anew.
     var isRewired = events.stream().noneMatch(SpokenEvents::isComingOrGoing);
     var spoken = new SpokenEvents();
@@ -50,7 +55,7 @@ final class SpokenEvents {
         spoken.changed.computeIfAbsent(faults, _ -> new LinkedHashSet<>()).add(link);
       } else if (event instanceof JournalEvent.FrameDelivered frame
           && frame.reception() == Reception.TAUGHT) {
-        var news = new News(frame.link().from(), frame.after().value().toString());
+        var news = new News(frame.link().from(), frame.after().value());
         spoken.taught.computeIfAbsent(news, _ -> new ArrayList<>()).add(frame.link().to());
       } else if (event instanceof JournalEvent.NodeStarted node && !node.isForeign()) {
         spoken.started.add(node.node());
@@ -60,11 +65,14 @@ final class SpokenEvents {
       } else if (isWorthASentence(event)
           && (isRewired || !(event instanceof JournalEvent.TopologyChanged))) {
         spoken.tellGathered();
-        spoken.lines.add(sentence(event));
+        spoken.lines.add(() -> sentence(event));
       }
     }
     spoken.tellGathered();
-    return spoken.lines;
+    return spoken.lines.stream()
+        .skip(Math.max(0, spoken.lines.size() - most))
+        .map(Supplier::get)
+        .toList();
   }
 
   private static boolean isComingOrGoing(JournalEvent event) {
@@ -86,26 +94,25 @@ final class SpokenEvents {
     taught.forEach(
         (news, nodes) ->
             lines.add(
-                say(
-                    "event.heard",
-                    NodeNames.few(nodes, say("event.nodes")),
-                    news.from(),
-                    news.value(),
-                    nodes.size())));
+                () ->
+                    say(
+                        "event.heard",
+                        NodeNames.few(nodes, say("event.nodes")),
+                        news.from(),
+                        news.value().toString(),
+                        nodes.size())));
     taught.clear();
     changed.forEach(this::tellLinks);
     changed.clear();
-    if (!started.isEmpty()) {
-      lines.add(say("event.started", NodeNames.few(started, say("event.nodes")), started.size()));
-      started.clear();
-    }
-    if (!registered.isEmpty()) {
-      lines.add(
-          say(
-              "event.registered",
-              NodeNames.few(registered, say("event.nodes")),
-              registered.size()));
-      registered.clear();
+    tellNodes("event.started", started);
+    tellNodes("event.registered", registered);
+  }
+
+  private void tellNodes(String key, List<String> gathered) {
+    if (!gathered.isEmpty()) {
+      var nodes = List.copyOf(gathered);
+      lines.add(() -> say(key, NodeNames.few(nodes, say("event.nodes")), nodes.size()));
+      gathered.clear();
     }
   }
 
@@ -120,15 +127,16 @@ final class SpokenEvents {
                   .sorted(NodeNames.LINK_ORDER)
                   .toList());
       lines.add(
-          faults.equals(LinkFaults.NONE)
-              ? say("event.healed", names)
-              : faults.equals(LinkFaults.SEVERED)
-                  ? say("event.cut", names)
-                  : say("event.faults", names, FaultWords.of(faults, 1)));
+          () ->
+              faults.equals(LinkFaults.NONE)
+                  ? say("event.healed", names)
+                  : faults.equals(LinkFaults.SEVERED)
+                      ? say("event.cut", names)
+                      : say("event.faults", names, FaultWords.of(faults, 1)));
     }
     links.stream()
         .filter(link -> !links.contains(link.reversed()))
-        .forEach(link -> lines.add(oneWay(link, faults)));
+        .forEach(link -> lines.add(() -> oneWay(link, faults)));
   }
 
   private static String oneWay(Link link, LinkFaults faults) {

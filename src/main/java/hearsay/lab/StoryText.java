@@ -92,10 +92,8 @@ public record StoryText(String words, String more) {
   /// The snapshot still knows that the last ones were fired together.
   private static StoryText crowd(ClusterSnapshot now) {
     var clicks = now.operations().recentClicks();
-    if (clicks.size() < OperationLedger.MAX_CLICKS
-        || !clicks.stream()
-            .allMatch(
-                click -> click.applied() != null && click.batch() == clicks.getFirst().batch())) {
+    if (!now.operations().isCrowdFired()
+        || clicks.stream().anyMatch(click -> click.applied() == null)) {
       return NONE;
     }
     var who = TEXTS.say("story.many");
@@ -104,8 +102,8 @@ public record StoryText(String words, String more) {
       return new StoryText(TEXTS.say("story.lost.some", who), "");
     }
     return now.environment().mistake() == Mistake.NONE
-            && Verdict.of(now) instanceof Verdict.Converged
             && isWholeSum(now)
+            && Verdict.of(now) instanceof Verdict.Converged
         ? new StoryText(TEXTS.say("story.count", who, clicks.size()), "")
         : new StoryText(TEXTS.say("story.concurrent", who), "");
   }

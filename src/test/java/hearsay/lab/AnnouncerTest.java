@@ -40,7 +40,7 @@ class AnnouncerTest {
   }
 
   private static List<String> spoken(JournalEvent... events) {
-    return SpokenEvents.of(List.of(events));
+    return SpokenEvents.of(List.of(events), Integer.MAX_VALUE);
   }
 
   @Test

@@ -76,7 +76,7 @@ final class HeardStage implements Stage, AutoCloseable {
             .map(JournalEntry::event)
             .filter(this::isSure)
             .toList();
-    SpokenEvents.of(events).stream()
+    SpokenEvents.of(events, Integer.MAX_VALUE).stream()
         // What a node says by then may include what others told it meanwhile.
         .map(line -> line.replaceAll(", now −?[0-9,]+$", ""))
         // Nobody is first among those that are clicked at once.

@@ -7,6 +7,7 @@ import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -160,5 +161,19 @@ class PulseRateTest {
 
     assertThat(rate.pauseMillis(LATER) == 0).isEqualTo(isLively);
     assertThat(rate.isDue(LATER + 1, List.of())).isTrue();
+  }
+
+  @Test
+  void aFloodGetsTheProcessorUnlessItsDotsCanBeSeenToMove() {
+    var flood = new JournalEvent[PulseRate.FLOOD_ENTRIES];
+    Arrays.fill(flood, new JournalEvent.OperationClicked("n1", 1, 1));
+
+    pulse(LATER, flood);
+    assertThat(rate.pauseMillis(LATER)).isEqualTo(PulseRate.QUIET_MILLIS);
+    assertThat(rate.pauseMillis(LATER + 1_000_000_000L)).isZero();
+
+    story.happens(new JournalEvent.PaceChanged(PaceScale.LECTURE_NANOS, 1 / 30.0));
+    pulse(2 * LATER, flood);
+    assertThat(rate.pauseMillis(2 * LATER)).isZero();
   }
 }

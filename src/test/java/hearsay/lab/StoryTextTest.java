@@ -380,4 +380,17 @@ class StoryTextTest {
 
     assertThat(told(story)).isEqualTo("n3 told n2 and n4; n2 passed it on to n1");
   }
+
+  @Test
+  void hundredsThatAreFiredTogetherAreToldOfWithoutFollowingEach() {
+    var nodes = IntStream.rangeClosed(1, 201).mapToObj(i -> "n" + i).toList();
+    var story = Story.of(CounterRule.PN, Set.of(), nodes.toArray(String[]::new));
+
+    nodes.forEach(
+        node -> story.happens(new JournalEvent.OperationClicked(node, 1, 7)).applied(node, 1));
+
+    assertThat(news(story)).isEmpty();
+    assertThat(told(story)).isEqualTo("Many nodes: concurrent");
+    assertThat(news(story.click("n1", 1))).hasSize(1);
+  }
 }

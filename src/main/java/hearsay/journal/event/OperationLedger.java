@@ -171,4 +171,11 @@ public record OperationLedger(
         .map(tally -> BigInteger.valueOf(part.applyAsLong(tally)))
         .reduce(BigInteger.ZERO, BigInteger::add);
   }
+
+  /// Whether as many clicks as are kept were the last to be fired together, and perhaps more.
+  public boolean isCrowdFired() {
+    return recentClicks.size() == MAX_CLICKS
+        && recentClicks.stream()
+            .allMatch(click -> click.batch() == recentClicks.getFirst().batch());
+  }
 }

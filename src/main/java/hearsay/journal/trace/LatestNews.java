@@ -77,6 +77,12 @@ public final class LatestNews {
         brought = null;
       }
       case JournalEvent.FrameDelivered delivered when isFromAfar(delivered) -> hear(delivered);
+      // Each would be looked for in each frame, and the snapshot tells how they end.
+      case JournalEvent.OperationsApplied _
+          when now.nodes().size() > MAX_CROSSED && now.operations().isCrowdFired() -> {
+        followed.clear();
+        brought = null;
+      }
       case JournalEvent.OperationsApplied applied when applied.note() == null -> {
         var latest = new SpreadFold(entry, applied, now);
         // Those since the last that it did not cross: so it is the same from wherever one reads.
@@ -123,7 +129,8 @@ public final class LatestNews {
     return Optional.ofNullable(brought);
   }
 
-  /// The latest operation, after those that it crossed; empty if there was none.
+  /// The latest operation, after those that it crossed; empty if there was none, or if many of
+  /// hundreds of nodes were fired together.
   public List<Spread> found() {
     return followed.stream().map(SpreadFold::found).toList();
   }

@@ -32,14 +32,13 @@ sealed interface OperationHolders {
   ///
   /// @param then the cluster right before or after it
   static OperationHolders of(JournalEvent.OperationsApplied applied, ClusterSnapshot then) {
-    var others =
-        then.nodes().values().stream().filter(node -> !node.name().equals(applied.node())).toList();
+    var others = then.nodes().values().stream().filter(node -> !node.name().equals(applied.node()));
     return switch (applied.after()) {
       case PnCounter after -> {
         var entry = new Entry(after.deltaSince(PnOperations.of(applied.before())));
         var mistake = then.environment().mistake();
         yield (mistake == Mistake.AMNESIA || mistake == Mistake.HASTE)
-                && others.stream().anyMatch(node -> entry.isHeldBy(node.state()))
+                && others.anyMatch(node -> entry.isHeldBy(node.state()))
             ? new Namesake(applied.node(), entry)
             : entry;
       }
@@ -47,7 +46,7 @@ sealed interface OperationHolders {
           new Lineage(
               applied.node(),
               after,
-              others.stream().filter(NodeSnapshot::isForeign).map(NodeSnapshot::name).toList());
+              others.filter(NodeSnapshot::isForeign).map(NodeSnapshot::name).toList());
     };
   }
 

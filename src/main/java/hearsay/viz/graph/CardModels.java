@@ -84,7 +84,9 @@ final class CardModels {
     var front = front(snapshot, snapshot.groups());
     // Where all agree nobody waits for a round, and cards that count down would never rest.
     var rounds = snapshot.isAgreed() ? Set.<String>of() : rounds(snapshot);
-    var models = new HashMap<String, CardModel>();
+    var models = HashMap.<String, CardModel>newHashMap(apart.size());
+    // Most of a crowd say the same.
+    var numbers = new HashMap<BigInteger, String>();
     if (!crowd.members().isEmpty()) {
       models.put(
           ForeignCrowd.NAME,
@@ -98,8 +100,12 @@ final class CardModels {
           new CardModel(
               node.name(),
               snapshot.title(node.name()),
-              node.hasSpoken() ? NumberText.of(node.shownValue()) : UNKNOWN,
-              isStateKnown ? "v" + NumberText.of(node.shownVersion()) : "",
+              node.hasSpoken()
+                  ? numbers.computeIfAbsent(node.shownValue(), NumberText::of)
+                  : UNKNOWN,
+              isStateKnown
+                  ? "v" + numbers.computeIfAbsent(node.shownVersion(), NumberText::of)
+                  : "",
               isStateKnown ? StateMark.of(node.shownHash()) : null,
               front.contains(node.name()),
               line.text(),

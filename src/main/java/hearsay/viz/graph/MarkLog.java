@@ -1,5 +1,7 @@
 package hearsay.viz.graph;
 
+import hearsay.crdt.CounterState;
+import hearsay.crdt.StateHash;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -10,8 +12,10 @@ import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.lab.Timeline;
 import hearsay.node.Reception;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -48,24 +52,24 @@ final class MarkLog {
     var first = fresh.size() - MAX_ENTRIES;
     var at = before;
     var folded = 0;
-    var mayAgree = mayAgree(before, fresh);
-    // Folding is costly, and most frames that end are as they were before.
-    var changed = new HashSet<FrameKey>();
+    // Folding is costly, and most entries need to know no more than this of those before them.
+    var sentAtNanos = new HashMap<FrameKey, Long>();
+    var states = new HashMap<String, CounterState>();
     var isAllChanged = false;
     for (var i = 0; i < fresh.size(); i++) {
       var entry = fresh.get(i);
-      var frame = frame(entry.event());
-      var isChanged = (frame != null && !changed.add(frame.original())) || isAllChanged;
+      note(entry, sentAtNanos, states);
       isAllChanged |= changesAll(entry.event());
       if (i < first) {
         continue;
       }
-      if (isChanged && endsFrame(entry.event())) {
+      if (entry.event() instanceof JournalEvent.FrameLost
+          || isAllChanged && teaches(entry.event())) {
         // As the frame was just before its end: the journal tells step by step when it is due.
         at = at.with(fresh.subList(folded, i));
         folded = i;
       }
-      add(at, entry);
+      add(at, entry, sentAtNanos);
       if (entry.event() instanceof JournalEvent.NodeCrashed(var node)) {
         darken(way -> way.from().equals(node) || way.to().equals(node));
       } else if (entry.event() instanceof JournalEvent.LinkFaultsChanged(var link, var faults)
@@ -76,7 +80,7 @@ final class MarkLog {
         mayShine = false;
         darken(_ -> true); // who learns something did not know all
       }
-      if (mayAgree && teaches(entry.event())) {
+      if (teaches(entry.event()) && (isAllChanged || mayAgree(before, states))) {
         at = at.with(fresh.subList(folded, i + 1));
         folded = i + 1;
         agree(at, entry);
@@ -94,45 +98,37 @@ final class MarkLog {
     marks.removeIf(mark -> mark.kind() == Mark.Kind.AGREED && isDead.test(mark.link()));
   }
 
-  /// Not while two nodes differ to which nothing happens.
-  private static boolean mayAgree(ClusterSnapshot before, List<JournalEntry> fresh) {
-    var changing = new HashSet<String>();
-    for (var entry : fresh) {
-      if (changesAll(entry.event())) {
-        return true;
-      } else if (entry.event() instanceof JournalEvent.OperationsApplied applied) {
-        changing.add(applied.node());
-      } else if (entry.event() instanceof JournalEvent.FrameDelivered frame
-          && frame.reception() == Reception.TAUGHT) {
-        changing.add(frame.link().to());
+  private static void note(
+      JournalEntry entry, Map<FrameKey, Long> sentAtNanos, Map<String, CounterState> states) {
+    if (entry.event() instanceof JournalEvent.FrameSent sent) {
+      sentAtNanos.put(sent.frame(), entry.atNanos());
+    } else if (entry.event() instanceof JournalEvent.OperationsApplied applied) {
+      states.put(applied.node(), applied.after());
+    } else if (entry.event() instanceof JournalEvent.FrameDelivered frame && teaches(frame)) {
+      states.put(frame.link().to(), frame.after());
+    }
+  }
+
+  /// Not while two nodes differ.
+  ///
+  /// @param states of those that have changed since the snapshot
+  private static boolean mayAgree(ClusterSnapshot before, Map<String, CounterState> states) {
+    StateHash common = null;
+    for (var node : before.nodes().values()) {
+      if (node.isRunning()) {
+        var own = states.getOrDefault(node.name(), node.state()).hash();
+        if (common != null && !common.equals(own)) {
+          return false;
+        }
+        common = own;
       }
     }
-    return !changing.isEmpty()
-        && before.nodes().values().stream()
-                .filter(node -> node.isRunning() && !changing.contains(node.name()))
-                .map(node -> node.state().hash())
-                .distinct()
-                .limit(2)
-                .count()
-            < 2;
+    return true;
   }
 
   /// Whether pace, nodes and frames may be others afterwards.
   private static boolean changesAll(JournalEvent event) {
     return event instanceof JournalEvent.ClusterEvent || event instanceof JournalEvent.NodeEvent;
-  }
-
-  private static @Nullable FrameKey frame(JournalEvent event) {
-    if (!(event instanceof JournalEvent.FrameEvent told)) {
-      return null;
-    }
-    return switch (told) {
-      case JournalEvent.FrameSent sent -> sent.frame();
-      case JournalEvent.FrameHeld held -> held.frame();
-      case JournalEvent.FrameDelivered delivered -> delivered.frame();
-      case JournalEvent.FrameLost lost -> lost.frame();
-      case JournalEvent.FrameUnsent _ -> null;
-    };
   }
 
   /// If all agree now, and rightly, the ways by which the latest news came light up.
@@ -150,14 +146,10 @@ final class MarkLog {
     }
   }
 
-  private static boolean endsFrame(JournalEvent event) {
-    return event instanceof JournalEvent.FrameDelivered || event instanceof JournalEvent.FrameLost;
-  }
-
-  private void add(ClusterSnapshot at, JournalEntry entry) {
+  private void add(ClusterSnapshot at, JournalEntry entry, Map<FrameKey, Long> sentAtNanos) {
     switch (entry.event()) {
       case JournalEvent.ClusterStarted _ -> marks.clear();
-      case JournalEvent.FrameDelivered delivered -> delivered(delivered, entry, at);
+      case JournalEvent.FrameDelivered delivered -> delivered(delivered, entry, at, sentAtNanos);
       case JournalEvent.FrameLost lost -> lost(lost, entry, flight(at, lost.frame()));
       case JournalEvent.FrameEvent _,
           JournalEvent.NodeEvent _,
@@ -177,17 +169,30 @@ final class MarkLog {
   }
 
   private void delivered(
-      JournalEvent.FrameDelivered frame, JournalEntry entry, ClusterSnapshot at) {
+      JournalEvent.FrameDelivered frame,
+      JournalEntry entry,
+      ClusterSnapshot at,
+      Map<FrameKey, Long> sentAtNanos) {
     var look = DotKind.of(frame.kind());
-    var flight = flight(at, frame.frame());
-    var flownNanos = flight == null ? 0 : entry.atNanos() - flight.sentAtNanos();
-    var hasTaught = frame.reception() == Reception.TAUGHT;
-    if (hasTaught && flownNanos < FlightTable.SHORTEST_SHOWN_NANOS * at.clockRate()) {
+    if (teaches(frame)
+        && flownNanos(frame.frame(), entry, at, sentAtNanos)
+            < FlightTable.SHORTEST_SHOWN_NANOS * at.clockRate()) {
       add(new Mark(Mark.Kind.TRACE, frame.link(), look, 1, "", born(entry), entry.position()));
     }
     var kind = kind(frame.reception());
     var words = kind == Mark.Kind.REFUSED ? frame.reason() : "";
     add(new Mark(kind, frame.link(), look, 1, words, born(entry), entry.position()));
+  }
+
+  /// 0 if nobody knows.
+  private static long flownNanos(
+      FrameKey frame, JournalEntry end, ClusterSnapshot at, Map<FrameKey, Long> sentAtNanos) {
+    var sent = sentAtNanos.getOrDefault(frame, sentAtNanos.get(frame.original()));
+    if (sent != null) {
+      return end.atNanos() - sent;
+    }
+    var flight = flight(at, frame);
+    return flight == null ? 0 : end.atNanos() - flight.sentAtNanos();
   }
 
   private static Mark.Kind kind(Reception reception) {
