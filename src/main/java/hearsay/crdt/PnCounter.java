@@ -4,6 +4,7 @@ import static hearsay.contract.Contract.require;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
@@ -281,7 +282,9 @@ public final class PnCounter implements CounterState {
   @Override
   public boolean equals(@Nullable Object object) {
     return object == this
-        || (object instanceof PnCounter other && covers(other) && other.covers(this));
+        || (object instanceof PnCounter other
+            && totals.holdsTheSame(other.totals)
+            && Arrays.equals(actors, other.actors));
   }
 
   @Override

@@ -1,5 +1,7 @@
 package hearsay.crdt;
 
+import java.util.Arrays;
+
 /// The increments and decrements of a row of actors, each in as many bytes as the largest needs:
 /// mostly one or two instead of eight. A node makes a state for each frame that teaches it, and a
 /// journal keeps them all. Written only before it is handed to a [PnCounter].
@@ -39,6 +41,15 @@ final class Totals {
       total |= (bytes[at + i] & 0xffL) << Byte.SIZE * i;
     }
     return total;
+  }
+
+  /// Whatever their widths are.
+  boolean holdsTheSame(Totals other) {
+    if (width < other.width) {
+      int size = bytes.length / (2 * width);
+      return other.holdsTheSame(new Totals(size, other.width).setAll(0, this, 0, size));
+    }
+    return width == other.width ? Arrays.equals(bytes, other.bytes) : other.holdsTheSame(this);
   }
 
   /// Both fit the width.

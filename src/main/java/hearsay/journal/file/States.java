@@ -19,9 +19,6 @@ final class States {
   /// A state without its entries.
   private static final long STATE_BYTES = 80;
 
-  /// An actor and two numbers in a state's arrays.
-  private static final long ENTRY_BYTES = 24;
-
   /// Equal names and actors are kept once, as many as this: they come again and again.
   private static final int MAX_KEPT = 100_000;
 
@@ -106,6 +103,6 @@ final class States {
 
   /// What a state takes, about.
   static long bytes(PnCounter state) {
-    return STATE_BYTES + ENTRY_BYTES * state.size();
+    return STATE_BYTES + state.bytes();
   }
 }

@@ -287,7 +287,7 @@ class TraceReaderTest {
     var lines = new byte[10_000];
     Arrays.fill(lines, (byte) '\n');
     var rumours = new StringBuilder();
-    for (int i = 0; i < 200; i++) {
+    for (int i = 0; i < 400; i++) {
       rumours.append("{\"node\":\"a\",\"event\":\"x\",\"carries\":\"%d\"}\n".formatted(i));
     }
 
