@@ -4,6 +4,7 @@ import hearsay.journal.event.Link;
 import hearsay.text.Texts;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,9 @@ import java.util.stream.Collectors;
 /// [Cluster#sever] would do.
 public final class Partitions {
   private static final Texts TEXTS = Texts.of(Partitions.class);
+
+  /// More strays than one in so many nodes are what a topology has to show, as in a star.
+  private static final int NODES_PER_STRAY = 50;
 
   private Partitions() {}
 
@@ -49,14 +53,22 @@ public final class Partitions {
   ///
   /// @param leftToRight the nodes as they stand on the screen
   public static Cut halves(List<String> leftToRight, Collection<Link> links) {
-    var middle = leftSize(leftToRight);
-    var left = Set.copyOf(leftToRight.subList(0, middle));
-    var right = Set.copyOf(leftToRight.subList(middle, leftToRight.size()));
-    return cut(links, crossing(List.of(left, right)), TEXTS.say("cut.halves"));
+    return cut(links, crossing(List.of(left(leftToRight, links))), TEXTS.say("cut.halves"));
   }
 
-  private static int leftSize(List<String> nodes) {
-    return Math.ceilDiv(nodes.size(), 2);
+  /// In a crowd with few links, a stray node may have all its neighbours in the other half. It goes
+  /// with them, or it would be a third side.
+  private static Set<String> left(List<String> leftToRight, Collection<Link> links) {
+    var left = Set.copyOf(leftToRight.subList(0, Math.ceilDiv(leftToRight.size(), 2)));
+    var strays = new HashSet<>(leftToRight);
+    links.stream()
+        .filter(link -> left.contains(link.from()) == left.contains(link.to()))
+        .forEach(link -> strays.remove(link.from()));
+    return strays.size() * NODES_PER_STRAY > leftToRight.size()
+        ? left
+        : leftToRight.stream()
+            .filter(node -> left.contains(node) != strays.contains(node))
+            .collect(Collectors.toSet());
   }
 
   /// One node from all others, in both directions.
@@ -78,7 +90,7 @@ public final class Partitions {
   ///
   /// @param leftToRight the nodes as they stand on the screen
   public static Cut oneWay(List<String> leftToRight, Collection<Link> links) {
-    var left = Set.copyOf(leftToRight.subList(0, leftSize(leftToRight)));
+    var left = left(leftToRight, links);
     return cut(
         links,
         link -> !left.contains(link.from()) && left.contains(link.to()),

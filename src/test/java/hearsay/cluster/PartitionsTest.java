@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,5 +87,23 @@ class PartitionsTest {
   void oneNodeAloneHasNothingToCut() {
     assertThat(Partitions.random(List.of("n1"), Set.of(), 1).links()).isEmpty();
     assertThat(Partitions.halves(List.of("n1"), Set.of()).links()).isEmpty();
+  }
+
+  @Test
+  void halvesOfASparseCrowdLeaveNobodyAloneButThoseOfAStarDo() {
+    var crowd = IntStream.rangeClosed(1, 1_000).mapToObj(i -> "n" + i).collect(Collectors.toList());
+    var star = Topology.STAR.links(crowd, 1);
+    assertThat(Partitions.halves(crowd, star).links()).hasSize(2 * 500);
+
+    for (int seed = 1; seed <= 5; seed++) {
+      var links = new HashSet<>(Topology.RANDOM.links(crowd, seed));
+      Collections.shuffle(crowd, new Random(seed));
+
+      links.removeAll(Partitions.halves(crowd, links).links());
+
+      assertThat(links.stream().map(Link::from).distinct().count())
+          .as("seed %d", seed)
+          .isEqualTo(1_000);
+    }
   }
 }
