@@ -129,7 +129,9 @@ final class ChartPane extends Pane {
   }
 
   private void update(ShownMoment now) {
-    boolean isNew = history.read(timeline.journal());
+    // The graph of a crowd is a moment behind its journal, and a chart must not contradict it.
+    long end = now.isLive() ? now.snapshot().position() : Long.MAX_VALUE;
+    boolean isNew = history.read(timeline.journal(), end);
     var viewing = viewing(now);
     if (isNew || drawn == null || isOther(viewing, drawn)) {
       drawn = viewing;

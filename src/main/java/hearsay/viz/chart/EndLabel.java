@@ -19,7 +19,8 @@ record EndLabel(String text, double y, boolean isStrong) {
   /// Nodes that end on the same value.
   private record Group(double value, List<String> nodes) {}
 
-  /// As many labels as there is room for, none upon another; those of most nodes first.
+  /// As many labels as there is room for, none upon another; the highest and the lowest value
+  /// first, then those of most nodes, and one for the rest.
   ///
   /// @param nodes those that have a value at the end, in order
   /// @param values theirs, in the same order
@@ -37,15 +38,24 @@ record EndLabel(String text, double y, boolean isStrong) {
             .map(entry -> new Group(entry.getKey(), entry.getValue()))
             .sorted(
                 Comparator.comparing((Group group) -> !group.nodes().contains(strong))
+                    .thenComparing(
+                        group ->
+                            group.value() < byValue.firstKey() && group.value() > byValue.lastKey())
                     .thenComparingInt(group -> -group.nodes().size()))
-            .limit(room)
-            .sorted(Comparator.comparingDouble((Group group) -> -group.value()))
             .toList();
+    int named = groups.size() > room ? Math.max(1, room - 1) : groups.size();
     var labels = new ArrayList<EndLabel>();
-    for (var group : groups) {
+    for (var group : groups.subList(0, named)) {
       var text = text(group, nodes.size(), strong);
       labels.add(new EndLabel(text, axis.y(group.value()), group.nodes().contains(strong)));
     }
+    if (named < Math.min(room, groups.size())) {
+      var rest = groups.subList(named, groups.size());
+      int count = rest.stream().mapToInt(group -> group.nodes().size()).sum();
+      double middle = rest.stream().mapToDouble(Group::value).average().orElseThrow();
+      labels.add(new EndLabel(TEXTS.say("end.more", count), axis.y(middle), false));
+    }
+    labels.sort(Comparator.comparingDouble(EndLabel::y));
     return spread(labels, height, axis.area());
   }
 

@@ -21,14 +21,15 @@ final class History {
 
   /// Reads on.
   ///
+  /// @param end no entry from this position on is read
   /// @return whether there was anything new
-  boolean read(Journal shown) {
+  boolean read(Journal shown, long end) {
     boolean isOther = shown != journal;
     if (isOther) {
       journal = shown;
       series = new Series();
       cursor = new JournalCursor(MAX_ENTRIES, series);
     }
-    return cursor.readOn(shown) || isOther;
+    return cursor.readOn(shown, end) || isOther;
   }
 }

@@ -45,4 +45,15 @@ class EndLabelTest {
   void noNodeHasNoLabel() {
     assertThat(labels(List.of(), "n1")).isEmpty();
   }
+
+  @Test
+  void ofTooManyValuesTheOutermostAreNamedAndAllNodesAreCounted() {
+    var labels = labels(IntStream.range(0, 100).mapToObj(i -> (double) i).toList(), "");
+
+    assertThat(labels)
+        .extracting(EndLabel::text)
+        .startsWith("n100: 99")
+        .endsWith("n1: 0")
+        .contains((100 - (labels.size() - 1)) + " others");
+  }
 }
