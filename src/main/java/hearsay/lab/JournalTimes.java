@@ -1,12 +1,16 @@
 package hearsay.lab;
 
 import hearsay.journal.Journal;
+import hearsay.text.Texts;
+import java.util.Optional;
 
 /// Moments of a journal for people: real time since the start, as "0:42", however slowly the
 /// cluster's own clock went meanwhile.
 ///
 /// @param originMillis real time of 0:00, milliseconds since the epoch
 public record JournalTimes(Journal journal, long originMillis) {
+  private static final Texts TEXTS = Texts.of(JournalTimes.class);
+
   /// Since the first entry that is kept.
   static JournalTimes of(Journal journal) {
     var first = journal.read(journal.begin(), 1);
@@ -29,6 +33,16 @@ public record JournalTimes(Journal journal, long originMillis) {
       }
     }
     return low;
+  }
+
+  /// Words for a real time that lies before all that is kept; empty for any other.
+  ///
+  /// @param wallMillis since the epoch
+  public Optional<String> forgotten(long wallMillis) {
+    return journal.read(0, 1).stream()
+        .filter(oldest -> oldest.position() > 0 && wallMillis < oldest.wallMillis())
+        .map(oldest -> TEXTS.say("time.forgotten", text(oldest.wallMillis())))
+        .findAny();
   }
 
   /// When this was.

@@ -316,6 +316,7 @@ public final class LabViewModel implements AutoCloseable {
     var clusterNow = running.find().map(Engine::nowNanos).orElse(0L);
     var showing = timeline.pulsed(reading, clusterNow, WallClock.nanosAt(realNanos), realNanos);
     gate.pulsed(showing.isLive(), timeline.isRecording());
+    pace.shown(showing);
     insight.pulsed();
     snapshot.set(showing.snapshot());
     var shownSetup = showing.isLive() ? ShownSetup.of(choice) : ShownSetup.of(showing.snapshot());

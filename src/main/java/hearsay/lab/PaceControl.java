@@ -20,6 +20,7 @@ public final class PaceControl {
   private final LastingWords text = new LastingWords();
   private final ReadOnlyBooleanWrapper paused = new ReadOnlyBooleanWrapper();
   private long hopNanos;
+  private long saidNanos = -1;
 
   /// @param hopNanos the pace that the cluster was started with
   PaceControl(CommandGate gate, Captions captions, long hopNanos) {
@@ -27,7 +28,7 @@ public final class PaceControl {
     this.captions = captions;
     this.hopNanos = hopNanos;
     position.set(PaceScale.position(hopNanos));
-    text.say(() -> PaceScale.text(hopNanos));
+    say(hopNanos);
     position.addListener((property, before, now) -> change(PaceScale.hopNanos(position.get())));
   }
 
@@ -88,7 +89,7 @@ public final class PaceControl {
   void adopted(long present) {
     if (present != hopNanos) {
       hopNanos = present;
-      text.say(() -> PaceScale.text(present));
+      say(present);
       position.set(PaceScale.position(present));
     }
   }
@@ -97,10 +98,22 @@ public final class PaceControl {
     paused.set(snapshot.isPaused());
   }
 
+  /// Of the past and of a recording, its words tell how long a hop took then.
+  void shown(ShownMoment showing) {
+    say(showing.isLive() ? hopNanos : showing.snapshot().hopNanos());
+  }
+
+  private void say(long nanos) {
+    if (nanos != saidNanos) {
+      saidNanos = nanos;
+      text.say(() -> PaceScale.text(nanos));
+    }
+  }
+
   private void change(long wanted) {
     if (wanted != hopNanos) {
       hopNanos = wanted;
-      text.say(() -> PaceScale.text(wanted));
+      say(wanted);
       if (gate.can(Ability.TIME)) {
         gate.command(
             TEXTS.say("pace.changing"), cluster -> cluster.own().time().setHopNanos(wanted));

@@ -101,6 +101,7 @@ public final class Sessions {
     var target = named(file, SessionFile.EXTENSION);
     var session = present();
     var end = session.journal().end();
+    var isWhole = session.journal().begin() == 0;
     write(
         TEXTS.say("session.saving", name(target)),
         progress -> {
@@ -109,7 +110,11 @@ public final class Sessions {
             kept.is(target, session.journal(), end);
             putAway().saved(session.journal(), session.bookmarks());
             choice.withdraw(TEXTS.say("quit"));
-            saved(TEXTS.say("session.saved", count, name(target)), target);
+            saved(
+                isWhole
+                    ? TEXTS.say("session.saved", count, name(target))
+                    : TEXTS.say("session.saved.last", count, name(target)),
+                target);
             then.accept(target);
           };
         },

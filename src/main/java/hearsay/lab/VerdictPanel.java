@@ -86,6 +86,7 @@ public final class VerdictPanel {
         .removing(judged, snapshot.nodes().keySet())
         .after(snapshot.reunion(), judged)
         .joining(judged instanceof Verdict.Spreading ? snapshot.joining() : List.of())
+        .progressing(judged, snapshot)
         .noting(dissent(snapshot))
         .breaking(snapshot.environment().mistake());
   }

@@ -1,5 +1,6 @@
 package hearsay.lab;
 
+import hearsay.crdt.CounterRule;
 import hearsay.crdt.Tally;
 import hearsay.crdt.VersionedCounter;
 import hearsay.journal.event.Link;
@@ -159,6 +160,22 @@ public record VerdictText(Shape shape, Tone tone, String words, String detail, L
     var isAllRemoved = Collections.disjoint(present, lost.keySet());
     var said = TEXTS.say(isAllRemoved ? "verdict.removed" : "verdict.gone", whose(lost));
     return new VerdictText(shape, tone, said, detail, heal);
+  }
+
+  /// The same with a figure that moves, where nobody has heard all of a crowd's clicks for long.
+  VerdictText progressing(Verdict verdict, ClusterSnapshot snapshot) {
+    if (!(verdict instanceof Verdict.Spreading(var heard, var nodes))
+        || heard > 0
+        || !snapshot.operations().isCrowdFired()
+        || snapshot.rule() != CounterRule.PN) {
+      return this;
+    }
+    var sum =
+        snapshot.running().stream()
+            .map(node -> node.state().value())
+            .reduce(BigInteger.ZERO, BigInteger::add);
+    var mean = TEXTS.say("verdict.mean", NodeNames.number(sum.divide(BigInteger.valueOf(nodes))));
+    return new VerdictText(shape, tone, words, joined(detail, mean), heal);
   }
 
   /// The same while news spreads and some have yet to connect.

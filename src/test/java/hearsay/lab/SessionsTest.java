@@ -83,6 +83,7 @@ class SessionsTest {
     var file = save();
     lab.model().choice().shape().setTopology(Topology.RING);
     lab.model().choice().shape().setNodes(6);
+    lab.model().pace().setHopNanos(PaceScale.LIVELY_NANOS);
     var running = new ShownSetup(CounterRule.PN, Mistake.NONE, "ring", 6, false);
     lab.until(() -> lab.model().setupProperty().get().equals(running));
 
@@ -91,8 +92,10 @@ class SessionsTest {
 
     assertThat(lab.model().setupProperty().get())
         .isEqualTo(new ShownSetup(CounterRule.PN, Mistake.NONE, "mesh", 3, false));
+    assertThat(lab.model().pace().textProperty().get()).isEqualTo("real time");
     lab.model().sessions().close();
     lab.until(() -> lab.model().setupProperty().get().equals(running));
+    assertThat(lab.model().pace().textProperty().get()).isEqualTo("0.15 s a hop");
   }
 
   @Test

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.CounterRule;
 import hearsay.journal.Story;
+import hearsay.journal.event.JournalEvent;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class VerdictPanelTest {
@@ -24,5 +26,19 @@ class VerdictPanelTest {
     story.heal("n1", "n2").heal("n2", "n1").click("n2", -1).tell("n1", "n2").tell("n2", "n1");
 
     assertThat(VerdictPanel.judge(story.snapshot()).detail()).isEqualTo("A’s +1 and B’s −1 met");
+  }
+
+  @Test
+  void whileNobodyHasHeardAllOfACrowdItSaysHowFarTheyAre() {
+    var nodes = IntStream.rangeClosed(1, 40).mapToObj(i -> "n" + i).toList();
+    var story = Story.of(CounterRule.PN, nodes.toArray(String[]::new));
+    nodes.forEach(
+        node -> story.happens(new JournalEvent.OperationClicked(node, 1, 7)).applied(node, 1));
+
+    nodes.subList(1, 20).forEach(node -> story.tell(node, "n1"));
+    nodes.subList(1, 20).forEach(node -> story.tell("n1", node));
+
+    assertThat(VerdictPanel.judge(story.snapshot()).detail())
+        .isEqualTo("40 acknowledged · 10 on average");
   }
 }

@@ -170,10 +170,11 @@ final class Scrubber extends Region {
     endMillis = Math.min(endMillis, axis.toMillis());
     shownMillis = Math.min(shownMillis, endMillis);
     var now =
-        "%d %d %.0f %.0f %s"
+        "%d %d %.0f %.0f %.0f %s"
             .formatted(
                 axis.fromMillis(),
                 axis.toMillis(),
+                axis.x(beginMillis),
                 axis.x(endMillis),
                 axis.x(shownMillis),
                 timeline.isLive());
@@ -185,7 +186,7 @@ final class Scrubber extends Region {
     var painter = new ScrubberPainter(canvas.getGraphicsContext2D(), colors, axis, em);
     painter.clear(getWidth(), getHeight());
     painter.bands(marks.bands(), endMillis);
-    painter.track(endMillis, shownMillis, timeline.isLive());
+    painter.track(beginMillis, endMillis, shownMillis, timeline.isLive());
     painter.marks(marks.marks());
     painter.labels(timeline.originMillis(), timeline::timeText);
     painter.flags(timeline.bookmarks(), this::flagMillis);
@@ -252,7 +253,7 @@ final class Scrubber extends Region {
           flag(event.getX())
               .map(Bookmark::text)
               .orElseGet(() -> EventWords.line(entry, timeline.journal()::latest));
-      hint.setText(timeline.timeText(at) + " · " + words);
+      hint.setText(timeline.timeText(at) + " · " + timeline.times().forgotten(at).orElse(words));
       var width = Math.min(hint.prefWidth(-1), Math.min(HINT_EM * em, getWidth()));
       hint.resize(width, hint.prefHeight(width));
       var room = Math.max(0, getWidth() - hint.getWidth());

@@ -108,14 +108,15 @@ record ScrubberPainter(GraphicsContext pen, Colors colors, ScrubberAxis axis, do
   }
 
   /// @param endMillis how far history goes, @param shownMillis the moment shown
-  void track(long endMillis, long shownMillis, boolean isLive) {
+  /// @param beginMillis of what is kept: a chart below may reach further back
+  void track(long beginMillis, long endMillis, long shownMillis, boolean isLive) {
     pen.setFill(colors.track());
     pen.fillRoundRect(axis.left(), trackY(), axis.width(), TRACK, TRACK, TRACK);
+    var left = Math.max(axis.left(), axis.x(beginMillis));
     pen.setFill(colors.muted());
-    pen.fillRoundRect(axis.left(), trackY(), axis.x(endMillis) - axis.left(), TRACK, TRACK, TRACK);
+    pen.fillRoundRect(left, trackY(), axis.x(endMillis) - left, TRACK, TRACK, TRACK);
     pen.setFill(isLive ? colors.good() : colors.past());
-    pen.fillRoundRect(
-        axis.left(), trackY(), axis.x(shownMillis) - axis.left(), TRACK, TRACK, TRACK);
+    pen.fillRoundRect(left, trackY(), axis.x(shownMillis) - left, TRACK, TRACK, TRACK);
   }
 
   /// Marks that fall on the same pixels are painted once.
