@@ -8,6 +8,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.node.Loopback;
 import hearsay.protocol.PeerAddress;
 import hearsay.transport.PortPicker;
+import hearsay.transport.PortReservation;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -45,6 +46,7 @@ final class Discovery {
   private final ForeignNodes foreign;
   private final BooleanSupplier isCrowd;
   private final Map<String, Registration> registrations = new HashMap<>();
+  private final PortReservation stoppedPort = new PortReservation();
   private @Nullable URI url;
   private @Nullable DiscoveryServer server;
   private boolean hasServed;
@@ -157,7 +159,8 @@ final class Discovery {
 
   /// Stops the server of this process, if it runs.
   void stop() {
-    if (server != null) {
+    if (server != null && url != null) {
+      stoppedPort.hold(url.getPort());
       server.close();
       server = null;
       journal.append(new JournalEvent.DiscoveryStopped(String.valueOf(url)));
@@ -170,6 +173,7 @@ final class Discovery {
   void start() throws IOException {
     if (choice instanceof DiscoveryChoice.Embedded && server == null && url != null) {
       server = listenAt(url.getPort());
+      stoppedPort.release();
       started(url, true, "");
     }
   }
@@ -224,6 +228,7 @@ final class Discovery {
   /// All nodes leave, and so does the server of this process.
   void close() {
     unregisterAll();
+    stoppedPort.release();
     if (server != null) {
       server.close();
       server = null;

@@ -5,12 +5,14 @@ import hearsay.node.Event;
 import hearsay.protocol.PeerAddress;
 import hearsay.runtime.NodeRunner;
 import hearsay.transport.FaultyTransport;
+import hearsay.transport.PortReservation;
 
 /// One node of the cluster: a name and a port for good, and the incarnation that lives there now or
 /// lived there last. Any thread may read.
 final class Member {
   private final String name;
   private final PeerAddress address;
+  private final PortReservation port = new PortReservation();
   private volatile Life life;
 
   /// One incarnation, from start to crash.
@@ -32,6 +34,18 @@ final class Member {
 
   void reborn(Life next) {
     life = next;
+    port.release();
+  }
+
+  /// Ends this life, and keeps the port for the next.
+  void crash() {
+    port.hold(address.port());
+    runner().crash();
+  }
+
+  /// There will be no next life.
+  void releasePort() {
+    port.release();
   }
 
   Life life() {

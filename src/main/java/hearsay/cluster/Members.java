@@ -244,7 +244,7 @@ final class Members {
   }
 
   void crash(Member member) {
-    member.runner().crash();
+    member.crash();
     matcher.nodeDown(member.name());
   }
 
@@ -257,6 +257,7 @@ final class Members {
     }
     matcher.nodeDown(member.name());
     members.remove(member.name());
+    member.releasePort();
     recovery.forget(member.name());
   }
 
@@ -298,6 +299,7 @@ final class Members {
     forAllAtOnce(
         member -> {
           member.runner().crash();
+          member.releasePort();
           recovery.forget(member.name());
         });
     names().forEach(matcher::nodeDown);

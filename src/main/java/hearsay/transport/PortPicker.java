@@ -22,8 +22,16 @@ public final class PortPicker {
     next = new AtomicInteger(start);
   }
 
-  /// The next port to try; it may be in use.
+  /// The next port to try; it may be in use. Those of a [PortReservation] are left out.
   public int next() {
+    int port = step();
+    for (int tries = 1; tries < PORTS && PortReservation.isHeld(port); tries++) {
+      port = step();
+    }
+    return port;
+  }
+
+  int step() {
     return FIRST_PORT + Math.floorMod(next.getAndIncrement(), PORTS);
   }
 }

@@ -12,7 +12,7 @@ class PortPickerTest {
     var ports = new HashSet<Integer>();
 
     for (var i = 0; i < PortPicker.PORTS; i++) {
-      ports.add(picker.next());
+      ports.add(picker.step());
     }
 
     assertThat(ports).hasSize(PortPicker.PORTS).allMatch(port -> port >= 20_000 && port < 32_768);
