@@ -35,6 +35,7 @@ import javafx.stage.PopupWindow;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -142,6 +143,13 @@ final class LabOnScreen implements BeforeEachCallback, AfterEachCallback {
   void click(String id) {
     await().atMost(LIMIT).until(() -> isShown(id) && !node(id).isDisabled());
     WaitForAsyncUtils.waitForFxEvents();
+    // The robot aims once, and a busy machine may not have put the control in its place yet.
+    run(
+        () -> {
+          var root = stage().getScene().getRoot();
+          root.applyCss();
+          root.layout();
+        });
     robot.clickOn(id);
     letGo();
   }
@@ -301,7 +309,12 @@ final class LabOnScreen implements BeforeEachCallback, AfterEachCallback {
   }
 
   void until(Callable<Boolean> condition) {
-    await().atMost(LIMIT).pollInterval(Duration.ofMillis(20)).until(() -> onFx(condition));
+    try {
+      await().atMost(LIMIT).pollInterval(Duration.ofMillis(20)).until(() -> onFx(condition));
+    } catch (ConditionTimeoutException never) {
+      var said = onFx(() -> text("#words") + " " + viewModel().notices().shown());
+      throw new AssertionError("it never came to that; the window says: " + said, never);
+    }
   }
 
   void run(Runnable task) {
