@@ -98,8 +98,8 @@ public final class HelpController {
   }
 
   private void show() {
-    var scene = root.getScene();
-    if (!root.isVisible() || root.getWidth() == 0 || scene == null || scene.getWindow() == null) {
+    var window = root.getScene() == null ? null : root.getScene().getWindow();
+    if (!root.isVisible() || root.getWidth() == 0 || window == null || !window.isShowing()) {
       return; // a window that is gone may still hear of another language
     }
     if (keys.getChildren().isEmpty()) {
@@ -112,10 +112,10 @@ public final class HelpController {
                 Math.min(root.getWidth() / widthInEms(), root.getHeight() / HEIGHT),
                 SMALLEST_TEXT,
                 LARGEST_TEXT));
-    dress(text, scene.getWindow().getOutputScaleX());
+    dress(text, window.getOutputScaleX());
     while (text > SMALLEST_TEXT && content.prefHeight(-1) > root.getHeight()) {
       text--;
-      dress(text, scene.getWindow().getOutputScaleX());
+      dress(text, window.getOutputScaleX());
     }
   }
 
