@@ -4,6 +4,7 @@ import hearsay.crdt.ActorId;
 import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
 import hearsay.journal.event.JournalEvent;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,8 +21,8 @@ import org.pcollections.TreePVector;
 ///
 /// @param sides as they were apart
 /// @param brings PN: by the letter of a side, what it held and some other side lacked, by the node
-///   that had acknowledged it; what several bring stands with the first of them, and sides that
-///   bring nothing are left out
+///   that had acknowledged it; what several bring stands with the side of that node, or else the
+///   first of them, and sides that bring nothing are left out
 public record Reunion(PVector<Group> sides, PMap<String, PMap<String, Tally>> brings) {
   /// After a link opened or closed.
   ///
@@ -38,11 +39,18 @@ public record Reunion(PVector<Group> sides, PMap<String, PMap<String, Tally>> br
     var held = sides.stream().map(side -> PnOperations.join(members(side, nodes))).toList();
     var told = common(held);
     PMap<String, PMap<String, Tally>> brings = HashTreePMap.empty();
-    for (var i = 0; i < sides.size(); i++) {
-      var news = PnOperations.byNode(PnOperations.missing(told, held.get(i)));
-      if (!news.isEmpty()) {
-        brings = brings.plus(sides.get(i).letter(), HashTreePMap.from(news));
-        told = told.merge(held.get(i));
+    for (var isOwnOnly : List.of(true, false)) {
+      for (var i = 0; i < sides.size(); i++) {
+        var side = sides.get(i);
+        var state = isOwnOnly ? countedBy(side, held.get(i)) : held.get(i);
+        var news = new HashMap<>(PnOperations.byNode(PnOperations.missing(told, state)));
+        if (!news.isEmpty()) {
+          brings
+              .getOrDefault(side.letter(), HashTreePMap.empty())
+              .forEach((node, own) -> news.merge(node, own, PnOperations::plus));
+          brings = brings.plus(side.letter(), HashTreePMap.from(news));
+          told = told.merge(state);
+        }
       }
     }
     return new Reunion(sides, brings);
@@ -67,6 +75,17 @@ public record Reunion(PVector<Group> sides, PMap<String, PMap<String, Tally>> br
   private static PVector<Group> apart(List<Group> groups) {
     return TreePVector.from(
         groups.stream().map(group -> new Group(group.index(), group.members(), Set.of())).toList());
+  }
+
+  private static PnCounter countedBy(Group side, PnCounter held) {
+    var own = new TreeMap<ActorId, Tally>();
+    held.forEach(
+        (actor, tally) -> {
+          if (side.members().contains(actor.name())) {
+            own.put(actor, tally);
+          }
+        });
+    return PnOperations.of(own);
   }
 
   /// What all of them hold.

@@ -44,6 +44,20 @@ class GroupWordsTest {
   }
 
   @Test
+  void whatTwoSidesHoldIsBroughtByTheOneThatCountedIt() {
+    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").cut("n1", "n3").cut("n2", "n3");
+    story.click("n2", 1).tell("n2", "n1").cut("n1", "n2");
+
+    Story.mesh("n1", "n2", "n3").forEach(link -> story.heal(link.from(), link.to()));
+
+    var now = story.snapshot();
+    assertThat(now.sides())
+        .filteredOn(side -> GroupWords.says(now, side).equals("brings +1 of n2"))
+        .flatMap(side -> side.members())
+        .containsExactly("n2");
+  }
+
+  @Test
   void sidesThatACrashPartsAnewAreNotThoseThatMet() {
     var star =
         Set.of(
