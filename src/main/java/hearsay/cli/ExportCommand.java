@@ -64,6 +64,15 @@ final class ExportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    var revoke = Stop.early(WholeFile::abandonAll);
+    try {
+      return export();
+    } finally {
+      revoke.run();
+    }
+  }
+
+  private int export() throws IOException {
     var isToOutput = out != null && out.toString().equals(STANDARD_OUTPUT);
     check(isToOutput);
     var target = out == null ? besideIt() : out;

@@ -2,6 +2,7 @@ package hearsay.file;
 
 import hearsay.text.Texts;
 import java.io.BufferedOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -19,7 +20,9 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Writes a file as a whole: whoever looks sees what was there before or all that is new, whatever
 /// happens meanwhile. A link is written through, and a file that was there keeps its owner and its
@@ -34,6 +37,9 @@ public final class WholeFile {
 
   /// Here lie links to what processes have open, as that behind `/dev/stdout`.
   private static final Path OPEN_FILES = Path.of("/proc");
+
+  /// Those that don't have their right name yet.
+  private static final Set<Path> UNFINISHED = ConcurrentHashMap.newKeySet();
 
   private WholeFile() {}
 
@@ -62,6 +68,12 @@ public final class WholeFile {
     } catch (IOException e) {
       throw new IOException(TEXTS.say("unwritable", file.toString(), reason(e)), e);
     }
+  }
+
+  /// Deletes what is half written, as far as that is possible: for a process that ends without
+  /// waiting for its writers. Their files stay as they were. Any thread.
+  public static void abandonAll() {
+    UNFINISHED.stream().map(Path::toFile).forEach(File::delete);
   }
 
   /// Tells before the work is done that its result has no place.
@@ -105,18 +117,23 @@ public final class WholeFile {
         isThere
             ? Files.createTempFile(target.getParent(), "." + target.getFileName() + ".", "")
             : target.resolveSibling("." + target.getFileName() + "." + UUID.randomUUID());
+    UNFINISHED.add(fresh);
     try {
       fill(fresh, content);
       if (isThere && !takesAfter(fresh, target)) {
-        // Another's file, which we may write to but not make anew.
-        try (var out = Files.newOutputStream(target)) {
-          Files.copy(fresh, out);
+        // Another's file, which we may write to but not make anew. Meanwhile ours is the only whole
+        // one.
+        UNFINISHED.remove(fresh);
+        try (var in = Files.newInputStream(fresh);
+            var out = Files.newOutputStream(target)) {
+          in.transferTo(out);
         }
         return;
       }
       Files.move(
           fresh, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } finally {
+      UNFINISHED.remove(fresh);
       Files.deleteIfExists(fresh);
     }
   }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +38,22 @@ class WholeFileTest {
 
     assertThat(file).hasContent("old");
     assertThat(files()).containsExactly(file);
+  }
+
+  @Test
+  void aProcessThatEndsInTheMiddleLeavesTheOldFileAndNothingElse() throws IOException {
+    var file = Files.writeString(directory.resolve("file"), "old");
+    var left = new ArrayList<Path>();
+    WholeFile.Content ending =
+        out -> {
+          WholeFile.abandonAll();
+          left.addAll(files());
+        };
+
+    assertThatThrownBy(() -> WholeFile.write(file, ending)).isInstanceOf(IOException.class);
+
+    assertThat(left).containsExactly(file);
+    assertThat(file).hasContent("old");
   }
 
   @Test

@@ -3,6 +3,7 @@ package hearsay.viz.shell;
 import static java.util.Objects.requireNonNull;
 
 import hearsay.cluster.CommandQueue;
+import hearsay.file.WholeFile;
 import hearsay.lab.LabOptions;
 import hearsay.lab.Notice;
 import hearsay.text.Texts;
@@ -197,6 +198,7 @@ public final class LabApplication extends Application {
       if (open.keeper != null) {
         open.keeper.close();
       }
+      WholeFile.abandonAll();
     }
   }
 }
