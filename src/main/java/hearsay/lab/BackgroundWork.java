@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
+import org.jspecify.annotations.Nullable;
 
 /// Something with files that takes a while, one at a time, on a thread of its own. What is to be
 /// done when it has ended is done by the first pulse that finds it so. All methods are for the
@@ -34,6 +35,7 @@ final class BackgroundWork {
     final String words;
     final Consumer<Throwable> failed;
     final CompletableFuture<Runnable> answer;
+    boolean isWriting;
     volatile double progress;
     volatile boolean isCancelled;
 
@@ -57,6 +59,9 @@ final class BackgroundWork {
   /// The first is under way, the others wait for it.
   private final Deque<Piece> pieces = new ArrayDeque<>();
 
+  /// What waits until all is written; null if nothing does.
+  private @Nullable Runnable quit;
+
   /// "Saving lesson.hearsay … 40 %" while there is work; else empty.
   ReadOnlyStringProperty wordsProperty() {
     return words.getReadOnlyProperty();
@@ -74,21 +79,35 @@ final class BackgroundWork {
     return true;
   }
 
-  /// The same after all that is under way or waits; each was asked for in a dialog, so they are
-  /// few.
-  void add(String what, Task task, Consumer<Throwable> failed) {
+  /// Writes a file after all that is under way or waits; each was asked for in a dialog, so they
+  /// are few.
+  void write(String what, Task task, Consumer<Throwable> failed) {
+    add(what, task, failed);
+    pieces.getLast().isWriting = true;
+  }
+
+  /// Puts quitting off while files are written. It is called off if one fails or is cancelled.
+  ///
+  /// @return whether there is anything to wait for; if not, nothing is done
+  boolean putsOff(Runnable quitting) {
+    var isWriting = pieces.stream().anyMatch(piece -> piece.isWriting && !piece.isCancelled);
+    quit = isWriting ? quitting : null;
+    return isWriting;
+  }
+
+  private void add(String what, Task task, Consumer<Throwable> failed) {
     pieces.add(new Piece(what, task, failed, files));
     if (pieces.size() == 1) {
       words.set(what + " …");
     }
   }
 
-  /// Lets what is under way break off at its next sign of progress.
+  /// Lets what is under way break off at its next sign of progress. If that was asked before and
+  /// quitting still waits, the disk hangs: then all is called off.
   void cancel() {
-    var piece = pieces.peek();
-    if (piece != null) {
-      piece.isCancelled = true;
-    }
+    var isStuck = quit != null && pieces.getFirst().isCancelled;
+    pieces.stream().limit(isStuck ? pieces.size() : 1).forEach(piece -> piece.isCancelled = true);
+    quit = null;
   }
 
   void pulsed() {
@@ -98,7 +117,8 @@ final class BackgroundWork {
     }
     if (!present.answer.isDone()) {
       var done = TEXTS.say("progress", present.words, Math.round(100 * present.progress));
-      words.set(pieces.size() > 1 ? TEXTS.say("progress.more", done, pieces.size() - 1) : done);
+      var all = pieces.size() > 1 ? TEXTS.say("progress.more", done, pieces.size() - 1) : done;
+      words.set(quit == null ? all : TEXTS.say("progress.quit", all));
       return;
     }
     pieces.remove();
@@ -107,9 +127,14 @@ final class BackgroundWork {
       return;
     }
     if (present.answer.isCompletedExceptionally()) {
+      quit = null;
       present.failed.accept(present.answer.exceptionNow());
     } else {
       present.answer.resultNow().run();
+    }
+    var waiting = quit;
+    if (waiting != null && !putsOff(waiting)) {
+      waiting.run();
     }
   }
 

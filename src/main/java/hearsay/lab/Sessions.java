@@ -340,6 +340,11 @@ public final class Sessions {
         TEXTS.say("session.unsaved.remedy"));
   }
 
+  /// Whether quitting has to wait for files that are written; it is done after them then.
+  boolean putsOff(Runnable quit) {
+    return work.putsOff(quit);
+  }
+
   void pulsed() {
     work.pulsed();
   }
@@ -354,7 +359,7 @@ public final class Sessions {
 
   /// Who has named a file expects it: this waits for its turn.
   private void write(String words, BackgroundWork.Task task, String failure, String remedy) {
-    work.add(words, task, telling(failure, remedy));
+    work.write(words, task, telling(failure, remedy));
   }
 
   private Consumer<Throwable> telling(String failure, String remedy) {

@@ -56,15 +56,25 @@ public final class StartChoice {
     }
   }
 
-  /// Whether the window may close at once. If notes would be lost it is asked in place first.
+  /// Whether the window may close at once. Files that are written are waited for; if notes would be
+  /// lost it is asked in place first.
   ///
-  /// @param quit what a yes does
+  /// @param quit what is done after that
   public boolean mayQuit(Runnable quit) {
+    if (lab.sessions().putsOff(() -> tryAgain(quit))) {
+      return false;
+    }
     if (!lab.sessions().hasUnsavedNotes(lab.gate().find().map(Engine::journal))) {
       return true;
     }
     lab.gate().confirmation().ask(() -> TEXTS.say("quit"), () -> TEXTS.say("quit.yes"), quit);
     return false;
+  }
+
+  private void tryAgain(Runnable quit) {
+    if (mayQuit(quit)) {
+      quit.run();
+    }
   }
 
   /// Forgets all choices: another cluster starts as it would for somebody new, and looks so.

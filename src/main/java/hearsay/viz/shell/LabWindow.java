@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import javafx.application.Platform;
 import javafx.beans.binding.Bindings;
 import javafx.fxml.FXMLLoader;
 import javafx.scene.Parent;
@@ -87,7 +88,7 @@ public final class LabWindow {
   }
 
   private void askedToClose(WindowEvent request) {
-    if (!viewModel.start().mayQuit(stage::close)) {
+    if (!viewModel.start().mayQuit(() -> Platform.runLater(stage::close))) {
       request.consume();
       // Or nobody would see the question.
       panels.unblank();
@@ -150,8 +151,7 @@ public final class LabWindow {
             BarController.class, () -> new BarController(viewModel, panels, files, view),
             VerdictController.class, () -> new VerdictController(viewModel),
             NoticesController.class, () -> new NoticesController(viewModel.notices()),
-            QuestionController.class,
-                () -> new QuestionController(viewModel.sessions(), viewModel.gate(), files),
+            QuestionController.class, () -> new QuestionController(viewModel, files),
             WhyController.class, () -> new WhyController(viewModel),
             PartitionController.class,
                 () ->

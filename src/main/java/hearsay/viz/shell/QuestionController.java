@@ -3,13 +3,16 @@ package hearsay.viz.shell;
 import hearsay.lab.ClusterChoice;
 import hearsay.lab.CommandGate;
 import hearsay.lab.Confirmation;
+import hearsay.lab.LabViewModel;
 import hearsay.lab.Sessions;
 import hearsay.text.Texts;
+import hearsay.viz.control.BusySign;
 import hearsay.viz.control.Presence;
 import hearsay.viz.control.Said;
 import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.binding.Bindings;
+import javafx.beans.binding.BooleanExpression;
 import javafx.fxml.FXML;
 import javafx.scene.TraversalDirection;
 import javafx.scene.control.Button;
@@ -27,6 +30,7 @@ public final class QuestionController {
   private final CommandGate gate;
   private final Confirmation confirmation;
   private final FileMenu files;
+  private final BooleanExpression isMotionReduced;
 
   @FXML private HBox root;
   @FXML private HBox progress;
@@ -38,9 +42,10 @@ public final class QuestionController {
   @FXML private Button keep;
   @FXML private Button cancel;
 
-  QuestionController(Sessions sessions, CommandGate gate, FileMenu files) {
-    this.sessions = sessions;
-    this.gate = gate;
+  QuestionController(LabViewModel viewModel, FileMenu files) {
+    sessions = viewModel.sessions();
+    gate = viewModel.gate();
+    isMotionReduced = viewModel.appearance().reducedMotionProperty();
     confirmation = gate.confirmation();
     this.files = files;
   }
@@ -58,6 +63,8 @@ public final class QuestionController {
                 .then(gate.progressProperty())
                 .otherwise(work));
     Presence.bind(progress, gate.progressProperty().isNotEmpty().or(work.isNotEmpty()));
+    var isTurning = progress.visibleProperty().and(isMotionReduced.not());
+    progress.getChildren().addFirst(new BusySign(isTurning));
     Presence.bind(cancel, work.isNotEmpty().and(gate.progressProperty().isEmpty()));
     var answer = confirmation.answerProperty();
     restart.textProperty().bind(answer);

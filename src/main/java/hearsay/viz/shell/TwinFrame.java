@@ -140,7 +140,7 @@ final class TwinFrame extends HBox {
                     NoticesController.class,
                     () -> new NoticesController(model.notices()),
                     QuestionController.class,
-                    () -> new QuestionController(model.sessions(), model.gate(), files),
+                    () -> new QuestionController(model, files),
                     WhyController.class,
                     () -> new WhyController(model)));
     side.setBottom(verdictThere);
