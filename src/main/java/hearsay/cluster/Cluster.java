@@ -288,6 +288,8 @@ public final class Cluster implements Engine {
   }
 
   /// Rewires live. Cuts on links that stay are kept.
+  ///
+  /// @throws IllegalArgumentException if the system allows too few sockets for it
   public void setTopology(Topology next) {
     commands.run(() -> population.setTopology(next));
   }

@@ -2,6 +2,7 @@ package hearsay.cluster;
 
 import hearsay.journal.event.Link;
 import hearsay.text.Texts;
+import hearsay.transport.TcpTransport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,20 +21,24 @@ final class OpenFiles {
   /// What Java, a window and logs have open besides.
   private static final int OTHERS = 200;
 
-  /// A node with many neighbours speaks to so many of them at least.
-  private static final int LEAST_CONNECTIONS = 8;
+  /// A node of the largest cluster has so many neighbours.
+  private static final int CROWD_LINKS = 8;
 
   private OpenFiles() {}
 
-  /// How many these nodes need at least: each listens, and each connection has two ends here.
+  /// How many these nodes come to need: each listens, speaks to all its neighbours sooner or later,
+  /// and each connection has two ends here.
   ///
   /// @param open how many the process has now, with those on which these nodes listen
   static long needed(int nodes, Collection<Link> links, long open) {
     var connections =
         links.stream().collect(Collectors.groupingBy(Link::from, Collectors.counting()));
+    var isChanging =
+        connections.values().stream().anyMatch(count -> count > TcpTransport.MAX_OUTGOING);
     return Math.max(OTHERS + nodes, open)
+        + (isChanging ? TcpTransport.CHANGING_SOCKETS : 0)
         + connections.values().stream()
-            .mapToLong(count -> 2 * Math.min(count, LEAST_CONNECTIONS))
+            .mapToLong(count -> 2 * Math.min(count, TcpTransport.MAX_OUTGOING))
             .sum();
   }
 
@@ -63,13 +68,28 @@ final class OpenFiles {
     check(needed(nodes, links, open()), allowed());
   }
 
+  /// Before nodes that run are linked otherwise. What takes no more than before is always allowed.
+  ///
+  /// @param nodes how many there will be
+  /// @param comingFiles what those that are yet to come take without their links
+  /// @throws IOException if the system allows too few; the message says how many are needed
+  static void checkChange(int nodes, LinkControl now, Collection<Link> next, int comingFiles)
+      throws IOException {
+    long open = open() + comingFiles;
+    if (needed(nodes, next, open) > allowed()
+        && (comingFiles > 0 || needed(nodes, next, 0) > needed(nodes, now.topology(), 0))) {
+      long reused = now.topology().stream().mapToLong(now::openSockets).sum();
+      check(needed(nodes, next, open - reused), allowed());
+    }
+  }
+
   /// Whether this process holds many sockets, and the largest cluster would not fit beside them.
   static boolean isShort() {
     return isShort(open(), allowed());
   }
 
   static boolean isShort(long open, long allowed) {
-    var largest = (long) ClusterSettings.MAX_NODES * (1 + 2 * LEAST_CONNECTIONS);
+    var largest = (long) ClusterSettings.MAX_NODES * (1 + 2 * CROWD_LINKS);
     return open > 2 * OTHERS && open + largest > allowed;
   }
 

@@ -11,11 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Nodes that come and go, each with its links and its registration: which step comes before which.
 /// One command at a time.
 final class Population {
+  /// The socket on which it listens, its log, and the lock of that.
+  private static final int LOGGED_NODE_FILES = 3;
+
   private final ClusterSettings settings;
   private final Journal journal;
   private final Members members;
@@ -115,7 +119,14 @@ final class Population {
     members.all().stream().filter(Member::isRunning).forEach(discovery::join);
   }
 
+  /// @throws IllegalArgumentException if the system allows too few sockets for it; all stays as it
+  ///   is
   void setTopology(Topology next) {
+    try {
+      OpenFiles.checkChange(members.size(), links, next.links(members.names(), settings.seed()), 0);
+    } catch (IOException tooMany) {
+      throw new IllegalArgumentException(tooMany.getMessage(), tooMany);
+    }
     topology = next;
     rewire(members.names());
   }
@@ -132,11 +143,15 @@ final class Population {
 
   /// However many come, links are drawn once: each drawing costs as much as there are links.
   ///
-  /// @throws IOException if one can't be started; those before it stay, and are linked
+  /// @throws IOException if one can't be started; those before it stay, and are linked. None comes
+  ///   if the system allows too few sockets for all
   List<String> add(int count) throws IOException {
     if (members.size() + count > ClusterSettings.MAX_NODES) {
       throw CommandRefusal.because("refused.nodes", ClusterSettings.MAX_NODES);
     }
+    var all = IntStream.rangeClosed(1, members.size() + count).mapToObj(at -> "n" + at).toList();
+    int files = count * (settings.isLogged() ? LOGGED_NODE_FILES : 1);
+    OpenFiles.checkChange(all.size(), links, topology.links(all, settings.seed()), files);
     var come = new ArrayList<Members.Prepared>();
     try {
       while (come.size() < count) {

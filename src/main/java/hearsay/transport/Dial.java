@@ -52,6 +52,14 @@ final class Dial implements Runnable {
 
   @Override
   public void run() {
+    if (links.takesTurns(peer)) {
+      DialPacer.SHARED.run(this::queue);
+    } else {
+      queue();
+    }
+  }
+
+  private void queue() {
     if (!links.lane(links.standing(link)).run(this::dial)) {
       link.dialDropped(this);
     }

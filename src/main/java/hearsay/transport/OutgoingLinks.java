@@ -102,6 +102,11 @@ final class OutgoingLinks {
     listed = Set.copyOf(peers);
   }
 
+  /// Whether this is one of more neighbours than there are sockets for.
+  boolean takesTurns(PeerAddress peer) {
+    return configured.size() > MAX_OPEN && configured.contains(peer);
+  }
+
   Standing standing(PeerLink link) {
     if (configured.contains(link.peer())) {
       return Standing.CONFIGURED;

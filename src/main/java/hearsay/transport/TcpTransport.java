@@ -18,6 +18,13 @@ import org.jspecify.annotations.Nullable;
 /// sends, as far as it takes bytes at once, and by the shared [SocketWatch] from there on, which
 /// also reads: no thread is woken but the one that has to act.
 public final class TcpTransport implements Transport {
+  /// Connections that a node keeps open to others at most.
+  public static final int MAX_OUTGOING = OutgoingLinks.MAX_OPEN;
+
+  /// Sockets that a process has besides, about, while nodes with more neighbours than that speak to
+  /// them in turn: both ends of the connections that come, and of those that make room.
+  public static final int CHANGING_SOCKETS = 4 * DialPacer.MAX_AHEAD;
+
   /// How long [#close] lets slow sockets take what waits for them.
   static final long FAREWELL_NANOS = 100_000_000L;
 

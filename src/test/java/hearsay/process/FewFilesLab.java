@@ -1,0 +1,55 @@
+package hearsay.process;
+
+import hearsay.cluster.Cluster;
+import hearsay.cluster.ClusterSettings;
+import hearsay.crdt.CounterRule;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Topology;
+import hearsay.transport.LossReason;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+
+/// What [FewFilesTest] has done in a process of its own; it prints what came of it.
+final class FewFilesLab {
+  private static final int CROWD = 100;
+  private static final long HOP_NANOS = 200_000_000;
+  private static final long LOOK_NANOS = 10_000_000;
+
+  private FewFilesLab() {}
+
+  static void main(String[] arguments) throws IOException {
+    var settings = new ClusterSettings(CROWD, CounterRule.PART0, Topology.RING, HOP_NANOS, 1);
+    try (var cluster = Cluster.start(settings)) {
+      try {
+        if (arguments[0].equals("grow")) {
+          cluster.addNodes(CROWD * 2);
+        } else {
+          cluster.setTopology(Topology.MESH);
+          flood(cluster);
+        }
+      } catch (IOException | IllegalArgumentException refused) {
+        IO.println(refused.getMessage());
+      }
+      var now = cluster.journal().latest();
+      IO.println("done: " + now.topology() + " of " + now.nodes().size());
+    }
+  }
+
+  /// Each tells all others, until most of that has arrived or anything has not.
+  private static void flood(Cluster cluster) {
+    long next = cluster.journal().end();
+    cluster.fireTogether(Map.of("n1", 1L));
+    for (int delivered = 0; delivered < CROWD * (CROWD - 2); LockSupport.parkNanos(LOOK_NANOS)) {
+      for (var entry : cluster.journal().read(next, CROWD * CROWD)) {
+        next = entry.position() + 1;
+        delivered += entry.event() instanceof JournalEvent.FrameDelivered ? 1 : 0;
+        if (entry.event() instanceof JournalEvent.FrameUnsent unsent
+            && unsent.reason().equals(LossReason.UNREACHABLE.words())) {
+          IO.println(unsent);
+          return;
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package hearsay.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A hundred nodes in a process that may open only so many files.
+@EnabledOnOs(OS.LINUX)
+class FewFilesTest {
+  @Test
+  void aMeshInWhichAllTellAllGetsAlongWithTheFilesThatItAskedFor() throws IOException {
+    assertThat(said("rewire", 7_500)).containsExactly("done: mesh of 100");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"grow", "rewire"})
+  void whatWouldTakeMoreIsRefusedAndAllStaysAsItWas(String deed) throws IOException {
+    var said = said(deed, 1_024);
+
+    assertThat(said).hasSize(2).endsWith("done: ring of 100");
+    assertThat(said.getFirst()).contains("ulimit -n");
+  }
+
+  private static List<String> said(String deed, int files) throws IOException {
+    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    var own = FewFilesLab.class.getProtectionDomain().getCodeSource().getLocation();
+    var classes =
+        String.join(
+            ":",
+            Path.of(URI.create(own.toString())).toString(),
+            System.getProperty("jdk.module.path", ""),
+            System.getProperty("java.class.path"));
+    var limited = "ulimit -n %d; unset JAVA_TOOL_OPTIONS; exec \"$0\" \"$@\"".formatted(files);
+    try (var children = new Children()) {
+      var lab =
+          children.startOther(
+              deed,
+              List.of(
+                  "sh",
+                  "-c",
+                  limited,
+                  java,
+                  "-Xmx256m",
+                  "-cp",
+                  classes,
+                  FewFilesLab.class.getName(),
+                  deed));
+      lab.awaitLine(line -> line.startsWith("done"));
+      return lab.lines();
+    }
+  }
+}
