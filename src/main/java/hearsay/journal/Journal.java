@@ -49,6 +49,8 @@ public final class Journal {
   private final EntryStore store;
   private long lastNanos = Long.MIN_VALUE;
 
+  private volatile long originMillis;
+
   /// Whether the housekeeper was told, and has not finished.
   private boolean isRoomWanted;
 
@@ -91,7 +93,9 @@ public final class Journal {
     this(clusterNanos, DEFAULT_CAPACITY);
   }
 
-  private Journal(ClusterSnapshot base, List<JournalEntry> entries) {
+  private Journal(ClusterSnapshot base, List<JournalEntry> entries, long originMillis) {
+    this.originMillis =
+        entries.isEmpty() ? 0 : Math.min(originMillis, entries.getFirst().wallMillis());
     this.clusterNanos = base::atNanos;
     this.housekeeper = Runnable::run;
     this.isRecorded = true;
@@ -104,7 +108,8 @@ public final class Journal {
   /// as folding it.
   public Journal recordedUntil(long end) {
     var first = base();
-    return recorded(first, read(first.position(), (int) Math.max(0, end - first.position())));
+    return recorded(
+        first, read(first.position(), (int) Math.max(0, end - first.position())), originMillis);
   }
 
   /// A journal of the past: nothing is appended to it. `base` is what was before the first of the
@@ -116,6 +121,14 @@ public final class Journal {
   /// @throws IllegalArgumentException if they do not, or are more than [#MAX_RECORDED]: entries
   ///   come from files
   public static Journal recorded(ClusterSnapshot base, List<JournalEntry> entries) {
+    return recorded(base, entries, Long.MAX_VALUE);
+  }
+
+  /// The same of a run whose beginning is forgotten.
+  ///
+  /// @param originMillis see [#originMillis]; the first entry's time counts if that is earlier
+  public static Journal recorded(
+      ClusterSnapshot base, List<JournalEntry> entries, long originMillis) {
     if (entries.size() > MAX_RECORDED) {
       throw new IllegalArgumentException(
           "a recording has at most %,d entries, not %,d".formatted(MAX_RECORDED, entries.size()));
@@ -135,9 +148,15 @@ public final class Journal {
       position++;
       atNanos = entry.atNanos();
     }
-    var journal = new Journal(base, entries);
+    var journal = new Journal(base, entries, originMillis);
     journal.latest();
     return journal;
+  }
+
+  /// The real time that people call 0:00, in milliseconds since the epoch: that of the very first
+  /// entry, kept or not; 0 while there is none.
+  public long originMillis() {
+    return originMillis;
   }
 
   /// What was before the first kept entry.
@@ -184,7 +203,11 @@ public final class Journal {
       // Threads that asked the clock one after the other may come here the other way round.
       lastNanos = Math.max(lastNanos, now);
       position = store.end();
-      store.append(new JournalEntry(position, lastNanos, WallClock.millis(), event));
+      long wallMillis = WallClock.millis();
+      if (position == 0) {
+        originMillis = wallMillis;
+      }
+      store.append(new JournalEntry(position, lastNanos, wallMillis, event));
       fill = store.fill();
       isFirstToWantRoom = fill > 1 && !isRoomWanted;
       isRoomWanted |= isFirstToWantRoom;

@@ -6,16 +6,8 @@ import java.util.Optional;
 
 /// Moments of a journal for people: real time since the start, as "0:42", however slowly the
 /// cluster's own clock went meanwhile.
-///
-/// @param originMillis real time of 0:00, milliseconds since the epoch
-public record JournalTimes(Journal journal, long originMillis) {
+public record JournalTimes(Journal journal) {
   private static final Texts TEXTS = Texts.of(JournalTimes.class);
-
-  /// Since the first entry that is kept.
-  static JournalTimes of(Journal journal) {
-    var first = journal.read(journal.begin(), 1);
-    return new JournalTimes(journal, first.isEmpty() ? 0 : first.getFirst().wallMillis());
-  }
 
   /// The position just after what had happened by then.
   ///
@@ -49,7 +41,7 @@ public record JournalTimes(Journal journal, long originMillis) {
   ///
   /// @param wallMillis real time, milliseconds since the epoch
   public String text(long wallMillis) {
-    return Ticks.since(Math.max(0, wallMillis - originMillis), 1_000);
+    return Ticks.since(Math.max(0, wallMillis - journal.originMillis()), 1_000);
   }
 
   /// When it was this cluster time.
@@ -67,7 +59,7 @@ public record JournalTimes(Journal journal, long originMillis) {
     }
     var last = journal.read(journal.end() - 1, 1);
     if (last.isEmpty()) {
-      return originMillis;
+      return journal.originMillis();
     }
     var ahead = clusterNanos - last.getFirst().atNanos();
     return last.getFirst().wallMillis() + (long) (ahead / journal.latest().clockRate() / 1e6);

@@ -55,7 +55,7 @@ public record PointInTime(Unit unit, long count) {
   static PointInTime of(Journal journal, long position) {
     var before = journal.read(Math.max(0, position - 1), 1);
     if (journal.begin() == 0 && !before.isEmpty()) {
-      var elapsed = before.getFirst().wallMillis() - JournalTimes.of(journal).originMillis();
+      var elapsed = before.getFirst().wallMillis() - journal.originMillis();
       var byClock = new PointInTime(Unit.MILLIS, Math.max(0, elapsed));
       if (byClock.in(journal) == position) {
         return byClock;
@@ -65,14 +65,17 @@ public record PointInTime(Unit unit, long count) {
   }
 
   /// The position of this moment: entries below it have happened. Beyond the journal's end if it
-  /// ended before.
+  /// ended before, and before its beginning if it is forgotten.
   public long in(Journal journal) {
     if (unit == Unit.EVENTS) {
       return count;
     }
-    var times = JournalTimes.of(journal);
-    var wallMillis = times.originMillis() + count;
+    var times = new JournalTimes(journal);
+    var wallMillis = journal.originMillis() + count;
     var last = journal.read(journal.end() - 1, 1);
+    if (times.forgotten(wallMillis).isPresent()) {
+      return journal.begin() - 1;
+    }
     return last.isEmpty() || wallMillis > last.getFirst().wallMillis()
         ? journal.end() + 1
         : times.positionAt(wallMillis);

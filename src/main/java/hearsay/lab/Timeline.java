@@ -59,7 +59,6 @@ public final class Timeline {
   /// The moment of the running cluster's past that was looked at last; 0 for none.
   private long then;
 
-  private long originMillis;
   private long lastRealNanos;
 
   /// Shows what runs, if anything does.
@@ -132,10 +131,9 @@ public final class Timeline {
     return names;
   }
 
-  /// Real time of 0:00, milliseconds since the epoch: the start of the cluster, or what is known of
-  /// it first.
+  /// Real time of 0:00, milliseconds since the epoch: the start of the cluster.
   public long originMillis() {
-    return originMillis;
+    return journal().originMillis();
   }
 
   /// When this was, as "0:42" since the start, in real time.
@@ -145,7 +143,7 @@ public final class Timeline {
 
   /// When what was, in words.
   public JournalTimes times() {
-    return new JournalTimes(journal(), originMillis);
+    return new JournalTimes(journal());
   }
 
   /// When the moment shown was, as "0:42".
@@ -282,7 +280,6 @@ public final class Timeline {
     }
     recording = recorded;
     names.setAll(marks);
-    originMillis = JournalTimes.of(recorded).originMillis();
     if (marks.stream().anyMatch(mark -> mark.position() == recorded.end())) {
       backToLive(); // whoever marked the last moment wants it seen
     } else {
@@ -296,7 +293,6 @@ public final class Timeline {
       recording = null;
       names.setAll(ownBookmarks);
     }
-    originMillis = JournalTimes.of(journal()).originMillis();
     showNow();
   }
 
@@ -327,9 +323,6 @@ public final class Timeline {
     var source = journal();
     begin.set(source.begin());
     end.set(source.end());
-    if (originMillis == 0) {
-      originMillis = JournalTimes.of(source).originMillis();
-    }
     names.forgetBefore(begin.get());
     isJumping |= !language.equals(Language.spoken());
     language = Language.spoken();

@@ -33,7 +33,7 @@ record TwinTime(Timeline timeline) {
     if (position < journal.end()) {
       var before = journal.read(Math.max(0, position - 1), 1).getFirst();
       var elapsed = before.wallMillis() - timeline.originMillis();
-      to = beside.positionAt(beside.originMillis() + elapsed);
+      to = beside.positionAt(beside.journal().originMillis() + elapsed);
     }
     if (to != beside.positionProperty().get()) {
       beside.seek(to);

@@ -66,7 +66,7 @@ class WhyTextTest {
     nodes.forEach(node -> story.click(node, 1));
     nodes.subList(1, 20).forEach(node -> story.tell(node, "n1"));
 
-    var why = WhyText.of(story.snapshot(), new JournalTimes(story.spread(1), 0), 0);
+    var why = WhyText.of(story.snapshot(), new JournalTimes(story.spread(1)), 0);
 
     var lacking = rule == CounterRule.PN ? 19 : 20;
     assertThat(why.lines().getFirst())
@@ -128,7 +128,7 @@ class WhyTextTest {
 
   private WhyText why() {
     ClusterSnapshot snapshot = journal.latest();
-    return WhyText.of(snapshot, new JournalTimes(journal, System.currentTimeMillis()), 0);
+    return WhyText.of(snapshot, new JournalTimes(journal), 0);
   }
 
   @Test
@@ -136,7 +136,7 @@ class WhyTextTest {
     var story = Story.logged(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
     story.crash("n1").recover("n1", PnCounter.empty()).click("n1", 1);
 
-    var why = WhyText.of(story.snapshot(), new JournalTimes(story.spread(1), 0), 0);
+    var why = WhyText.of(story.snapshot(), new JournalTimes(story.spread(1)), 0);
 
     assertThat(why.lines()).anyMatch(line -> line.contains("an old copy of its log"));
   }

@@ -34,16 +34,16 @@ record ExportRange(Journal journal, long from, long to, DoubleConsumer progress)
     return journal.snapshotAt(from);
   }
 
-  /// When an entry was written by the clock of the window: real seconds since the first entry that
-  /// is kept, to the millisecond.
+  /// When an entry was written by the clock of the window: real seconds since the run began, to the
+  /// millisecond.
   BigDecimal seconds(JournalEntry entry) {
-    var originMillis = journal.entry(journal.begin()).wallMillis();
-    return BigDecimal.valueOf(Math.max(0, entry.wallMillis() - originMillis), MILLI_DIGITS);
+    return BigDecimal.valueOf(
+        Math.max(0, entry.wallMillis() - journal.originMillis()), MILLI_DIGITS);
   }
 
   /// The same of the moment that [#start] shows.
   BigDecimal startSeconds() {
-    return from == journal.begin()
+    return journal.end() == journal.begin()
         ? BigDecimal.valueOf(0, MILLI_DIGITS)
         : seconds(journal.entry(from - 1));
   }

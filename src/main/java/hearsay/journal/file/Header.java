@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param begin position of the first entry
 /// @param entries how many follow
 /// @param lines null if nobody arranged them
+/// @param originMillis when the run began, since the epoch; null if with the first entry
 record Header(
     String hearsay,
     int version,
@@ -33,12 +34,16 @@ record Header(
     int entries,
     List<Bookmark> bookmarks,
     Map<String, Session.Place> layout,
-    @Nullable LineOrder lines) {
+    @Nullable LineOrder lines,
+    @Nullable Long originMillis) {
   static final String KIND = "session";
 
   /// Goes up when older programs can't read what newer ones write. Files of older versions are
   /// read.
-  static final int VERSION = 3;
+  static final int VERSION = 4;
+
+  /// What programs read that know no origin, of a session that is kept from its beginning.
+  private static final int WHOLE = 3;
 
   /// What programs read that know neither notes nor arranged lines, of a session without them.
   private static final int PLAIN = 2;
@@ -46,7 +51,7 @@ record Header(
   Header {
     bookmarks = List.copyOf(bookmarks);
     layout = Collections.unmodifiableMap(new TreeMap<>(layout));
-    if (begin < 0 || entries < 0) {
+    if (begin < 0 || entries < 0 || (originMillis != null && originMillis < 0)) {
       throw new IllegalArgumentException("a journal has neither a negative begin nor length");
     }
   }
@@ -55,7 +60,7 @@ record Header(
     var end = journal.latest();
     return new Header(
         KIND,
-        isPlain(session) ? PLAIN : VERSION,
+        journal.begin() > 0 ? VERSION : isPlain(session) ? PLAIN : WHOLE,
         Instant.ofEpochMilli(session.savedMillis()).toString(),
         session.savedMillis(),
         end.rule(),
@@ -65,7 +70,8 @@ record Header(
         (int) (journal.end() - journal.begin()),
         session.bookmarks(),
         session.layout(),
-        session.lines().equals(LineOrder.FIRST) ? null : session.lines());
+        session.lines().equals(LineOrder.FIRST) ? null : session.lines(),
+        journal.begin() > 0 ? journal.originMillis() : null);
   }
 
   private static boolean isPlain(Session session) {

@@ -35,6 +35,6 @@ public final class Recording {
     while (first < entries.size() && entries.get(first).position() < base.position()) {
       first++;
     }
-    return Journal.recorded(base, entries.subList(first, entries.size()));
+    return Journal.recorded(base, entries.subList(first, entries.size()), journal.originMillis());
   }
 }

@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationFeature;
@@ -203,7 +204,9 @@ final class SessionReader {
       throw wrong(TEXTS.say("cut_off"));
     }
     try {
-      var journal = Journal.recorded(before, entries);
+      var journal =
+          Journal.recorded(
+              before, entries, Objects.requireNonNullElse(said.originMillis(), Long.MAX_VALUE));
       var lines = said.lines() == null ? LineOrder.FIRST : said.lines();
       return new Session(journal, said.bookmarks(), said.layout(), lines, said.savedMillis());
     } catch (IllegalArgumentException e) {

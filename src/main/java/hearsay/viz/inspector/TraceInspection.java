@@ -52,7 +52,7 @@ final class TraceInspection {
   /// Since the trace began: its clock may be any.
   static Section when(Context context, JournalEntry entry) {
     var journal = context.journal();
-    long millis = entry.wallMillis() - journal.entry(journal.begin()).wallMillis();
+    long millis = entry.wallMillis() - journal.originMillis();
     return Section.of(
         TEXTS.say("event.when"),
         Row.fact(TEXTS.say("event.when.start"), Figures.moment(millis * MILLI)));

@@ -88,8 +88,8 @@ final class Play {
     long last = Math.clamp(to, first, journal.end());
     var shown = journal.snapshotAt(first);
     var oldest = journal.read(journal.begin(), 1);
-    long originMillis = oldest.isEmpty() ? 0 : oldest.getFirst().wallMillis();
-    millis = first == journal.begin() ? 0 : journal.entry(first - 1).wallMillis() - originMillis;
+    long originMillis = journal.originMillis();
+    millis = oldest.isEmpty() ? 0 : journal.entry(first - 1).wallMillis() - originMillis;
     page.put("begin", millis);
     look(shown);
     long lookedMillis = millis;

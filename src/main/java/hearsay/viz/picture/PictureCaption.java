@@ -44,7 +44,7 @@ final class PictureCaption extends HBox {
   void show(long position) {
     long last = Math.clamp(position - 1, journal.begin(), end - 1);
     long wallMillis = journal.entry(last).wallMillis();
-    long tenths = (wallMillis - journal.entry(journal.begin()).wallMillis()) / 100;
+    long tenths = (wallMillis - journal.originMillis()) / 100;
     var since = "%d:%02d.%d".formatted(tenths / 600, tenths / 10 % 60, tenths % 10);
     var words = TEXTS.say("moment", since, last + 1, end);
     moment.setText(wallMillis < FIRST_DATE_MILLIS ? words : words + " · " + date(wallMillis));

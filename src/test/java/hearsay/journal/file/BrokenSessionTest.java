@@ -157,8 +157,8 @@ class BrokenSessionTest {
       delimiter = '|',
       value = {
         "\"session\" | \"lesson\" | line 1: this is no Hearsay session",
-        "\"version\":2 | \"version\":4,\"x\":[{}] | line 1: the session is of version 4; this"
-            + " program reads up to 3",
+        "\"version\":2 | \"version\":5,\"x\":[{}] | line 1: the session is of version 5; this"
+            + " program reads up to 4",
         "\"version\":2, | '' | line 1: this is no Hearsay session",
         "\"rule\":\"PN\" | \"rule\":\"XX\" | line 1: rule: ‘XX’ is none of PN, PART0",
         "\"x\":0.5 | \"x\":\"NaN\" | line 1: layout.n1: a place is two numbers",

@@ -116,7 +116,8 @@ class RoundTripTest {
         SessionFixtures.journal(RandomStory.of(CounterRule.PN, 7, 4_500).entries(), 1_000);
     var lines =
         SessionFixtures.lines(SessionFixtures.of(journal)).stream()
-            .map(line -> line.replace("\"version\":2", "\"version\":1"))
+            .map(line -> line.replace("\"version\":4", "\"version\":1"))
+            .map(line -> line.replaceFirst(",\"originMillis\":\\d+", ""))
             .map(
                 line ->
                     line.startsWith("{\"base\"")

@@ -159,7 +159,7 @@ final class InspectedStory {
     var showing = new ShownMoment(snapshot, snapshot, List.of(), true, isLive, nowNanos, nowNanos);
     var milestones = new Milestones();
     milestones.readOn(lived);
-    return new Context(showing, new JournalTimes(lived, 0), milestones, true);
+    return new Context(showing, new JournalTimes(lived), milestones, true);
   }
 
   /// As if it had been written as slowly as it tells, at the beginning of the epoch.
