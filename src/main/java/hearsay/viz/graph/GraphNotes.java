@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
@@ -45,7 +46,9 @@ final class GraphNotes extends Pane {
   /// Where the names of sides stand.
   private List<Box> titles = List.of();
 
-  GraphNotes() {
+  /// @param isCovered whether something stands where the links are counted
+  GraphNotes(ObservableValue<Boolean> isCovered) {
+    isCovered.subscribe(is -> thinned.setOpacity(is ? 0 : 1));
     setMouseTransparent(true);
     setManaged(false);
     thinned.setId("links-shown");

@@ -43,7 +43,7 @@ public final class GraphView extends Region {
   private final AnswerPane answers;
   private final NameTags tags;
   private final WordsPane words = new WordsPane();
-  private final GraphNotes notes = new GraphNotes();
+  private final GraphNotes notes;
   private final GesturePane gestures = new GesturePane();
   private final ServerView server;
   private final LinkGestures linkGestures;
@@ -83,9 +83,9 @@ public final class GraphView extends Region {
     links = new LinkLayer(pixels, ways, server);
     getStyleClass().add("graph");
     setId("graph");
-    setFocusTraversable(false);
     GraphWords.describe(this, model.snapshotProperty());
     tags = new NameTags(model);
+    notes = new GraphNotes(model.judgement().whyAskedProperty());
     getChildren().addAll(hulls, pixels, gestures.crossed(), hulls.words(), server, cards, answers);
     getChildren().addAll(tags, words, notes, sights, gestures, popover);
     var hand = new SightGestures(lens, this);

@@ -10,7 +10,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
 
 /// Where discs are too small for names: those of the node that is selected, and of the few that the
-/// story line speaks of. Application thread only.
+/// story line speaks of, or the answer to "Why?" in its place. Application thread only.
 final class NameTags extends Pane {
   /// What stands between the words of a sentence, in any language, and in no name.
   private static final Pattern GAPS = Pattern.compile("[\\s,;:'’]+");
@@ -24,6 +24,7 @@ final class NameTags extends Pane {
     setMouseTransparent(true);
     setManaged(false);
     model.story().textProperty().subscribe((_, _) -> show(plan));
+    model.judgement().whyProperty().subscribe((_, _) -> show(plan));
   }
 
   /// Puts them where the nodes stand now.
@@ -41,9 +42,10 @@ final class NameTags extends Pane {
   }
 
   private List<String> named(CardPlan among) {
+    var why = String.join(" ", model.judgement().whyProperty().get().lines());
     return Stream.concat(
             Stream.of(model.insight().selectedNodeProperty().get()),
-            GAPS.splitAsStream(model.story().textProperty().get().words()))
+            GAPS.splitAsStream(!why.isEmpty() ? why : model.story().textProperty().get().words()))
         .filter(among.boxes()::containsKey)
         .filter(node -> !node.equals(ForeignCrowd.NAME))
         .distinct()

@@ -157,6 +157,18 @@ class CrowdOnScreenTest {
   }
 
   @Test
+  void whyShowsWhereTheOneStandsThatHasNotHeard() {
+    lab.run(() -> lab.viewModel().links().isolate("n42"));
+    lab.untilSnapshot(now -> now.groups().size() == 2);
+    lab.run(() -> lab.viewModel().operations().operate("n77", 1));
+    lab.until(() -> lab.isShown("#tag-n77"));
+
+    lab.click("#why");
+
+    lab.until(() -> lab.isShown("#tag-n42"));
+  }
+
+  @Test
   void theTreeOfAClickIsDrawnThoughNothingElseChangesThePicture() {
     // Or the nodes would take their places along it, for which all is drawn anew.
     lab.run(() -> lab.viewModel().positions().put("n1", new double[] {0.5, 0.5}));
