@@ -7,6 +7,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.lab.LabViewModel.Level;
 import java.util.List;
 import java.util.Map;
+import javafx.beans.property.SimpleBooleanProperty;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.framework.junit5.ApplicationExtension;
@@ -17,7 +18,7 @@ class GraphNotesTest {
 
   @Test
   void legendRatherStandsWhereNoHullAroundACardWouldCrossIt() {
-    var notes = onFx(GraphNotes::new);
+    var notes = onFx(() -> new GraphNotes(new SimpleBooleanProperty()));
     var usual = onFx(() -> legend(notes, new Box(600, 300, 50, 50)));
 
     var beside = new Box(usual.x() - 70, usual.y(), 50, 20);
