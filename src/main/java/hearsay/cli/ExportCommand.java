@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -87,6 +88,11 @@ final class ExportCommand implements Callable<Integer> {
     if (or(from, journal, 0) > or(to, journal, Long.MAX_VALUE)) {
       throw bad(CommandTexts.say("position.order", from, to));
     }
+    Stream.of(at, from, to)
+        .flatMap(Stream::ofNullable)
+        .flatMap(point -> point.forgottenIn(journal).stream())
+        .findFirst()
+        .ifPresent(this::note);
     if (isToOutput) {
       write(session, null);
       return ExitCode.OK;
@@ -186,15 +192,15 @@ final class ExportCommand implements Callable<Integer> {
     Display.beHeadless();
     var journal = session.journal();
     var first = or(from, journal, journal.begin());
-    var end = Math.max(first, journal.end());
+    var last = or(to, journal, Math.max(first, journal.end()));
     var options =
         new PictureExport.Options(
             width,
             height,
             isDark,
-            or(at, journal, end),
+            or(at, journal, last),
             first,
-            or(to, journal, end),
+            last,
             DiagramPicture.Look.FIRST,
             isPlain ? null : bareName());
     var note = PictureExport.write(session, format.picture(), view, options, target, part -> {});

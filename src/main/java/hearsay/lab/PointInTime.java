@@ -4,6 +4,7 @@ import hearsay.journal.Journal;
 import hearsay.text.Texts;
 import java.math.BigDecimal;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +80,13 @@ public record PointInTime(Unit unit, long count) {
     return last.isEmpty() || wallMillis > last.getFirst().wallMillis()
         ? journal.end() + 1
         : times.positionAt(wallMillis);
+  }
+
+  /// Words that tell when history begins, if this is a time before that.
+  public Optional<String> forgottenIn(Journal journal) {
+    return unit == Unit.MILLIS
+        ? new JournalTimes(journal).forgotten(journal.originMillis() + count)
+        : Optional.empty();
   }
 
   /// "0:03.52", "#1234": in any language what [#parse] reads.

@@ -87,7 +87,7 @@ public final class DiagramPicture {
             position,
             index.nanos(position - 1),
             index.wallMillis(position - 1),
-            index.wallMillis(index.begin()),
+            journal.originMillis(),
             position < index.end(),
             Selection.NONE,
             Insight.Light.NONE,

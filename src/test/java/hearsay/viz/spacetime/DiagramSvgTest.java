@@ -3,6 +3,7 @@ package hearsay.viz.spacetime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.Bookmark;
+import hearsay.journal.Journal;
 import hearsay.journal.LineOrder;
 import hearsay.lab.Measure;
 import hearsay.viz.draw.Surface;
@@ -43,6 +44,32 @@ class DiagramSvgTest {
             .frame(end),
         DiagramColors.of(false));
     return svg.file();
+  }
+
+  @Test
+  void theAxisCountsFromTheStartOfTheRunThoughThatIsForgotten() {
+    var load = new DiagramLoad(5, 100_000, 1);
+    load.goOn(200, 200_000_000L);
+    var whole = load.journal();
+    var rest =
+        Journal.recorded(
+            whole.snapshotAt(50), whole.read(50, 1_000), whole.originMillis() - 7 * 60_000);
+    var picture =
+        new DiagramPicture(
+            rest,
+            LineOrder.FIRST,
+            List.of(),
+            50,
+            rest.end(),
+            DiagramPicture.Look.FIRST,
+            false,
+            900,
+            250);
+    var svg = new SvgSurface(900, 250, "");
+
+    DiagramPainter.paint(svg, picture.frame(rest.end()), DiagramColors.of(false));
+
+    assertThat(svg.file()).contains("from 7:00");
   }
 
   @Test
