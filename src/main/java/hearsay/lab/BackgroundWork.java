@@ -5,21 +5,24 @@ import hearsay.journal.file.SessionException;
 import hearsay.text.Texts;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
-import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Something with files that takes a while, one at a time, on a thread of its own. What is to be
-/// done when it has ended is done by the first pulse that finds it so. All methods are for the
-/// application thread.
+/// done when it has ended is done by the first pulse that finds it so. All methods but [#abandon]
+/// are for the application thread.
 final class BackgroundWork {
   private static final Texts TEXTS = Texts.of(BackgroundWork.class);
+  private static final Logger LOG = LoggerFactory.getLogger(BackgroundWork.class);
 
   /// The work itself.
   interface Task {
@@ -35,7 +38,7 @@ final class BackgroundWork {
     final String words;
     final Consumer<Throwable> failed;
     final CompletableFuture<Runnable> answer;
-    boolean isWriting;
+    volatile boolean isWriting;
     volatile double progress;
     volatile boolean isCancelled;
 
@@ -43,6 +46,14 @@ final class BackgroundWork {
       this.words = words;
       this.failed = failed;
       answer = files.submit(() -> task.run(this::report));
+    }
+
+    String state() {
+      if (isCancelled) {
+        return TEXTS.say("progress.cancelled");
+      }
+      var percent = Math.round(100 * progress);
+      return percent == 0 ? words + " …" : TEXTS.say("progress", words, percent);
     }
 
     private void report(double done) {
@@ -57,7 +68,7 @@ final class BackgroundWork {
   private final ReadOnlyStringWrapper words = new ReadOnlyStringWrapper("");
 
   /// The first is under way, the others wait for it.
-  private final Deque<Piece> pieces = new ArrayDeque<>();
+  private final Deque<Piece> pieces = new ConcurrentLinkedDeque<>();
 
   /// What waits until all is written; null if nothing does.
   private @Nullable Runnable quit;
@@ -110,13 +121,20 @@ final class BackgroundWork {
     quit = null;
   }
 
+  /// The process ends, and no window is left to tell what that costs: the log does. Any thread.
+  void abandon() {
+    pieces.stream()
+        .filter(piece -> piece.isWriting && !piece.isCancelled && !piece.answer.isDone())
+        .forEach(piece -> LOG.warn("Stopped before this was done: {}", piece.words));
+  }
+
   void pulsed() {
     var present = pieces.peek();
     if (present == null) {
       return;
     }
     if (!present.answer.isDone()) {
-      var done = TEXTS.say("progress", present.words, Math.round(100 * present.progress));
+      var done = present.state();
       var all = pieces.size() > 1 ? TEXTS.say("progress.more", done, pieces.size() - 1) : done;
       words.set(quit == null ? all : TEXTS.say("progress.quit", all));
       return;

@@ -388,5 +388,6 @@ public final class LabViewModel implements AutoCloseable {
     lessons.votes().stop();
     twin.close();
     running.close();
+    sessions.abandonWork();
   }
 }

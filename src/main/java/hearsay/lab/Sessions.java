@@ -345,6 +345,10 @@ public final class Sessions {
     return work.putsOff(quit);
   }
 
+  void abandonWork() {
+    work.abandon();
+  }
+
   void pulsed() {
     work.pulsed();
   }

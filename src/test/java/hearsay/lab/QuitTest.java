@@ -71,6 +71,8 @@ class QuitTest {
     mayQuit();
 
     sessions.cancel();
+    lab.pulse();
+    assertThat(sessions.progressProperty().get()).startsWith("Cancelling");
     assertThat(mayQuit()).as("another file waits").isFalse();
     sessions.cancel();
     assertThat(mayQuit()).isTrue();
