@@ -287,6 +287,15 @@ public final class Cluster implements Engine {
         });
   }
 
+  /// How the nodes are linked now.
+  public Topology topology() {
+    return population.topology();
+  }
+
+  OpenFiles files() {
+    return population.files();
+  }
+
   /// Rewires live. Cuts on links that stay are kept.
   ///
   /// @throws IllegalArgumentException if the system allows too few sockets for it
@@ -333,6 +342,7 @@ public final class Cluster implements Engine {
 
   void retire(boolean isShortOfFiles) {
     commands.run(() -> retirement.begin(isShortOfFiles));
+    files().release();
   }
 
   /// There was no successor: undoes [#retire].
@@ -343,6 +353,7 @@ public final class Cluster implements Engine {
   public void comeBack() throws IOException {
     commands.change(
         () -> {
+          population.holdFiles();
           retirement.undo();
           return true;
         });
@@ -359,6 +370,7 @@ public final class Cluster implements Engine {
   public void close() {
     commands.close(
         () -> {
+          files().release();
           housekeeping.close();
           guests.close();
           discovery.close();

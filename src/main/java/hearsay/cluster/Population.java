@@ -11,20 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Nodes that come and go, each with its links and its registration: which step comes before which.
 /// One command at a time.
 final class Population {
-  /// The socket on which it listens, its log, and the lock of that.
-  private static final int LOGGED_NODE_FILES = 3;
-
   private final ClusterSettings settings;
   private final Journal journal;
   private final Members members;
   private final LinkControl links;
   private final Discovery discovery;
+  private final OpenFiles files;
   private volatile Topology topology;
 
   Population(
@@ -39,6 +36,20 @@ final class Population {
     this.members = members;
     this.links = links;
     this.discovery = discovery;
+    files = new OpenFiles(settings);
+  }
+
+  OpenFiles files() {
+    return files;
+  }
+
+  Topology topology() {
+    return topology;
+  }
+
+  /// Claims what nodes and links take as they are now.
+  void holdFiles() {
+    files.hold(files.needed(members.size(), links.topology()));
   }
 
   /// The first nodes, told of at once: who is linked with whom is known before any of them runs.
@@ -51,7 +62,7 @@ final class Population {
     journalPace();
     prepared.values().forEach(members::announce);
     links.draw(topology.links(List.copyOf(prepared.keySet()), settings.seed()));
-    OpenFiles.check(prepared.size(), links.topology());
+    files.claim(files.needed(prepared.size(), links.topology()));
     journalTopology(links.topology());
     prepared.values().forEach(node -> startAmong(prepared, node));
   }
@@ -73,7 +84,7 @@ final class Population {
     members.recovery().setAmnesia(past.isAmnesiac());
     prepared.values().forEach(members::announce);
     links.draw(past.links());
-    OpenFiles.check(prepared.size(), links.topology());
+    files.claim(files.needed(prepared.size(), links.topology()));
     journalTopology(links.topology());
     links.draw(past.faults(), prepared);
     for (var node : past.nodes()) {
@@ -123,7 +134,7 @@ final class Population {
   ///   is
   void setTopology(Topology next) {
     try {
-      OpenFiles.checkChange(members.size(), links, next.links(members.names(), settings.seed()), 0);
+      files.claim(files.needed(members.size(), next));
     } catch (IOException tooMany) {
       throw new IllegalArgumentException(tooMany.getMessage(), tooMany);
     }
@@ -149,9 +160,7 @@ final class Population {
     if (members.size() + count > ClusterSettings.MAX_NODES) {
       throw CommandRefusal.because("refused.nodes", ClusterSettings.MAX_NODES);
     }
-    var all = IntStream.rangeClosed(1, members.size() + count).mapToObj(at -> "n" + at).toList();
-    int files = count * (settings.isLogged() ? LOGGED_NODE_FILES : 1);
-    OpenFiles.checkChange(all.size(), links, topology.links(all, settings.seed()), files);
+    files.claim(files.needed(members.size() + count, topology));
     var come = new ArrayList<Members.Prepared>();
     try {
       while (come.size() < count) {
@@ -159,6 +168,7 @@ final class Population {
       }
     } finally {
       join(come);
+      holdFiles();
     }
     return come.stream().map(Members.Prepared::name).toList();
   }
@@ -183,6 +193,7 @@ final class Population {
       members.remove(member);
       members.foreign().forgetOwn(member.name());
     }
+    holdFiles();
   }
 
   /// The registration first, so that it says nothing after the crash.

@@ -2,8 +2,10 @@ package hearsay.lab;
 
 import static hearsay.contract.Contract.require;
 
+import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterSettings;
 import hearsay.cluster.Engine;
+import hearsay.cluster.OpenFiles;
 import hearsay.fault.LinkFaults;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntUnaryOperator;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
@@ -78,11 +81,14 @@ public final class ClusterShape {
       return;
     }
     var started = running.settings().topology();
+    var alike =
+        ours().stream().filter(cluster -> cluster.settings().topology() == started).toList();
     gate.command(
         TEXTS.say("choice.rewiring"),
         cluster -> {
           var before = cluster.journal().latest();
           if (cluster.settings().topology() == started) {
+            OpenFiles.checkTogether(alike, cluster.nodes().size(), _ -> wanted);
             cluster.own().setTopology(wanted);
           }
           var now = cluster.journal().latest();
@@ -95,7 +101,19 @@ public final class ClusterShape {
         words -> {
           topology.set(wanted);
           captions.say(words);
-        });
+        },
+        reason ->
+            notices.add(
+                Notice.advising(
+                    TEXTS.say("choice.refused", ClusterChoice.name(wanted), reason),
+                    TEXTS.say("nodes.remedy"))));
+  }
+
+  /// Those that a command reaches; none if any is of another engine.
+  private List<Cluster> ours() {
+    return running.abilities().isOurs()
+        ? running.engines().stream().map(Engine::own).toList()
+        : List.of();
   }
 
   private static boolean isBridged(ClusterSnapshot before, ClusterSnapshot now) {
@@ -110,13 +128,18 @@ public final class ClusterShape {
   }
 
   public void addOne() {
-    resize(TEXTS.say("nodes.adding"), present -> Math.min(present + 1, ClusterSettings.MAX_NODES));
+    resize(
+        TEXTS.say("nodes.adding"),
+        present -> Math.min(present + 1, ClusterSettings.MAX_NODES),
+        same -> same);
   }
 
   public void removeOne() {
     var wanted = Math.max(Math.min(ownNodes().size(), staying) - 1, 1);
     unlessLost(
-        wanted, () -> resize(TEXTS.say("nodes.removing"), present -> Math.max(present - 1, 1)));
+        wanted,
+        () ->
+            resize(TEXTS.say("nodes.removing"), present -> Math.max(present - 1, 1), same -> same));
   }
 
   /// Adds nodes, or removes those added last, while the others run on.
@@ -152,32 +175,13 @@ public final class ClusterShape {
   }
 
   private void change(int wanted) {
-    if (running.abilities().isOurs()) {
-      setTopology(topology.get().grownTo(wanted));
-      thinTwin(wanted);
-    }
     var words = TEXTS.say("nodes.changing", wanted);
     if (Math.abs(wanted - nodes.get()) >= MANY && announced.getCount() == 0) {
       // Afterwards the window is too busy to say so.
       captions.say(words);
       announced = new CountDownLatch(PULSES_TO_BE_SEEN);
     }
-    resize(words, present -> wanted);
-  }
-
-  /// A twin may be a mesh although this one is none.
-  private void thinTwin(int wanted) {
-    var started = running.settings().topology();
-    if (gate.both().size() > 1 && Topology.MESH.grownTo(wanted) != Topology.MESH) {
-      gate.command(
-          TEXTS.say("choice.rewiring"),
-          cluster -> {
-            var its = cluster.settings().topology();
-            if (its != started) {
-              cluster.own().setTopology(its.grownTo(wanted));
-            }
-          });
-    }
+    resize(words, present -> wanted, its -> its.grownTo(wanted));
   }
 
   /// The same for what somebody wrote; says so if that is no such number.
@@ -194,17 +198,34 @@ public final class ClusterShape {
     return true;
   }
 
-  private void resize(String words, IntUnaryOperator size) {
+  /// @param linked what becomes of the topology of each cluster, unless the size is refused
+  private void resize(String words, IntUnaryOperator size, UnaryOperator<Topology> linked) {
+    var ours = ours();
+    Runnable showTopology =
+        () -> ours().stream().findFirst().map(Cluster::topology).ifPresent(topology::set);
     var seen = announced;
     staying = size.applyAsInt(Math.min(ownNodes().size(), staying));
     sizeGate.command(
         words,
         cluster -> {
           var _ = seen.await(MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS);
-          return resized(cluster, size.applyAsInt(cluster.nodes().size()));
+          var wanted = size.applyAsInt(cluster.nodes().size());
+          var before = cluster.journal().latest();
+          if (!ours.isEmpty()) {
+            OpenFiles.checkTogether(ours, wanted, linked);
+            var its = cluster.own().topology();
+            if (linked.apply(its) != its) {
+              cluster.own().setTopology(linked.apply(its));
+            }
+          }
+          return resized(cluster, wanted, before);
         },
-        captions::say,
+        said -> {
+          showTopology.run();
+          captions.say(said);
+        },
         reason -> {
+          showTopology.run();
           captions.withdraw(words);
           notices.add(
               Notice.advising(TEXTS.say("nodes.failed", reason), TEXTS.say("nodes.remedy")));
@@ -214,10 +235,10 @@ public final class ClusterShape {
   /// Off the application thread.
   ///
   /// @return "n6 joined", "n60 removed", "3 nodes removed"; empty if nothing changed
-  private static String resized(Engine cluster, int wanted) throws IOException {
+  private static String resized(Engine cluster, int wanted, ClusterSnapshot before)
+      throws IOException {
     var names = cluster.nodes();
     if (wanted > names.size()) {
-      var before = cluster.journal().latest();
       var joined = cluster.addNodes(wanted - names.size());
       var words = TEXTS.say("nodes.joined", joined.size(), joined.getFirst());
       var now = cluster.journal().latest();

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /// What is left of a cluster that another one took the place of.
 ///
-/// @param last the last moment that was read; what follows is its end
+/// @param last the last moment of the run; what follows is its end
 record EndedRun(Journal journal, ClusterSnapshot last) {
   /// Among so many a fork says that it is one.
   private static final int FIRST_ENTRIES = 4;
@@ -31,16 +31,12 @@ record EndedRun(Journal journal, ClusterSnapshot last) {
         .anyMatch(entry -> entry.event() instanceof JournalEvent.Forked);
   }
 
-  /// All that happened, as a recording. Takes as long as folding it.
-  private Journal recorded() {
-    return journal.recordedUntil(last.position());
-  }
-
   /// Makes a session of it when that is asked for, on any thread, with what is given now.
   Supplier<Session> kept(
       List<Bookmark> bookmarks, Map<String, Session.Place> places, LineChoice lines) {
     var order = lines.order(journal);
     var endedMillis = System.currentTimeMillis();
-    return () -> new Session(recorded(), bookmarks, places, order, endedMillis);
+    var end = bookmarks.stream().mapToLong(Bookmark::position).reduce(last.position(), Math::max);
+    return () -> new Session(journal.recordedUntil(end), bookmarks, places, order, endedMillis);
   }
 }

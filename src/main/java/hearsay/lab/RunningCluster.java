@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +97,12 @@ final class RunningCluster implements AutoCloseable {
 
   Optional<Engine> find() {
     return Optional.ofNullable(cluster);
+  }
+
+  /// Those that a command reaches: this one first, and its twin if one runs.
+  List<Engine> engines() {
+    return Stream.concat(find().stream(), twin == null ? Stream.empty() : twin.find().stream())
+        .toList();
   }
 
   /// What is left of the cluster that was replaced last.
@@ -243,12 +250,13 @@ final class RunningCluster implements AutoCloseable {
     if (successor != null) {
       return false;
     }
+    var succession = new Succession(engines());
     successor =
         submit(
             words,
             0,
-            succession(cluster, starting),
-            this::adopt,
+            () -> succession.start(starting),
+            next -> adopt(next, succession),
             reason -> {
               successor = null;
               isRestarting = false;
@@ -293,25 +301,9 @@ final class RunningCluster implements AutoCloseable {
     }
   }
 
-  /// The old cluster makes way, and comes back if there is no new one.
-  private static Callable<Engine> succession(@Nullable Engine old, Callable<Engine> starting) {
-    return () -> {
-      if (old == null) {
-        return starting.call();
-      }
-      old.retire();
-      try {
-        return starting.call();
-      } catch (Exception e) {
-        old.comeBack();
-        throw e;
-      }
-    };
-  }
-
-  private void adopt(Engine next) {
+  private void adopt(Engine next, Succession succession) {
     if (cluster != null) {
-      ended = new EndedRun(cluster.journal(), reader.lastRead());
+      ended = new EndedRun(cluster.journal(), succession.end(reader.lastRead()));
       end(cluster);
     }
     successor = null;

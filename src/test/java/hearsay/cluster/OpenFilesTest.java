@@ -4,26 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.crdt.CounterRule;
 import hearsay.journal.event.Topology;
 import java.io.IOException;
-import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class OpenFilesTest {
-  private static final List<String> THOUSAND =
-      IntStream.rangeClosed(1, 1_000).mapToObj(number -> "n" + number).toList();
-
   @Test
   void aThousandNodesWithEightLinksNeedSeventeenThousandSockets() {
-    assertThat(OpenFiles.needed(1_000, Topology.RANDOM.links(THOUSAND, 1), 0))
-        .isBetween(16_500L, 17_200L);
-  }
+    var settings = new ClusterSettings(1_000, CounterRule.PN, Topology.RANDOM, 0, 1);
 
-  @Test
-  void theSocketsOfATwinCountToo() {
-    assertThat(OpenFiles.needed(1_000, Topology.RANDOM.links(THOUSAND, 1), 18_000))
-        .isBetween(33_000L, 34_000L);
+    assertThat(new OpenFiles(settings).needed(1_000, Topology.RANDOM)).isBetween(16_300L, 17_000L);
   }
 
   @Test

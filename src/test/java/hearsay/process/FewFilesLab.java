@@ -5,10 +5,13 @@ import hearsay.cluster.ClusterSettings;
 import hearsay.crdt.CounterRule;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Topology;
+import hearsay.lab.PulsedLab;
 import hearsay.transport.LossReason;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /// What [FewFilesTest] has done in a process of its own; it prints what came of it.
 final class FewFilesLab {
@@ -19,6 +22,10 @@ final class FewFilesLab {
   private FewFilesLab() {}
 
   static void main(String[] arguments) throws IOException {
+    if (arguments[0].equals("twins")) {
+      twins();
+      return;
+    }
     var settings = new ClusterSettings(CROWD, CounterRule.PART0, Topology.RING, HOP_NANOS, 1);
     try (var cluster = Cluster.start(settings)) {
       try {
@@ -34,6 +41,32 @@ final class FewFilesLab {
       var now = cluster.journal().latest();
       IO.println("done: " + now.topology() + " of " + now.nodes().size());
     }
+  }
+
+  private static void twins() throws IOException {
+    try (var lab =
+        new PulsedLab(new ClusterSettings(12, CounterRule.PN, Topology.MESH, HOP_NANOS, 1))) {
+      var choice = lab.model().choice();
+      tell(lab, "beside", () -> choice.askFor(lab.model().twin().offers().getFirst()));
+      tell(lab, "twenty", () -> choice.shape().setNodes(20));
+      tell(lab, "a thousand", () -> choice.shape().setNodes(1_000));
+      tell(lab, "start over", choice::startOver);
+      IO.println("done");
+    }
+  }
+
+  private static void tell(PulsedLab lab, String name, Runnable deed) {
+    deed.run();
+    lab.model().gate().confirmation().confirm();
+    lab.pulse();
+    var first = lab.model();
+    var second = Objects.requireNonNull(first.twin().shownProperty().get());
+    lab.until(() -> !second.isBusy());
+    var shapes =
+        Stream.of(first, second)
+            .map(model -> model.timeline().journal().latest())
+            .map(now -> now.topology() + " of " + now.nodes().size());
+    IO.println(name + ": " + shapes.toList() + ", refusals: " + first.notices().shown().size());
   }
 
   /// Each tells all others, until most of that has arrived or anything has not.

@@ -29,6 +29,17 @@ class FewFilesTest {
     assertThat(said.getFirst()).contains("ulimit -n");
   }
 
+  @Test
+  void twinsAreRefusedTogetherThoughEitherAloneWouldFitAndCanStartOver() throws IOException {
+    assertThat(said("twins", 1_024))
+        .containsExactly(
+            "beside: [mesh of 12, mesh of 12], refusals: 0",
+            "twenty: [mesh of 12, mesh of 12], refusals: 1",
+            "a thousand: [mesh of 12, mesh of 12], refusals: 2",
+            "start over: [mesh of 12, mesh of 12], refusals: 0",
+            "done");
+  }
+
   private static List<String> said(String deed, int files) throws IOException {
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     var own = FewFilesLab.class.getProtectionDomain().getCodeSource().getLocation();

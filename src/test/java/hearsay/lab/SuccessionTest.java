@@ -1,0 +1,31 @@
+package hearsay.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import hearsay.cluster.Cluster;
+import hearsay.cluster.ClusterSettings;
+import hearsay.crdt.CounterRule;
+import hearsay.journal.event.Topology;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SuccessionTest {
+  private static final ClusterSettings THREE =
+      new ClusterSettings(3, CounterRule.PN, Topology.MESH, 0, 1);
+
+  @Test
+  void aRunEndsBeforeItsTeardownButAfterItsLastClick() throws Exception {
+    try (var old = Cluster.start(THREE)) {
+      var succession = new Succession(List.of(old));
+      succession.start(() -> Cluster.start(THREE)).close();
+
+      old.crash("n3");
+      assertThat(succession.end(old.journal().latest()).down()).isEmpty();
+
+      old.operate("n1", 1).join();
+      await().until(() -> old.journal().latest().operations().increments().signum() > 0);
+      assertThat(succession.end(old.journal().latest()).operations().increments()).isOne();
+    }
+  }
+}
