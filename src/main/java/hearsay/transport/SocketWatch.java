@@ -142,15 +142,21 @@ final class SocketWatch {
   }
 
   private void run() {
+    var ready = 0;
     while (true) {
       try {
-        var ready = selector.select(this::ready, unfinished.isEmpty() ? 0 : CHECK_MILLIS);
+        // A full hand may have been all there was, and then nothing would end the round.
+        ready =
+            ready >= MAX_READY
+                ? selector.selectNow(this::ready)
+                : selector.select(this::ready, unfinished.isEmpty() ? 0 : CHECK_MILLIS);
         runAll(tasks);
         var nowNanos = System.nanoTime();
         unfinished.forEach(watched -> attempt(() -> watched.check(nowNanos)));
         if (ready < MAX_READY) {
           endRound();
           runAll(marks);
+          endRound(); // they began one, and the rest that follows is no lateness
         }
       } catch (Throwable e) {
         report(e);

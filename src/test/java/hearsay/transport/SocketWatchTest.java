@@ -4,11 +4,14 @@ import static hearsay.transport.Transport.Direction.OUTGOING;
 import static hearsay.transport.TransportContract.eventually;
 import static hearsay.transport.TransportContract.message;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import hearsay.protocol.PeerAddress;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class SocketWatchTest {
@@ -36,5 +39,16 @@ class SocketWatchTest {
       goOn.release();
       node.close();
     }
+  }
+
+  @Test
+  void aWatchThatRestsAfterItsBacklogIsNotLate() {
+    var resting = new SocketWatch(9);
+    var marked = new CompletableFuture<Boolean>();
+
+    resting.mark(() -> marked.complete(true));
+    marked.join();
+
+    await().until(() -> !resting.isLate(System.nanoTime() + TimeUnit.HOURS.toNanos(1)));
   }
 }
