@@ -3,6 +3,7 @@ package hearsay.cluster;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
 
 import hearsay.fault.LinkFaults;
 import hearsay.journal.Journal;
@@ -129,7 +130,15 @@ final class LinkControl implements LinkTable {
     come.stream()
         .collect(groupingBy(Link::from, LinkedHashMap::new, mapping(Link::to, toList())))
         .forEach((node, peers) -> tell(node, new Event.PeersLearned(addresses(peers))));
-    come.forEach(this::meet);
+    (partsAny(gone, next) ? next : come).forEach(this::meet);
+  }
+
+  /// Whether nodes that stay lose their link. Trees have pruned links that may now be the only way,
+  /// so all count as new: the next news floods, and finds a new tree.
+  private static boolean partsAny(Collection<Link> gone, Set<Link> next) {
+    var staying = next.stream().map(Link::from).collect(toSet());
+    return gone.stream()
+        .anyMatch(link -> staying.contains(link.from()) && staying.contains(link.to()));
   }
 
   /// Lets a node that listens again find its links as they were left.

@@ -293,11 +293,17 @@ public record StoryText(String words, String more) {
           ? beginning()
           : new StoryText(
               TEXTS.say(
-                  isSilent() ? "story.keeping" : "story.passing",
+                  isSilent() ? "story.keeping" : isStalled() ? "story.waiting" : "story.passing",
                   now.title(origin),
                   names(direct),
                   direct.size()),
               cutOff());
+    }
+
+    /// Whether no frame carries it. What nodes of other processes send each other is not seen.
+    private boolean isStalled() {
+      return spread.cost().flying() == 0
+          && now.nodes().values().stream().noneMatch(NodeSnapshot::isForeign);
     }
 
     /// Who has not heard of an operation holds its number for another, which its node forgot.

@@ -115,9 +115,14 @@ class StoryTextTest {
 
     story.deliver(only);
 
+    assertThat(told(story)).isEqualTo("n2 told n1; nobody is passing it on just now");
+
+    var next = story.send("n1", "n3");
+
     assertThat(told(story)).isEqualTo("n2 told n1; n1 passes it on");
 
-    story.tell("n1", "n3").tell("n1", "n4").tell("n1", "n5").tell("n4", "n3");
+    story.deliver(next);
+    story.tell("n1", "n4").tell("n1", "n5").tell("n4", "n3");
 
     assertThat(told(story))
         .isEqualTo("n2 told n1; n1 passed it on to n3, n4 and n5; n3 heard it twice");
@@ -156,7 +161,7 @@ class StoryTextTest {
   void whoHasJustStartedIsNotCutOff(CounterRule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).start("n3").tell("n1", "n2");
 
-    assertThat(told(story)).isEqualTo("n1 told n2; n2 passes it on");
+    assertThat(told(story)).isEqualTo("n1 told n2; nobody is passing it on just now");
   }
 
   @Test
