@@ -40,14 +40,13 @@ final class WordsPane extends Pane {
       long clusterNanos,
       long realNanos) {
     used = 0;
-    var covered = new ArrayList<Box>(walls.isEmpty() ? List.of() : plan.boxes().values());
-    covered.addAll(taken);
+    var covered = new ArrayList<>(taken);
     for (var wall : walls) {
       var words = TEXTS.say(wall.open() == null ? "wall" : "wall.one_way", wall.cuts());
       put(words, "wall-words", wall.segment().at(0.5), 1);
       var label = (Label) getChildren().get(used - 1);
       var area = new Box(0, 0, getWidth(), getHeight());
-      moveTo(label, wall.spot(box(label), covered, area));
+      moveTo(label, wall.spot(box(label), plan.boxes().values(), covered, area));
       covered.add(box(label));
     }
     if (plan.metrics().size() != CardSize.DOT) {

@@ -13,7 +13,7 @@ class WallTest {
 
   @Test
   void itsWordsStandInItsMiddleWhereThatIsFree() {
-    assertThat(wall.spot(words, List.of(new Box(0, 0, 30, 30)), area))
+    assertThat(wall.spot(words, List.of(new Box(0, 0, 30, 30)), List.of(), area))
         .isEqualTo(new Point(400, 200));
   }
 
@@ -21,9 +21,18 @@ class WallTest {
   void itsWordsMoveAlongItRatherThanHideANode() {
     var nodes = List.of(new Box(410, 185, 30, 30), new Box(360, 150, 30, 30));
 
-    var at = wall.spot(words, nodes, area);
+    var at = wall.spot(words, nodes, List.of(), area);
 
     assertThat(at.x()).isEqualTo(400);
     assertThat(nodes).noneMatch(Box.around(at, 80, 20)::overlaps);
+  }
+
+  @Test
+  void whereNothingIsFreeTheyRatherHideNodesThanOtherWords() {
+    var nodes = List.of(new Box(370, 0, 20, 350), new Box(410, 0, 20, 350));
+    var note = new Box(0, 350, 800, 50);
+
+    assertThat(Box.around(wall.spot(words, nodes, List.of(note), area), 80, 20).overlaps(note))
+        .isFalse();
   }
 }
