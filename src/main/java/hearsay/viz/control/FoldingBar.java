@@ -33,7 +33,16 @@ public class FoldingBar extends HBox {
   ///
   /// @param place among all controls; later those that are folded are no children
   private record Foldable(
-      Node control, int place, Supplier<Boolean> isWanted, Supplier<MenuItem> substitute) {}
+      Node control, int place, Supplier<Boolean> isWanted, Supplier<MenuItem> substitute) {
+    /// The menu offers nothing that the bar would not.
+    MenuItem item() {
+      var item = substitute.get();
+      if (!item.disableProperty().isBound() && !item.isDisable()) {
+        item.disableProperty().bind(control.disableProperty());
+      }
+      return item;
+    }
+  }
 
   /// Names the menu, which is one of the bar's children.
   public void foldInto(MenuButton menu) {
@@ -105,7 +114,7 @@ public class FoldingBar extends HBox {
   }
 
   private void fillMenu() {
-    more.getItems().setAll(folded.stream().map(one -> one.substitute().get()).toList());
+    more.getItems().setAll(folded.stream().map(Foldable::item).toList());
   }
 
   private double neededWidth() {

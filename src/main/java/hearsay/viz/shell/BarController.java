@@ -316,11 +316,8 @@ public final class BarController {
     return item(TEXTS.say((button.isSelected() ? "hide." : "name.") + button.getId()), action);
   }
 
-  /// An item that is disabled while the control that it stands for is.
   private static MenuItem like(Button button, Runnable action) {
-    var item = item(name(button), action);
-    item.disableProperty().bind(button.disableProperty());
-    return item;
+    return item(name(button), action);
   }
 
   @FXML

@@ -300,4 +300,26 @@ class WindowTest {
 
     assertThat(lab.onFx(words)).containsSubsequence("Undo", "Redo", "Architecture");
   }
+
+  @Test
+  void whatIsFoldedAwayCantBeChosenInThePastEither() {
+    lab.run(
+        () -> {
+          lab.viewModel().appearance().levelProperty().set(LabViewModel.Level.EXPLORE);
+          lab.stage().setWidth(800);
+        });
+    var more = (MenuButton) lab.node("#more");
+    Callable<List<String>> offered =
+        () ->
+            more.getItems().stream()
+                .filter(item -> !item.isDisable())
+                .map(MenuItem::getText)
+                .toList();
+    lab.until(() -> offered.call().contains("Log: off"));
+
+    lab.run(() -> lab.viewModel().timeline().toStart());
+
+    lab.until(() -> !offered.call().contains("Log: off"));
+    assertThat(lab.onFx(offered)).contains("Architecture");
+  }
 }
