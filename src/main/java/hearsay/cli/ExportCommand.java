@@ -85,7 +85,7 @@ final class ExportCommand implements Callable<Integer> {
       note(session.remark());
     }
     var journal = session.journal();
-    if (or(from, journal, 0) > or(to, journal, Long.MAX_VALUE)) {
+    if (from != null && to != null && from.isAfter(to, journal)) {
       throw bad(CommandTexts.say("position.order", from, to));
     }
     Stream.of(at, from, to)
@@ -119,6 +119,9 @@ final class ExportCommand implements Callable<Integer> {
   private void check(boolean isToOutput) {
     if (isToOutput && !format.isText()) {
       throw bad(CommandTexts.say("export.output"));
+    }
+    if (at != null && format.isText() && !format.text().isOfMoment()) {
+      throw bad(CommandTexts.say("position.stretch"));
     }
     if (out != null && out.toString().isEmpty()) {
       throw bad(CommandTexts.say("out.file"));
@@ -173,7 +176,7 @@ final class ExportCommand implements Callable<Integer> {
     var first = or(from, journal, journal.begin());
     var end = format.text().isOfMoment() && at != null ? at : to;
     var last = or(end, journal, Math.max(first, journal.end()));
-    if (first < journal.begin() || last > journal.end()) {
+    if (Math.min(first, last) < journal.begin() || last > journal.end()) {
       note(CommandTexts.say("position.kept", journal.begin(), journal.end()));
     }
     if (target != null) {

@@ -33,7 +33,10 @@ public record JournalTimes(Journal journal) {
   public Optional<String> forgotten(long wallMillis) {
     return journal.read(0, 1).stream()
         .filter(oldest -> oldest.position() > 0 && wallMillis < oldest.wallMillis())
-        .map(oldest -> TEXTS.say("time.forgotten", text(oldest.wallMillis())))
+        .map(
+            oldest ->
+                TEXTS.say(
+                    "time.forgotten", text(oldest.wallMillis() + 999))) // a second that is kept
         .findAny();
   }
 

@@ -82,6 +82,11 @@ public record PointInTime(Unit unit, long count) {
         : times.positionAt(wallMillis);
   }
 
+  /// Whether this is later; of two by the same count also where the journal holds neither.
+  public boolean isAfter(PointInTime other, Journal journal) {
+    return unit == other.unit ? count > other.count : in(journal) > other.in(journal);
+  }
+
   /// Words that tell when history begins, if this is a time before that.
   public Optional<String> forgottenIn(Journal journal) {
     return unit == Unit.MILLIS

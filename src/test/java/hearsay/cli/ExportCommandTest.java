@@ -138,6 +138,13 @@ class ExportCommandTest {
     assertThat(err.toString()).contains("--from #9 lies behind --to #3");
   }
 
+  @ParameterizedTest
+  @CsvSource({"--from=9999, --to=9000, lies behind", "--at=1, --out=-, use --from and --to"})
+  void momentsThatMakeNoSenseAreBadUsage(String one, String other, String complaint) {
+    assertThat(run("export", session.toString(), "--as", "csv", one, other)).isEqualTo(2);
+    assertThat(err.toString()).contains(complaint);
+  }
+
   @Test
   void aFileThatIsNoSessionIsAFailureThatNamesTheLine() throws IOException {
     var file = Files.writeString(directory.resolve("x.hearsay"), "hello\n");
