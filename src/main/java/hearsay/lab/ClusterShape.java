@@ -100,10 +100,11 @@ public final class ClusterShape {
         },
         words -> {
           topology.set(wanted);
+          notices.withdrawRefusal();
           captions.say(words);
         },
         reason ->
-            notices.add(
+            notices.refuse(
                 Notice.advising(
                     TEXTS.say("choice.refused", ClusterChoice.name(wanted), reason),
                     TEXTS.say("nodes.remedy"))));
@@ -222,12 +223,13 @@ public final class ClusterShape {
         },
         said -> {
           showTopology.run();
+          notices.withdrawRefusal();
           captions.say(said);
         },
         reason -> {
           showTopology.run();
           captions.withdraw(words);
-          notices.add(
+          notices.refuse(
               Notice.advising(TEXTS.say("nodes.failed", reason), TEXTS.say("nodes.remedy")));
         });
   }

@@ -5,6 +5,7 @@ import hearsay.text.Texts;
 import java.util.LinkedHashMap;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
+import org.jspecify.annotations.Nullable;
 
 /// The trouble told above the verdict, newest last; only the newest is seen, until it is dismissed.
 /// Application thread only.
@@ -26,6 +27,7 @@ public final class Notices {
   private final LinkedHashMap<String, BrokenBytes> broken = new LinkedHashMap<>();
 
   private long nowNanos;
+  private @Nullable Notice refusal;
 
   Notices() {}
 
@@ -49,8 +51,20 @@ public final class Notices {
     shown.add(notice);
   }
 
+  /// Shows why the cluster could not be changed, in place of why it could not the last time.
+  void refuse(Notice notice) {
+    withdrawRefusal();
+    refusal = notice;
+    add(notice);
+  }
+
+  /// The cluster could be changed.
+  void withdrawRefusal() {
+    shown.remove(refusal);
+  }
+
   public void failedToStart(String reason) {
-    add(Notice.advising(TEXTS.say("start.failed", reason), TEXTS.say("start.remedy")));
+    refuse(Notice.advising(TEXTS.say("start.failed", reason), TEXTS.say("start.remedy")));
   }
 
   void heard(JournalEvent event) {

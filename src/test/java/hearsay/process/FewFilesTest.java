@@ -35,7 +35,7 @@ class FewFilesTest {
         .containsExactly(
             "beside: [mesh of 12, mesh of 12], refusals: 0",
             "twenty: [mesh of 12, mesh of 12], refusals: 1",
-            "a thousand: [mesh of 12, mesh of 12], refusals: 2",
+            "a thousand: [mesh of 12, mesh of 12], refusals: 1",
             "start over: [mesh of 12, mesh of 12], refusals: 0",
             "done");
   }
