@@ -7,6 +7,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.lab.LabSettings;
 import hearsay.lab.LabViewModel;
+import hearsay.lab.Notice;
 import hearsay.lab.Notices;
 import java.util.Collections;
 import java.util.List;
@@ -67,7 +68,9 @@ class WindowTest {
     lab.run(
         () -> {
           for (int count = 0; count < Notices.MAX_NOTICES; count++) {
-            lab.viewModel().notices().failedToStart("a long story, ".repeat(20) + count);
+            lab.viewModel()
+                .notices()
+                .add(Notice.advising("a long story, ".repeat(20) + count, "Wait."));
           }
         });
     lab.until(() -> lab.isShown("#dismiss"));
