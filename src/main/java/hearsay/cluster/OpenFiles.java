@@ -123,7 +123,10 @@ public final class OpenFiles {
     for (var cluster : clusters) {
       wanted.put(cluster.files(), cluster.files().needed(nodes, linked.apply(cluster.topology())));
     }
-    checkClaims(wanted);
+    synchronized (CLAIMS) {
+      wanted.keySet().retainAll(CLAIMS.keySet()); // the others have made way since it was asked for
+      checkClaims(wanted);
+    }
   }
 
   private static void checkClaims(Map<OpenFiles, Long> wanted) throws IOException {

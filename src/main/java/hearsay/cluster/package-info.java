@@ -9,7 +9,8 @@
 /// [hearsay.cluster.FrameMatcher] for how a frame's two ends become one flight,
 /// [hearsay.cluster.LinkSteps] for what can be undone, [hearsay.cluster.ForkPoint] for how a
 /// cluster goes on from a moment of another, [hearsay.cluster.ForeignNodes] for the nodes of other
-/// processes, and [hearsay.cluster.Guest] for a stranger that lessons invite.
+/// processes, and [hearsay.cluster.Guest] for a stranger that lessons invite. Clusters of one
+/// process share [hearsay.cluster.OpenFiles].
 @NullMarked
 package hearsay.cluster;
 

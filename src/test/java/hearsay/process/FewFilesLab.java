@@ -50,7 +50,30 @@ final class FewFilesLab {
       tell(lab, "beside", () -> choice.askFor(lab.model().twin().offers().getFirst()));
       tell(lab, "twenty", () -> choice.shape().setNodes(20));
       tell(lab, "a thousand", () -> choice.shape().setNodes(1_000));
+      tell(lab, "one", () -> choice.shape().setNodes(1));
+      tell(
+          lab,
+          "twelve, twice",
+          () -> {
+            choice.shape().setNodes(12);
+            choice.shape().setNodes(12);
+          });
       tell(lab, "start over", choice::startOver);
+      tell(
+          lab,
+          "during a restart",
+          () -> {
+            choice.gossip(choice.gossipProperty().get());
+            choice.shape().setNodes(13);
+          });
+      tell(
+          lab,
+          "a ring of sixty",
+          () -> {
+            choice.shape().setTopology(Topology.RING);
+            choice.shape().setNodes(60);
+          });
+      tell(lab, "their mesh", () -> choice.shape().setTopology(Topology.MESH));
       IO.println("done");
     }
   }

@@ -36,7 +36,12 @@ class FewFilesTest {
             "beside: [mesh of 12, mesh of 12], refusals: 0",
             "twenty: [mesh of 12, mesh of 12], refusals: 1",
             "a thousand: [mesh of 12, mesh of 12], refusals: 1",
+            "one: [mesh of 1, mesh of 1], refusals: 0",
+            "twelve, twice: [mesh of 12, mesh of 12], refusals: 0",
             "start over: [mesh of 12, mesh of 12], refusals: 0",
+            "during a restart: [mesh of 13, mesh of 13], refusals: 0",
+            "a ring of sixty: [ring of 60, ring of 60], refusals: 0",
+            "their mesh: [ring of 60, ring of 60], refusals: 1",
             "done");
   }
 
