@@ -114,11 +114,9 @@ class StoryTextTest {
     assertThat(told(story)).isEqualTo("n2 tells n1 only: the others hear it from n1");
 
     story.deliver(only);
-
     assertThat(told(story)).isEqualTo("n2 told n1; nobody is passing it on just now");
 
     var next = story.send("n1", "n3");
-
     assertThat(told(story)).isEqualTo("n2 told n1; n1 passes it on");
 
     story.deliver(next);

@@ -291,12 +291,7 @@ class WindowTest {
 
   @Test
   void whatIsFoldedAwayStandsInTheOrderOfTheBar() {
-    lab.run(
-        () -> {
-          lab.viewModel().appearance().levelProperty().set(LabViewModel.Level.EXPLORE);
-          lab.stage().setWidth(800);
-        });
-    var more = (MenuButton) lab.node("#more");
+    var more = menuOfANarrowBar();
     Callable<List<String>> words = () -> more.getItems().stream().map(MenuItem::getText).toList();
 
     lab.until(() -> words.call().contains("Undo"));
@@ -306,12 +301,7 @@ class WindowTest {
 
   @Test
   void whatIsFoldedAwayCantBeChosenInThePastEither() {
-    lab.run(
-        () -> {
-          lab.viewModel().appearance().levelProperty().set(LabViewModel.Level.EXPLORE);
-          lab.stage().setWidth(800);
-        });
-    var more = (MenuButton) lab.node("#more");
+    var more = menuOfANarrowBar();
     Callable<List<String>> offered =
         () ->
             more.getItems().stream()
@@ -324,5 +314,14 @@ class WindowTest {
 
     lab.until(() -> !offered.call().contains("Log: off"));
     assertThat(lab.onFx(offered)).contains("Architecture");
+  }
+
+  private MenuButton menuOfANarrowBar() {
+    lab.run(
+        () -> {
+          lab.viewModel().appearance().levelProperty().set(LabViewModel.Level.EXPLORE);
+          lab.stage().setWidth(800);
+        });
+    return (MenuButton) lab.node("#more");
   }
 }
