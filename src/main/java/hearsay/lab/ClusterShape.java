@@ -40,6 +40,9 @@ public final class ClusterShape {
 
   private static final long MAX_WAIT_MILLIS = 500;
 
+  /// A twin whose disk hangs holds the other up no longer.
+  private static final long TWIN_WAIT_SECONDS = 5;
+
   private final RunningCluster running;
   private final CommandGate gate;
   private final CommandGate sizeGate;
@@ -205,6 +208,7 @@ public final class ClusterShape {
     Runnable showTopology =
         () -> ours().stream().findFirst().map(Cluster::topology).ifPresent(topology::set);
     var seen = announced;
+    var abreast = new CountDownLatch(ours.size());
     staying = size.applyAsInt(Math.min(ownNodes().size(), staying));
     sizeGate.command(
         words,
@@ -213,6 +217,9 @@ public final class ClusterShape {
           var wanted = size.applyAsInt(cluster.nodes().size());
           var before = cluster.journal().latest();
           if (!ours.isEmpty()) {
+            // A twin may still be rewiring, and what it takes depends on that.
+            abreast.countDown();
+            var _ = abreast.await(TWIN_WAIT_SECONDS, TimeUnit.SECONDS);
             OpenFiles.checkTogether(ours, wanted, linked);
             var its = cluster.own().topology();
             if (linked.apply(its) != its) {
