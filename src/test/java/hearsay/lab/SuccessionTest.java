@@ -28,4 +28,22 @@ class SuccessionTest {
       assertThat(succession.end(old.journal().latest()).operations().increments()).isOne();
     }
   }
+
+  @Test
+  void whatIsKeptOfARunLacksTheTeardownThatTheWindowSaw() throws Exception {
+    var old = Cluster.start(THREE);
+    try (var running = new RunningCluster(old)) {
+      running.replace(
+          "",
+          () -> {
+            old.crash("n3");
+            return Cluster.start(THREE);
+          },
+          reason -> {});
+      await().pollInSameThread().until(() -> !running.read().snapshot().down().isEmpty());
+      await().pollInSameThread().until(running::settle);
+
+      assertThat(running.ended().orElseThrow().last().down()).isEmpty();
+    }
+  }
 }
