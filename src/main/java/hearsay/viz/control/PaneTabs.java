@@ -91,6 +91,7 @@ public final class PaneTabs {
     var view = view(shown);
     if (!content.getChildren().equals(List.of(view))) {
       content.getChildren().setAll(view);
+      view.applyCss(); // room for it may be found while laying out, after the toolkit's styles
     }
   }
 

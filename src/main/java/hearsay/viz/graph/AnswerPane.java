@@ -48,6 +48,7 @@ final class AnswerPane extends Pane {
       plan = next;
       marked = chosen;
       marks.getChildren().setAll(marks(chosen).toList());
+      marks.applyCss(); // while the graph is laid out, it is too late for the toolkit to do so
     }
   }
 

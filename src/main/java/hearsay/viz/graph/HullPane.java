@@ -69,6 +69,9 @@ final class HullPane extends Pane {
     words.setOpacity(1);
     getChildren().setAll(hulls.stream().map(HullPane::outline).toList());
     words.getChildren().setAll(hulls.stream().map(this::words).toList());
+    // If the graph is being laid out, the toolkit has done its styles, and would draw these black.
+    applyCss();
+    words.applyCss();
   }
 
   private KeyFrame opacities(double millis, double opacity) {

@@ -201,7 +201,11 @@ final class PaneFrame extends Region {
   }
 
   private static void place(Region pane, Region divider, boolean isShown) {
+    var isBack = isShown && !pane.isVisible();
     pane.setVisible(isShown);
     divider.setVisible(isShown);
+    if (isBack) {
+      pane.applyCss(); // styles passed it by while it was hidden, and are done for this picture
+    }
   }
 }
