@@ -159,7 +159,7 @@ record ConvexHull(List<Point> corners) {
   /// Whether a box shares any area with the hull: no straight line parts them (separating axis
   /// theorem).
   boolean touches(Box box) {
-    return touches(new ConvexHull(cornersOf(box)));
+    return new ConvexHull(cornersOf(box)).touches(this); // its four sides mostly decide
   }
 
   private static List<Point> cornersOf(Box box) {
@@ -179,10 +179,19 @@ record ConvexHull(List<Point> corners) {
     for (var i = 0; i < polygon.size(); i++) {
       var from = polygon.get(i);
       var to = polygon.get((i + 1) % polygon.size());
-      if (others.stream().allMatch(point -> turn(from, to, point) <= 0)) {
+      if (areAllOutside(from, to, others)) {
         return true;
       }
     }
     return false;
+  }
+
+  private static boolean areAllOutside(Point from, Point to, List<Point> points) {
+    for (var point : points) {
+      if (turn(from, to, point) > 0) {
+        return false;
+      }
+    }
+    return true;
   }
 }

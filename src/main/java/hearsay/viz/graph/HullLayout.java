@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Which groups get words and a place for them, and whose hull has room between foreign cards.
@@ -201,7 +200,7 @@ final class HullLayout {
           var box = new Box(x, y, label.width(), label.height());
           var words = new Box(x, y, SHORT * label.width(), label.height());
           var distance = distance(own, words) + DOWNWARD * (y - area.y());
-          if (distance < bestCost && (isInside(box) || isOwn(box, words))) {
+          if (distance < bestCost && !isOnCard(box) && (isOwn(box, words) || isInside(box))) {
             var cost = distance + cost(box);
             best = cost < bestCost ? new Point(x, y) : best;
             bestCost = Math.min(cost, bestCost);
@@ -221,33 +220,47 @@ final class HullLayout {
     /// Words are read as the heading of what stands right below them.
     private static boolean isAbove(List<Box> cards, Box words) {
       var below = new Box(words.x(), words.bottom(), words.width(), words.height());
-      return cards.stream().anyMatch(below::overlaps);
+      return isOn(cards, below);
     }
 
     private boolean isNearest(Box words) {
       return distance(own, words) < distance(foreign, words);
     }
 
+    /// Asked for thousands of places in each picture while a window is resized.
     private static double distance(List<Box> cards, Box words) {
-      return cards.stream().mapToDouble(card -> gap(card, words)).min().orElse(Double.MAX_VALUE);
+      var square = Double.MAX_VALUE;
+      for (var card : cards) {
+        var dx = Math.max(0, Math.max(card.x() - words.right(), words.x() - card.right()));
+        var dy = Math.max(0, Math.max(card.y() - words.bottom(), words.y() - card.bottom()));
+        square = Math.min(square, dx * dx + dy * dy);
+      }
+      return Math.sqrt(square);
     }
 
-    private static double gap(Box card, Box box) {
-      var dx = Math.max(0, Math.max(card.x() - box.right(), box.x() - card.right()));
-      var dy = Math.max(0, Math.max(card.y() - box.bottom(), box.y() - card.bottom()));
-      return Math.hypot(dx, dy);
+    private boolean isCrowd() {
+      return around.plan().boxes().size() > CardPane.MAX_CARDS && own.size() > MANY;
+    }
+
+    private boolean isOnCard(Box box) {
+      var wide = box.grown(CLEARANCE);
+      return (!isCrowd() && isOn(own, wide)) || isOn(foreign, wide) || isOn(taken, wide);
+    }
+
+    private static boolean isOn(List<Box> cards, Box box) {
+      for (var card : cards) {
+        if (card.overlaps(box)) {
+          return true;
+        }
+      }
+      return false;
     }
 
     private double cost(Box box) {
-      var isCrowd = around.plan().boxes().size() > CardPane.MAX_CARDS && own.size() > MANY;
-      var isOnCard =
-          Stream.concat(
-                  (isCrowd ? foreign : around.plan().boxes().values()).stream(), taken.stream())
-              .anyMatch(other -> other.grown(CLEARANCE).overlaps(box));
-      if (isOnCard || others.stream().anyMatch(other -> other.touches(box)) || isOnWall(box)) {
+      if (others.stream().anyMatch(other -> other.touches(box)) || isOnWall(box)) {
         return FORBIDDEN;
       }
-      var hidden = isCrowd ? own.stream().filter(box::overlaps).count() : 0;
+      var hidden = isCrowd() ? own.stream().filter(box::overlaps).count() : 0;
       return place(box)
           + covered(box) * COVERS_LINK
           + hidden * COVERS_DISC
