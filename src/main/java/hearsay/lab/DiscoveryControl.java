@@ -169,12 +169,7 @@ public final class DiscoveryControl {
 
   /// A server elsewhere that answers nobody, until it does.
   private void tellSilence(@Nullable DiscoverySnapshot discovery) {
-    var isSilent =
-        discovery != null
-            && !discovery.isEmbedded()
-            && !network.isSeated()
-            && !discovery.contacts().isEmpty()
-            && discovery.contacts().values().stream().noneMatch(DiscoverySnapshot.Contact::isOk);
+    var isSilent = discovery != null && discovery.isSilent() && !network.isSeated();
     if (discovery != null && isSilent && silence == null) {
       silence =
           Notice.advising(

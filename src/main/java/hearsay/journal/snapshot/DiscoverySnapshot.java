@@ -43,6 +43,13 @@ public record DiscoverySnapshot(
     return Stream.concat(own, listed.stream()).collect(Collectors.toUnmodifiableSet());
   }
 
+  /// Whether it runs elsewhere, and the last exchange of every running node with it failed.
+  public boolean isSilent() {
+    return !isEmbedded
+        && contacts.values().stream().noneMatch(Contact::isOk)
+        && !contacts.values().stream().allMatch(Contact::isOfCrash);
+  }
+
   private boolean isRegistered(String own) {
     var contact = contacts.get(own);
     return contact != null && contact.isRegistered();
@@ -77,6 +84,17 @@ public record DiscoverySnapshot(
   /// @param isRegistered whether the server knows the node, as far as the node can tell
   public record Contact(
       JournalEvent.Errand errand, boolean isOk, String detail, long atNanos, boolean isRegistered) {
+    private static final String LAPSES = "crashed: lapses";
+
+    /// No exchange, but the end of them.
+    static Contact ofCrash(long atNanos) {
+      return new Contact(JournalEvent.Errand.HEARTBEAT, false, LAPSES, atNanos, false);
+    }
+
+    private boolean isOfCrash() {
+      return detail.equals(LAPSES);
+    }
+
     Contact unregistered() {
       return new Contact(errand, isOk, detail, atNanos, false);
     }

@@ -88,11 +88,7 @@ final class EnvironmentFold {
     var discovery = environment.discovery();
     var before = discovery == null ? null : discovery.contacts().get(node);
     if (discovery != null && before != null && before.isRegistered()) {
-      changed(
-          discovery.withContact(
-              node,
-              new DiscoverySnapshot.Contact(
-                  JournalEvent.Errand.HEARTBEAT, false, "crashed: lapses", atNanos, false)));
+      changed(discovery.withContact(node, DiscoverySnapshot.Contact.ofCrash(atNanos)));
     }
   }
 

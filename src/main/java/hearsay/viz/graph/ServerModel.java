@@ -10,7 +10,8 @@ import java.util.Set;
 ///
 /// @param address host and port
 /// @param registered the nodes in the picture that it knows, as far as they can tell
-record ServerModel(State state, String address, Set<String> registered) {
+/// @param isSilent whether nobody can tell, as it does not answer
+record ServerModel(State state, String address, Set<String> registered, boolean isSilent) {
   private static final Texts TEXTS = Texts.of(ServerModel.class);
 
   /// Whether it runs, and whether that is ours to say.
@@ -34,12 +35,16 @@ record ServerModel(State state, String address, Set<String> registered) {
         !discovery.isEmbedded()
             ? State.EXTERNAL
             : discovery.isRunning() ? State.RUNNING : State.STOPPED;
-    return new ServerModel(state, DiscoveryControl.place(discovery.url()), registered(discovery));
+    return new ServerModel(
+        state,
+        DiscoveryControl.place(discovery.url()),
+        registered(discovery),
+        discovery.isSilent());
   }
 
-  /// A stopped server has forgotten all.
+  /// A stopped server has forgotten all, and a silent one may have.
   private static Set<String> registered(DiscoverySnapshot discovery) {
-    if (!discovery.isRunning()) {
+    if (!discovery.isRunning() || discovery.isSilent()) {
       return Set.of();
     }
     return discovery.registeredNodes();
@@ -50,7 +55,9 @@ record ServerModel(State state, String address, Set<String> registered) {
   }
 
   String registeredText() {
-    return TEXTS.say("server.registered", registered.size());
+    return isSilent
+        ? TEXTS.say("server.silent")
+        : TEXTS.say("server.registered", registered.size());
   }
 
   /// What a click will do.

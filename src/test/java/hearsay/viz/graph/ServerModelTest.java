@@ -48,6 +48,25 @@ class ServerModelTest {
   }
 
   @Test
+  void ofAServerElsewhereThatAnswersNobodyNoOldCountIsShown() {
+    var world = GraphWorld.mesh(2).discovery(false).register("n1", "n2");
+
+    world.contact("n1", Errand.PEERS, false, "refused");
+    assertThat(server(world).registeredText()).isEqualTo("2 registered");
+
+    world.contact("n2", Errand.PEERS, false, "refused");
+    assertThat(server(world).registeredText()).isEqualTo("no answer");
+    assertThat(server(world).registered()).isEmpty();
+  }
+
+  @Test
+  void aServerIsNotBlamedForTheSilenceOfCrashedNodes() {
+    var world = GraphWorld.mesh(1).discovery(false).register("n1").crash("n1");
+
+    assertThat(server(world).registeredText()).isEqualTo("0 registered");
+  }
+
+  @Test
   void refusedAndCrashedNodesAreNotRegistered() {
     var world = GraphWorld.mesh(3).discovery(true).register("n1", "n3");
 
