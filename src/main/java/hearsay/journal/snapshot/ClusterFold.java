@@ -76,9 +76,11 @@ final class ClusterFold {
   void take(JournalEntry entry) {
     long beforeNanos = atNanos;
     atNanos = entry.atNanos();
+    var groups = reachability.groups();
     dispatch(entry);
     position = entry.position() + 1;
-    if (flights.sweep(beforeNanos, atNanos)) {
+    if (flights.sweep(beforeNanos, atNanos)
+        || (rule == CounterRule.PART0 && groups != reachability.groups())) {
       reviewLosses();
     }
   }
@@ -392,7 +394,7 @@ final class ClusterFold {
               nodes,
               flights.flights().values(),
               environment.environment().isLogged(),
-              reachability.groups().size() < 2);
+              reachability.groups());
     }
   }
 }

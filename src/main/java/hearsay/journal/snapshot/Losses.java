@@ -20,23 +20,23 @@ import org.jspecify.annotations.Nullable;
 /// counter 1. Nothing in them tells one from the other, and only one of the two operations counts.
 /// So once all running nodes hold the same state, it holds one lineage: the one that most of them
 /// adopted, or of equals the one with the operation that was acknowledged first. The others' are
-/// lost. Among nodes that can't hear each other that choice is for the moment only: each side goes
-/// on from its own.
+/// lost. While sides that can't hear each other hold different ones, nothing is decided: another
+/// click on either would make that one win.
 public final class Losses {
   private Losses() {}
 
   /// The same lineages object if nothing changed.
   ///
   /// @param isLogged whether nodes that are down come back with what they held
-  /// @param isWhole whether all running nodes can hear each other
+  /// @param groups of the running nodes
   static Lineages review(
       Lineages lineages,
       Collection<NodeSnapshot> nodes,
       Collection<Flight> flights,
       boolean isLogged,
-      boolean isWhole) {
+      List<Group> groups) {
     var running = nodes.stream().filter(NodeSnapshot::isRunning).toList();
-    var agreed = agreed(lineages, running);
+    var agreed = agreed(lineages, running, groups);
     var held = OperationSet.EMPTY;
     for (var node : nodes) {
       if (node.isRunning() || (isLogged && node.isDown())) {
@@ -49,18 +49,19 @@ public final class Losses {
       adrift = missing.intersection(carried(agreed, nodes, flights));
     }
     var lost = missing.minus(adrift);
-    var kept = isWhole ? agreed : lineages;
-    return adrift.equals(kept.adrift()) && lost.equals(kept.lost())
-        ? kept
-        : kept.withLosses(adrift, lost);
+    return adrift.equals(agreed.adrift()) && lost.equals(agreed.lost())
+        ? agreed
+        : agreed.withLosses(adrift, lost);
   }
 
-  private static Lineages agreed(Lineages lineages, List<NodeSnapshot> running) {
+  private static Lineages agreed(
+      Lineages lineages, List<NodeSnapshot> running, List<Group> groups) {
     if (running.isEmpty()) {
       return lineages;
     }
     var state = running.getFirst().state();
-    if (!running.stream().allMatch(node -> node.state().equals(state))) {
+    if (!running.stream().allMatch(node -> node.state().equals(state))
+        || holdDifferently(groups, lineages)) {
       return lineages;
     }
     var holders = new LinkedHashMap<OperationSet, Integer>();
@@ -70,6 +71,19 @@ public final class Losses {
     var winner =
         holders.keySet().stream().reduce((one, other) -> other.precedes(one) ? other : one);
     return lineages.agreed(running.stream().map(NodeSnapshot::name).toList(), winner.orElseThrow());
+  }
+
+  /// Whether some group holds operations that another one does not.
+  public static boolean holdDifferently(List<Group> groups, Lineages lineages) {
+    return groups.size() > 1
+        && groups.stream().map(group -> heldBy(group, lineages)).distinct().count() > 1;
+  }
+
+  /// The operations that any of its members holds.
+  public static OperationSet heldBy(Group group, Lineages lineages) {
+    return group.members().stream()
+        .map(lineages::heldBy)
+        .reduce(OperationSet.EMPTY, OperationSet::union);
   }
 
   private static OperationSet carried(

@@ -231,12 +231,13 @@ final class OperationFold {
   }
 
   /// Part 0: finds the operations that are lost, and marks the nodes that had acknowledged them.
-  void reviewLosses(NodeFold nodes, Collection<Flight> flights, boolean isLogged, boolean isWhole) {
+  void reviewLosses(
+      NodeFold nodes, Collection<Flight> flights, boolean isLogged, List<Group> groups) {
     if (ledger.isSettling()) {
       return;
     }
     var old = ledger.lineages();
-    var reviewed = Losses.review(old, nodes.nodes().values(), flights, isLogged, isWhole);
+    var reviewed = Losses.review(old, nodes.nodes().values(), flights, isLogged, groups);
     if (reviewed == old) {
       return;
     }

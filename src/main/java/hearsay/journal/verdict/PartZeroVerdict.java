@@ -45,6 +45,10 @@ final class PartZeroVerdict {
     if (!lineages.adrift().isEmpty()) {
       return new Verdict.Spreading(0, running.size());
     }
+    var groups = snapshot.groups();
+    if (Losses.holdDifferently(groups, lineages)) {
+      return cutOff(new Cut(snapshot, heard -> heard.cardinality() == groups.size()));
+    }
     var said = top.iterator().next().value();
     var acknowledged = snapshot.operations().value();
     var held = heldByCrashed();
@@ -81,14 +85,7 @@ final class PartZeroVerdict {
     if (groups.size() > 1) {
       var cut = new Cut(snapshot, heardGroups -> hearsTheTop(heardGroups, topGroups));
       if (cut.isCut()) {
-        var held = groups.stream().map(this::heldBy).toList();
-        return cut.verdict(
-            (one, others) ->
-                others.stream()
-                    .mapToObj(held::get)
-                    .reduce(OperationSet.EMPTY, OperationSet::union)
-                    .minus(held.get(one))
-                    .size());
+        return cutOff(cut);
       }
     }
     return top.size() > 1
@@ -148,12 +145,15 @@ final class PartZeroVerdict {
     return snapshot.node(name).map(node -> top.contains(stateOf(node))).orElse(false);
   }
 
-  private OperationSet heldBy(Group group) {
-    var held = OperationSet.EMPTY;
-    for (var member : group.members()) {
-      held = held.union(lineages.heldBy(member));
-    }
-    return held;
+  private Verdict cutOff(Cut cut) {
+    var held = snapshot.groups().stream().map(group -> Losses.heldBy(group, lineages)).toList();
+    return cut.verdict(
+        (one, others) ->
+            others.stream()
+                .mapToObj(held::get)
+                .reduce(OperationSet.EMPTY, OperationSet::union)
+                .minus(held.get(one))
+                .size());
   }
 
   private boolean isHigherOnItsWay() {

@@ -176,6 +176,20 @@ class PartZeroVerdictTest {
   }
 
   @Test
+  void ofEqualClicksOnBothSidesOfACutNoneIsLostBeforeTheHeal() {
+    var story = part0("n1", "n2").cut("n1", "n2").click("n1", 1).click("n2", 1);
+
+    assertThat(story.verdict().words()).isEqualTo("Cut off: heal n1–n2");
+    assertThat(story.snapshot().operations().lineages().lostByNode()).isEmpty();
+
+    story.heal("n1", "n2").heal("n2", "n1");
+
+    assertThat(story.verdict())
+        .isEqualTo(new Verdict.AgreeButWrong(number(1), number(2), Map.of("n2", ONE_UP)));
+    assertThat(story.click("n2", 1).tell("n2", "n1").node("n2").lost()).isEqualTo(ONE_UP);
+  }
+
+  @Test
   void theSameVersionOnBothSidesOfACutIsCutOffAndStuckOnceHealed() {
     var story =
         part0("n1", "n2")
