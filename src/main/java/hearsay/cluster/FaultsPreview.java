@@ -49,7 +49,7 @@ public record FaultsPreview(String caption, List<String> lines) {
   private static FaultsPreview of(ClusterSnapshot now, List<Change> changes, int links) {
     var where = where(changes.stream().map(Change::link).collect(Collectors.toSet()));
     var lines = new ArrayList<String>();
-    var all = changes.size() < links ? TEXTS.say("preview.of", where, links) : where;
+    var all = changes.size() < links ? TEXTS.say("preview.of", changes.size(), links) : where;
     lines.add(TEXTS.say("preview", all, String.join(", ", differences(changes, now.clockRate()))));
     lines.addAll(effects(changes));
     addLost(now, changes, lines);
@@ -64,17 +64,16 @@ public record FaultsPreview(String caption, List<String> lines) {
     return now.link(link).orElseThrow().faults();
   }
 
-  /// "n1→n2", "n1–n2", "20 links".
+  /// "n1→n2", "n1–n2", "10 links" as they are drawn, "3 directions".
   private static String where(Set<Link> links) {
     var one = links.iterator().next();
-    return switch (links.size()) {
-      case 1 -> one.toString();
-      case 2 ->
-          links.contains(one.reversed())
-              ? NodeNames.undirected(one)
-              : TEXTS.say("preview.links", links.size());
-      default -> TEXTS.say("preview.links", links.size());
-    };
+    var areBothWays = links.stream().allMatch(link -> links.contains(link.reversed()));
+    if (areBothWays) {
+      return links.size() == 2
+          ? NodeNames.undirected(one)
+          : TEXTS.say("preview.links", links.size() / 2);
+    }
+    return links.size() == 1 ? one.toString() : TEXTS.say("preview.directions", links.size());
   }
 
   private static String words(List<Change> changes, double rate) {

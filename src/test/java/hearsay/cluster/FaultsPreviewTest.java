@@ -68,7 +68,7 @@ class FaultsPreviewTest {
   void tellsOfHowManyLinks() {
     now = now.with(entry(new JournalEvent.LinkFaultsChanged(LINK, LATE)));
 
-    assertThat(all(LATE).lines()).containsExactly("5 links of 6: latency 0 ms → 200 ms");
+    assertThat(all(LATE).lines()).containsExactly("5 of 6 directions: latency 0 ms → 200 ms");
     assertThat(all(LinkFaults.NONE).lines()).containsExactly("n1→n2 of 6: latency 200 ms → 0 ms");
   }
 
@@ -78,7 +78,7 @@ class FaultsPreviewTest {
 
     assertThat(preview.lines())
         .containsExactly(
-            "6 links: loss 0 % → 20 %, duplication 0 % → 50 %, reordering 0 % → 100 %",
+            "3 links: loss 0 % → 20 %, duplication 0 % → 50 %, reordering 0 % → 100 %",
             "Lost: about 1 of 5 frames.",
             "Doubled: about 1 of 2 frames.",
             "May be overtaken: every frame.");
@@ -95,7 +95,7 @@ class FaultsPreviewTest {
 
     assertThat(preview.lines())
         .containsExactly(
-            "4 links: open → cut",
+            "2 links: open → cut",
             "A cut link has no socket: nothing passes.",
             "Groups that result: A: n1, n2 | B: n3");
   }
