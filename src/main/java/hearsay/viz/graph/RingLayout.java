@@ -15,6 +15,9 @@ final class RingLayout {
   /// screen.
   private static final double FLATTEST = 2.3;
 
+  /// In widths of a card, where there is room: in a low area links would be too short for a dot.
+  private static final double LEAST_RADIUS = 1.8;
+
   private static final int FEW = 9;
   private static final int SAMPLES = 2_880;
 
@@ -41,7 +44,7 @@ final class RingLayout {
     var round =
         new Ellipse(
             center,
-            Math.min(radiusX, Math.max(cell.width(), FLATTEST * radiusY)),
+            Math.min(radiusX, Math.max(LEAST_RADIUS * cell.width(), FLATTEST * radiusY)),
             Math.min(radiusY, Math.max(cell.height(), FLATTEST * radiusX)));
     return Stream.of(round, full)
         .map(ellipse -> equalAngles(ellipse, count))
