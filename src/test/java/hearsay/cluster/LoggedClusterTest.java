@@ -118,7 +118,7 @@ class LoggedClusterTest {
     cluster.crash("n1");
     cluster.restart("n1");
 
-    assertThat(node("n1").happening()).isEqualTo("5 from its log");
+    assertThat(node("n1").happening()).isEqualTo("v5 from its log");
     assertThat(cluster.journal().latest().environment().isLogged()).isTrue();
   }
 

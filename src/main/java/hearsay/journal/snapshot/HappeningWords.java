@@ -41,10 +41,10 @@ final class HappeningWords {
     return isForgetful ? "back, memory lost" : isEmpty ? "restarted, empty" : "restarted";
   }
 
-  /// @param operations how many the node knows again
+  /// @param version that the node has again; a bare number would be taken for its value
   /// @param isDamaged whether the end of the log could not be read
-  static String recovered(BigInteger operations, boolean isDamaged) {
-    return operations + " from its " + (isDamaged ? "damaged log" : "log");
+  static String recovered(BigInteger version, boolean isDamaged) {
+    return "v" + version + " from its " + (isDamaged ? "damaged log" : "log");
   }
 
   static String inDoubt(Tally tally, String reason) {

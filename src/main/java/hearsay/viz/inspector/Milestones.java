@@ -22,8 +22,7 @@ final class Milestones implements JournalCursor.Reader {
   /// What one pulse reads at most.
   private static final int MAX_READ = 20_000;
 
-  /// Of each actor and link the last so many moments are known; who scrubs further back is told
-  /// less.
+  /// Of each link the last so many moments are known; who scrubs further back is told less.
   private static final int MAX_MOMENTS = 64;
 
   private record Moment(long position, long wallMillis) {}
@@ -41,13 +40,14 @@ final class Milestones implements JournalCursor.Reader {
   @Override
   public void begin(ClusterSnapshot base, long wallMillis) {
     actors.clear();
+    base.nodes().values().forEach(node -> actors.put(node.actor(), List.of()));
     links.clear();
     severed.clear();
     severed.addAll(base.severedLinks());
   }
 
-  /// Real time, milliseconds since the epoch, at which the actor last came to be, below this
-  /// position; empty if it did so before the journal begins.
+  /// Real time, milliseconds since the epoch, at which the actor came to be, below this position;
+  /// empty if it did so before the journal begins.
   OptionalLong actorSince(ActorId actor, long position) {
     return last(actors.getOrDefault(actor, List.of()), position);
   }
@@ -61,8 +61,8 @@ final class Milestones implements JournalCursor.Reader {
   @Override
   public void take(JournalEntry entry) {
     switch (entry.event()) {
-      case JournalEvent.NodeStarted started -> add(actors, started.actor(), entry);
-      case JournalEvent.ActorRenewed renewed -> add(actors, renewed.after(), entry);
+      case JournalEvent.NodeStarted started -> born(started.actor(), entry);
+      case JournalEvent.ActorRenewed renewed -> born(renewed.after(), entry);
       case JournalEvent.LinkFaultsChanged changed ->
           changed(changed.link(), changed.faults(), entry);
       case JournalEvent.ClusterEvent _,
@@ -74,6 +74,13 @@ final class Milestones implements JournalCursor.Reader {
           JournalEvent.DiscoveryEvent _ -> {
         // All else is told by the snapshot, or by the entries themselves.
       }
+    }
+  }
+
+  /// A node that comes back from its log is the actor it was.
+  private void born(ActorId actor, JournalEntry entry) {
+    if (!actors.containsKey(actor)) {
+      add(actors, actor, entry);
     }
   }
 

@@ -4,11 +4,14 @@ import static hearsay.viz.inspector.InspectedStory.enabled;
 import static hearsay.viz.inspector.InspectedStory.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterRule;
+import hearsay.crdt.PnCounter;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.node.PeerState;
+import hearsay.protocol.PeerAddress;
 import org.junit.jupiter.api.Test;
 
 class NodeInspectionTest {
@@ -54,6 +57,18 @@ class NodeInspectionTest {
     story.after(12).happens(new JournalEvent.NodeCrashed("n2")).start("n2");
 
     assertThat(rows(story.inspect("n2"), "")).containsExactly("counts as n2 #0004 since 0:12");
+  }
+
+  @Test
+  void anActorThatComesBackIsAsOldAsItWas() {
+    var actor = new ActorId("n2", 2);
+    story.after(12).happens(new JournalEvent.NodeCrashed("n2"));
+
+    story.happens(
+        new JournalEvent.NodeStarted(
+            "n2", new PeerAddress("127.0.0.1", 9002), actor, PnCounter.empty(), false));
+
+    assertThat(rows(story.inspect("n2"), "")).containsExactly("counts as n2 #0002 since 0:00");
   }
 
   @Test
