@@ -5,7 +5,6 @@ import hearsay.crdt.PnCounter;
 import hearsay.crdt.VersionedCounter;
 import hearsay.journal.event.Link;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Decides after each task of the clock whether a step is over: some node learnt something, or no
@@ -19,22 +18,21 @@ record Stepper(ClusterClock clock, Members members, FrameMatcher matcher) {
 
   /// Asked on the clock's thread after each task, says whether the step that begins now is over.
   ///
-  /// @param passable asked each time for the links that carry frames: any may be cut meanwhile
-  BooleanSupplier overAfterLearning(Supplier<Stream<Link>> passable) {
+  /// @param canAnyoneLearn asked each time: any link may be cut meanwhile
+  BooleanSupplier overAfterLearning(BooleanSupplier canAnyoneLearn) {
     var taughtBefore = matcher.framesThatTaught();
     var endNanos = clock.nowNanos() + LIMIT_NANOS;
     return () -> {
       members.awaitIdle(IDLE_LIMIT_NANOS);
       return matcher.framesThatTaught() != taughtBefore
           || clock.nowNanos() >= endNanos
-          || !canAnyoneLearn(passable);
+          || !canAnyoneLearn.getAsBoolean();
     };
   }
 
-  /// Whether some running node knows what another that hears it does not. What is on its way needs
-  /// no look: its sender knows it too.
-  boolean canAnyoneLearn(Supplier<Stream<Link>> passable) {
-    return passable.get().anyMatch(this::teaches);
+  /// Whether some running node knows what another that hears it does not.
+  boolean canAnyoneTeach(Stream<Link> passable) {
+    return passable.anyMatch(this::teaches);
   }
 
   private boolean teaches(Link link) {

@@ -3,6 +3,7 @@ package hearsay.cluster;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -71,18 +72,41 @@ public final class TimeControl {
   ///
   /// @return false if nobody has anything to learn: then nothing changes
   public boolean step() {
-    return commands.ask(this::runUntilLearnt);
+    return commands.ask(
+        () -> runIf(canAnyoneLearn(), () -> stepper.overAfterLearning(this::canAnyoneLearn)));
   }
 
-  private boolean runUntilLearnt() {
-    var isSomethingToLearn = stepper.canAnyoneLearn(passable);
+  /// The same beside other clusters, for as long as they do.
+  ///
+  /// @return false if nobody in any of them has anything to learn
+  public boolean step(Lockstep together) {
+    return commands.ask(
+        () ->
+            runIf(
+                together.isTaken(),
+                () -> together.overOn(clock, stepper.overAfterLearning(together::canAnyoneLearn))));
+  }
+
+  /// @param end asked once time stands still
+  private boolean runIf(boolean isSomethingToLearn, Supplier<BooleanSupplier> end) {
     if (isSomethingToLearn) {
       stand();
-      var isOver = stepper.overAfterLearning(passable);
+      var isOver = end.get();
       journal.append(new JournalEvent.Resumed());
       clock.resumeUntil(isOver, () -> journal.append(new JournalEvent.Paused()));
     }
     return isSomethingToLearn;
+  }
+
+  boolean canAnyoneLearn() {
+    return stepper.canAnyoneTeach(passable.get()) || isNewsOnItsWay();
+  }
+
+  /// Its sender may have crashed since.
+  private boolean isNewsOnItsWay() {
+    var now = journal.latest();
+    return now.flights().values().stream()
+        .anyMatch(flight -> now.canArrive(flight) && now.isNews(flight));
   }
 
   /// Pauses, then delivers one frame (timers due before it fire), or fires the next timer if none

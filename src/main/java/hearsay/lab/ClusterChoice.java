@@ -136,7 +136,9 @@ public final class ClusterChoice {
     if (wanted.equals(present())) {
       withdraw();
     } else {
-      ask(words, () -> TEXTS.say("choice.over"), () -> startOver(wanted));
+      Supplier<String> asked =
+          twin.endsWith(settings(wanted)) ? () -> TEXTS.say("choice.alone", words.get()) : words;
+      ask(asked, () -> TEXTS.say("choice.over"), () -> startOver(wanted));
     }
   }
 

@@ -151,6 +151,11 @@ public final class CommandGate {
     return running.both();
   }
 
+  /// Those clusters themselves.
+  List<Engine> engines() {
+    return running.engines();
+  }
+
   /// The running cluster, for reading what is in no journal.
   Optional<Engine> find() {
     return running.find();

@@ -87,11 +87,14 @@ public record Difference(
   ///
   /// @param shown of it: it may have been rewired since it started
   String name(Engine cluster, ClusterSnapshot shown) {
-    var started = cluster.settings();
-    var topology = ShownSetup.of(shown).knownTopology().orElse(started.topology());
     return engine == null
-        ? aspect.apply(started.withTopology(topology))
+        ? aspect.apply(rewired(cluster.settings(), shown))
         : cluster.abilities().name();
+  }
+
+  /// What a cluster started with, but with the topology that it has come to.
+  static ClusterSettings rewired(ClusterSettings started, ClusterSnapshot now) {
+    return started.withTopology(ShownSetup.of(now).knownTopology().orElse(started.topology()));
   }
 
   /// Both in real time, as no other engine knows another.

@@ -2,6 +2,7 @@ package hearsay.lab;
 
 import hearsay.cluster.Ability;
 import hearsay.cluster.Engine;
+import hearsay.cluster.Lockstep;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.text.Texts;
 import javafx.beans.property.DoubleProperty;
@@ -68,11 +69,14 @@ public final class PaceControl {
     }
   }
 
-  /// Runs on until some node learns something, then pauses.
+  /// Runs on until some node learns something, then pauses; twins for the same time.
   public void step() {
+    var clusters = gate.engines();
+    var together = new Lockstep(clusters);
     gate.command(
         TEXTS.say("pace.stepping"),
-        cluster -> cluster.own().time().step(),
+        cluster ->
+            clusters.size() > 1 ? cluster.own().time().step(together) : cluster.own().time().step(),
         isOnItsWay -> {
           if (!isOnItsWay) {
             captions.say(TEXTS.say("pace.nothing"));

@@ -136,7 +136,7 @@ public final class Twin implements AutoCloseable {
     return running.abilities().can().contains(Ability.RULES)
         ? Stream.concat(
                 Difference.offers(
-                    running.settings(),
+                    Difference.rewired(running.settings(), running.latest()),
                     running.latest().nodes().size(),
                     appearance.levelProperty().get() == LabViewModel.Level.EXPERT)
                     .stream(),
@@ -173,6 +173,11 @@ public final class Twin implements AutoCloseable {
   /// Whether the other one's mistake is why the first can't have this log, or be without.
   boolean forbidsLog(ClusterSettings settings) {
     return wanted != null && wanted.first(settings).isLogged() != settings.isLogged();
+  }
+
+  /// Whether a start with these settings ends the other one, as both would be alike.
+  boolean endsWith(ClusterSettings settings) {
+    return wanted != null && wanted.isNoneFor(settings);
   }
 
   /// Starts a cluster in place of the running one, and the other one with it, so that neither has

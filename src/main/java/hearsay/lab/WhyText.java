@@ -82,19 +82,37 @@ public record WhyText(List<String> lines) {
     if (snapshot.rule() == CounterRule.PART0 && !lacks.isEmpty()) {
       lines.add(TEXTS.say("why.part0"));
     }
-    if (verdict instanceof Verdict.CutOff cut && !cut.heal().isEmpty()) {
-      lines.add(TEXTS.say("why.heal", NodeNames.links(cut.heal())));
+    if (verdict instanceof Verdict.CutOff cut) {
+      remedy(cut, snapshot).ifPresent(lines::add);
     }
     return new WhyText(lines);
   }
 
-  /// "n2 lacks +1 of n1, since 0:12; last heard from a holder 14 s ago".
+  private static Optional<String> remedy(Verdict.CutOff cut, ClusterSnapshot snapshot) {
+    if (!cut.heal().isEmpty()) {
+      return Optional.of(TEXTS.say("why.heal", NodeNames.links(cut.heal())));
+    }
+    var down =
+        snapshot.nodes().values().stream()
+            .filter(NodeSnapshot::isDown)
+            .map(NodeSnapshot::name)
+            .sorted(NodeNames.ORDER)
+            .toList();
+    return down.isEmpty()
+        ? Optional.empty()
+        : Optional.of(TEXTS.say("why.down", NodeNames.list(down)));
+  }
+
+  /// "n2 lacks +1 of n1, counted at 0:12; last heard from a holder 14 s ago".
   private static String words(
       Explanation.Lack lack, ClusterSnapshot snapshot, JournalTimes times, long nowMillis) {
     var since = lack.sinceNanos();
     var heard = lack.lastHeardNanos();
+    var isOne = lack.operations().increments() + lack.operations().decrements() == 1;
     var words =
-        since == null ? lack.words() : TEXTS.say("why.since", lack.words(), times.textOf(since));
+        since == null
+            ? lack.words()
+            : TEXTS.say("why.since", lack.words(), times.textOf(since), isOne ? 1 : 2);
     if (heard != null) {
       return TEXTS.say("why.heard", words, ago(nowMillis - times.wallMillisOf(heard)));
     }

@@ -79,6 +79,25 @@ class ClusterTimeTest {
   }
 
   @Test
+  void aStepDeliversTheLastWordsOfACrashedNode() throws IOException {
+    try (var cluster = start(2, 20_000_000)) {
+      cluster.time().pause();
+      cluster.operate("n1", 1).join();
+      eventually()
+          .until(
+              () ->
+                  events(cluster, JournalEvent.FrameHeld.class)
+                      .anyMatch(held -> held.kind() == MessageKind.DELTA));
+      cluster.crash("n1");
+
+      assertThat(cluster.time().step()).isTrue();
+
+      eventually().until(() -> cluster.clock().isStopped());
+      assertThat(value(cluster, "n2")).isEqualTo(1);
+    }
+  }
+
+  @Test
   void aStepWithNothingToLearnChangesNothing() throws IOException {
     try (var cluster = start(3, 0)) {
       assertThat(cluster.time().step()).isFalse();

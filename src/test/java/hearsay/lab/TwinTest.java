@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.cluster.ClusterSettings;
 import hearsay.crdt.CounterRule;
 import hearsay.fault.LinkFaults;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Verdict;
 import hearsay.node.Mistake;
+import hearsay.protocol.MessageKind;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Set;
@@ -59,10 +62,48 @@ class TwinTest {
     lab.until(() -> ring.twin().shownProperty().get() != star && !ring.isBusy());
 
     ring.choice().askFor(CounterRule.PART0);
+    assertThat(ring.gate().confirmation().questionProperty().get()).endsWith("second cluster ends");
     ring.gate().confirmation().confirm();
 
     lab.until(() -> ring.choice().ruleProperty().get() == CounterRule.PART0 && !ring.isBusy());
     assertThat(ring.twin().shownProperty().get()).isNull();
+  }
+
+  @Test
+  void afterRewiringTheOldTopologyIsOfferedAndNotThePresentOne() {
+    ring.twin().end();
+    ring.choice().shape().setTopology(Topology.MESH);
+    lab.until(() -> !ring.isBusy());
+
+    assertThat(ring.twin().offers())
+        .map(ring.twin()::words)
+        .contains("Ring")
+        .doesNotContain("Mesh");
+  }
+
+  @Test
+  void aStepLastsAsLongInBothSoThatTheStarIsSeenToBeFaster() {
+    ring.pace().setHopNanos(5_000_000_000L);
+    ring.pace().togglePause();
+    settle();
+    ring.operations().operate("n1", 1);
+    lab.until(() -> heldNews(ring) == 2 && heldNews(star) == 3);
+
+    ring.pace().step();
+    settle();
+    lab.until(() -> of(ring).isPaused() && of(star).isPaused());
+
+    assertThat(Verdict.of(of(ring))).isEqualTo(new Verdict.Spreading(3, 4));
+    assertThat(Verdict.of(of(star))).isInstanceOf(Verdict.Converged.class);
+  }
+
+  private static long heldNews(LabViewModel side) {
+    return side.cluster().journal().read(0, 100_000).stream()
+        .filter(
+            entry ->
+                entry.event() instanceof JournalEvent.FrameHeld held
+                    && held.kind() == MessageKind.DELTA)
+        .count();
   }
 
   @Test

@@ -121,7 +121,7 @@ class VerdictTextTest {
   void cutOffWithNoLinkToHealSaysThatThereIsNoWay() {
     var text = text(new Verdict.CutOff(List.of(), List.of("B lacks 1 of A")));
 
-    assertThat(text.words()).isEqualTo("Cut off: no open way between running nodes");
+    assertThat(text.words()).isEqualTo("Cut off: no way leads from side to side");
     assertThat(text.heal()).isEmpty();
   }
 

@@ -8,11 +8,13 @@ import hearsay.crdt.PnCounter;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
 import hearsay.journal.event.MistakeWords;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.node.Mistake;
 import hearsay.protocol.PeerAddress;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,8 +56,23 @@ class WhyTextTest {
 
     assertThat(why().lines())
         .containsExactly(
-            "n2, n3, n4, n5, n6 and 14 more lack +1 of n1, since 0:00;"
-                + " never in contact with a holder");
+            "n2, n3, n4, n5, n6 and 14 more lack +1 of n1, counted at 0:00;"
+                + " not in touch with a holder");
+  }
+
+  @Test
+  void whereACrashedNodeLiesBetweenTheSidesItIsNamed() {
+    var story = Story.of(CounterRule.PN, "n1", "n2", "n3");
+    var line =
+        Set.of(
+            new Link("n1", "n2"), new Link("n2", "n1"), new Link("n2", "n3"), new Link("n3", "n2"));
+    story.happens(new JournalEvent.TopologyChanged("line", line));
+    story.crash("n2").click("n1", 2).entries().forEach(entry -> journal.append(entry.event()));
+
+    assertThat(why().lines())
+        .containsExactly(
+            "n3 lacks +2 of n1, counted from 0:00 on; not in touch with a holder",
+            "No link between the sides is cut. Down: n2; a restart may join them.");
   }
 
   @ParameterizedTest
