@@ -80,11 +80,23 @@ final class Conversation {
     if (!mayBeListed) {
       return;
     }
-    switch (connections.send(postWithToken("/deregister").within(limit))) {
+    switch (deregister(limit)) {
       case Answer.Received received when received.status() == 200 ->
           done(Errand.DEREGISTER, "deregistered");
       case Answer answer -> failed(Errand.DEREGISTER, answer);
     }
+  }
+
+  /// Twice if need be, which does no harm: the call that was given up for this one may still close
+  /// the connection that both were given.
+  private Answer deregister(Duration limit) throws InterruptedException {
+    var call = postWithToken("/deregister");
+    var beganNanos = System.nanoTime();
+    var answer = connections.send(call.within(limit));
+    var left = limit.minusNanos(System.nanoTime() - beganNanos);
+    return answer instanceof Answer.Failed && left.isPositive()
+        ? connections.send(call.within(left))
+        : answer;
   }
 
   private boolean register() throws InterruptedException {

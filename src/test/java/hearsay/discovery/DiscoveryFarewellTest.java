@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +70,30 @@ class DiscoveryFarewellTest {
       assertThat(goodbye.get(60, TimeUnit.SECONDS))
           .contains("/deregister")
           .endsWith(registered.substring(registered.indexOf('\n')));
+    }
+  }
+
+  @Test
+  void aGoodbyeWhoseConnectionBreaksIsSaidOnceMore() throws Exception {
+    var registration = new CompletableFuture<String>();
+    var goodbyes = new AtomicInteger();
+    var never = new CountDownLatch(1);
+    try (var server =
+        new ScriptedServer(
+            (request, out) -> {
+              if (request.contains("/register")) {
+                registration.complete(request);
+                never.await();
+              }
+              goodbyes.incrementAndGet();
+              out.close();
+            })) {
+      var client = start(server.url(), new RecordingListener());
+      registration.get(60, TimeUnit.SECONDS);
+
+      client.close();
+
+      patiently().until(() -> goodbyes.get() == 2);
     }
   }
 
