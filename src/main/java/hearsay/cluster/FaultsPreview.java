@@ -49,7 +49,10 @@ public record FaultsPreview(String caption, List<String> lines) {
   private static FaultsPreview of(ClusterSnapshot now, List<Change> changes, int links) {
     var where = where(changes.stream().map(Change::link).collect(Collectors.toSet()));
     var lines = new ArrayList<String>();
-    var all = changes.size() < links ? TEXTS.say("preview.of", changes.size(), links) : where;
+    var all =
+        changes.size() < links && changes.size() > 2
+            ? TEXTS.say("preview.of", changes.size(), links)
+            : where;
     lines.add(TEXTS.say("preview", all, String.join(", ", differences(changes, now.clockRate()))));
     lines.addAll(effects(changes));
     addLost(now, changes, lines);

@@ -69,7 +69,7 @@ class FaultsPreviewTest {
     now = now.with(entry(new JournalEvent.LinkFaultsChanged(LINK, LATE)));
 
     assertThat(all(LATE).lines()).containsExactly("5 of 6 directions: latency 0 ms → 200 ms");
-    assertThat(all(LinkFaults.NONE).lines()).containsExactly("n1→n2 of 6: latency 200 ms → 0 ms");
+    assertThat(all(LinkFaults.NONE).lines()).containsExactly("n1→n2: latency 200 ms → 0 ms");
   }
 
   @Test

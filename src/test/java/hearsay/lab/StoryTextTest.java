@@ -367,12 +367,12 @@ class StoryTextTest {
   }
 
   @Test
-  void aClickThatIsLostBehindACutOfOneWayIsSaidToBe() {
+  void aClickBehindACutOfOneWayIsNotLostWhileAnotherCouldSaveIt() {
     var story = Story.of(CounterRule.PART0, "n1", "n2").sever("n1", "n2");
 
     story.click("n1", 1).click("n2", 1).tell("n2", "n1");
 
-    assertThat(told(story)).isEqualTo("The last click is lost: n2’s +1");
+    assertThat(told(story)).isEqualTo("n2’s +1 is refused: n1 has no lower version");
   }
 
   @Test

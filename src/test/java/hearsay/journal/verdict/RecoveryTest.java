@@ -112,7 +112,7 @@ class RecoveryTest {
     assertThat(story.node("n1").happening()).isEqualTo("v1 from its log");
 
     story.happens(new JournalEvent.LogRecovered("n1", 1, "17 bytes at offset 4,711"));
-    assertThat(story.node("n1").happening()).isEqualTo("1 from its damaged log");
+    assertThat(story.node("n1").happening()).isEqualTo("v1 from its damaged log");
   }
 
   private static CounterState nothing() {
