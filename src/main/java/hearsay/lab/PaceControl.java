@@ -5,6 +5,7 @@ import hearsay.cluster.Engine;
 import hearsay.cluster.Lockstep;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.text.Texts;
+import java.util.concurrent.CompletableFuture;
 import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -57,12 +58,15 @@ public final class PaceControl {
     position.set(PaceScale.position(wanted));
   }
 
+  /// Of twins the first to get to it decides for both: one may have ended a step just before.
   public void togglePause() {
-    gate.command(TEXTS.say("pace.pausing"), PaceControl::togglePause);
+    var wasPaused = new CompletableFuture<Boolean>();
+    gate.command(TEXTS.say("pace.pausing"), cluster -> togglePause(cluster, wasPaused));
   }
 
-  private static void togglePause(Engine cluster) {
-    if (cluster.journal().latest().isPaused()) {
+  private static void togglePause(Engine cluster, CompletableFuture<Boolean> wasPaused) {
+    wasPaused.complete(cluster.journal().latest().isPaused());
+    if (wasPaused.join()) {
       cluster.own().time().resume();
     } else {
       cluster.own().time().pause();

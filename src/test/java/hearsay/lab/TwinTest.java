@@ -97,6 +97,16 @@ class TwinTest {
     assertThat(Verdict.of(of(star))).isInstanceOf(Verdict.Converged.class);
   }
 
+  @Test
+  void aPauseAtTheEndOfOneSidesStepLeavesBothAlike() {
+    star.cluster().own().time().pause();
+
+    ring.pace().togglePause();
+    settle();
+
+    assertThat(of(ring).isPaused()).isEqualTo(of(star).isPaused());
+  }
+
   private static long heldNews(LabViewModel side) {
     return side.cluster().journal().read(0, 100_000).stream()
         .filter(
