@@ -4,6 +4,7 @@ import hearsay.crdt.CounterRule;
 import hearsay.journal.event.KeptWords;
 import hearsay.journal.event.MistakeWords;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.OperationSet;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Explanation;
@@ -80,7 +81,7 @@ public record WhyText(List<String> lines) {
       lines.addFirst(MistakeWords.law(mistake));
     }
     if (snapshot.rule() == CounterRule.PART0 && !lacks.isEmpty()) {
-      lines.add(TEXTS.say("why.part0"));
+      lines.add(part0(verdict, snapshot));
     }
     if (verdict instanceof Verdict.CutOff cut) {
       remedy(cut, snapshot).ifPresent(lines::add);
@@ -113,14 +114,27 @@ public record WhyText(List<String> lines) {
         since == null
             ? lack.words()
             : TEXTS.say("why.since", lack.words(), times.textOf(since), isOne ? 1 : 2);
-    if (heard != null) {
-      return TEXTS.say("why.heard", words, ago(nowMillis - times.wallMillisOf(heard)));
-    }
     var isLost =
         snapshot.node(lack.of()).stream().anyMatch(of -> of.lost().covers(lack.operations()));
-    return isLost || lack.nodes().size() == snapshot.running().size()
-        ? TEXTS.say("why.unheld", words)
-        : TEXTS.say("why.unheard", words);
+    if (isLost || lack.nodes().size() == snapshot.running().size()) {
+      return TEXTS.say("why.unheld", words);
+    }
+    return heard == null
+        ? TEXTS.say("why.unheard", words)
+        : TEXTS.say("why.heard", words, ago(nowMillis - times.wallMillisOf(heard)));
+  }
+
+  /// The rule is not to blame for what went down with its holders.
+  private static String part0(Verdict verdict, ClusterSnapshot snapshot) {
+    var lineages = snapshot.operations().lineages();
+    var crashed =
+        snapshot.nodes().values().stream()
+            .filter(NodeSnapshot::isDown)
+            .map(node -> lineages.heldBy(node.name()))
+            .reduce(OperationSet.EMPTY, OperationSet::union);
+    return verdict instanceof Verdict.AgreeButWrong && crashed.containsAll(lineages.lost())
+        ? TEXTS.say("why.gone")
+        : TEXTS.say("why.part0");
   }
 
   /// With a log a node forgets only if that is set back and does not show it.

@@ -92,6 +92,17 @@ class WhyTextTest {
   }
 
   @Test
+  void partZeroIsNotBlamedForWhatACrashTook() {
+    var story = Story.of(CounterRule.PART0, "n1", "n2").tell("n2", "n1").click("n2", 1).crash("n2");
+    story.entries().forEach(entry -> journal.append(entry.event()));
+
+    assertThat(why().lines())
+        .containsExactly(
+            "n1 lacks +1 of n2, counted at 0:00; no running node holds it",
+            "Running nodes agree; who held what they lack is gone.");
+  }
+
+  @Test
   void whatNobodyHoldsHasNoHolderToMeet() {
     start(2, Mistake.SUMS);
     var mine = PnCounter.empty().plus(new ActorId("n1", 1), 1, 0);
