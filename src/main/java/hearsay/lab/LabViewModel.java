@@ -316,6 +316,7 @@ public final class LabViewModel implements AutoCloseable {
     var clusterNow = running.find().map(Engine::nowNanos).orElse(0L);
     var showing = timeline.pulsed(reading, clusterNow, WallClock.nanosAt(realNanos), realNanos);
     gate.pulsed(showing.isLive(), timeline.isRecording());
+    trials.pulsed(reading.snapshot(), reading.fresh()); // they count only if the gate is open now
     pace.shown(showing);
     insight.pulsed();
     snapshot.set(showing.snapshot());
@@ -367,7 +368,6 @@ public final class LabViewModel implements AutoCloseable {
     links.pulsed(reading);
     choice.pulsed(now);
     pace.pulsed(now);
-    trials.pulsed(now, reading.fresh());
     lessons.pulsed(realNanos);
     notes.pulsed(realNanos, lessons.viewProperty().get());
   }

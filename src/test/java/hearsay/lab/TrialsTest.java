@@ -1,9 +1,12 @@
 package hearsay.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import hearsay.cluster.Gossip;
+import hearsay.journal.verdict.Verdict;
 import java.io.IOException;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,8 +59,14 @@ class TrialsTest {
   @Test
   void whileThePastIsShownTheNextRunWaitsAndThenAllAreMade() {
     lab.model().trials().start("n2");
+    var journal = lab.model().cluster().journal();
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .until(() -> Verdict.of(journal.latest()).words().equals("Converged on 1"));
     lab.model().timeline().seek(0);
-    lab.until(() -> lab.model().trials().runs().size() == 1);
+    lab.until(() -> !lab.model().trials().runs().isEmpty());
+    lab.pulse();
+    assertThat(journal.latest().operations().value()).isOne();
     assertThat(lab.caption().text()).isEmpty();
 
     lab.model().timeline().backToLive();
