@@ -13,13 +13,15 @@ import java.util.Set;
 /// What only some nodes hold, and would be lost with them.
 ///
 /// @param isBeside whether that is so in the twin only
-record Loss(Tally held, boolean isBeside, Disk disk) {
+record Loss(Tally held, boolean isBeside, Fate fate) {
   private static final Texts TEXTS = Texts.of(Loss.class);
 
   /// What would be left of it after a crash.
-  enum Disk {
+  enum Fate {
     /// What it heard from others is mostly in its log, too, but that is no promise.
     KEPT,
+    /// No log is sure to have it, but frames are on their way with all of it.
+    SENT,
     UNLOGGED,
     UNLOGGED_BESIDE,
     /// It acknowledges first, and writes later.
@@ -43,17 +45,25 @@ record Loss(Tally held, boolean isBeside, Disk disk) {
                 new Loss(
                     first.heldOnlyBy(nodes),
                     clusters.getFirst().heldOnlyBy(nodes).equals(Tally.ZERO),
-                    disk(losing)));
+                    fate(nodes, losing)));
   }
 
-  private static Disk disk(List<ClusterSnapshot> losing) {
+  private static Fate fate(Set<String> nodes, List<ClusterSnapshot> losing) {
+    var onDisk = onDisk(losing);
+    return onDisk != Fate.KEPT
+            && losing.stream().allMatch(its -> its.unsentBy(nodes).equals(Tally.ZERO))
+        ? Fate.SENT
+        : onDisk;
+  }
+
+  private static Fate onDisk(List<ClusterSnapshot> losing) {
     if (!losing.getFirst().environment().isLogged()) {
-      return Disk.UNLOGGED;
+      return Fate.UNLOGGED;
     }
     if (losing.stream().anyMatch(its -> its.environment().mistake() == Mistake.HASTE)) {
-      return Disk.LATE;
+      return Fate.LATE;
     }
-    return losing.getLast().environment().isLogged() ? Disk.KEPT : Disk.UNLOGGED_BESIDE;
+    return losing.getLast().environment().isLogged() ? Fate.KEPT : Fate.UNLOGGED_BESIDE;
   }
 
   /// "+3"; "+3 on the other side".

@@ -63,13 +63,13 @@ public final class NodeCommands {
   /// Whether a log keeps what [#heldOnlyBy] names, in a twin as well.
   public boolean isKeptByLog(String node) {
     return Loss.with(Set.of(node), gate.both())
-        .filter(loss -> loss.disk() == Loss.Disk.KEPT)
+        .filter(loss -> loss.fate() == Loss.Fate.KEPT)
         .isPresent();
   }
 
   /// The same in words: "it has no log"; empty if nothing would be lost.
-  public String diskWords(String node) {
-    return Loss.with(Set.of(node), gate.both()).map(loss -> loss.disk().words()).orElse("");
+  public String fateWords(String node) {
+    return Loss.with(Set.of(node), gate.both()).map(loss -> loss.fate().words()).orElse("");
   }
 
   /// Starts a round on every running node, or on the given one.

@@ -207,6 +207,11 @@ public record StoryText(String words, String more) {
       if (others.isEmpty()) {
         return NONE;
       }
+      if (heard.isEmpty()
+          && spread.cost().flying() > 0
+          && now.node(origin).filter(NodeSnapshot::isDown).isPresent()) {
+        return new StoryText(TEXTS.say("story.last_words", now.title(origin)), "");
+      }
       if (deaf.equals(others)) {
         return new StoryText(
             TEXTS.say("story.alone", now.title(origin)),

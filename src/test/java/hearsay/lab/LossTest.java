@@ -10,6 +10,8 @@ import hearsay.node.Mistake;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class LossTest {
   private static ClusterSnapshot clicked(boolean isLogged, Mistake mistake) {
@@ -19,7 +21,7 @@ class LossTest {
   }
 
   private static String said(ClusterSnapshot... clusters) {
-    return Loss.with(Set.of("n1"), List.of(clusters)).orElseThrow().disk().words();
+    return Loss.with(Set.of("n1"), List.of(clusters)).orElseThrow().fate().words();
   }
 
   @Test
@@ -31,5 +33,29 @@ class LossTest {
     assertThat(said(bare, logged)).isEqualTo("it has no log");
     assertThat(said(logged, bare)).isEqualTo("on the other side it has no log");
     assertThat(said(clicked(true, Mistake.HASTE))).isEqualTo("its log may not have it yet");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void whatIsSentOutlivesACrashUnlessMoreWasCountedOrItCannotArrive(CounterRule rule) {
+    var story = Story.of(rule, "n1", "n2").click("n1", 1);
+    story.send("n1", "n2");
+
+    assertThat(said(story.snapshot())).isEqualTo("frames are on their way with it");
+    assertThat(said(story.click("n1", 1).snapshot())).isEqualTo("it has no log");
+    story.send("n1", "n2");
+    assertThat(said(story.snapshot())).isEqualTo("frames are on their way with it");
+    assertThat(said(story.cut("n1", "n2").snapshot())).isEqualTo("it has no log");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theLastWordsOfACrashedNodeAreToldAsSuch(CounterRule rule) {
+    var story = Story.of(rule, "n1", "n2").click("n1", 1);
+    var last = story.send("n1", "n2");
+
+    assertThat(StoryTextTest.told(story.crash("n1")))
+        .isEqualTo("n1 is down, but its news is still on its way");
+    assertThat(StoryTextTest.told(story.deliver(last))).isEqualTo("n1 told n2");
   }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StoryTextTest {
-  private static String told(Story story) {
+  static String told(Story story) {
     var text = StoryText.of(news(story), story.snapshot());
     return text.words() + text.more();
   }

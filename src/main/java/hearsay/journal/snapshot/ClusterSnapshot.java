@@ -1,6 +1,7 @@
 package hearsay.journal.snapshot;
 
 import hearsay.crdt.CounterRule;
+import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
 import hearsay.crdt.VersionedCounter;
 import hearsay.journal.event.FrameKey;
@@ -262,6 +263,20 @@ public record ClusterSnapshot(
 
   /// The same for several that go together.
   public Tally heldOnlyBy(Set<String> names) {
+    return heldOnlyBy(names, List.of());
+  }
+
+  /// The part of that which no frame carries to another node yet: frames outlive a crash of their
+  /// sender.
+  public Tally unsentBy(Set<String> names) {
+    return heldOnlyBy(
+        names,
+        flights.values().stream()
+            .filter(flight -> canArrive(flight) && !names.contains(flight.link().to()))
+            .toList());
+  }
+
+  private Tally heldOnlyBy(Set<String> names, List<Flight> sent) {
     var holders =
         Stream.concat(nodes.values().stream().filter(node -> !node.isDown()), logged().stream())
             .filter(node -> names.contains(node.name()))
@@ -272,11 +287,20 @@ public record ClusterSnapshot(
             .toList();
     return switch (rule()) {
       case PN ->
-          PnOperations.missing(PnOperations.join(others), PnOperations.join(holders))
+          PnOperations.missing(
+                  sent.stream()
+                      .map(flight -> PnOperations.carried(flight.message()))
+                      .reduce(PnOperations.join(others), PnCounter::merge),
+                  PnOperations.join(holders))
               .values()
               .stream()
               .reduce(Tally.ZERO, PnOperations::plus);
-      case PART0 -> operations.lineages().tally(lineageOf(holders).minus(lineageOf(others)));
+      case PART0 -> {
+        var carried = Losses.carried(operations.lineages(), others, sent);
+        yield operations
+            .lineages()
+            .tally(lineageOf(holders).minus(lineageOf(others)).minus(carried));
+      }
     };
   }
 

@@ -86,7 +86,8 @@ public final class Losses {
         .reduce(OperationSet.EMPTY, OperationSet::union);
   }
 
-  private static OperationSet carried(
+  /// The operations in those frames that one of these nodes would adopt.
+  static OperationSet carried(
       Lineages lineages, Collection<NodeSnapshot> nodes, Collection<Flight> flights) {
     var receivers = new HashMap<String, NodeSnapshot>();
     nodes.forEach(node -> receivers.put(node.name(), node));

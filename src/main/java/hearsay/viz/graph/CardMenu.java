@@ -158,7 +158,7 @@ final class CardMenu {
     return afterNaming(
         TEXTS.say("menu.crash", node),
         isLogged ? TEXTS.say("menu.crash.sure") : TEXTS.say("menu.crash.anyway"),
-        held.isEmpty() ? "" : held + " · " + model.nodes().diskWords(node),
+        held.isEmpty() ? "" : held + " · " + model.nodes().fateWords(node),
         () -> model.nodes().crash(node));
   }
 
