@@ -3,11 +3,8 @@ package hearsay.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.CounterRule;
-import hearsay.journal.event.JournalEntry;
-import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
-import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +19,7 @@ class FoldingIsExactTest {
   @CsvSource({"PN,21", "PN,22", "PN,23", "PART0,24", "PART0,25", "PART0,26"})
   void whileTheJournalGrowsAndForgets(CounterRule rule, long seed) {
     var entries = RandomStory.withStrangersAndForks(rule, seed, STEPS).entries();
+    var fresh = new FreshFold(entries);
     var clock = new AtomicLong();
     var journal = new Journal(() -> clock.getAndAdd(1_000_000), 2_000);
     var random = new Random(seed);
@@ -29,37 +27,34 @@ class FoldingIsExactTest {
     for (var entry : entries) {
       journal.append(entry.event());
       if (random.nextInt(STEPS / QUESTIONS) == 0) {
-        check(journal, random.nextLong(journal.begin(), journal.end() + 1), entries, seed);
+        check(journal, random.nextLong(journal.begin(), journal.end() + 1), fresh, seed);
       }
     }
 
     assertThat(journal.begin()).as("something was forgotten").isPositive();
-    assertThat(journal.base()).isEqualTo(fresh(entries, journal.begin()));
+    assertThat(journal.base()).isEqualTo(fresh.at(journal.begin()));
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,31", "PN,32", "PART0,33", "PART0,34"})
   void inARecordingThatBeginsAnywhere(CounterRule rule, long seed) {
     var entries = RandomStory.withStrangersAndForks(rule, seed, STEPS).entries();
+    var fresh = new FreshFold(entries);
     var random = new Random(seed);
     int first = random.nextInt(entries.size());
-    var journal = Journal.recorded(fresh(entries, first), entries.subList(first, entries.size()));
+    var journal = Journal.recorded(fresh.at(first), entries.subList(first, entries.size()));
 
     for (int i = 0; i < QUESTIONS; i++) {
-      check(journal, random.nextLong(first, journal.end() + 1), entries, seed);
+      check(journal, random.nextLong(first, journal.end() + 1), fresh, seed);
     }
   }
 
-  private static void check(Journal journal, long position, List<JournalEntry> entries, long seed) {
+  private static void check(Journal journal, long position, FreshFold fresh, long seed) {
     var shown = journal.snapshotAt(position);
 
-    var expected = fresh(entries, position);
+    var expected = fresh.at(position);
     assertThat(shown).as("seed %d, position %d", seed, position).isEqualTo(expected);
     assertThat(Verdict.of(shown)).isEqualTo(Verdict.of(expected));
     assertThat(Explanation.of(shown)).isEqualTo(Explanation.of(expected));
-  }
-
-  private static ClusterSnapshot fresh(List<JournalEntry> entries, long position) {
-    return ClusterSnapshot.EMPTY.with(entries.subList(0, (int) position));
   }
 }

@@ -35,11 +35,6 @@ class JournalTest {
     return journal;
   }
 
-  /// The same but for the wall clock, which a snapshot does not hold.
-  private static ClusterSnapshot fresh(Story story, long position) {
-    return ClusterSnapshot.EMPTY.with(story.entries().subList(0, (int) position));
-  }
-
   @Test
   void entriesGetPositionsWithoutGapsAndAreReadInOrder() {
     var journal = new Journal(clock::incrementAndGet, 10_000);
@@ -102,6 +97,7 @@ class JournalTest {
   @ValueSource(booleans = {true, false})
   void aFullJournalForgetsTheOldestEntriesAndStillShowsEveryPositionItKeeps(boolean isLookedAt) {
     var story = RandomStory.of(CounterRule.PN, 8, 8_000);
+    var fresh = new FreshFold(story.entries());
     var journal = new Journal(clock(), 2_048);
     for (var entry : story.entries()) {
       journal.append(entry.event());
@@ -112,14 +108,14 @@ class JournalTest {
 
     assertThat(journal.end() - journal.begin()).isBetween(2_048L, 3_072L);
     for (long position = journal.begin(); position <= journal.end(); position += 311) {
-      assertThat(journal.snapshotAt(position)).isEqualTo(fresh(story, position));
+      assertThat(journal.snapshotAt(position)).isEqualTo(fresh.at(position));
     }
-    assertThat(journal.snapshotAt(0)).isEqualTo(fresh(story, journal.begin()));
-    assertThat(journal.snapshotAt(Long.MAX_VALUE)).isEqualTo(fresh(story, journal.end()));
+    assertThat(journal.snapshotAt(0)).isEqualTo(fresh.at(journal.begin()));
+    assertThat(journal.snapshotAt(Long.MAX_VALUE)).isEqualTo(fresh.at(journal.end()));
     assertThat(journal.read(0, 1))
         .extracting(JournalEntry::position)
         .containsExactly(journal.begin());
-    assertThat(journal.latest()).isEqualTo(fresh(story, journal.end()));
+    assertThat(journal.latest()).isEqualTo(fresh.at(journal.end()));
     assertThat(journal.find(journal.begin())).contains(journal.entry(0));
     assertThat(journal.find(journal.begin() - 1)).isEmpty();
     assertThat(journal.find(journal.end())).isEmpty();

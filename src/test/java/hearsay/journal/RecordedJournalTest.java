@@ -16,32 +16,32 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RecordedJournalTest {
-  private static ClusterSnapshot fresh(List<JournalEntry> entries, long position) {
-    return ClusterSnapshot.EMPTY.with(entries.subList(0, (int) position));
-  }
 
   private static Journal recordedFrom(int first, List<JournalEntry> entries) {
-    return Journal.recorded(fresh(entries, first), entries.subList(first, entries.size()));
+    return Journal.recorded(
+        ClusterSnapshot.EMPTY.with(entries.subList(0, first)),
+        entries.subList(first, entries.size()));
   }
 
   @ParameterizedTest(name = "{0}, seed {1}, from {2}")
   @CsvSource({"PN,11,0", "PN,12,1024", "PART0,13,1500", "PART0,14,2047", "PN,15,5000"})
   void everyPositionShowsWhatAFreshFoldShows(CounterRule rule, long seed, int first) {
     var entries = RandomStory.of(rule, seed, 5_000).entries();
+    var fresh = new FreshFold(entries);
     var journal = recordedFrom(first, entries);
     var random = new Random(seed);
 
     assertThat(journal.begin()).isEqualTo(first);
     assertThat(journal.end()).isEqualTo(entries.size());
-    assertThat(journal.base()).isEqualTo(fresh(entries, first));
+    assertThat(journal.base()).isEqualTo(fresh.at(first));
     for (int i = 0; i < 12; i++) {
       long position = random.nextLong(first, journal.end() + 1);
       assertThat(journal.snapshotAt(position))
           .as("seed %d, position %d", seed, position)
-          .isEqualTo(fresh(entries, position));
+          .isEqualTo(fresh.at(position));
     }
     assertThat(journal.snapshotAt(0)).isEqualTo(journal.base());
-    assertThat(journal.latest()).isEqualTo(fresh(entries, entries.size()));
+    assertThat(journal.latest()).isEqualTo(fresh.at(entries.size()));
     assertThat(journal.read(0, Integer.MAX_VALUE))
         .isEqualTo(entries.subList(first, entries.size()));
   }
