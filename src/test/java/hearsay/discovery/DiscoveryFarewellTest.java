@@ -19,6 +19,20 @@ import org.junit.jupiter.api.Test;
 
 /// How a node leaves the discovery server's list.
 class DiscoveryFarewellTest {
+  private final CompletableFuture<String> registration = new CompletableFuture<>();
+
+  /// Hears a registration and never answers it.
+  private ScriptedServer unanswering(ScriptedServer.Script goodbye) throws IOException {
+    return new ScriptedServer(
+        (request, out) -> {
+          if (request.contains("/register")) {
+            registration.complete(request);
+            new CountDownLatch(1).await();
+          }
+          goodbye.answer(request, out);
+        });
+  }
+
   private static ConditionFactory patiently() {
     return await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(5));
   }
@@ -49,18 +63,8 @@ class DiscoveryFarewellTest {
 
   @Test
   void whoClosesBeforeItsRegistrationIsAnsweredTakesItselfOffTheListAllTheSame() throws Exception {
-    var registration = new CompletableFuture<String>();
     var goodbye = new CompletableFuture<String>();
-    var never = new CountDownLatch(1);
-    try (var server =
-        new ScriptedServer(
-            (request, out) -> {
-              if (request.contains("/register")) {
-                registration.complete(request);
-                never.await();
-              }
-              goodbye.complete(request);
-            })) {
+    try (var server = unanswering((request, _) -> goodbye.complete(request))) {
       var client = start(server.url(), new RecordingListener());
       var registered = registration.get(60, TimeUnit.SECONDS);
 
@@ -75,16 +79,10 @@ class DiscoveryFarewellTest {
 
   @Test
   void aGoodbyeWhoseConnectionBreaksIsSaidOnceMore() throws Exception {
-    var registration = new CompletableFuture<String>();
     var goodbyes = new AtomicInteger();
-    var never = new CountDownLatch(1);
     try (var server =
-        new ScriptedServer(
-            (request, out) -> {
-              if (request.contains("/register")) {
-                registration.complete(request);
-                never.await();
-              }
+        unanswering(
+            (_, out) -> {
               goodbyes.incrementAndGet();
               out.close();
             })) {
