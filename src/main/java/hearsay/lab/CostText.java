@@ -15,8 +15,7 @@ final class CostText {
   private CostText() {}
 
   /// "all 60 in 3 hops, 3.9 s · 214 frames, 17 KB · 72 % taught nothing"; empty until all have
-  /// heard it, if it reached nobody, and of operations that crossed. Time is real, as at the pace
-  /// of now.
+  /// heard it, if it reached nobody, and of operations that crossed. Time is real, without pauses.
   static String of(List<Spread> news, ClusterSnapshot now) {
     if (news.size() != 1 || !isOver(news.getFirst().cost())) {
       return "";
@@ -33,7 +32,7 @@ final class CostText {
     }
     var hearings = spread.heard().values();
     var hops = hearings.stream().mapToInt(Rumour.Heard::hop).max().orElse(0);
-    var seconds = Rumour.seconds(hearings, now.clockRate());
+    var seconds = Rumour.seconds(hearings);
     var cost = spread.cost();
     return TEXTS.say(
         "cost",

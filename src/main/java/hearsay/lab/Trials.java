@@ -155,7 +155,7 @@ public final class Trials {
       progress.set(TEXTS.say("trials.heard", runs.size() + 1, RUNS, heard, running.size()));
       return;
     }
-    runs.add(run(rumour, now.clockRate()));
+    runs.add(run(rumour));
     if (runs.size() < RUNS) {
       next();
     } else {
@@ -163,10 +163,10 @@ public final class Trials {
     }
   }
 
-  private static Run run(Rumour rumour, double clockRate) {
+  private static Run run(Rumour rumour) {
     var all = rumour.heard().values();
     var hops = all.stream().mapToInt(Rumour.Heard::hop).max().orElse(0);
-    return new Run(Rumour.seconds(all, clockRate), hops);
+    return new Run(Rumour.seconds(all), hops);
   }
 
   private static List<String> running(ClusterSnapshot now) {

@@ -16,7 +16,27 @@ class CostTextTest {
     paused.happens(new JournalEvent.Paused()).happens(new JournalEvent.Resumed());
 
     assertThat(costAtASecondAnEntry(busy.tell("n1", "n2"))).contains("2.0 s");
-    assertThat(costAtASecondAnEntry(paused.tell("n1", "n2"))).contains("4 ms");
+    assertThat(costAtASecondAnEntry(paused.tell("n1", "n2"))).contains("3.0 s");
+  }
+
+  @Test
+  void anotherPaceChangesNothingOfWhatIsOver() {
+    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
+
+    story.happens(new JournalEvent.PaceChanged(1, 0.0001));
+
+    assertThat(costAtASecondAnEntry(story)).contains(", 2.0 s");
+  }
+
+  @Test
+  void eachStretchCountsAtThePaceThatItHad() {
+    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var frame = story.send("n1", "n2");
+
+    // The millisecond of cluster time between two entries takes ten seconds from here on.
+    story.happens(new JournalEvent.PaceChanged(1, 0.0001)).deliver(frame);
+
+    assertThat(costAtASecondAnEntry(story)).contains(", 12.0 s");
   }
 
   private static String costAtASecondAnEntry(Story story) {

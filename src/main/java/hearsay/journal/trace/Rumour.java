@@ -45,22 +45,17 @@ public record Rumour(
   /// @param by the frame that brought it, null at the origin; of a foreign node the first that was
   ///   sent to it with the operation, null if none was
   /// @param from who sent that, null where `by` is
-  /// @param afterMillis real time since the operation; 0 if there was a pause or another pace
+  /// @param afterSeconds real time since the operation, without pauses
   public record Heard(
       int hop,
       long position,
       long atNanos,
       @Nullable FrameKey by,
       @Nullable String from,
-      long afterMillis) {}
+      double afterSeconds) {}
 
-  /// Real seconds from the first of some hearings to the last. Cluster time leaves pauses out, and
-  /// is exact; but it also stands still for nodes that can't keep up, and that time was taken, too.
-  ///
-  /// @param clockRate cluster seconds in a real one
-  public static double seconds(Collection<Heard> hearings, double clockRate) {
-    var times = hearings.stream().mapToLong(Heard::atNanos).summaryStatistics();
-    long wholeMillis = hearings.stream().mapToLong(Heard::afterMillis).max().orElse(0) - 1;
-    return Math.max((times.getMax() - times.getMin()) / clockRate / 1e9, wholeMillis / 1e3);
+  /// Real seconds from the operation to the last of some hearings, without pauses.
+  public static double seconds(Collection<Heard> hearings) {
+    return hearings.stream().mapToDouble(Heard::afterSeconds).max().orElse(0);
   }
 }

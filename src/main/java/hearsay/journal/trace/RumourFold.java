@@ -19,18 +19,14 @@ final class RumourFold {
   private final Map<String, JournalEvent.FrameSent> told = new HashMap<>();
 
   private final OperationHolders holders;
-  private final long beganMillis;
-
-  /// Whether time has run at one pace since the operation.
-  private boolean isSteady;
+  private final Stopwatch watch;
 
   /// @param then the cluster right before or after the operation
   RumourFold(JournalEntry entry, JournalEvent.OperationsApplied applied, ClusterSnapshot then) {
     holders = OperationHolders.of(applied, then);
     heard.put(
         applied.node(), new Rumour.Heard(0, entry.position(), entry.atNanos(), null, null, 0));
-    beganMillis = entry.wallMillis();
-    isSteady = !then.isPaused();
+    watch = new Stopwatch(entry, then);
   }
 
   Map<String, Rumour.Heard> heard() {
@@ -50,7 +46,7 @@ final class RumourFold {
           when delivered.reception() == Reception.TAUGHT && holders.isHeldAfter(delivered) ->
           hear(delivered.link().to(), entry, delivered.frame(), delivered.link());
       case JournalEvent.Paused _, JournalEvent.Resumed _, JournalEvent.PaceChanged _ ->
-          isSteady = false;
+          watch.change(entry);
       case JournalEvent.ClusterEvent _,
           JournalEvent.NodeEvent _,
           JournalEvent.OperationEvent _,
@@ -77,9 +73,11 @@ final class RumourFold {
     var from = link == null ? null : link.from();
     var senders = from == null ? null : heard.get(from);
     int hop = senders == null ? 1 : senders.hop() + 1;
-    long afterMillis = isSteady ? entry.wallMillis() - beganMillis : 0;
+
     heard.putIfAbsent(
-        node, new Rumour.Heard(hop, entry.position(), entry.atNanos(), frame, from, afterMillis));
+        node,
+        new Rumour.Heard(
+            hop, entry.position(), entry.atNanos(), frame, from, watch.secondsAt(entry)));
     told.remove(node);
   }
 }
