@@ -2,6 +2,8 @@ package hearsay.viz.graph;
 
 import static hearsay.contract.Contract.require;
 
+import java.util.List;
+
 /// The place that a card takes.
 ///
 /// @param x left edge, @param y upper edge
@@ -31,6 +33,12 @@ public record Box(double x, double y, double width, double height) {
   public Box grown(double margin) {
     return new Box(
         x - margin, y - margin, Math.max(0, width + 2 * margin), Math.max(0, height + 2 * margin));
+  }
+
+  List<Segment> diagonals() {
+    return List.of(
+        new Segment(new Point(x, y), new Point(right(), bottom())),
+        new Segment(new Point(x, bottom()), new Point(right(), y)));
   }
 
   /// The nearest box on whole pixels, where text and edges are sharp.

@@ -38,6 +38,9 @@ final class CardLayout {
   private static final double SMALLEST_DISC = 5;
   private static final double MARGIN = 14;
 
+  /// In pixels: room for the mark of a cut.
+  private static final double BESIDE_LINK = 6;
+
   private CardLayout() {}
 
   /// @param width of the area in pixels, @param height likewise; at least a few pixels
@@ -53,11 +56,27 @@ final class CardLayout {
       TextSize text) {
     var names = NodeNames.sorted(nodes);
     var area = new Area(Math.max(1, width), Math.max(1, height));
-    return sizes(names.size(), area.size(), text)
-        .map(metrics -> place(area, names, topology.toLowerCase(Locale.ROOT), positions, metrics))
+    var shape = topology.toLowerCase(Locale.ROOT);
+    var sizes = sizes(names.size(), area.size(), text).toList();
+    var isSmallMesh = names.size() <= FEW && (shape.equals("mesh") || shape.equals("random"));
+    return sizes.stream()
+        .skip(isSmallMesh ? hiding(sizes, area, names) : 0)
+        .map(metrics -> place(area, names, shape, positions, metrics))
         .flatMap(Optional::stream)
         .findFirst()
         .orElseGet(() -> lastResort(area, names));
+  }
+
+  /// How many of the sizes are too large: full cards are rather smaller than have a link run behind
+  /// one. Where they are dragged does not count, or a drag would resize them.
+  private static int hiding(List<CardMetrics> sizes, Area area, List<String> names) {
+    return sizes.stream()
+        .filter(metrics -> metrics.size() == CardSize.FULL)
+        .flatMap(metrics -> place(area, names, "mesh", Map.of(), metrics).stream())
+        .filter(plan -> Clearance.seeEachOther(List.copyOf(plan.boxes().values()), BESIDE_LINK))
+        .findFirst()
+        .map(plan -> sizes.indexOf(plan.metrics()))
+        .orElse(0);
   }
 
   private record Area(double width, double height) {
@@ -162,24 +181,13 @@ final class CardLayout {
     return switch (topology) {
       case "grid" -> RowsLayout.grid(count, area.width(), area.height());
       case "line" -> RowsLayout.line(count, area.width(), area.height(), cell);
-      case "star" -> star(area, count, cell);
+      case "star" -> StarLayout.centers(count, area.width(), area.height(), cell);
       case "ring" -> RingLayout.centers(count, area.width(), area.height(), cell);
       default ->
           count < SunflowerLayout.MIN_COUNT
               ? RingLayout.centers(count, area.width(), area.height(), cell)
               : SunflowerLayout.centers(count, area.width(), area.height(), cell);
     };
-  }
-
-  private static List<Point> star(Area area, int count, Box cell) {
-    if (count >= SunflowerLayout.MIN_COUNT) {
-      return SunflowerLayout.centers(count, area.width(), area.height(), cell);
-    }
-    var around = RingLayout.centers(Math.max(1, count - 1), area.width(), area.height(), cell);
-    var hub = new Point(area.width() / 2, area.height() / 2);
-    return count <= 2
-        ? RingLayout.centers(count, area.width(), area.height(), cell)
-        : Stream.concat(Stream.of(hub), around.stream()).toList();
   }
 
   private static boolean isClear(List<Box> boxes, Area area, double gap) {

@@ -21,4 +21,19 @@ final class Clearance {
     }
     return true;
   }
+
+  /// Whether the straight way between any two passes all others by so many pixels. For a few.
+  static boolean seeEachOther(List<Box> boxes, double gap) {
+    for (var i = 0; i < boxes.size(); i++) {
+      for (var j = 0; j < i; j++) {
+        var way = Segment.between(boxes.get(i), boxes.get(j));
+        for (var k = 0; k < boxes.size(); k++) {
+          if (k != i && k != j && way.crosses(boxes.get(k).grown(gap))) {
+            return false;
+          }
+        }
+      }
+    }
+    return true;
+  }
 }

@@ -61,25 +61,20 @@ final class Detour {
     return List.of(straight);
   }
 
-  /// A little inside, for the corners of cards are round.
+  /// Inside, for the corners of cards are round, and a disc has none.
   private static Point nearest(Box card, Point to) {
-    var inner = card.grown(-APART / 2);
+    var inner = card.grown(card.width() == card.height() ? -0.15 * card.width() : -APART / 2);
     return new Point(
         Math.clamp(to.x(), inner.x(), inner.right()),
         Math.clamp(to.y(), inner.y(), inner.bottom()));
   }
 
   private static boolean isFree(Segment leg, List<Box> cards) {
-    return cards.stream().flatMap(card -> diagonals(card.grown(APART / 4))).noneMatch(leg::crosses);
+    return cards.stream().map(card -> card.grown(APART / 4)).noneMatch(leg::crosses);
   }
 
   private static Stream<Point> corners(Box box) {
-    return diagonals(box).flatMap(diagonal -> Stream.of(diagonal.start(), diagonal.end()));
-  }
-
-  private static Stream<Segment> diagonals(Box box) {
-    return Stream.of(
-        new Segment(new Point(box.x(), box.y()), new Point(box.right(), box.bottom())),
-        new Segment(new Point(box.x(), box.bottom()), new Point(box.right(), box.y())));
+    return box.diagonals().stream()
+        .flatMap(diagonal -> Stream.of(diagonal.start(), diagonal.end()));
   }
 }

@@ -35,8 +35,9 @@ final class HullLayout {
 
   // How many pixels further from its group a label rather stands than to do one of these.
   private static final double OUTSIDE = 60;
-  private static final double ON_OUTLINE = 120;
+  private static final double ON_OUTLINE_IF_LONG = 80;
   private static final double COVERS_LINK = 150;
+  private static final double ON_OUTLINE = 190;
   private static final double UNDER_BANNER = 200;
 
   /// A crowd leaves no room between its discs, and a side's name is worth a few of its own.
@@ -278,7 +279,14 @@ final class HullLayout {
     }
 
     private double place(Box box) {
-      return isInside(box) ? 0 : (outline.touches(box) ? ON_OUTLINE : OUTSIDE) + doubt(box);
+      if (isInside(box)) {
+        return 0;
+      }
+      if (!outline.touches(box)) {
+        return OUTSIDE + doubt(box);
+      }
+      var words = new Box(box.x(), box.y(), SHORT * box.width(), box.height());
+      return (outline.touches(words) ? ON_OUTLINE : ON_OUTLINE_IF_LONG) + doubt(box);
     }
 
     private boolean isInside(Box box) {
@@ -292,7 +300,7 @@ final class HullLayout {
       var wide = box.grown(CLEARANCE);
       return around.links().isThinned()
           ? 0
-          : around.links().lines().stream().filter(line -> isAcross(line.segment(), wide)).count();
+          : around.links().lines().stream().filter(line -> line.segment().crosses(wide)).count();
     }
 
     private boolean isOnWall(Box box) {
@@ -300,14 +308,7 @@ final class HullLayout {
       return around.links().walls().stream()
           .map(Wall::segment)
           .anyMatch(
-              wall ->
-                  isAcross(wall, wide) || wide.contains(wall.at(0)) || wide.contains(wall.at(1)));
-    }
-
-    private static boolean isAcross(Segment line, Box box) {
-      var falling = new Segment(new Point(box.x(), box.y()), new Point(box.right(), box.bottom()));
-      var rising = new Segment(new Point(box.x(), box.bottom()), new Point(box.right(), box.y()));
-      return line.crosses(falling) || line.crosses(rising);
+              wall -> wall.crosses(wide) || wide.contains(wall.at(0)) || wide.contains(wall.at(1)));
     }
   }
 }

@@ -48,6 +48,7 @@ final class RingLayout {
             Math.min(radiusY, Math.max(cell.height(), FLATTEST * radiusX)));
     return Stream.of(round, full)
         .map(ellipse -> equalAngles(ellipse, count))
+        .map(even -> count == 5 ? withRaisedSides(even, cell) : even)
         .filter(even -> isClear(even, cell))
         .findFirst()
         .orElseGet(() -> equalSteps(round, count, cell));
@@ -61,6 +62,18 @@ final class RingLayout {
       centers.add(ellipse.at(first + (double) i / count));
     }
     return count == 2 ? centers : fullHeight(centers, ellipse);
+  }
+
+  /// In a low area the two cards at the sides of five rise to keep off those below, but not so far
+  /// that their link would run behind the one on top.
+  private static List<Point> withRaisedSides(List<Point> five, Box cell) {
+    var highest = five.getFirst().y() + cell.height() / 2;
+    var clear = five.get(2).y() - cell.height() - 1;
+    var y = Math.max(highest, Math.min(five.get(1).y(), clear));
+    var raised = new ArrayList<>(five);
+    raised.set(1, new Point(five.get(1).x(), y));
+    raised.set(4, new Point(five.get(4).x(), y));
+    return raised;
   }
 
   /// An odd number of cards does not reach the ellipse's bottom: stretches them until they do.

@@ -2,10 +2,14 @@ package hearsay.viz.graph;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// Cards in rows: the grid, and the line, which turns at the end of each row as an ox turns the
 /// plough.
 final class RowsLayout {
+  /// In heights of a card, from middle to middle.
+  private static final double ZIGZAG = 1.2;
+
   private RowsLayout() {}
 
   /// As many columns as a square grid has, each row from the left.
@@ -14,11 +18,22 @@ final class RowsLayout {
     return rows(count, columns, width, height, false);
   }
 
-  /// One row if it fits, else the fewest rows that do.
+  /// One row if it fits, else the fewest rows that do. A row that leaves no room for a dot between
+  /// its cards goes up and down, where it can.
   static List<Point> line(int count, double width, double height, Box cell) {
     var fitting = Math.max(1, (int) (width / cell.width()));
     var rows = (count + fitting - 1) / fitting;
-    return rows(count, (count + rows - 1) / rows, width, height, true);
+    var centers = rows(count, (count + rows - 1) / rows, width, height, true);
+    var step = Math.min(height - cell.height(), ZIGZAG * cell.height());
+    if (rows > 1
+        || count < 3
+        || width / count - cell.width() > cell.height() / 3
+        || step < cell.height()) {
+      return centers;
+    }
+    return IntStream.range(0, count)
+        .mapToObj(i -> new Point(centers.get(i).x(), (height + (i % 2 == 0 ? -step : step)) / 2))
+        .toList();
   }
 
   private static List<Point> rows(

@@ -70,6 +70,11 @@ public record Segment(Point start, Point end) {
     return mine >= 0 && mine <= 1 && theirs >= 0 && theirs <= 1;
   }
 
+  /// Whether it passes through a box; one that ends in there may not count.
+  boolean crosses(Box box) {
+    return box.diagonals().stream().anyMatch(this::crosses);
+  }
+
   /// The same, so many pixels to its right as one walks along it; to its left if negative.
   Segment aside(double pixels) {
     var x = -pixels * (end.y() - start.y()) / length();

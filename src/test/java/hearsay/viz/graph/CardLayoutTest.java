@@ -241,4 +241,37 @@ class CardLayoutTest {
       }
     }
   }
+
+  @ParameterizedTest
+  @CsvSource({"4, 340", "5, 340", "6, 400"})
+  void noLinkAmongAFewCardsRunsBehindAnother(int count, int lowest) {
+    for (var text : List.of(LECTURE, DESK)) {
+      for (var width = 936; width <= 1920; width += 140) {
+        for (var height = lowest; height <= 900; height += 20) {
+          var cards =
+              List.copyOf(
+                  plan(new Area(width, height), count, "mesh", Map.of(), text).boxes().values());
+
+          for (var i = 0; i < count; i++) {
+            var link = Segment.between(cards.get(i), cards.get((i + 2) % count));
+            assertThat(link.crosses(cards.get((i + 1) % count).grown(5)))
+                .as("from n%d in %d × %d, %s", i + 1, width, height, text)
+                .isFalse();
+          }
+        }
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"star,4", "star,5", "line,4", "line,5"})
+  void linksOfAStarAndALineHaveRoomForADotBesideThePanes(String topology, int count) {
+    var cards =
+        List.copyOf(plan(new Area(936, 364), count, topology, Map.of(), DESK).boxes().values());
+
+    for (var i = 1; i < count; i++) {
+      var link = Segment.between(cards.get(topology.equals("star") ? 0 : i - 1), cards.get(i));
+      assertThat(link.length()).as("to n%d", i + 1).isGreaterThan(55);
+    }
+  }
 }
