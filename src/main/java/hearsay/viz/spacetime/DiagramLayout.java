@@ -93,7 +93,9 @@ final class DiagramLayout {
   }
 
   /// A band and what it says.
-  record Placed(BandShape shape, String words) {}
+  ///
+  /// @param brief what it says where it is too narrow for its words
+  record Placed(BandShape shape, String words, String brief) {}
 
   /// A silence and what it says.
   record Gap(GapShape shape, String words) {}
@@ -180,7 +182,9 @@ final class DiagramLayout {
               from + NARROWEST_BAND,
               band.isOpen() ? plot.right() : x(band.toPosition(), band.toNanos()));
       if (to > plot.left() && from < plot.right()) {
-        placed.add(new Placed(new BandShape(band.kind(), within(from), within(to)), band.words()));
+        placed.add(
+            new Placed(
+                new BandShape(band.kind(), within(from), within(to)), band.words(), band.brief()));
       }
     }
     return placed;

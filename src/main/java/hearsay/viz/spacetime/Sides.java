@@ -1,17 +1,19 @@
 package hearsay.viz.spacetime;
 
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.Group;
 import hearsay.text.Texts;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// How nodes are parted, as far as the picture says it. Equal ones need no other band.
 ///
 /// @param letters of the sides; empty where they are too many
-/// @param hearer the side that hears another one, which doesn't hear it; else empty
-/// @param heard that other one
-record Sides(int count, String letters, String hearer, String heard) {
-  static final Sides NONE = new Sides(0, "", "", "");
+/// @param hearers sides that hear others, which don't hear them; else empty
+/// @param heard those others
+record Sides(int count, String letters, List<String> hearers, List<String> heard) {
+  static final Sides NONE = new Sides(0, "", List.of(), List.of());
 
   private static final Texts TEXTS = Texts.of(Sides.class);
 
@@ -24,20 +26,19 @@ record Sides(int count, String letters, String hearer, String heard) {
       return NONE;
     }
     if (groups.size() > MAX_LETTERS) {
-      return new Sides(groups.size(), "", "", "");
+      return new Sides(groups.size(), "", List.of(), List.of());
     }
     var letters = groups.stream().map(Group::letter).collect(Collectors.joining(" | "));
-    return groups.stream()
-        .filter(group -> !group.hears().isEmpty())
-        .findFirst()
-        .map(
-            group ->
-                new Sides(
-                    groups.size(),
-                    letters,
-                    group.letter(),
-                    Group.letter(group.hears().stream().min(Integer::compare).orElseThrow())))
-        .orElse(new Sides(groups.size(), letters, "", ""));
+    var hearing = groups.stream().filter(group -> !group.hears().isEmpty()).toList();
+    var heard = hearing.isEmpty() ? Set.<Integer>of() : hearing.getFirst().hears();
+    return new Sides(
+        groups.size(),
+        letters,
+        hearing.stream()
+            .filter(group -> group.hears().containsAll(heard))
+            .map(Group::letter)
+            .toList(),
+        heard.stream().sorted().map(index -> Group.letter(index)).toList());
   }
 
   /// What the partition is called; nothing if there is none.
@@ -48,8 +49,13 @@ record Sides(int count, String letters, String hearer, String heard) {
     if (letters.isEmpty()) {
       return TEXTS.say("partition.many", count);
     }
-    return hearer.isEmpty()
+    return hearers.isEmpty()
         ? TEXTS.say("partition", letters)
-        : TEXTS.say("partition.one_way", letters, hearer, heard);
+        : TEXTS.say(
+            "partition.one_way",
+            letters,
+            NodeNames.sentence(hearers),
+            NodeNames.sentence(heard),
+            hearers.size());
   }
 }

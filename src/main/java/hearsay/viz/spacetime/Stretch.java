@@ -37,4 +37,9 @@ record Stretch(
   String words() {
     return kind == Kind.PAUSE ? TEXTS.say("paused") : sides.words();
   }
+
+  /// Of a partition that is over only the letters: more would stand over what came after it.
+  String brief() {
+    return isOpen() || sides.letters().isEmpty() ? words() : sides.letters();
+  }
 }

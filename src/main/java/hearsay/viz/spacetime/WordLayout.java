@@ -131,15 +131,20 @@ final class WordLayout {
   void bands(List<DiagramLayout.Placed> bands) {
     for (var band : bands) {
       var isPartition = band.shape().kind() == Stretch.Kind.PARTITION;
+      var whole = new Word(0, 0, Anchor.START, band.words(), Word.Role.INK, em, isPartition);
+      var text =
+          0.75 * whole.width() < band.shape().x2() - band.shape().x1()
+              ? band.words()
+              : band.brief();
       // One that has just begun at the right edge still says what it is.
-      var word = new Word(0, 0, Anchor.START, band.words(), Word.Role.INK, em, isPartition);
+      var word = new Word(0, 0, Anchor.START, text, Word.Role.INK, em, isPartition);
       var x = Math.min(band.shape().x1() + 0.4 * em, plot.width() - word.width() - 1);
       // Where something is written already, farther right in the band.
       while (!put(
               x,
               CAPTION_EM * em,
               Anchor.START,
-              band.words(),
+              text,
               isPartition ? Word.Role.PARTITION : Word.Role.MUTED,
               em,
               isPartition)

@@ -68,6 +68,8 @@ class BandsTest {
     var hearing = new Group(1, Set.of("n2"), Set.of(0));
 
     assertThat(Sides.of(List.of(deaf, hearing)).words()).isEqualTo("partition A | B, B hears A");
+    assertThat(Sides.of(List.of(deaf, hearing, new Group(2, Set.of("n3"), Set.of(0)))).words())
+        .isEqualTo("partition A | B | C, B and C hear A");
     assertThat(Sides.of(List.of(deaf)).words()).isEmpty();
   }
 
