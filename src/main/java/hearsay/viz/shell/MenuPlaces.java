@@ -1,5 +1,6 @@
 package hearsay.viz.shell;
 
+import javafx.application.ConditionalFeature;
 import javafx.application.Platform;
 import javafx.collections.ListChangeListener;
 import javafx.scene.control.ContextMenu;
@@ -18,6 +19,7 @@ final class MenuPlaces {
           while (change.next()) {
             for (var window : change.getAddedSubList()) {
               if (window instanceof ContextMenu menu && isOf(stage, menu)) {
+                fillBehind(menu, stage);
                 Platform.runLater(() -> moveIn(menu, stage)); // it has its size and place then
               }
             }
@@ -33,6 +35,14 @@ final class MenuPlaces {
                 Window.getWindows().removeListener(opened);
               }
             });
+  }
+
+  /// Where windows can't be transparent, the room for a menu's shadow would be white, in the dark
+  /// too.
+  private static void fillBehind(ContextMenu menu, Stage stage) {
+    if (!Platform.isSupported(ConditionalFeature.TRANSPARENT_WINDOW)) {
+      menu.getScene().setFill(stage.getScene().getFill());
+    }
   }
 
   private static boolean isOf(Stage stage, ContextMenu menu) {
