@@ -78,8 +78,11 @@ final class ProbeRun {
                 "-cp",
                 classPath(_ -> true)));
     command.addAll(javaOptions);
-    command.addAll(
-        List.of(ProbeRun.class.getName(), probe, Boolean.toString(effort.equals(Effort.QUICK))));
+    var isQuick = effort.equals(Effort.QUICK);
+    if (isQuick) {
+      command.add("-XX:TieredStopAtLevel=1"); // it is over before optimized code would pay
+    }
+    command.addAll(List.of(ProbeRun.class.getName(), probe, Boolean.toString(isQuick)));
     return new ProcessBuilder(command).redirectErrorStream(true);
   }
 

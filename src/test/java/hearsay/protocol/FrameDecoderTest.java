@@ -1,7 +1,6 @@
 package hearsay.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import hearsay.crdt.ActorId;
 import hearsay.crdt.PnCounter;
@@ -203,7 +202,11 @@ class FrameDecoderTest {
 
   private static @Nullable MalformedFrameException feed(
       FrameDecoder decoder, byte[] bytes, List<Frame> frames) {
-    return catchThrowableOfType(
-        MalformedFrameException.class, () -> decoder.feed(bytes, 0, bytes.length, frames::add));
+    try {
+      decoder.feed(bytes, 0, bytes.length, frames::add);
+      return null;
+    } catch (MalformedFrameException broken) {
+      return broken;
+    }
   }
 }
