@@ -10,7 +10,7 @@
 /// [hearsay.cluster.LinkSteps] for what can be undone, [hearsay.cluster.ForkPoint] for how a
 /// cluster goes on from a moment of another, [hearsay.cluster.ForeignNodes] for the nodes of other
 /// processes, and [hearsay.cluster.Guest] for a stranger that lessons invite. Clusters of one
-/// process share [hearsay.cluster.OpenFiles].
+/// process share [hearsay.cluster.OpenFiles], and step together by [hearsay.cluster.Lockstep].
 @NullMarked
 package hearsay.cluster;
 
