@@ -99,7 +99,13 @@ public final class ClusterShape {
           if (isBridged(before, now)) {
             return TEXTS.say("choice.bridging", words);
           }
-          return isSpared(before, now) ? TEXTS.say("links.spared", words) : words;
+          if (isSpared(before, now)) {
+            return TEXTS.say("links.spared", words);
+          }
+          return wanted == Topology.RANDOM
+                  && cluster.nodes().size() <= Topology.SMALL_RANDOM_DEGREE + 1
+              ? TEXTS.say("choice.few", words, Topology.SMALL_RANDOM_DEGREE + 1)
+              : words;
         },
         words -> {
           topology.set(wanted);

@@ -111,7 +111,7 @@ class StoryTextTest {
     var story = five(rule).click("n2", 1);
     var only = story.send("n2", "n1");
 
-    assertThat(told(story)).isEqualTo("n2 tells n1 only: the others hear it from n1");
+    assertThat(told(story)).isEqualTo("n2 tells n1 only: the others hear it through n1");
 
     story.deliver(only);
     assertThat(told(story)).isEqualTo("n2 told n1; nobody is passing it on just now");

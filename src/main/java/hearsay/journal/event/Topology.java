@@ -93,7 +93,7 @@ public enum Topology {
   private static final int LARGEST_USUAL_MESH = 200;
 
   /// Links per node: few enough to see, enough to survive cuts.
-  static final int SMALL_RANDOM_DEGREE = 4;
+  public static final int SMALL_RANDOM_DEGREE = 4;
 
   /// Links per node: a thousand nodes are three or four hops apart, and few cuts matter.
   static final int LARGE_RANDOM_DEGREE = 8;

@@ -9,6 +9,7 @@ import hearsay.viz.draw.Surface.Anchor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 
 /// The value of each node as a step line, the band between the lowest and the highest, and how many
 /// different states there were at once.
@@ -264,14 +265,12 @@ final class ValuesDrawing implements Drawing {
 
     private void legend(TimeAxis times, Area plot, String strong) {
       if (!backdrop.isOver(plot)) {
-        backdrop.legend(
-            plot,
-            colors.muted(),
-            List.of(
-                TEXTS.say("values"),
-                TEXTS.say("values.grey"),
-                TEXTS.say("values.yellow"),
-                TEXTS.say("values.below")));
+        var signs = new ArrayList<>(List.of(TEXTS.say("values"), TEXTS.say("values.grey")));
+        if (IntStream.range(0, series.size()).anyMatch(bucket -> series.cuts(bucket) > 0)) {
+          signs.add(TEXTS.say("values.yellow"));
+        }
+        signs.add(TEXTS.say("values.below"));
+        backdrop.legend(plot, colors.muted(), signs);
         return;
       }
       double at = times.millis(moment.mouseX());

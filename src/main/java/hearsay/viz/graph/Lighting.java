@@ -114,7 +114,8 @@ record Lighting(
           isPicked
               ? new CardLight(CardLight.Kind.END, 0, TEXTS.say("light.picked"))
               : future < moment
-                  ? new CardLight(CardLight.Kind.END, 0, TEXTS.say("light.future"))
+                  ? new CardLight(
+                      CardLight.Kind.END, 0, TEXTS.say(past < 0 ? "light.future" : "light.both"))
                   : past >= moment
                       ? new CardLight(CardLight.Kind.END, 0, TEXTS.say("light.past"))
                       : new CardLight(CardLight.Kind.ASIDE, 0, ""));

@@ -131,8 +131,8 @@ record NewsWays(String origin, Set<Link> eager, Map<String, String> heardFrom) {
     return link.from().equals(origin) && eager.contains(link);
   }
 
-  /// Whom the node tells and why not the others: "n2 tells only n1: n3, n4 and n5 hear it from n1".
-  /// Empty if it tells all itself, or nobody can know.
+  /// Whom the node tells and why not the others: "n2 tells only n1: n3, n4 and n5 hear it through
+  /// n1". Empty if it tells all itself, or nobody can know.
   String words() {
     var told = who(origin);
     var others = heardFrom.keySet().stream().filter(node -> !told.contains(node)).toList();

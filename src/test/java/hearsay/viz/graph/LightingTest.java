@@ -75,6 +75,16 @@ class LightingTest {
     assertThat(after.of("n3").words()).isEqualTo("follows from it");
   }
 
+  @Test
+  void whoLedToAnEventAndWasReachedByItSinceIsNotCalledItsConsequence() {
+    var now = world.end();
+    var causality =
+        new Causality(now - 2, Map.of("n1", now - 3, "n2", now - 2), Map.of("n1", now - 1));
+
+    assertThat(lit(Selection.NONE, new Light.Cone(causality)).of("n1").words())
+        .isEqualTo("before and after it");
+  }
+
   private Lighting lit(Selection selection, Light light) {
     return Lighting.of(
         world.snapshot(), selection, List.of(), light, position -> "0:0" + position + ".0");

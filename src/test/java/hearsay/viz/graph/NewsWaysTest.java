@@ -36,7 +36,7 @@ class NewsWaysTest {
     var ways = NewsWays.of(sparse.snapshot(), "n1");
 
     assertThat(ways.heardFrom()).isEqualTo(Map.of("n2", "n1", "n3", "n1", "n4", "n3", "n5", "n2"));
-    assertThat(ways.words()).isEqualTo("n1 tells n2 and n3: n4 and n5 hear it from them");
+    assertThat(ways.words()).isEqualTo("n1 tells n2 and n3: n4 and n5 hear it through them");
   }
 
   @Test
@@ -67,7 +67,7 @@ class NewsWaysTest {
     world.tree("n1", "n3", "n1", false).tree("n1", "n4", "n1", false);
 
     assertThat(NewsWays.of(world.snapshot(), "n1").words())
-        .isEqualTo("n1 tells only n2: n3 and n4 hear it from n2");
+        .isEqualTo("n1 tells only n2: n3 and n4 hear it through n2");
   }
 
   @Test

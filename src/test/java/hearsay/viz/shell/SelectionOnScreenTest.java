@@ -145,7 +145,7 @@ class SelectionOnScreenTest {
     lab.robot().moveTo("#minus-n1").moveTo("#plus-n1");
 
     lab.until(
-        () -> lab.text("#graph-tip").equals("n1 tells only n5: n2, n3 and n4 hear it from n5"));
+        () -> lab.text("#graph-tip").equals("n1 tells only n5: n2, n3 and n4 hear it through n5"));
     lab.robot().moveTo("#minus-n1");
     lab.until(() -> !lab.isShown("#graph-tip"));
   }
