@@ -82,7 +82,6 @@
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
 
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-suite</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-core</artifactId><version>${testfx.version}</version><scope>test</scope>
       <exclusions><exclusion><groupId>org.osgi</groupId><artifactId>org.osgi.core</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-junit5</artifactId><version>${testfx.version}</version><scope>test</scope></dependency>
@@ -223,8 +222,6 @@
           <forkCount>3</forkCount>
           <!-- The same on every machine, and the long bench does not come last, alone. -->
           <runOrder>alphabetical</runOrder>
-          <!-- AllViewsTest runs these. -->
-          <excludes><exclude>hearsay/viz/**</exclude><exclude>**/*$*</exclude></excludes>
           <argLine>@{argLine} -XX:+UseSerialGC -Duser.language=en -Duser.country= -Dglass.platform=${fx.test.platform} -Dprism.order=sw -Djava.awt.headless=true
             -Dtestfx.robot.move_max_count=20
             -XX:Tier4InvocationThreshold=25000 -XX:Tier4MinInvocationThreshold=3000
