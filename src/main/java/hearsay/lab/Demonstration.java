@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Shows what a law is good for that is broken on purpose: the least that must be done until it
 /// goes wrong, as a recording of simulated nodes, and offers to do the same to real ones.
@@ -29,12 +30,28 @@ public final class Demonstration {
   /// Of which the recording speaks that is being made, or shown.
   private Supplier<String> shown = () -> "";
 
+  /// To go back to once no recording is shown; null if this has not changed it.
+  private @Nullable Double usualSpeed;
+
   Demonstration(Timeline timeline, Sessions sessions, Captions captions) {
     this.timeline = timeline;
     this.sessions = sessions;
     this.captions = captions;
     sessions.recordingProperty().subscribe(any -> offer());
     captions.currentProperty().subscribe(any -> offer());
+    sessions.recordingProperty().subscribe(this::pace);
+  }
+
+  /// What goes wrong takes microseconds, between rests of seconds.
+  private void pace(String title) {
+    var speed = timeline.speedProperty();
+    if (title.isEmpty() && usualSpeed != null) {
+      speed.set(usualSpeed);
+      usualSpeed = null;
+    } else if (!title.isEmpty() && title.equals(shown.get()) && usualSpeed == null) {
+      usualSpeed = speed.get();
+      speed.set(Playback.ONE_BY_ONE);
+    }
   }
 
   /// Stands there for as long as somebody looks at the recording, and nothing else is said.

@@ -4,11 +4,16 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.trace.StepSize;
 import java.util.List;
 
 /// A moment of the past that can move on as it did then, or faster or slower. Owns the two times
 /// that lie between entries. Application thread only.
 public final class Playback {
+  /// The speed at which each change of what a node holds, and each cut or heal, takes equally long:
+  /// microseconds can be watched, and rests are short.
+  public static final double ONE_BY_ONE = 0;
+
   /// Of a long pause this much is shown before what ended it.
   private static final double SILENCE_NANOS = 2e9;
 
@@ -18,6 +23,10 @@ public final class Playback {
   /// Nodes that start within it start together.
   private static final long START_MILLIS = 1_000;
 
+  /// How long the way to the next change takes when they are played one by one.
+  private static final double CHANGE_NANOS = 1.2e9;
+
+  private double untilChangeNanos = CHANGE_NANOS;
   private ClusterSnapshot snapshot = ClusterSnapshot.EMPTY;
   private double clusterNanos;
   private double wallNanos;
@@ -57,6 +66,7 @@ public final class Playback {
   void standAt(Journal journal, long position) {
     snapshot = journal.snapshotAt(position);
     clusterNanos = snapshot.atNanos();
+    untilChangeNanos = CHANGE_NANOS;
     // At the very beginning there is no entry before; the first one tells the time as well.
     var beside = journal.read(Math.max(position - 1, 0), 1);
     wallNanos = beside.isEmpty() ? 0 : beside.getFirst().wallMillis() * 1e6;
@@ -64,13 +74,50 @@ public final class Playback {
 
   /// Moves on by so much real time.
   ///
+  /// @param speed 1 is as fast as it happened; or [#ONE_BY_ONE]
   /// @return what happened meanwhile
-  List<JournalEntry> move(Journal journal, double elapsedNanos) {
-    wallNanos += elapsedNanos;
+  List<JournalEntry> move(Journal journal, double elapsedNanos, double speed) {
     var ahead = journal.read(snapshot.position(), MAX_ENTRIES_PER_PULSE);
     if (!ahead.isEmpty() && ahead.getFirst().position() != snapshot.position()) {
       return List.of(); // what comes next was forgotten in this very moment
     }
+    return speed == ONE_BY_ONE && !ahead.isEmpty()
+        ? towardChange(ahead, elapsedNanos)
+        : byClock(ahead, elapsedNanos * speed);
+  }
+
+  private List<JournalEntry> towardChange(List<JournalEntry> ahead, double elapsedNanos) {
+    var next = 0;
+    while (next < ahead.size() - 1 && !isChange(ahead.get(next), ahead.get(next + 1))) {
+      next++;
+    }
+    var part = Math.min(1, elapsedNanos / untilChangeNanos);
+    clusterNanos += part * (ahead.get(next).atNanos() - clusterNanos);
+    wallNanos += part * (ahead.get(next).wallMillis() * 1e6 - wallNanos);
+    untilChangeNanos = part < 1 ? untilChangeNanos - elapsedNanos : CHANGE_NANOS;
+    var fresh =
+        part < 1
+            ? ahead.stream().limit(next).takeWhile(this::isDue).toList()
+            : ahead.subList(0, next + 1);
+    if (!fresh.isEmpty()) {
+      snapshot = snapshot.with(fresh);
+    }
+    return fresh;
+  }
+
+  private boolean isDue(JournalEntry entry) {
+    return entry.atNanos() <= clusterNanos && entry.wallMillis() * 1e6 <= wallNanos;
+  }
+
+  /// Links that are cut or healed together are one.
+  private static boolean isChange(JournalEntry entry, JournalEntry next) {
+    return StepSize.STATE.isAt(entry.event())
+        || (entry.event() instanceof JournalEvent.LinkFaultsChanged
+            && !(next.event() instanceof JournalEvent.LinkFaultsChanged));
+  }
+
+  private List<JournalEntry> byClock(List<JournalEntry> ahead, double elapsedNanos) {
+    wallNanos += elapsedNanos;
     skipSilence(ahead);
     var fresh = ahead.stream().takeWhile(entry -> entry.wallMillis() * 1e6 <= wallNanos).toList();
     var passed = snapshot.isPaused() ? 0 : elapsedNanos * snapshot.clockRate();

@@ -116,7 +116,7 @@ public final class Timeline {
     return stepSize;
   }
 
-  /// How fast the past is played, 1 being as fast as it happened.
+  /// How fast the past is played, 1 being as fast as it happened; or [Playback#ONE_BY_ONE].
   public DoubleProperty speedProperty() {
     return speed;
   }
@@ -189,8 +189,10 @@ public final class Timeline {
     seek(wanted.after(journal(), position.get()));
   }
 
+  /// Where there is no such step left, to the start: before that the window would be empty.
   public void stepBack(StepSize wanted) {
-    seek(wanted.before(journal(), position.get()));
+    var to = wanted.before(journal(), position.get());
+    seek(to > journal().begin() ? to : Math.min(position.get(), Playback.start(journal())));
   }
 
   /// By the stride that is set.
@@ -210,7 +212,7 @@ public final class Timeline {
       return;
     }
     if (position.get() >= journal().end()) {
-      seek(journal().begin());
+      toStart();
     }
     playing.set(true);
   }
@@ -353,7 +355,7 @@ public final class Timeline {
     }
     var fresh =
         playing.get()
-            ? playback.move(journal(), elapsedNanos * speed.get())
+            ? playback.move(journal(), elapsedNanos, speed.get())
             : List.<JournalEntry>of();
     playing.set(playing.get() && !playback.isAtEnd(journal()));
     return new ShownMoment(

@@ -12,7 +12,9 @@ record TwinTime(Timeline timeline) {
     }
     var to = beside.positionAt(showing.wallNanos() / 1_000_000);
     var at = beside.positionProperty().get();
-    var isPlaying = timeline.playingProperty().get();
+    // Its changes are others, and one by one it would go its own way.
+    var isPlaying =
+        timeline.playingProperty().get() && timeline.speedProperty().get() != Playback.ONE_BY_ONE;
     // While both play it may be a picture ahead.
     if (beside.isLive() || to > at || (to < at && (showing.isJump() || !isPlaying))) {
       beside.seek(to);

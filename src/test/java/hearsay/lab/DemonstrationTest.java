@@ -7,6 +7,7 @@ import hearsay.journal.Bookmark;
 import hearsay.journal.verdict.Verdict;
 import hearsay.node.Mistake;
 import java.io.IOException;
+import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 
 class DemonstrationTest {
@@ -106,6 +107,30 @@ class DemonstrationTest {
       lab.model().demonstration().showPart0();
 
       assertThat(question.get()).isEmpty();
+    }
+  }
+
+  @Test
+  void whatHappensWithinMicrosecondsIsPlayedChangeByChange() throws IOException {
+    try (var lab = new PulsedLab()) {
+      var timeline = lab.model().timeline();
+      lab.model().demonstration().show(Mistake.HASTE);
+      lab.until(() -> lab.caption().action() instanceof Caption.DoAgain);
+      timeline.stepBack();
+      lab.pulse();
+      assertThat(lab.now().nodes()).as("no message to step back to").hasSize(1);
+
+      var seen = new ArrayList<String>();
+      timeline.play();
+      while (timeline.playingProperty().get() && seen.size() < 100) {
+        lab.sleep(400_000_000);
+        lab.pulse();
+        seen.add(lab.now().running().isEmpty() ? "-" : "" + lab.value("n1"));
+      }
+      lab.model().sessions().close();
+
+      assertThat(String.join("", seen)).matches("0{1,5}1{2,5}-{2,5}0+");
+      assertThat(timeline.speedProperty().get()).isEqualTo(1);
     }
   }
 }

@@ -6,6 +6,7 @@ import static hearsay.viz.control.MenuItems.menu;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.trace.StepSize;
 import hearsay.lab.ClusterChoice;
+import hearsay.lab.Playback;
 import hearsay.lab.ShownMoment;
 import hearsay.lab.Timeline;
 import hearsay.text.Texts;
@@ -36,7 +37,7 @@ final class TimeBar extends FoldingBar {
   private static final PseudoClass PAST = PseudoClass.getPseudoClass("past");
   private static final PseudoClass PAUSED = PseudoClass.getPseudoClass("paused");
   private static final PseudoClass PLAYING = PseudoClass.getPseudoClass("playing");
-  private static final double[] SPEEDS = {0.25, 1, 4};
+  private static final double[] SPEEDS = {0.25, 1, 4, Playback.ONE_BY_ONE};
 
   private final ReadOnlyObjectProperty<ClusterSnapshot> snapshot;
   private final ClusterChoice choice;
@@ -141,8 +142,9 @@ final class TimeBar extends FoldingBar {
     Said.again(stepSize, () -> stepSize.getItems().setAll(stepSizeChoices()));
     Tips.describe(stepSize, () -> TEXTS.say("step.tip"));
     speed.setId("speed");
-    speed.textProperty().bind(timeline.speedProperty().map(now -> name(now.doubleValue())));
-    speed.getItems().setAll(speedChoices());
+    var chosen = timeline.speedProperty();
+    Said.by(speed.textProperty(), () -> name(chosen.get()), chosen);
+    Said.again(speed, () -> speed.getItems().setAll(speedChoices()));
     Tips.describe(speed, () -> TEXTS.say("speed.tip"));
   }
 
@@ -237,6 +239,9 @@ final class TimeBar extends FoldingBar {
   }
 
   private static String name(double speed) {
+    if (speed == Playback.ONE_BY_ONE) {
+      return TEXTS.say("speed.changes");
+    }
     return speed < 1 ? "¼×" : "%.0f×".formatted(speed);
   }
 
