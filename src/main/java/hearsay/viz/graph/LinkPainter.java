@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /// Draws links. Open: solid, with a padlock if encrypted. Severed: dashes with `//`. One direction
@@ -90,7 +91,7 @@ public final class LinkPainter {
     frame
         .shown()
         .filter(line -> line.isStrong() && !(areCutsMany && line.isCut()))
-        .forEach(line -> surface.named(() -> name(line), () -> line(surface, line, tree)));
+        .forEach(line -> surface.named(() -> name(line), () -> line(surface, line, tree, frame)));
     // Above all lines: another one would strike a figure through.
     frame.lines().stream()
         .filter(line -> line.wear().ways() == LinkWear.Ways.BOTH && line.isStrong())
@@ -117,12 +118,12 @@ public final class LinkPainter {
         .collect(Collectors.joining(", "));
   }
 
-  private void line(Surface surface, LinkLine line, int tree) {
+  private void line(Surface surface, LinkLine line, int tree, LinkFrame frame) {
     if (line.segment().length() == 0) {
       return;
     }
     if (line.isSevered()) {
-      severed(surface, line.segment());
+      severed(surface, line.segment(), markAt(line, frame));
     } else if (line.isOneWay()) {
       var isForwardCut = line.forward() == LinkState.SEVERED;
       oneWay(surface, isForwardCut ? line.segment() : line.segment().reversed());
@@ -191,21 +192,37 @@ public final class LinkPainter {
     surface.disc(tip.x(), tip.y(), 1.6 * thickness, palette.accent());
   }
 
-  private void severed(Surface surface, Segment way) {
+  /// Where along a severed link its mark stands: in the middle, unless it would seem to cut another
+  /// link there that is whole.
+  private double markAt(LinkLine line, LinkFrame frame) {
+    if (frame.isThinned()) {
+      return 0.5;
+    }
+    var whole = frame.shown().filter(other -> !other.isSevered()).map(LinkLine::segment).toList();
+    return DoubleStream.of(0.5, 0.42, 0.58, 0.34, 0.66)
+        .filter(
+            at ->
+                whole.stream()
+                    .allMatch(other -> other.distance(line.segment().at(at)) > 5 * thickness))
+        .findFirst()
+        .orElse(0.5);
+  }
+
+  private void severed(Surface surface, Segment way, double at) {
     var color = Argb.faded(palette.cut(), 0.75);
     var gap = Math.min(0.2, 4.2 * thickness / way.length());
-    dashes(surface, new Segment(way.start(), way.at(0.5 - gap)), color);
-    dashes(surface, new Segment(way.end(), way.at(0.5 + gap)), color);
-    slash(surface, way, -1);
-    slash(surface, way, 1);
+    dashes(surface, new Segment(way.start(), way.at(at - gap)), color);
+    dashes(surface, new Segment(way.end(), way.at(at + gap)), color);
+    slash(surface, way, at, -1);
+    slash(surface, way, at, 1);
   }
 
   /// One of the two strokes of `//`, leaning across the link.
-  private void slash(Surface surface, Segment way, int side) {
+  private void slash(Surface surface, Segment way, double at, int side) {
     var length = way.length();
     var ux = (way.end().x() - way.start().x()) / length;
     var uy = (way.end().y() - way.start().y()) / length;
-    var middle = way.at(0.5);
+    var middle = way.at(at);
     var apart = side * 1.8 * thickness;
     var lean = 0.75 * thickness;
     var rise = 2.7 * thickness;
