@@ -58,4 +58,24 @@ class LossTest {
         .isEqualTo("n1 is down, but its news is still on its way");
     assertThat(StoryTextTest.told(story.deliver(last))).isEqualTo("n1 told n2");
   }
+
+  @Test
+  void aClickThatDiedWithItsNodeIsToldAsLostOnceThatIsBack() {
+    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).crash("n1").start("n1");
+
+    assertThat(StoryTextTest.told(story)).startsWith("The last click is lost");
+    assertThat(StoryTextTest.told(story.click("n1", 1))).isEqualTo("n1 has counted");
+  }
+
+  @Test
+  void whatAHigherVersionReplacesIsNotSaidToBePassedOn() {
+    var story =
+        Story.of(CounterRule.PART0, "n1", "n2", "n3").partition(Set.of("n1"), Set.of("n2", "n3"));
+    story.click("n1", 1).click("n1", 1).click("n2", 1).tell("n2", "n3");
+
+    story.heal("n1", "n2").heal("n2", "n1").tell("n1", "n2");
+
+    assertThat(StoryTextTest.told(story)).isEqualTo("A higher version is replacing n2’s +1");
+    assertThat(StoryTextTest.told(story.tell("n2", "n3"))).startsWith("The last click is lost");
+  }
 }
