@@ -165,7 +165,7 @@ class WindowTest {
     lab.click("#fire");
 
     lab.untilSnapshot(now -> Verdict.of(now) instanceof Verdict.AgreeButWrong);
-    lab.until(() -> lab.text("#words").equals("Agree, but wrong: all say 1, 2 acknowledged"));
+    lab.until(() -> lab.text("#words").equals("Agree, but wrong: all say 1, 2\u00a0acknowledged"));
     assertThat(lab.text("#detail")).startsWith("lost: +1 of n");
     lab.run(() -> lab.viewModel().appearance().levelProperty().set(LabViewModel.Level.EXPLORE));
     lab.run(() -> lab.stage().setWidth(LabSettings.MIN_WIDTH));
