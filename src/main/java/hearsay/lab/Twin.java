@@ -345,6 +345,7 @@ public final class Twin implements AutoCloseable {
       Bindings.unbindContentBidirectional(model.positions(), positions);
       other.leave();
       other = null;
+      there = () -> ""; // it would keep the twin, and all its journal
       kept.set(false);
       isFollowing = false;
       isBesidePast = false;

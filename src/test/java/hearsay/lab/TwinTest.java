@@ -13,6 +13,7 @@ import hearsay.journal.verdict.Verdict;
 import hearsay.node.Mistake;
 import hearsay.protocol.MessageKind;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -67,6 +68,20 @@ class TwinTest {
 
     lab.until(() -> ring.choice().ruleProperty().get() == CounterRule.PART0 && !ring.isBusy());
     assertThat(ring.twin().shownProperty().get()).isNull();
+  }
+
+  @Test
+  void aTwinThatHasEndedLeavesItsJournalToTheCollector() {
+    var journal = new WeakReference<>(star.cluster().journal());
+    star = null;
+
+    ring.twin().end();
+
+    lab.until(
+        () -> {
+          System.gc();
+          return journal.refersTo(null);
+        });
   }
 
   @Test

@@ -20,7 +20,6 @@ import hearsay.viz.timeline.TimelinePane;
 import java.util.List;
 import java.util.function.Supplier;
 import javafx.beans.property.SimpleBooleanProperty;
-import javafx.beans.value.ObservableValue;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
@@ -32,7 +31,6 @@ import javafx.scene.layout.VBox;
 /// Furnishes the panes around the graph: which views are in them. Application thread only.
 record Panes(LabViewModel model, FileMenu files) {
   private static final Texts TEXTS = Texts.of(Panes.class);
-  private static final ObservableValue<Boolean> ALWAYS = new SimpleBooleanProperty(true);
 
   /// The graph with all that is beside it.
   Region around(Region middle) {
@@ -134,7 +132,7 @@ record Panes(LabViewModel model, FileMenu files) {
   }
 
   private static Tab tab(Supplier<String> name, String id, Supplier<Node> view) {
-    return new Tab(name, id, view, ALWAYS);
+    return new Tab(name, id, view, new SimpleBooleanProperty(true));
   }
 
   private static Region inspector(LabViewModel side) {
