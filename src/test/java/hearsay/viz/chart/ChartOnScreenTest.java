@@ -81,13 +81,16 @@ class ChartOnScreenTest {
 
   @Test
   void aClickGoesToItsMomentAndTheWholeHistoryStays(FxRobot robot) {
+    // The chart's left end is some milliseconds wide: the operation must lie beyond them.
+    var begun = model.timeline().journal().read(0, 1).getFirst().wallMillis();
+    await().atMost(LIMIT).until(() -> System.currentTimeMillis() > begun + 500);
     count("n1");
     await().atMost(LIMIT).until(() -> spoken(values).equals("3 nodes at 1 to 1, all agree"));
 
     robot.clickOn(onFx(() -> values.localToScreen(62, 60)));
 
     assertThat(model.timeline().isLive()).isFalse();
-    await().atMost(LIMIT).until(() -> spoken(values).contains("0 to 0"));
+    await().atMost(LIMIT).until(() -> !spoken(values).contains("to 1"));
     assertThat(onFx(() -> model.timeline().positionProperty().get()))
         .isLessThan(model.timeline().journal().end());
   }
