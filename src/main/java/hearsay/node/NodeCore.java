@@ -5,7 +5,6 @@ import hearsay.crdt.CounterState;
 import hearsay.protocol.PeerAddress;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -349,40 +348,16 @@ public final class NodeCore {
         new Fact.RoundStarted(targets.stream().map(Peer::address).toList(), round.nextNanos()));
   }
 
-  /// Those whom this node was told of come first: the others were told of it, and ask by
-  /// themselves.
   private List<Peer> targets(long nowNanos) {
-    int count = round.isCalm() ? 1 : settings.maxSyncPeers();
-    var members = view.members();
-    // A suspect is asked until it is clear what it is, in the view or not.
-    Predicate<Peer> isUsual =
-        peer -> peer.isSuspect() || (!peer.isGone() && members.contains(peer));
-    var targets = peers.sample(count, isUsual.and(Peer::isTold));
-    if (targets.size() < count) {
-      targets.addAll(peers.sample(count - targets.size(), isUsual.and(peer -> !peer.isTold())));
-    }
-    if (members.stream().filter(Peer::isTold).allMatch(Peer::isOnlyListed)) {
+    var choice = new RoundTargets(peers, view, round);
+    var targets = choice.usual(settings.maxSyncPeers());
+    if (view.members().stream().filter(Peer::isTold).allMatch(Peer::isOnlyListed)) {
       var next = seniors.next(peer -> !targets.contains(peer));
       if (targets.addAll(next)) {
         reschedule(round.disturb(nowNanos)); // until somebody answers, or all were asked
       }
     }
-    if (round.isMeetingStranger()) {
-      targets.addAll(
-          peers.sample(
-              1,
-              peer ->
-                  peer.isActive()
-                      && !targets.contains(peer)
-                      && !(peer.isTold() && members.contains(peer))));
-    }
-    // Who has nobody else to ask has no better question.
-    if (round.isProbing() || targets.isEmpty()) {
-      // Apart, so that however many strangers are on a list, lost halves find each other.
-      targets.addAll(
-          peers.sample(1, peer -> peer.isGone() && peer.isTold() && !peer.isOnlyListed()));
-      targets.addAll(peers.sample(1, peer -> peer.isGone() && peer.isOnlyListed()));
-    }
+    choice.addRare(targets);
     return targets;
   }
 

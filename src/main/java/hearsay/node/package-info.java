@@ -4,12 +4,13 @@
 ///
 /// Start reading at [hearsay.node.NodeCore#step]. It owns six parts: `PeerTable` (who is there),
 /// `Strangers` (who spoke and has not answered yet), `PeerView` (through whom to speak to the
-/// rest), `GossipRound` (when to compare notes), a `Replication` (what is counted and how it
-/// spreads) and a `LocalOperations` (what must be on disk before it counts). The PN rule's
-/// replication owns six more: `Incarnation` (as whom the node counts), `BroadcastTree` (to whom
-/// news goes), `Coalescer` (when it goes), `ExchangeGate` (when a difference is worth a repair, and
-/// with whom; `Stalemates` knows which can't be repaired), `Agreements` (how little that repair has
-/// to send) and `Allowance` (how much a peer is told at once).
+/// rest), `GossipRound` (when to compare notes; `RoundTargets` says with whom), a `Replication`
+/// (what is counted and how it spreads) and a `LocalOperations` (what must be on disk before it
+/// counts). The PN rule's replication owns six more: `Incarnation` (as whom the node counts),
+/// `BroadcastTree` (to whom news goes), `Coalescer` (when it goes), `ExchangeGate` (when a
+/// difference is worth a repair, and with whom; `Stalemates` knows which can't be repaired),
+/// `Agreements` (how little that repair has to send) and `Allowance` (how much a peer is told at
+/// once).
 ///
 /// What goes wrong where a law is broken can be seen, too: see [hearsay.node.Mistake].
 ///

@@ -175,6 +175,25 @@ class BigClusterTest {
     assertThat(cluster.runUntil(cluster::isConverged, 10 * INTERVAL)).isTrue();
   }
 
+  /// Each has thirty suspects then, and is calm if pushing missed it.
+  @ParameterizedTest(name = "{0} intervals after the cut")
+  @ValueSource(ints = {1, 60})
+  void whomNewsMissedOnItsSideOfACutLearnsItByItsNextRound(int intervals) {
+    for (long seed = 1; seed <= 15; seed++) {
+      var cluster = new SimulatedCluster(CounterRule.PN, 60, seed);
+      cluster.run(40 * INTERVAL);
+      cluster.split(30);
+      cluster.run(intervals * INTERVAL);
+
+      cluster.operate(1, 1, 0);
+      cluster.run((GossipRound.MAX_BACKOFF + 2) * INTERVAL);
+
+      assertThat(IntStream.rangeClosed(1, 30).mapToObj(cluster::state))
+          .as("seed %d", seed)
+          .containsOnly(cluster.state(1));
+    }
+  }
+
   @Test
   void aHealedLinkOfManyDoesNotMakeEverybodySpeakToEverybody() {
     var cluster = new SimulatedCluster(CounterRule.PN, 100, 6);
