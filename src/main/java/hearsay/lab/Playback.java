@@ -31,6 +31,9 @@ public final class Playback {
   private double clusterNanos;
   private double wallNanos;
 
+  /// 0 where it keeps its own time.
+  private double nearNanos;
+
   /// Cluster time of the moment.
   long clusterNanos() {
     return (long) clusterNanos;
@@ -70,6 +73,27 @@ public final class Playback {
     // At the very beginning there is no entry before; the first one tells the time as well.
     var beside = journal.read(Math.max(position - 1, 0), 1);
     wallNanos = beside.isEmpty() ? 0 : beside.getFirst().wallMillis() * 1e6;
+  }
+
+  /// Whenever it stands still from now on, it does so as near to this time as its position allows.
+  ///
+  /// @param nanos real time since the epoch
+  void standNear(long nanos) {
+    nearNanos = nanos;
+  }
+
+  /// Nothing happens, but it may be later than the last thing that did: see [#standNear].
+  void stand(Journal journal) {
+    if (nearNanos == 0 || snapshot.position() <= journal.begin()) {
+      return;
+    }
+    var around = journal.read(snapshot.position() - 1, 2);
+    var since = around.getFirst().wallMillis() * 1e6;
+    var hasNext = around.size() > 1;
+    var until = hasNext ? around.getLast().wallMillis() * 1e6 : Double.MAX_VALUE;
+    wallNanos = Math.max(since, Math.min(nearNanos, until));
+    var passed = snapshot.isPaused() ? 0 : (wallNanos - since) * snapshot.clockRate();
+    clusterNanos = Math.min(snapshot.atNanos() + passed, (double) around.getLast().atNanos());
   }
 
   /// Moves on by so much real time.

@@ -173,6 +173,10 @@ public final class Timeline {
     isJumping = true;
   }
 
+  Playback playback() {
+    return playback;
+  }
+
   /// Shows this entry as it has just happened.
   public void seekTo(JournalEntry entry) {
     seek(entry.position() + 1);
@@ -348,10 +352,14 @@ public final class Timeline {
   private ShownMoment past(long elapsedNanos) {
     if (isJumping || position.get() < begin.get()) {
       playback.standAt(journal(), position.get());
+      playback.stand(journal());
       if (playback.snapshot().position() > position.get()) {
         giveWayTo(playback.snapshot().position());
       }
       return jumped(playback.snapshot(), false, playback.clusterNanos(), playback.wallNanos());
+    }
+    if (!playing.get()) {
+      playback.stand(journal());
     }
     var fresh =
         playing.get()

@@ -11,6 +11,7 @@ record TwinTime(Timeline timeline) {
       return;
     }
     var to = beside.positionAt(showing.wallNanos() / 1_000_000);
+    beside.playback().standNear(showing.wallNanos());
     var at = beside.positionProperty().get();
     // Its changes are others, and one by one it would go its own way.
     var isPlaying =

@@ -229,6 +229,22 @@ class TwinTest {
     lab.until(() -> star.captions().currentProperty().get().text().contains("n4"));
   }
 
+  @Test
+  void inThePastBothShowTheSameTimeThoughNothingHappenedInOneThen() {
+    var times = new long[2];
+    ring.pulses().add(shown -> times[0] = shown.wallNanos());
+    star.pulses().add(shown -> times[1] = shown.wallNanos());
+    var from = of(ring).position();
+    lab.until(() -> of(ring).position() > from + 100);
+
+    for (var position = from + 100; position > from + 1; position--) {
+      ring.timeline().seek(position);
+      lab.pulse();
+
+      assertThat(times[1]).as("at %d", position).isEqualTo(times[0]);
+    }
+  }
+
   private void settle() {
     lab.until(() -> !ring.isBusy() && !star.isBusy());
   }
