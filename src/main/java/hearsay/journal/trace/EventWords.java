@@ -1,6 +1,7 @@
 package hearsay.journal.trace;
 
 import hearsay.crdt.Tally;
+import hearsay.fault.LinkFaults;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.KeptWords;
@@ -90,6 +91,9 @@ public final class EventWords {
           because(TEXTS.say("actor.renewed", renewed.node()), renewed.reason());
       case JournalEvent.TopologyChanged(var topology, var links) ->
           TEXTS.say("topology", KeptWords.say(topology), links.size());
+      case JournalEvent.LinkFaultsChanged(var link, var faults)
+          when faults.equals(LinkFaults.NONE) ->
+          TEXTS.say("faults.healthy", link.toString());
       case JournalEvent.LinkFaultsChanged(var link, var faults) ->
           TEXTS.say("detail", link.toString(), FaultWords.of(faults, 1));
       case JournalEvent.SocketOpened opened -> opened(opened);

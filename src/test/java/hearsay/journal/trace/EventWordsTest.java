@@ -167,7 +167,7 @@ class EventWordsTest {
             new JournalEvent.TopologyChanged("ring", Set.of(LINK, LINK.reversed())),
             "Topology ring, 2 directions"),
         arguments(faulty(LinkFaults.SEVERED), "n1→n2: cut"),
-        arguments(faulty(LinkFaults.NONE), "n1→n2: no faults"),
+        arguments(faulty(LinkFaults.NONE), "n1→n2: healthy"),
         arguments(
             faulty(new LinkFaults(false, 100_000_000, 1_250_000_000, 0.2, 0.015, 1)),
             "n1→n2: 100 ms late, up to 1.25 s jitter, loses 20 %, doubles 1.5 %,"
