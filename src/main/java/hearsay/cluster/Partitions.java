@@ -1,6 +1,7 @@
 package hearsay.cluster;
 
 import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
 import hearsay.text.Texts;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,11 +50,26 @@ public final class Partitions {
   }
 
   /// The left half from the right half, in both directions. With an odd number the left is larger:
-  /// the larger side keeps the letter A, and is read first.
+  /// the larger side keeps the letter A, and is read first. A line that is folded into rows is cut
+  /// in its middle, not in each row.
   ///
   /// @param leftToRight the nodes as they stand on the screen
   public static Cut halves(List<String> leftToRight, Collection<Link> links) {
-    return cut(links, crossing(List.of(left(leftToRight, links))), TEXTS.say("cut.halves"));
+    var seen = halved(leftToRight, links);
+    var along = isChain(links) ? halved(NodeNames.sorted(leftToRight), links) : seen;
+    return along.links().size() < seen.links().size() ? along : seen;
+  }
+
+  private static Cut halved(List<String> nodes, Collection<Link> links) {
+    return cut(links, crossing(List.of(left(nodes, links))), TEXTS.say("cut.halves"));
+  }
+
+  private static boolean isChain(Collection<Link> links) {
+    return links.stream()
+        .collect(Collectors.groupingBy(Link::from, Collectors.counting()))
+        .values()
+        .stream()
+        .allMatch(neighbours -> neighbours <= 2);
   }
 
   /// In a crowd with few links, a stray node may have all its neighbours in the other half. It goes

@@ -31,6 +31,14 @@ class PartitionsTest {
   }
 
   @Test
+  void aLineThatIsFoldedIntoRowsFallsIntoTwoHalves() {
+    var cut =
+        Partitions.halves(List.of("n1", "n5", "n2", "n4", "n3"), Topology.LINE.links(NODES, 1));
+
+    assertThat(cut.links()).containsOnly(new Link("n3", "n4"), new Link("n4", "n3"));
+  }
+
+  @Test
   void anIsolatedNodeNeitherHearsNorIsHeard() {
     var cut = Partitions.isolate("n3", MESH);
 
