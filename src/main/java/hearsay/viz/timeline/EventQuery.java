@@ -34,6 +34,10 @@ record EventQuery(List<Predicate<ListedEvent>> terms, boolean hasKind) {
               + "|(?<word>\"[^\"]*\"?|\\S+))",
           Pattern.CASE_INSENSITIVE);
 
+  /// As in `value > 3`; not in a quotation, which would have its end behind it.
+  private static final Pattern SPACED_SIGN =
+      Pattern.compile("(?<=[a-zA-Z]) +([<>!]=|[=<>]) *(?![^\"/]*[\"/](?:\\s|$))");
+
   /// What can be asked of an event.
   private enum Field {
     NODE,
@@ -53,7 +57,7 @@ record EventQuery(List<Predicate<ListedEvent>> terms, boolean hasKind) {
   static EventQuery parse(String text) {
     var terms = new ArrayList<Predicate<ListedEvent>>();
     var hasKind = false;
-    var matcher = TERM.matcher(text);
+    var matcher = TERM.matcher(SPACED_SIGN.matcher(text).replaceAll("$1"));
     while (matcher.find()) {
       var name = matcher.group("name");
       var field = name == null ? null : field(name);
@@ -87,8 +91,18 @@ record EventQuery(List<Predicate<ListedEvent>> terms, boolean hasKind) {
     throw new IllegalArgumentException(TEXTS.say("query.field", Printable.shortened(name)));
   }
 
+  /// As a keyboard has it, with its apostrophe and minus; `n1` is not the beginning of `n12`.
   private static Predicate<ListedEvent> word(String word) {
-    return event -> event.line().toLowerCase(Locale.ROOT).contains(word);
+    var wanted = typed(word);
+    if (wanted.matches("n\\d{1,4}")) {
+      var name = Pattern.compile(wanted + "(?!\\d)");
+      return event -> name.matcher(event.line()).find();
+    }
+    return event -> typed(event.line()).contains(wanted);
+  }
+
+  private static String typed(String text) {
+    return text.toLowerCase(Locale.ROOT).replace('’', '\'').replace('−', '-');
   }
 
   private static Predicate<ListedEvent> regex(String regex) {

@@ -44,6 +44,7 @@ class EventQueryTest {
         "from=n1 to=n2,n3 kind=frame -lost | n1 sends n2 a state of 1 entry, 30 bytes / n2 heard"
             + " from n1 by state, now 1 / n1 sends n3 a state of 1 entry, 30 bytes",
         "value>1 | n2 counts +4, now 5",
+        "value > 1 | n2 counts +4, now 5",
         "val<=1 kind=op | n1 counts +1, now 1",
         "value= crash | n3 crashed",
         "/n[13] crashed$/ | n3 crashed",
@@ -139,5 +140,17 @@ class EventQueryTest {
         .singleElement()
         .asString()
         .startsWith("ada sends n1 a digest");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n1 counts", "\"counts -2\"", "n1's"})
+  void wordsAreFoundAsTheyAreTypedAndNamesWhole(String text) {
+    var crowd =
+        Story.of(CounterRule.PN, "n1", "n12").applied("n1", -2).applied("n12", 1).logged("n1");
+
+    assertThat(crowd.entries())
+        .map(entry -> new ListedEvent(entry, () -> ClusterSnapshot.EMPTY))
+        .filteredOn(EventQuery.parse(text)::takes)
+        .hasSize(1);
   }
 }
