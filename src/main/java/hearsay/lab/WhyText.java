@@ -80,7 +80,9 @@ public record WhyText(List<String> lines) {
     if (mistake != Mistake.NONE && mistake != Mistake.AMNESIA) {
       lines.addFirst(MistakeWords.law(mistake));
     }
-    if (snapshot.rule() == CounterRule.PART0 && !lacks.isEmpty()) {
+    if (verdict instanceof Verdict.Stuck && !lacks.isEmpty()) {
+      lines.addFirst(TEXTS.say("why.stuck"));
+    } else if (snapshot.rule() == CounterRule.PART0 && !lacks.isEmpty()) {
       lines.add(part0(verdict, snapshot));
     }
     if (verdict instanceof Verdict.CutOff cut) {
@@ -124,7 +126,7 @@ public record WhyText(List<String> lines) {
         : TEXTS.say("why.heard", words, ago(nowMillis - times.wallMillisOf(heard)));
   }
 
-  /// The rule is not to blame for what went down with its holders.
+  /// The rule is not to blame for what went down with its holders, be they back by now or not.
   private static String part0(Verdict verdict, ClusterSnapshot snapshot) {
     var lineages = snapshot.operations().lineages();
     var crashed =
@@ -132,7 +134,12 @@ public record WhyText(List<String> lines) {
             .filter(NodeSnapshot::isDown)
             .map(node -> lineages.heldBy(node.name()))
             .reduce(OperationSet.EMPTY, OperationSet::union);
-    return verdict instanceof Verdict.AgreeButWrong && crashed.containsAll(lineages.lost())
+    var heardOf =
+        snapshot.running().stream()
+            .map(node -> lineages.heardOfBy(node.name()))
+            .reduce(OperationSet.EMPTY, OperationSet::union);
+    return verdict instanceof Verdict.AgreeButWrong
+            && crashed.containsAll(lineages.lost().intersection(heardOf))
         ? TEXTS.say("why.gone")
         : TEXTS.say("why.part0");
   }

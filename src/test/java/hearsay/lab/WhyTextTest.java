@@ -103,6 +103,23 @@ class WhyTextTest {
   }
 
   @Test
+  void norIsItOnceTheCrashedIsBackAndOthersHaveCountedOn() {
+    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n2", 1).crash("n2").start("n2");
+    story.click("n1", 1).tell("n1", "n2").entries().forEach(entry -> journal.append(entry.event()));
+
+    assertThat(why().lines()).endsWith("Running nodes agree; who held what they lack is gone.");
+  }
+
+  @Test
+  void whyPartZeroIsStuckIsSaidFirst() {
+    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1).tell("n1", "n2");
+    story.click("n1", 1).click("n2", -1).tell("n1", "n2").tell("n2", "n1");
+    story.entries().forEach(entry -> journal.append(entry.event()));
+
+    assertThat(why().lines().getFirst()).contains("no node will ever take over");
+  }
+
+  @Test
   void whatNobodyHoldsHasNoHolderToMeet() {
     start(2, Mistake.SUMS);
     var mine = PnCounter.empty().plus(new ActorId("n1", 1), 1, 0);
