@@ -175,6 +175,11 @@ public final class ClusterClock implements Clock, AutoCloseable {
     change(() -> handSteps += isPaused ? 1 : 0);
   }
 
+  /// Lets the least time pass that can be told from none.
+  void nudge() {
+    change(() -> time.advanceTo(time.nowNanos() + 1));
+  }
+
   private void change(Runnable change) {
     lock.lock();
     try {

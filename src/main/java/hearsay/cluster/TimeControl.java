@@ -118,4 +118,9 @@ public final class TimeControl {
           clock.stepByHand();
         });
   }
+
+  /// Lets a nanosecond pass, in a pause too: what is done next is later by the nodes' clocks.
+  public void nudge() {
+    clock.nudge();
+  }
 }

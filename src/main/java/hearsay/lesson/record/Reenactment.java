@@ -217,6 +217,8 @@ public final class Reenactment {
         patienceNanos -= TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS);
       }
       cluster.time().pause();
+    } else if (nanos > 0) {
+      cluster.time().nudge();
     }
   }
 

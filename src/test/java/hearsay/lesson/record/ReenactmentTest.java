@@ -8,10 +8,13 @@ import hearsay.cluster.ClusterSettings;
 import hearsay.crdt.CounterRule;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
+import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
+import hearsay.node.Mistake;
+import hearsay.simulation.Counterexample;
 import hearsay.simulation.Schedule;
 import hearsay.simulation.Simulation;
 import java.io.IOException;
@@ -152,5 +155,21 @@ class ReenactmentTest {
                 .state()
                 .value())
         .isEqualTo(1);
+  }
+
+  @Test
+  void ofTwoClicksWithinAHopTheLaterIsLaterByTheClockAgain() throws Exception {
+    var least = Counterexample.find(Mistake.CLOCK).orElseThrow().schedule();
+    var recording = Journal.recorded(ClusterSnapshot.EMPTY, Simulation.demonstrate(least));
+
+    var real = Reenactment.of(recording).play().journal();
+
+    assertThat(real.read(0, Integer.MAX_VALUE))
+        .filteredOn(entry -> entry.event() instanceof JournalEvent.OperationsApplied)
+        .map(JournalEntry::atNanos)
+        .hasSize(2)
+        .doesNotHaveDuplicates();
+    assertThat(real.latest().node("n1").orElseThrow().lost())
+        .isEqualTo(recording.latest().node("n1").orElseThrow().lost());
   }
 }
