@@ -7,11 +7,12 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 
 /// A disc with name and value, in less room the value alone, and where that would be too small to
-/// read, the state mark. A click opens the card.
+/// read, the state mark. A node that is down says nothing: it has a cross. A click opens the card.
 final class DotFace implements CardFace {
   private static final int MOST_DIGITS = 3;
 
@@ -25,13 +26,15 @@ final class DotFace implements CardFace {
   private final MarkIcon mark = new MarkIcon();
   private final Label name = new Label();
   private final Label value = new Label();
+  private final Region down = new Region();
   private final VBox words;
 
   DotFace(String node, Runnable open) {
     name.getStyleClass().add("disc-name");
     value.setId("value-" + node);
     value.getStyleClass().add("disc-value");
-    words = new VBox(name, value);
+    down.getStyleClass().add("down-sign");
+    words = new VBox(name, value, down);
     words.setAlignment(Pos.CENTER);
     disc.setId("open-" + node);
     disc.getStyleClass().setAll("disc");
@@ -60,7 +63,9 @@ final class DotFace implements CardFace {
     if (!isReadable) {
       mark.show(model.mark());
     }
-    var graphic = isReadable ? words : mark;
+    Presence.set(value, !model.isDown());
+    Presence.set(down, model.isDown());
+    var graphic = isReadable || model.isDown() ? words : mark;
     if (disc.getGraphic() != graphic) {
       disc.setGraphic(graphic);
     }

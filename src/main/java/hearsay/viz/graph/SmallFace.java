@@ -27,6 +27,7 @@ final class SmallFace implements CardFace {
   private final Label name = new Label();
   private final Label letter = new Label();
   private final MarkIcon mark = MarkIcon.explained();
+  private final Region down = new Region();
   private final ValueLabel value;
   private final OperationButton plus;
   private final OperationButton minus;
@@ -54,7 +55,8 @@ final class SmallFace implements CardFace {
     HBox.setHgrow(value, Priority.ALWAYS);
     box.getStyleClass().addAll("face", "small-face");
     box.setAlignment(Pos.CENTER);
-    box.getChildren().addAll(side, value, buttons);
+    down.getStyleClass().add("down-sign");
+    box.getChildren().addAll(side, value, buttons, down);
   }
 
   @Override
@@ -70,9 +72,11 @@ final class SmallFace implements CardFace {
     mark.show(model.mark());
     value.show(model.value());
     var hasMinus = metrics.em() >= SMALLEST_EM_WITH_MINUS;
-    Presence.set(buttons, model.lifecycle() != Lifecycle.TRACED && !model.isForeign());
+    Presence.set(
+        buttons, model.lifecycle() != Lifecycle.TRACED && !model.isForeign() && !model.isDown());
+    Presence.set(down, model.isDown());
     Presence.set(minus, hasMinus);
     Styles.toggle(buttons, "both", hasMinus);
-    buttons.setDisable(model.isDown() || model.isPast());
+    buttons.setDisable(model.isPast());
   }
 }
