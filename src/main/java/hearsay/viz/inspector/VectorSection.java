@@ -110,7 +110,7 @@ final class VectorSection {
     rows.add(new Row.Cells(cells, highlight, Selection.NONE));
   }
 
-  /// "n1 itself says 4" if it has counted on since; else empty.
+  /// "n1 has counted 4" if it has counted on since; else empty.
   private String behind(ActorId actor, Tally known) {
     var node = snapshot.nodes().get(actor.name());
     if (node == null || node.name().equals(owner)) {

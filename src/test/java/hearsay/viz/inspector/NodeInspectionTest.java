@@ -40,7 +40,7 @@ class NodeInspectionTest {
     story.click("n1").tell("n1", "n2").click("n1").click("n3");
 
     assertThat(rows(story.inspect("n2"), "State vector"))
-        .startsWith("n1|+1|−0|n1 itself says 2", "n3|+0|−0|n3 itself says 1");
+        .startsWith("n1|+1|−0|n1 has counted 2", "n3|+0|−0|n3 has counted 1");
   }
 
   @Test
