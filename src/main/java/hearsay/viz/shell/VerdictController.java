@@ -26,6 +26,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import javafx.scene.text.Font;
 import javafx.scene.text.Text;
 
 /// Binds the row of captions and the verdict below the graph.
@@ -45,14 +46,9 @@ public final class VerdictController {
   /// About what a character of the story takes, by the size of the verdict's words.
   private static final double CHARACTER_EM = 0.55;
 
-  /// By the window's text size; narrower, "Converged on 5" would be broken unless it is written
-  /// smaller.
-  private static final double MIN_WIDTH_EM = 19;
-
   /// So much wider than those of the story are a caption's letters.
   private static final double BOLD = 1.25;
 
-  private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
   private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
 
   private final LabViewModel viewModel;
@@ -119,7 +115,7 @@ public final class VerdictController {
   private void bindCaption() {
     var current = viewModel.captions().currentProperty();
     captionText.textProperty().bind(current.map(Caption::text));
-    Stream.of(current, root.widthProperty(), words.fontProperty())
+    Stream.of(current, root.widthProperty(), viewModel.appearance().textSize())
         .forEach(cause -> cause.subscribe(() -> fit(current.get())));
     // One thing at a time: a question waits for its answer, what is armed for being fired, a
     // caption leaves by itself, a notice comes back after them, and the story goes on when all is
@@ -140,6 +136,9 @@ public final class VerdictController {
         .notices()
         .shown()
         .subscribe(() -> isAsked.set(isAsked.get() && viewModel.notices().shown().isEmpty()));
+    // Nor may it cover the button that fires, or what a recording offers.
+    viewModel.operations().armedProperty().subscribe((_, _) -> isAsked.set(false));
+    viewModel.sessions().recordingProperty().subscribe((_, _) -> isAsked.set(false));
     Presence.bind(notice, isWarning.and(isSaying.or(isBusy).or(isAsked).not()));
     // What somebody wrote at the moment shown says more than what was seen to happen.
     var note = new MomentNote(viewModel.timeline());
@@ -165,10 +164,8 @@ public final class VerdictController {
     Runnable fit =
         () ->
             story.pseudoClassStateChanged(
-                LONG,
-                text.get().words().length() * CHARACTER_EM * words.getFont().getSize()
-                    > root.getWidth());
-    Stream.of(text, root.widthProperty(), words.fontProperty())
+                LONG, text.get().words().length() * CHARACTER_EM * largeSize() > root.getWidth());
+    Stream.of(text, root.widthProperty(), viewModel.appearance().textSize())
         .forEach(cause -> cause.subscribe(fit));
     storyMore.textProperty().bind(text.map(StoryText::more));
     Presence.bind(
@@ -191,7 +188,7 @@ public final class VerdictController {
   private void fit(Caption said) {
     double characters = BOLD * (said.text().length() + said.actionWords().length());
     caption.pseudoClassStateChanged(
-        LONG, characters * CHARACTER_EM * words.getFont().getSize() > root.getWidth());
+        LONG, characters * CHARACTER_EM * largeSize() > root.getWidth());
   }
 
   /// Whether the row of captions belongs to a question, to what somebody writes, or to work that
@@ -216,33 +213,51 @@ public final class VerdictController {
     detail.textProperty().bind(verdict.map(VerdictText::detail));
     pill.accessibleTextProperty().bind(verdict.map(VerdictText::spoken));
     pill.setAccessibleRole(AccessibleRole.TEXT);
+    var em = viewModel.appearance().textSize();
     var isRoomy =
         Bindings.createBooleanBinding(
-            () -> root.getWidth() >= MIN_DETAIL_EM * words.getFont().getSize(),
-            root.widthProperty(),
-            words.fontProperty());
-    var em = viewModel.appearance().textSize();
-    Runnable fit =
-        () -> pill.pseudoClassStateChanged(NARROW, root.getWidth() < MIN_WIDTH_EM * em.get());
-    Stream.of(em, root.widthProperty()).forEach(cause -> cause.subscribe(fit));
+            () -> root.getWidth() >= MIN_DETAIL_EM * largeSize(), root.widthProperty(), em);
     Presence.bind(shape, isRoomy);
-    Presence.bind(detail, isRoomy);
     text.prefWrapLengthProperty()
         .bind(
             Bindings.createDoubleBinding(
                 () ->
                     words.prefWidth(-1)
-                        + (isRoomy.get() ? text.getHgap() + detail.prefWidth(-1) : 0)
+                        + (detail.isVisible() ? text.getHgap() + detail.prefWidth(-1) : 0)
                         + 1,
-                isRoomy,
+                detail.visibleProperty(),
                 verdict,
                 text.hgapProperty(),
                 words.fontProperty(),
                 detail.fontProperty()));
     letWrap(words, isRoomy);
     letWrap(detail, isRoomy);
+    Stream.of(
+            words.textProperty(),
+            detail.textProperty(),
+            words.maxWidthProperty(),
+            why.fontProperty(),
+            em)
+        .forEach(cause -> cause.subscribe((_, _) -> fitVerdict(isRoomy.get())));
     verdict.addListener((property, before, now) -> mark(now));
     mark(verdict.get());
+  }
+
+  private void fitVerdict(boolean isRoomy) {
+    var em = viewModel.appearance().textSize().get();
+    var font = Font.font(why.getFont().getFamily(), em);
+    var fit =
+        VerdictFit.of(words.getText(), isRoomy ? detail.getText() : "", font, words.getMaxWidth());
+    words.setStyle("-fx-font-size: " + fit.words() * em + "px");
+    if (fit.hasDetail()) {
+      detail.setStyle("-fx-font-size: " + fit.detail() * em + "px");
+    }
+    Presence.set(detail, fit.hasDetail());
+  }
+
+  /// Of story and verdict where they have room, in pixels.
+  private double largeSize() {
+    return VerdictFit.LARGEST.words() * viewModel.appearance().textSize().get();
   }
 
   /// A line as wide as the window allows, beside the icon and the button, and no wider.

@@ -101,6 +101,23 @@ class TwinOnScreenTest {
   }
 
   @Test
+  void aLongVerdictMovesNoCard() {
+    var graph = lab.onFx(() -> lab.stage().getScene().lookup("#twin .graph"));
+    lab.run(() -> twin().pace().togglePause());
+    lab.until(() -> there().isPaused() && graph.getLayoutBounds().getHeight() > 0);
+    var before = lab.onFx(graph::getLayoutBounds);
+
+    lab.run(() -> twin().operations().operate("n1", 1));
+    lab.run(() -> twin().operations().operate("n2", 1));
+    lab.until(() -> there().operations().value().longValueExact() == 2);
+    lab.run(() -> twin().pace().togglePause());
+    lab.until(() -> twin().judgement().verdictProperty().get().words().startsWith("Agree, but"));
+    lab.until(() -> !lab.stage().getScene().getRoot().isNeedsLayout());
+
+    assertThat(lab.onFx(graph::getLayoutBounds)).isEqualTo(before);
+  }
+
+  @Test
   void arrowsStayAmongTheAnswersToAQuestion() {
     lab.run(() -> lab.viewModel().choice().askForLog(true));
     lab.until(() -> "keep".equals(lab.stage().getScene().getFocusOwner().getId()));
