@@ -4,6 +4,7 @@ import hearsay.crdt.CounterRule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.MistakeWords;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.trace.StepSize;
 import hearsay.journal.verdict.Verdict;
 import hearsay.node.Mistake;
 import hearsay.simulation.Counterexample;
@@ -33,6 +34,11 @@ public final class Demonstration {
   /// To go back to once no recording is shown; null if this has not changed it.
   private @Nullable Double usualSpeed;
 
+  private StepSize usualStep = StepSize.MESSAGE;
+
+  /// Whether a counterexample is shown, simulated or real, that was not played yet.
+  private boolean isUnplayed;
+
   Demonstration(Timeline timeline, Sessions sessions, Captions captions) {
     this.timeline = timeline;
     this.sessions = sessions;
@@ -40,6 +46,21 @@ public final class Demonstration {
     sessions.recordingProperty().subscribe(any -> offer());
     captions.currentProperty().subscribe(any -> offer());
     sessions.recordingProperty().subscribe(this::pace);
+
+    timeline.playingProperty().subscribe(this::rewind);
+  }
+
+  /// It opens on what went wrong; who plays it wants to see how that came about.
+  private void rewind(boolean isPlaying) {
+    if (!isPlaying || !isUnplayed) {
+      return;
+    }
+    isUnplayed = false;
+    var at = timeline.positionProperty().get();
+    if (timeline.bookmarks().stream().anyMatch(mark -> mark.position() == at)) {
+      timeline.toStart();
+      timeline.play();
+    }
   }
 
   /// What goes wrong takes microseconds, between rests of seconds.
@@ -47,11 +68,15 @@ public final class Demonstration {
     var speed = timeline.speedProperty();
     if (title.isEmpty() && usualSpeed != null) {
       speed.set(usualSpeed);
+      timeline.stepSizeProperty().set(usualStep);
       usualSpeed = null;
     } else if (!title.isEmpty() && title.equals(shown.get()) && usualSpeed == null) {
       usualSpeed = speed.get();
       speed.set(Playback.ONE_BY_ONE);
+      usualStep = timeline.stepSizeProperty().get();
+      timeline.stepSizeProperty().set(StepSize.STATE);
     }
+    isUnplayed = usualSpeed != null;
   }
 
   /// Stands there for as long as somebody looks at the recording, and nothing else is said.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.ClusterSettings;
 import hearsay.journal.Bookmark;
+import hearsay.journal.trace.StepSize;
 import hearsay.journal.verdict.Verdict;
 import hearsay.node.Mistake;
 import java.io.IOException;
@@ -35,7 +36,7 @@ class DemonstrationTest {
       lab.model().offers().act(lab.caption().action());
       lab.until(() -> lab.model().sessions().recordingProperty().get().startsWith("Real sockets"));
 
-      assertThat(lab.model().sessions().recordingProperty().get()).endsWith("the same values");
+      assertThat(lab.model().sessions().recordingProperty().get()).endsWith("the same end");
       assertThat(Verdict.of(lab.now()).words())
           .isEqualTo("Agree, but wrong: all say 1, 2 acknowledged");
     }
@@ -55,7 +56,7 @@ class DemonstrationTest {
       lab.model().offers().act(lab.caption().action());
       lab.until(() -> lab.model().sessions().recordingProperty().get().startsWith("Real sockets"));
 
-      assertThat(lab.model().sessions().recordingProperty().get()).endsWith("the same values");
+      assertThat(lab.model().sessions().recordingProperty().get()).endsWith("the same end");
     }
   }
 
@@ -116,7 +117,7 @@ class DemonstrationTest {
       var timeline = lab.model().timeline();
       lab.model().demonstration().show(Mistake.HASTE);
       lab.until(() -> lab.caption().action() instanceof Caption.DoAgain);
-      timeline.stepBack();
+      timeline.stepBack(StepSize.MESSAGE);
       lab.pulse();
       assertThat(lab.now().nodes()).as("no message to step back to").hasSize(1);
 
@@ -131,6 +132,24 @@ class DemonstrationTest {
 
       assertThat(String.join("", seen)).matches("0{1,5}1{2,5}-{2,5}0+");
       assertThat(timeline.speedProperty().get()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void whatOpensWhereItBreaksIsPlayedFromItsStartAndSteppedByChanges() throws IOException {
+    try (var lab = new PulsedLab()) {
+      var timeline = lab.model().timeline();
+      lab.model().demonstration().showPart0();
+      lab.until(() -> lab.caption().action() instanceof Caption.DoAgain);
+
+      timeline.play();
+      lab.pulse();
+
+      assertThat(timeline.playingProperty().get()).isTrue();
+      assertThat(lab.now().operations().value()).isZero();
+      timeline.stepForward();
+      lab.pulse();
+      assertThat(lab.now().operations().value()).isOne();
     }
   }
 }

@@ -24,8 +24,10 @@ record FlightSample(List<Flight> news, List<Flight> old, int omitted) {
   /// The golden ratio of all longs, which spreads names that are alike (Knuth, TAOCP 3, 6.4).
   private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
-  static FlightSample of(ClusterSnapshot snapshot) {
-    var shortest = (long) (FlightTable.SHORTEST_SHOWN_NANOS * snapshot.clockRate());
+  /// @param isSlowMotion whether an eye can follow the shortest, too
+  static FlightSample of(ClusterSnapshot snapshot, boolean isSlowMotion) {
+    var shortest =
+        isSlowMotion ? 0 : (long) (FlightTable.SHORTEST_SHOWN_NANOS * snapshot.clockRate());
     var news = new ArrayList<Flight>();
     var old = new ArrayList<Flight>();
     for (var flight : snapshot.flights().values()) {

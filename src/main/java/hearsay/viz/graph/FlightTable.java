@@ -85,8 +85,10 @@ public final class FlightTable {
   }
 
   /// The flights of a snapshot, on the ways between the cards of a plan.
-  public static FlightTable of(ClusterSnapshot snapshot, CardPlan plan) {
-    var sample = FlightSample.of(snapshot);
+  ///
+  /// @param isSlowMotion whether those are among them that are otherwise too short to be seen
+  public static FlightTable of(ClusterSnapshot snapshot, CardPlan plan, boolean isSlowMotion) {
+    var sample = FlightSample.of(snapshot, isSlowMotion);
     var dots = dots(sample.news(), true, plan);
     dots.addAll(dots(sample.old(), false, plan));
     var shown = dots.size() + sample.omitted() > MAX_SINGLE ? merged(dots) : dots;

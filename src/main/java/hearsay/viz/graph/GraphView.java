@@ -107,6 +107,7 @@ public final class GraphView extends Region {
             appearance.sightProperty(),
             sights.searchingProperty(),
             model.discovery().shownProperty(),
+            model.timeline().speedProperty(),
             widthProperty(),
             heightProperty())
         .forEach(cause -> cause.addListener(any -> requestLayout()));
@@ -177,7 +178,7 @@ public final class GraphView extends Region {
     if (isStale) {
       plan();
     } else if (before.flights() != next.flights()) {
-      flights = FlightTable.of(next, plan);
+      flights = FlightTable.of(next, plan, ways.isSlowMotion());
       notes.count(links.frame(), ways.shown(), flights);
     }
     if ((isServerChanged || areLinksDue) && !isStale) {
@@ -242,11 +243,10 @@ public final class GraphView extends Region {
     painter = new GraphPainter(palette(), plan, isMotionReduced);
     serverPainter =
         new ServerPainter(palette(), painter.dotRadius(), textSize().smallest(), isMotionReduced);
-    flights = FlightTable.of(snapshot, plan);
+    flights = FlightTable.of(snapshot, plan, ways.isSlowMotion());
     links.plan(snapshot, plan);
     planLinks();
-    var em = textSize().smallest();
-    var label = GroupWords.room(groups, em);
+    var label = GroupWords.room(groups, textSize().smallest());
     var isHinting = isFirst && now.isLive() && !model.lessons().isPlaying();
     notes.show(groups, links.frame(), level(), isHinting, server.isVisible(), snapshot);
     notes.place(area, plan, sights.taken());

@@ -32,6 +32,13 @@ final class OpeningLinks {
     return bornNanos.values().removeIf(born -> now.wallNanos() - born >= LIFE_NANOS) || isOther;
   }
 
+  /// All are whole at once. Returns whether one was not.
+  boolean end() {
+    var wasOpening = !bornNanos.isEmpty();
+    bornNanos.clear();
+    return wasOpening;
+  }
+
   Set<Link> links() {
     return Set.copyOf(bornNanos.keySet());
   }

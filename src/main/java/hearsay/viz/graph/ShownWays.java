@@ -3,6 +3,7 @@ package hearsay.viz.graph;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.lab.LabViewModel;
+import hearsay.lab.Playback;
 import hearsay.lab.ShownMoment;
 import hearsay.viz.draw.Surface;
 import java.util.List;
@@ -26,11 +27,18 @@ final class ShownWays {
     this.model = model;
   }
 
+  /// Whether microseconds may take seconds: then each frame is a dot, and what would pass for one
+  /// while it fades is left out.
+  boolean isSlowMotion() {
+    var timeline = model.timeline();
+    return !timeline.isLive() && timeline.speedProperty().get() == Playback.ONE_BY_ONE;
+  }
+
   /// Whether they are to be drawn anew.
   ///
   /// @param drawn the links as they are drawn
   boolean areOther(ShownMoment now, LinkFrame drawn) {
-    var isOpening = opening.take(now);
+    var isOpening = isSlowMotion() ? opening.end() : opening.take(now);
     if (isOpening || now.fresh().stream().anyMatch(this::changesWays)) {
       isStale = true;
     }
@@ -71,9 +79,12 @@ final class ShownWays {
   /// The marks that may be seen. A hunt is not given away before anybody has counted: until then
   /// nothing that gets lost is missed by anybody.
   List<Mark> told(List<Mark> marks, FlightTable flights) {
-    return flights.isPrelude() && model.lessons().isHunt()
-        ? marks.stream().filter(mark -> mark.kind() != Mark.Kind.LOST).toList()
-        : marks;
+    var seen = isSlowMotion() ? without(Mark.Kind.TRACE, without(Mark.Kind.KNEW, marks)) : marks;
+    return flights.isPrelude() && model.lessons().isHunt() ? without(Mark.Kind.LOST, seen) : seen;
+  }
+
+  private static List<Mark> without(Mark.Kind kind, List<Mark> marks) {
+    return marks.stream().filter(mark -> mark.kind() != kind).toList();
   }
 
   /// The links, and among many where their tree begins.

@@ -20,7 +20,7 @@ class FlightSampleTest {
   void upToAThousandFramesAllAreDrawn() {
     tellAll(16);
 
-    assertThat(FlightSample.of(world.snapshot()).old()).hasSize(16 * 59);
+    assertThat(FlightSample.of(world.snapshot(), false).old()).hasSize(16 * 59);
   }
 
   @Test
@@ -28,8 +28,8 @@ class FlightSampleTest {
     world.click("n1");
     tellAll(60);
 
-    var sample = FlightSample.of(world.snapshot());
-    var table = FlightTable.of(world.snapshot(), world.plan());
+    var sample = FlightSample.of(world.snapshot(), false);
+    var table = FlightTable.of(world.snapshot(), world.plan(), false);
 
     assertThat(sample.news()).hasSize(59);
     assertThat(sample.old()).hasSizeBetween(FlightSample.MAX_OLD / 3, FlightSample.MAX_OLD);
@@ -40,14 +40,14 @@ class FlightSampleTest {
   void aSwarmOfNewsIsShownFromAllOverAndItsDotsStayWhileOthersSetOut() {
     world.names.forEach(world::click);
     tellAll(60);
-    var before = FlightSample.of(world.snapshot()).news();
+    var before = FlightSample.of(world.snapshot(), false).news();
 
     tellAll(3);
 
     assertThat(before).hasSizeBetween(FlightSample.MAX_NEWS / 2, FlightSample.MAX_NEWS);
     assertThat(before.stream().map(Flight::link).map(link -> link.to()).distinct())
         .hasSizeGreaterThan(50);
-    assertThat(FlightSample.of(world.snapshot()).news()).containsAll(before);
+    assertThat(FlightSample.of(world.snapshot(), false).news()).containsAll(before);
   }
 
   @Test
@@ -57,6 +57,6 @@ class FlightSampleTest {
       few.send("n1", "n2", GraphWorld.HOP_NANOS);
     }
 
-    assertThat(FlightSample.of(few.snapshot()).omitted()).isZero();
+    assertThat(FlightSample.of(few.snapshot(), false).omitted()).isZero();
   }
 }

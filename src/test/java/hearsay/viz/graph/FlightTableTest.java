@@ -13,7 +13,7 @@ class FlightTableTest {
   void dotIsWhereItsFrameIsByClusterTime() {
     world.send("n1", "n2", GraphWorld.HOP_NANOS);
 
-    var flights = FlightTable.of(world.snapshot(), world.plan());
+    var flights = FlightTable.of(world.snapshot(), world.plan(), false);
 
     var way = Segment.between(world.plan().boxes().get("n1"), world.plan().boxes().get("n2"));
     var half = flights.fraction(0, GraphWorld.HOP_NANOS / 2);
@@ -24,18 +24,19 @@ class FlightTableTest {
   }
 
   @Test
-  void flightTooShortToSeeIsNoDot() {
+  void flightTooShortToSeeIsADotInSlowMotionOnly() {
     var rate = world.snapshot().clockRate();
     world.send("n1", "n2", (long) (FlightTable.SHORTEST_SHOWN_NANOS * rate) - 1);
 
-    assertThat(FlightTable.of(world.snapshot(), world.plan()).size()).isZero();
+    assertThat(FlightTable.of(world.snapshot(), world.plan(), false).size()).isZero();
+    assertThat(FlightTable.of(world.snapshot(), world.plan(), true).size()).isOne();
   }
 
   @Test
   void upToThreeHundredFramesAreDotsOfTheirOwn() {
     sendMany(FlightTable.MAX_SINGLE);
 
-    assertThat(FlightTable.of(world.snapshot(), world.plan()).size())
+    assertThat(FlightTable.of(world.snapshot(), world.plan(), false).size())
         .isEqualTo(FlightTable.MAX_SINGLE);
   }
 
@@ -43,7 +44,7 @@ class FlightTableTest {
   void moreFramesMergeByLinkAndNoneIsForgotten() {
     sendMany(FlightTable.MAX_SINGLE + 1);
 
-    var flights = FlightTable.of(world.snapshot(), world.plan());
+    var flights = FlightTable.of(world.snapshot(), world.plan(), false);
 
     assertThat(flights.size()).isEqualTo(2);
     assertThat(flights.count(0) + flights.count(1)).isEqualTo(FlightTable.MAX_SINGLE + 1);
@@ -57,7 +58,7 @@ class FlightTableTest {
     world.nowNanos = GraphWorld.HOP_NANOS / 2;
     sendMany(FlightTable.MAX_SINGLE);
 
-    var flights = FlightTable.of(world.snapshot(), world.plan());
+    var flights = FlightTable.of(world.snapshot(), world.plan(), false);
 
     var forward = flights.link(0).from().equals("n1") ? 0 : 1;
     assertThat(flights.fraction(forward, world.nowNanos)).isCloseTo(0.5, Offset.offset(1e-6));
@@ -66,7 +67,7 @@ class FlightTableTest {
   @Test
   void dotIsHitNearWhereItIsAndWhereItJustWas() {
     var frame = world.send("n1", "n2", GraphWorld.HOP_NANOS);
-    var flights = FlightTable.of(world.snapshot(), world.plan());
+    var flights = FlightTable.of(world.snapshot(), world.plan(), false);
     var way = Segment.between(world.plan().boxes().get("n1"), world.plan().boxes().get("n2"));
 
     var half = GraphWorld.HOP_NANOS / 2;
@@ -82,7 +83,7 @@ class FlightTableTest {
   void dotThatTeachesNothingDoesNotHideTheNewsThatPassesIt() {
     var news = world.click("n1").send("n1", "n2", GraphWorld.HOP_NANOS);
     var stale = world.send("n2", "n1", GraphWorld.HOP_NANOS);
-    var flights = FlightTable.of(world.snapshot(), world.plan());
+    var flights = FlightTable.of(world.snapshot(), world.plan(), false);
     var passing = GraphWorld.HOP_NANOS * 52 / 100;
     var onStale = flights.place(1, passing);
 
