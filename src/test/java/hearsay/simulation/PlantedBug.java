@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
 import java.net.MalformedURLException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -32,10 +33,16 @@ record PlantedBug(String name, String finder, String file, List<String> change) 
 
   private static final Path LIST = Path.of("src/test/resources/hearsay/simulation/planted-bugs.md");
   private static final Path SOURCES = Path.of("src/main/java/hearsay");
-  private static final Path CLASSES = Path.of("target/classes");
-  private static final Path TEST_CLASSES = Path.of("target/test-classes");
+  private static final Path CLASSES = rootOf(Simulation.class);
+  private static final Path TEST_CLASSES = rootOf(PlantedBug.class);
 
   private static final Pattern ROW = Pattern.compile("(?m)^\\| (.+?) \\| `?(.+?)`? \\|.*\\|$");
+
+  /// Where this build has put a class of this package; profiles have directories of their own.
+  private static Path rootOf(Class<?> type) {
+    var file = Objects.requireNonNull(type.getResource(type.getSimpleName() + ".class"));
+    return Path.of(URI.create(file.toString()).resolve("../.."));
+  }
 
   /// All there are, in the order of their table.
   static List<PlantedBug> all() throws IOException {
