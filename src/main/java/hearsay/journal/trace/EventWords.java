@@ -91,11 +91,7 @@ public final class EventWords {
           because(TEXTS.say("actor.renewed", renewed.node()), renewed.reason());
       case JournalEvent.TopologyChanged(var topology, var links) ->
           TEXTS.say("topology", KeptWords.say(topology), links.size());
-      case JournalEvent.LinkFaultsChanged(var link, var faults)
-          when faults.equals(LinkFaults.NONE) ->
-          TEXTS.say("faults.healthy", link.toString());
-      case JournalEvent.LinkFaultsChanged(var link, var faults) ->
-          TEXTS.say("detail", link.toString(), FaultWords.of(faults, 1));
+      case JournalEvent.LinkFaultsChanged changed -> faults(changed);
       case JournalEvent.SocketOpened opened -> opened(opened);
       case JournalEvent.SocketClosed closed ->
           because(TEXTS.say("socket.closed", closed.link().toString()), closed.reason());
@@ -213,6 +209,13 @@ public final class EventWords {
         NodeNames.list(changed.actors().stream().map(actor -> actor.name()).distinct().toList());
     return TEXTS.say(
         changed.isEager() ? "tree.eager" : "tree.lazy", changed.node(), origins, changed.peer());
+  }
+
+  private static String faults(JournalEvent.LinkFaultsChanged changed) {
+    var link = changed.link().toString();
+    return changed.faults().equals(LinkFaults.NONE)
+        ? TEXTS.say("faults.healthy", link)
+        : TEXTS.say("detail", link, FaultWords.of(changed.faults(), 1));
   }
 
   private static String opened(JournalEvent.SocketOpened opened) {
