@@ -15,7 +15,8 @@ import java.util.Optional;
 /// @param syncIntervalNanos time between two rounds while not backed off, at least 1 ms
 /// @param fanout to how many random peers, the same for all, an actor's tree starts when the node
 ///   has more than [#FEW_PEERS] or meets more than [#MAX_FLOODS] actors at once, at least 1
-/// @param maxSyncPeers how many random peers get a digest (Part 0: a PULL) each round, at least 1
+/// @param maxSyncPeers how many random peers get a digest (Part 0: a PULL) each round, at least 1;
+///   one more does if they are all suspects
 /// @param recovered what the node starts with, and how it remembers
 /// @param mistake which law it breaks on purpose
 public record NodeSettings(
