@@ -80,7 +80,7 @@ public final class VerdictController {
     Said.by(fire.textProperty(), () -> TEXTS.say("fire"));
     Said.by(why.textProperty(), () -> TEXTS.say("why"));
     Tips.put(why, () -> TEXTS.say("why.tip"));
-    why.disableProperty().bind(isBusy(viewModel)); // its answer would stand in the same place
+
     bindCaption();
     bindVerdict();
     bindCost();
@@ -127,6 +127,7 @@ public final class VerdictController {
                 viewModel.operations().armedProperty())
             .and(viewModel.timeline().liveProperty());
     var isBusy = isBusy(viewModel).or(isArmed);
+    why.disableProperty().bind(isBusy); // its answer would stand in the same place
     var isSaying = Bindings.createBooleanBinding(() -> current.get().isShown(), current);
     Presence.bind(caption, isSaying.and(isBusy.not()));
     var isWarning = Bindings.isNotEmpty(viewModel.notices().shown());
