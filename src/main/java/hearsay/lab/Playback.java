@@ -5,6 +5,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.trace.StepSize;
+import java.util.HashSet;
 import java.util.List;
 
 /// A moment of the past that can move on as it did then, or faster or slower. Owns the two times
@@ -27,6 +28,11 @@ public final class Playback {
   private static final double CHANGE_NANOS = 1.2e9;
 
   private double untilChangeNanos = CHANGE_NANOS;
+
+  /// Position of the entry by which the frames of the last click have arrived. It counts as a
+  /// change: frames that teach nobody anything may be just what there is to see.
+  private long landing = -1;
+
   private ClusterSnapshot snapshot = ClusterSnapshot.EMPTY;
   private double clusterNanos;
   private double wallNanos;
@@ -71,7 +77,8 @@ public final class Playback {
     clusterNanos = snapshot.atNanos();
     untilChangeNanos = CHANGE_NANOS;
     // At the very beginning there is no entry before; the first one tells the time as well.
-    var beside = journal.read(Math.max(position - 1, 0), 1);
+    var beside = journal.read(Math.max(position - 1, 0), MAX_ENTRIES_PER_PULSE);
+    landing = landing(beside);
     wallNanos = beside.isEmpty() ? 0 : beside.getFirst().wallMillis() * 1e6;
   }
 
@@ -112,7 +119,9 @@ public final class Playback {
 
   private List<JournalEntry> towardChange(List<JournalEntry> ahead, double elapsedNanos) {
     var next = 0;
-    while (next < ahead.size() - 1 && !isChange(ahead.get(next), ahead.get(next + 1))) {
+    while (next < ahead.size() - 1
+        && ahead.get(next).position() != landing
+        && !isChange(ahead.get(next), ahead.get(next + 1))) {
       next++;
     }
     var part = Math.min(1, elapsedNanos / untilChangeNanos);
@@ -126,7 +135,30 @@ public final class Playback {
     if (!fresh.isEmpty()) {
       snapshot = snapshot.with(fresh);
     }
+    if (part == 1) {
+      landing = landing(ahead.subList(next, ahead.size()));
+    }
     return fresh;
+  }
+
+  /// @param entries from the last that has happened on
+  /// @return -1 if that is no operation, or no frame follows it
+  private long landing(List<JournalEntry> entries) {
+    if (entries.isEmpty()
+        || !(entries.getFirst().event() instanceof JournalEvent.OperationsApplied)) {
+      return -1;
+    }
+    var frames = new HashSet<>(snapshot.flights().keySet());
+    long last = -1;
+    for (var entry : entries) {
+      if (entry.event() instanceof JournalEvent.FrameSent sent && last < 0) {
+        frames.add(sent.frame());
+      } else if (entry.event() instanceof JournalEvent.FrameDelivered arrived
+          && frames.contains(arrived.frame())) {
+        last = entry.position();
+      }
+    }
+    return last;
   }
 
   private boolean isDue(JournalEntry entry) {

@@ -152,4 +152,23 @@ class DemonstrationTest {
       assertThat(lab.now().operations().value()).isOne();
     }
   }
+
+  @Test
+  void framesThatCrossAndTeachNothingAreSeenOnTheirWay() throws IOException {
+    try (var lab = new PulsedLab()) {
+      var timeline = lab.model().timeline();
+      lab.model().demonstration().showPart0();
+      lab.until(() -> lab.caption().action() instanceof Caption.DoAgain);
+      var flying = new ArrayList<Integer>();
+
+      timeline.play();
+      while (timeline.playingProperty().get()) {
+        lab.sleep(100_000_000);
+        lab.pulse();
+        flying.add(lab.now().flights().size());
+      }
+
+      assertThat(flying).containsSequence(2, 2, 2);
+    }
+  }
 }
