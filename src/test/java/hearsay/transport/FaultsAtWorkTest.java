@@ -117,6 +117,19 @@ class FaultsAtWorkTest extends WatchedFaults {
   }
 
   @Test
+  void evenWithoutDelayACopyIsToldOfBeforeItsOriginalIsLost() {
+    hopNanos.set(0);
+    faulty.setIncomingFaults(PEER, faults(1, 1, 0));
+
+    inner.read(1, 1);
+    clock.advance(1);
+
+    assertThat(recorder.all(Recorder.Event.class))
+        .<Class<?>>map(Object::getClass)
+        .containsSubsequence(Held.class, Lost.class, Delivered.class);
+  }
+
+  @Test
   void deliversDuplicatesUnderIdsOfTheirOwn() {
     hopNanos.set(HOP_NANOS);
     faulty.setIncomingFaults(PEER, faults(0, 1, 0));
