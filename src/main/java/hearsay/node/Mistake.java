@@ -31,8 +31,13 @@ public enum Mistake {
     };
   }
 
+  /// Whether two states that meet give anything else than the higher totals of each actor.
+  public boolean isAboutMerging() {
+    return this == ADDITION || this == SUMS || this == CLOCK;
+  }
+
   /// Whether states meet wrongly, and so [MistakenReplication] is at work.
   boolean isAboutMeeting() {
-    return this == ADDITION || this == SUMS || this == CLOCK || this == SILENCE;
+    return isAboutMerging() || this == SILENCE;
   }
 }
