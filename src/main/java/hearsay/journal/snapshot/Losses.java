@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Part 0: which acknowledged operations are lost. An operation is held while it is in the lineage
@@ -18,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Equal states can have different lineages: two nodes that count +1 at once both get version 1,
 /// counter 1. Nothing in them tells one from the other, and only one of the two operations counts.
-/// So once all running nodes hold the same state, it holds one lineage: the one that most of them
-/// adopted, or of equals the one with the operation that was acknowledged first. The others' are
-/// lost. While sides that can't hear each other hold different ones, nothing is decided: another
-/// click on either would make that one win.
+/// So once all nodes of a group hold the same state, it holds one lineage: the one that most of
+/// them adopted, or of equals the one with the operation that was acknowledged first. The others'
+/// are lost. Between sides that can't hear each other nothing is decided: another click on either
+/// would make that one win.
 public final class Losses {
   private Losses() {}
 
@@ -35,8 +36,10 @@ public final class Losses {
       Collection<Flight> flights,
       boolean isLogged,
       List<Group> groups) {
-    var running = nodes.stream().filter(NodeSnapshot::isRunning).toList();
-    var agreed = agreed(lineages, running, groups);
+    var agreed = lineages;
+    for (var side : sides(nodes, groups)) {
+      agreed = agreed(agreed, side);
+    }
     var held = OperationSet.EMPTY;
     for (var node : nodes) {
       if (node.isRunning() || (isLogged && node.isDown())) {
@@ -54,14 +57,21 @@ public final class Losses {
         : agreed.withLosses(adrift, lost);
   }
 
-  private static Lineages agreed(
-      Lineages lineages, List<NodeSnapshot> running, List<Group> groups) {
-    if (running.isEmpty()) {
-      return lineages;
-    }
+  private static Collection<List<NodeSnapshot>> sides(
+      Collection<NodeSnapshot> nodes, List<Group> groups) {
+    var sideOf = new HashMap<String, Integer>();
+    groups.stream()
+        .skip(1)
+        .forEach(group -> group.members().forEach(name -> sideOf.put(name, group.index())));
+    return nodes.stream()
+        .filter(NodeSnapshot::isRunning)
+        .collect(Collectors.groupingBy(node -> sideOf.getOrDefault(node.name(), -1)))
+        .values();
+  }
+
+  private static Lineages agreed(Lineages lineages, List<NodeSnapshot> running) {
     var state = running.getFirst().state();
-    if (!running.stream().allMatch(node -> node.state().equals(state))
-        || holdDifferently(groups, lineages)) {
+    if (!running.stream().allMatch(node -> node.state().equals(state))) {
       return lineages;
     }
     var holders = new LinkedHashMap<OperationSet, Integer>();
