@@ -83,7 +83,8 @@ public record WhyText(List<String> lines) {
     if (verdict instanceof Verdict.Stuck && !lacks.isEmpty()) {
       lines.addFirst(TEXTS.say("why.stuck"));
     } else if (snapshot.rule() == CounterRule.PART0 && !lacks.isEmpty()) {
-      lines.add(part0(verdict, snapshot));
+      lines.add(
+          verdict instanceof Verdict.AgreeButWrong ? 0 : lines.size(), part0(verdict, snapshot));
     }
     if (verdict instanceof Verdict.CutOff cut) {
       remedy(cut, snapshot).ifPresent(lines::add);

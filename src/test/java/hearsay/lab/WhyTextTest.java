@@ -86,7 +86,9 @@ class WhyTextTest {
     var why = WhyText.of(story.snapshot(), new JournalTimes(story.spread(1)), 0);
 
     var lacking = rule == CounterRule.PN ? 19 : 20;
-    assertThat(why.lines().getFirst())
+    assertThat(why.lines())
+        .filteredOn(line -> line.contains("lack"))
+        .first()
         .isEqualTo(lacking + " of 20 running nodes lack operations, for example:");
     assertThat(why.lines()).filteredOn(line -> line.contains(" +1 of n")).hasSize(2);
   }
@@ -98,8 +100,8 @@ class WhyTextTest {
 
     assertThat(why().lines())
         .containsExactly(
-            "n1 lacks +1 of n2, counted at 0:00; no running node holds it",
-            "Running nodes agree; who held what they lack is gone.");
+            "Running nodes agree; who held what they lack is gone.",
+            "n1 lacks +1 of n2, counted at 0:00; no running node holds it");
   }
 
   @Test
@@ -107,7 +109,7 @@ class WhyTextTest {
     var story = Story.of(CounterRule.PART0, "n1", "n2").click("n2", 1).crash("n2").start("n2");
     story.click("n1", 1).tell("n1", "n2").entries().forEach(entry -> journal.append(entry.event()));
 
-    assertThat(why().lines()).endsWith("Running nodes agree; who held what they lack is gone.");
+    assertThat(why().lines()).startsWith("Running nodes agree; who held what they lack is gone.");
   }
 
   @Test
