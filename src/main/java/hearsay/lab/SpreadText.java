@@ -6,7 +6,6 @@ import static hearsay.lab.StoryText.present;
 import static hearsay.lab.StoryText.whose;
 
 import hearsay.crdt.CounterRule;
-import hearsay.crdt.PnCounter;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
@@ -83,13 +82,16 @@ final class SpreadText {
       return new StoryText(TEXTS.say("story.replaced", whose(spread, now)), "");
     }
     if (deaf.equals(others)) {
-      return new StoryText(
-          TEXTS.say("story.alone", now.title(origin)),
-          present(now).contains(origin) ? TEXTS.say("story.alone.more") : "");
+      return isLost(spread, now) && !present(now).contains(origin)
+          ? lostAlone(spread, now)
+          : new StoryText(
+              TEXTS.say("story.alone", now.title(origin)),
+              present(now).contains(origin) ? TEXTS.say("story.alone.more") : "");
     }
     var isDone = heard.size() + deaf.size() == others.size();
+
     if (!isDone && spread.cost().flying() == 0) {
-      if (isLost(spread, now) || hasDied()) {
+      if (isLost(spread, now)) {
         return lostAlone(spread, now);
       }
       var waiting = new HashSet<>(others);
@@ -114,16 +116,6 @@ final class SpreadText {
         .flatMap(name -> now.node(name).stream())
         .filter(node -> node.isRunning() && node.shownVersion().compareTo(after.version()) > 0)
         .anyMatch(node -> !lineages.heldBy(node.name()).containsAll(applied.numbers()));
-  }
-
-  /// PN: its node has forgotten it in a crash before anybody had heard it.
-  private boolean hasDied() {
-    return now.rule() == CounterRule.PN
-        && heard.isEmpty()
-        && !hasItsNumber(origin)
-        && now.node(origin)
-            .filter(node -> node.isRunning() && node.lost().covers(spread.amount()))
-            .isPresent();
   }
 
   /// Whether those who have not heard yet are told by the origin itself.
@@ -166,10 +158,10 @@ final class SpreadText {
     }
     var hops = heard.stream().mapToInt(node -> hearing(node).hop()).max().orElse(0);
     if (hops > 2 || direct.isEmpty()) {
-      var told = names(direct.isEmpty() ? spread.told() : direct);
+      var first = direct.isEmpty() ? spread.told() : direct;
       return new StoryText(
           TEXTS.say("story.reached", now.title(origin), names(heard), all(heard), hops),
-          TEXTS.say("story.reached.more", told));
+          first.isEmpty() ? "" : TEXTS.say("story.reached.more", names(first)));
     }
     var later = new HashSet<>(heard);
     later.removeAll(direct);
@@ -207,18 +199,16 @@ final class SpreadText {
 
   /// Who has not heard of an operation holds its number for another, which its node forgot.
   private boolean hasItsNumber(String node) {
-    var operation = spread.operation();
-    return operation.after() instanceof PnCounter after
+    return now.rule() == CounterRule.PN
         && now.node(node).filter(NodeSnapshot::isRunning).orElse(null) instanceof NodeSnapshot it
-        && PnOperations.of(it.state())
-            .covers(after.deltaSince(PnOperations.of(operation.before())));
+        && PnOperations.of(it.state()).covers(spread.totals());
   }
 
-  /// Under Part 0, who was told takes only a version that is higher than its own.
+  /// Under Part 0, a node takes only a version that is higher than its own, whoever tells it.
   private boolean hasRefused(String node) {
     var after = spread.operation().after();
     return after.rule() == CounterRule.PART0
-        && spread.told().contains(node)
+        && !spread.told().isEmpty()
         && now.node(node)
             .filter(it -> it.isRunning() && it.shownVersion().compareTo(after.version()) >= 0)
             .isPresent();

@@ -1,11 +1,13 @@
 package hearsay.lab;
 
+import hearsay.crdt.CounterRule;
 import hearsay.journal.event.Click;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationSet;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.trace.LatestNews;
 import hearsay.journal.trace.Spread;
 import hearsay.journal.verdict.Verdict;
@@ -56,11 +58,7 @@ public record StoryText(String words, String more) {
     var isPart = news.size() >= OperationLedger.MAX_CLICKS;
     var who =
         isPart ? TEXTS.say("story.many") : names(news.stream().map(Spread::origin).toList(), now);
-    var lost =
-        news.stream()
-            .filter(spread -> isLost(spread, now))
-            .map(spread -> whose(spread, now))
-            .toList();
+    var lost = lost(news, now).stream().map(spread -> whose(spread, now)).toList();
     if (isPart && !lost.isEmpty()) {
       return new StoryText(TEXTS.say("story.lost.some", who), "");
     }
@@ -73,8 +71,9 @@ public record StoryText(String words, String more) {
     }
     var all = present(now);
     // Where a law is broken, to have heard of an operation is not to count it, or not once.
-    return now.environment().mistake() == Mistake.NONE
-            && (!isPart || isWholeSum(now))
+    var mistake = now.environment().mistake();
+    return !mistake.isAboutMerging()
+            && ((mistake == Mistake.NONE && !isPart) || isWholeSum(now))
             && news.stream().allMatch(spread -> spread.heard().keySet().containsAll(all))
         ? new StoryText(TEXTS.say("story.count", who, news.size()), sum(news, now))
         : new StoryText(
@@ -115,7 +114,29 @@ public record StoryText(String words, String more) {
   }
 
   static boolean isLost(Spread spread, ClusterSnapshot now) {
-    return spread.click() != null && isLost(spread.click(), now.operations().lineages().lost());
+    return !lost(List.of(spread), now).isEmpty();
+  }
+
+  /// Those that nobody can bring back: a crash took them, or a merge that keeps one state of two.
+  private static List<Spread> lost(List<Spread> news, ClusterSnapshot now) {
+    if (now.rule() == CounterRule.PART0) {
+      var lost = now.operations().lineages().lost();
+      return news.stream()
+          .filter(spread -> spread.click() != null && isLost(spread.click(), lost))
+          .toList();
+    }
+    var ofLosers =
+        news.stream()
+            .filter(
+                spread ->
+                    now.node(spread.origin()).stream()
+                        .anyMatch(node -> node.lost().covers(spread.amount())))
+            .toList();
+    if (ofLosers.isEmpty()) {
+      return ofLosers;
+    }
+    var kept = PnOperations.kept(now).merge(PnOperations.onTheirWay(now));
+    return ofLosers.stream().filter(spread -> !kept.covers(spread.totals())).toList();
   }
 
   private static boolean isLost(Click click, OperationSet lost) {

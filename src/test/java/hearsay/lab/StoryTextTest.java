@@ -312,7 +312,7 @@ class StoryTextTest {
   @Test
   void whoHasCrashedIsNotSaidToCountAlone() {
     assertThat(told(five(CounterRule.PN).click("n1", 1).crash("n1")))
-        .isEqualTo("Nobody can hear n1");
+        .isEqualTo("The last click is lost: n1’s +1");
   }
 
   @Test

@@ -6,7 +6,6 @@ import hearsay.crdt.VersionedCounter;
 import hearsay.journal.event.Click;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Link;
 import hearsay.journal.event.OperationLedger;
 import hearsay.node.Mistake;
 import hearsay.node.Reception;
@@ -130,8 +129,7 @@ final class ClusterFold {
       case JournalEvent.PaceChanged event -> paceChanged(event);
       case JournalEvent.BytesRejected event ->
           nodes.happened(event.node(), "refused " + event.what(), atNanos);
-      case JournalEvent.LogRecovered event ->
-          nodes.recovered(event, environment.environment().mistake(), atNanos);
+      case JournalEvent.LogRecovered event -> nodes.recovered(event, mistake(), atNanos);
       case JournalEvent.LogAppended event -> nodes.logged(event, atNanos);
       case JournalEvent.Forked event -> operations = new OperationFold(event.operations().forked());
       case JournalEvent.AmnesiaChanged event -> environment.amnesiaChanged(event.isOn());
@@ -168,28 +166,17 @@ final class ClusterFold {
     if (event.isOwn() && nodes.nodes().isEmpty()) {
       operations.began(event.state());
     }
-    nodes.started(event, startedHow(event), lost, atNanos);
+    nodes.started(event, environment.environment().isAmnesiac(), lost, atNanos);
     if (!event.isOwn()) {
       return;
     }
-    operations.started(event, environment.environment().mistake());
+    operations.started(event, mistake());
     if (reachability.knows(event.node())) {
       reachability = reachability.withRunning(event.node(), true);
     } else if (!links.links().isEmpty() || nodes.nodes().size() == 1) {
       regroup(); // the first nodes are grouped once, when it is told who is linked with whom
     }
     reviewLosses();
-  }
-
-  private String startedHow(JournalEvent.NodeStarted event) {
-    var before = nodes.get(event.node());
-    boolean isEmpty = event.state().version().signum() == 0;
-    boolean isForgetful =
-        isEmpty
-            && environment.environment().isAmnesiac()
-            && before != null
-            && before.actor().equals(event.actor());
-    return HappeningWords.started(before != null, isEmpty, isForgetful);
   }
 
   private void nodeDown(String node) {
@@ -238,7 +225,10 @@ final class ClusterFold {
       var counted = new Tally(event.increments(), event.decrements());
       nodes.happened(event.node(), HappeningWords.counted(counted), atNanos);
     }
-    if (rule == CounterRule.PART0 || environment.environment().isAmnesiac()) {
+    if (mistake() == Mistake.CLOCK) {
+      nodes.wrote(node, atNanos);
+    }
+    if (rule == CounterRule.PART0 || mistake() != Mistake.NONE) {
       reviewLosses();
     }
   }
@@ -264,6 +254,8 @@ final class ClusterFold {
     var from = event.link().from();
     if (isForeign(from)) {
       nodes.told(from, event.message());
+    } else if (mistake() == Mistake.CLOCK) {
+      nodes.dated(from, event.message(), true);
     }
     var lineage = operations.sent(event.link(), event.message(), nodes);
     long due = atNanos + Math.min(hopNanos, LONGEST_HOP_NANOS);
@@ -292,11 +284,8 @@ final class ClusterFold {
     return node == null || node.isForeign();
   }
 
-  /// Whether the link joins a foreign node and one of this process, both in the picture.
-  private boolean isWithForeign(Link link) {
-    return nodes.get(link.from()) != null
-        && nodes.get(link.to()) != null
-        && nodes.isForeign(link.from()) != nodes.isForeign(link.to());
+  private Mistake mistake() {
+    return environment.environment().mistake();
   }
 
   private void frameDelivered(JournalEvent.FrameDelivered event) {
@@ -315,22 +304,30 @@ final class ClusterFold {
       var refused = flight == null ? null : flight.message();
       nodes.happened(to, HappeningWords.frameRefused(event.link().from(), refused), atNanos);
     }
-    // Under PN a state only grows, unless that is broken: all that news can change is that somebody
-    // else kept what was lost here.
-    if (environment.environment().mistake() != Mistake.NONE) {
-      reviewLosses();
-    } else if (rule == CounterRule.PART0
-        ? taught || operations.isAnyLossOpen()
-        : taught && isForeign(event.link().from()) && nodes.isAnyLost()) {
+    if (mistake() == Mistake.CLOCK && flight != null) {
+      nodes.dated(to, flight.message(), false);
+    }
+    if (mayChangeLosses(event.link().from(), taught)) {
       reviewLosses();
     }
   }
 
+  private boolean mayChangeLosses(String from, boolean taught) {
+    if (rule == CounterRule.PART0) {
+      return taught || operations.isAnyLossOpen();
+    }
+    // Unless a law is broken a state only grows, and only a foreign node can bring back a loss.
+    return mistake() == Mistake.NONE
+        ? taught && isForeign(from) && nodes.isAnyLost()
+        : taught || flights.flights().isEmpty();
+  }
+
   private void frameLost(JournalEvent.FrameLost event) {
     links.lost(event.link(), event.reason());
-    flights.ended(event.frame());
+    var flight = flights.ended(event.frame());
     var sender = nodes.get(event.link().from());
-    var wereLastWords = sender == null || sender.isDown();
+    var wereLastWords =
+        sender == null || sender.isDown() || (flight != null && flight.isBeyond(sender));
     if (operations.isAnyLossOpen() || (rule == CounterRule.PN && wereLastWords)) {
       reviewLosses();
     }
@@ -343,12 +340,12 @@ final class ClusterFold {
 
   private void topologyChanged(JournalEvent.TopologyChanged event) {
     topology = event.topology();
-    links.rewired(event.links(), this::isWithForeign);
+    links.rewired(event.links(), nodes::isWithForeign);
     regroup();
   }
 
   private void linkFaultsChanged(JournalEvent.LinkFaultsChanged event) {
-    if (isWithForeign(event.link())) {
+    if (nodes.isWithForeign(event.link())) {
       links.attached(event.link());
     }
     links.faultsChanged(event.link(), event.faults());

@@ -231,9 +231,9 @@ public record ClusterSnapshot(
     return receiver != null && receiver.isRunning() && (link == null || link.isPassable());
   }
 
-  /// Whether a frame on its way carries operations that its receiver does not know yet. Of a
-  /// foreign receiver that is supposed by what it told, and in a trace of a message that does not
-  /// say what it carries.
+  /// Whether a frame on its way would change its receiver if it came now. Of a foreign receiver
+  /// that is supposed by what it told, and in a trace of a message that does not say what it
+  /// carries.
   public boolean isNews(Flight flight) {
     var receiver = nodes.get(flight.link().to());
     if (receiver == null || receiver.isDown()) {
@@ -246,7 +246,10 @@ public record ClusterSnapshot(
     if (receiver.isTraced() && carried.isEmpty()) {
       return true;
     }
-    return !PnOperations.of(receiver.state()).covers(carried)
+    if (environment.mistake().isAboutMerging() && receiver.isRunning()) {
+      return !carried.isEmpty() && receiver.isChangedBy(carried, environment.mistake());
+    }
+    return flight.isBeyond(receiver)
         && !(receiver.isForeign() && isLike(flight.link().from(), receiver));
   }
 

@@ -36,4 +36,10 @@ public record Flight(
     return new Flight(
         key, link, message, position, sentAtNanos, nanos, isForeign, lineage, heardOf);
   }
+
+  /// PN: whether it carries what this node does not hold, as its sender does not once it has
+  /// forgotten it.
+  boolean isBeyond(NodeSnapshot node) {
+    return !PnOperations.of(node.state()).covers(PnOperations.carried(message));
+  }
 }

@@ -23,6 +23,7 @@ final class NodeDraft {
   long nextRoundAtNanos;
   PMap<String, PeerState> peers;
   Tally lost;
+  @Nullable Long writtenNanos;
   private String happening;
   private long happenedAtNanos;
   private PVector<LogRecord> logTail;
@@ -41,6 +42,7 @@ final class NodeDraft {
     peers = old.peers();
     lost = old.lost();
     logTail = old.logTail();
+    writtenNanos = old.writtenNanos();
   }
 
   /// What stopped a node stays said until it starts again.
@@ -70,6 +72,7 @@ final class NodeDraft {
         nextRoundAtNanos,
         peers,
         lost,
-        logTail);
+        logTail,
+        writtenNanos);
   }
 }

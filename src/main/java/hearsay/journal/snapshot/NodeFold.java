@@ -4,7 +4,9 @@ import hearsay.crdt.CounterState;
 import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
 import hearsay.node.Mistake;
+import hearsay.node.MistakenState;
 import hearsay.node.PeerState;
 import hearsay.protocol.Message;
 import hearsay.protocol.Summary;
@@ -38,13 +40,20 @@ final class NodeFold {
     return node != null && node.isForeign();
   }
 
+  /// Whether the link joins a foreign node and one of this process, both in the picture.
+  boolean isWithForeign(Link link) {
+    return get(link.from()) != null
+        && get(link.to()) != null
+        && isForeign(link.from()) != isForeign(link.to());
+  }
+
   /// All nodes of this process.
   List<NodeSnapshot> ownNodes() {
     return nodes().values().stream().filter(node -> !node.isForeign()).toList();
   }
 
   /// @param lost operations of the node's earlier lives that are lost
-  void started(JournalEvent.NodeStarted event, String happening, Tally lost, long atNanos) {
+  void started(JournalEvent.NodeStarted event, boolean isAmnesiac, Tally lost, long atNanos) {
     nodes.put(
         event.node(),
         new NodeSnapshot(
@@ -54,13 +63,22 @@ final class NodeFold {
             lifecycle(event),
             event.state(),
             null,
-            happening,
+            startedHow(event, isAmnesiac),
             atNanos,
             atNanos,
             atNanos,
             HashTreePMap.empty(),
             lost,
-            TreePVector.empty()));
+            TreePVector.empty(),
+            null));
+  }
+
+  private String startedHow(JournalEvent.NodeStarted event, boolean isAmnesiac) {
+    var before = nodes.get(event.node());
+    boolean isEmpty = event.state().version().signum() == 0;
+    boolean isForgetful =
+        isEmpty && isAmnesiac && before != null && before.actor().equals(event.actor());
+    return HappeningWords.started(before != null, isEmpty, isForgetful);
   }
 
   private static NodeSnapshot.Lifecycle lifecycle(JournalEvent.NodeStarted event) {
@@ -132,6 +150,27 @@ final class NodeFold {
 
   void changed(String node, CounterState state) {
     update(node, draft -> draft.state = state);
+  }
+
+  /// Where the last writer wins: it has counted. Its own clock may say otherwise; its next frame
+  /// tells.
+  void wrote(NodeSnapshot node, long atNanos) {
+    var before = node.mistaken();
+    update(
+        node.name(),
+        draft -> draft.writtenNanos = before.written(before.counter(), atNanos).writtenNanos());
+  }
+
+  /// Where the last writer wins: a frame from or to a node tells how old its state is, if it
+  /// carries that state.
+  void dated(String name, Message message, boolean isOwn) {
+    var node = nodes.get(name);
+    var sent = MistakenState.of(PnOperations.carried(message));
+    if (node != null
+        && sent.counter().equals(node.state())
+        && sent.writtenNanos() > (isOwn ? 0 : node.mistaken().writtenNanos())) {
+      update(name, draft -> draft.writtenNanos = sent.writtenNanos());
+    }
   }
 
   void happened(String node, String what, long atNanos) {

@@ -5,6 +5,8 @@ import hearsay.crdt.CounterState;
 import hearsay.crdt.PnCounter;
 import hearsay.crdt.StateHash;
 import hearsay.crdt.Tally;
+import hearsay.node.Mistake;
+import hearsay.node.MistakenState;
 import hearsay.node.PeerState;
 import hearsay.protocol.PeerAddress;
 import hearsay.protocol.Summary;
@@ -29,6 +31,8 @@ import org.pcollections.PVector;
 /// @param lost acknowledged operations of this node that no running node's state holds any more,
 ///   nor a log, nor any frame that could still bring them
 /// @param logTail the last [#MAX_LOG_TAIL] records of its log since it started, oldest first
+/// @param writtenNanos where the last writer wins: when its state was written, as its frames tell;
+///   null before that, and under any other rule
 public record NodeSnapshot(
     String name,
     @Nullable PeerAddress address,
@@ -42,7 +46,8 @@ public record NodeSnapshot(
     long nextRoundAtNanos,
     PMap<String, PeerState> peers,
     Tally lost,
-    PVector<LogRecord> logTail) {
+    PVector<LogRecord> logTail,
+    @Nullable Long writtenNanos) {
   /// Records of the log that are shown.
   public static final int MAX_LOG_TAIL = 8;
 
@@ -102,6 +107,15 @@ public record NodeSnapshot(
             .map(record -> PnOperations.of(record.changed()))
             .reduce(PnCounter.empty(), PnCounter::merge);
     return draft.snapshot();
+  }
+
+  /// Whether its state would change if it were sent these entries, and merged them so.
+  public boolean isChangedBy(PnCounter sent, Mistake mistake) {
+    return !mistaken().meet(MistakenState.of(sent), mistake).counter().equals(state);
+  }
+
+  MistakenState mistaken() {
+    return new MistakenState(PnOperations.of(state), writtenNanos == null ? 0 : writtenNanos);
   }
 
   public boolean isForeign() {

@@ -65,12 +65,18 @@ public final class PnOperations {
   /// travel.
   public static PnCounter onTheirWay(ClusterSnapshot snapshot) {
     var joined = PnCounter.empty();
+    var isMistaken = snapshot.environment().mistake().isAboutMerging();
     for (var flight : snapshot.flights().values()) {
-      if (snapshot.canArrive(flight)) {
+      if (snapshot.canArrive(flight) && (!isMistaken || snapshot.isNews(flight))) {
         joined = joined.merge(carried(flight.message()));
       }
     }
     return joined;
+  }
+
+  /// All that running nodes hold, and the logs of those that are down.
+  public static PnCounter kept(ClusterSnapshot snapshot) {
+    return join(snapshot.running()).merge(join(snapshot.logged()));
   }
 
   /// Acknowledged operations that nobody can bring back: no running node holds them, nor the log of
@@ -80,7 +86,7 @@ public final class PnOperations {
     if (acknowledged.isEmpty()) {
       return Map.of();
     }
-    var kept = join(snapshot.running()).merge(join(snapshot.logged()));
+    var kept = kept(snapshot);
     var missing = missing(kept, acknowledged);
     return missing.isEmpty() ? missing : missing(kept.merge(onTheirWay(snapshot)), acknowledged);
   }
@@ -112,14 +118,17 @@ public final class PnOperations {
     return byNode;
   }
 
-  /// How many operations `other` has that `one` lacks.
+  /// How many operations `other` has that `one` lacks, as far as a `long` can say.
   public static long lacks(PnCounter one, PnCounter other) {
-    return one.merge(other).version().subtract(one.version()).longValue();
+    var lacking = one.merge(other).version().subtract(one.version());
+    return lacking.bitLength() < Long.SIZE ? lacking.longValue() : Long.MAX_VALUE;
   }
 
-  /// Operations of two actors, counted together.
+  /// Operations of two actors, counted together up to [Tally#MAX], which each may have by itself.
   public static Tally plus(Tally one, Tally other) {
-    return new Tally(one.increments() + other.increments(), one.decrements() + other.decrements());
+    return new Tally(
+        one.increments() + Math.min(other.increments(), Tally.MAX - one.increments()),
+        one.decrements() + Math.min(other.decrements(), Tally.MAX - one.decrements()));
   }
 
   /// Operations of one actor without others of it.

@@ -37,9 +37,11 @@ sealed interface OperationHolders {
       case PnCounter after -> {
         var entry = new Entry(after.deltaSince(PnOperations.of(applied.before())));
         var mistake = then.environment().mistake();
-        yield (mistake == Mistake.AMNESIA || mistake == Mistake.HASTE)
-                && others.anyMatch(node -> entry.isHeldBy(node.state()))
-            ? new Namesake(applied.node(), entry)
+        var isRenumbered =
+            (mistake == Mistake.AMNESIA || mistake == Mistake.HASTE)
+                && others.anyMatch(node -> entry.isHeldBy(node.state()));
+        yield isRenumbered || mistake.isAboutMerging()
+            ? new Namesake(applied.node(), entry, mistake.isAboutMerging())
             : entry;
       }
       case VersionedCounter after ->
@@ -74,14 +76,18 @@ sealed interface OperationHolders {
     }
   }
 
-  /// PN, counted by a node that has forgotten how far it had come: others hold the same totals for
-  /// an earlier operation. This one reaches only who has them from its node, and not yet otherwise.
+  /// PN, where totals do not name one operation: its node has forgotten how far it had come, or a
+  /// wrong merge makes totals up or drops them. It reaches only who has them from its node.
   final class Namesake implements OperationHolders {
     private final Entry entry;
     private final Set<String> holding = new HashSet<>();
     private final Set<FrameKey> carrying = new HashSet<>();
 
-    Namesake(String origin, Entry entry) {
+    /// Whether who is changed by a frame takes all of it, even totals that it had.
+    private final boolean isTakenWhole;
+
+    Namesake(String origin, Entry entry, boolean isTakenWhole) {
+      this.isTakenWhole = isTakenWhole;
       this.entry = entry;
       holding.add(origin);
     }
@@ -94,7 +100,9 @@ sealed interface OperationHolders {
         carrying.add(sent.frame());
       } else if (event instanceof JournalEvent.FrameDelivered delivered
           && carrying.contains(delivered.frame().original())
-          && !entry.isHeldBy(delivered.before())
+          && (isTakenWhole
+              ? delivered.reception() == Reception.TAUGHT
+              : !entry.isHeldBy(delivered.before()))
           && entry.isHeldAfter(delivered)) {
         holding.add(delivered.link().to());
       } else if (event instanceof JournalEvent.NodeStarted started

@@ -56,9 +56,12 @@ final class SpreadFold {
   }
 
   /// Whether this leaves nothing true to be told: somebody new comes after all had heard it, or its
-  /// node is removed before anybody has.
+  /// node is removed before anybody has, or it goes on under another actor's name.
   boolean isEndedBy(JournalEvent event) {
     var heard = rumour.heard().keySet();
+    if (event instanceof JournalEvent.ActorRenewed renewed && renewed.moved() != null) {
+      return heard.equals(Set.of(renewed.node()));
+    }
     return event instanceof JournalEvent.NodeStarted started
         ? !present.contains(started.node()) && heard.containsAll(present)
         : event instanceof JournalEvent.NodeRemoved removed

@@ -19,7 +19,11 @@ import java.util.stream.Stream;
 /// @param lawful what would be said of these states if the law were kept
 record MistakenVerdict(ClusterSnapshot snapshot, List<NodeSnapshot> running, Verdict lawful) {
   Verdict judge() {
-    boolean isOvercounted = running.stream().anyMatch(this::isOvercounted);
+    // Who makes no totals up holds more only where a disk was faster than its node's crash.
+    var mistake = snapshot.environment().mistake();
+    boolean isOvercounted =
+        (mistake == Mistake.ADDITION || mistake == Mistake.HASTE)
+            && running.stream().anyMatch(this::isOvercounted);
     if (!snapshot.isAgreed()) {
       return isOvercounted
           ? new Verdict.CountedTooOften(
@@ -27,10 +31,12 @@ record MistakenVerdict(ClusterSnapshot snapshot, List<NodeSnapshot> running, Ver
           : judgeDifference();
     }
     return switch (lawful) {
+      // All have heard, but to hear it again will change somebody.
+      case Verdict.Converged _ when !isOvercounted && isNewsOnItsWay() -> spreading();
       case Verdict.Converged _ when !isOvercounted -> lawful;
       // No disk, however early, would have kept what a node took along when it was removed.
       case Verdict.LostWithCrash(var lost)
-          when snapshot.environment().mistake() == Mistake.HASTE
+          when mistake == Mistake.HASTE
               && Collections.disjoint(lost.keySet(), snapshot.nodes().keySet()) ->
           lawful;
       case Verdict.Converged _, Verdict.LostWithCrash _, Verdict.LostToAmnesia _ ->
@@ -57,14 +63,34 @@ record MistakenVerdict(ClusterSnapshot snapshot, List<NodeSnapshot> running, Ver
   /// Where nodes tell only what they counted themselves, somebody hears of it only by a link with
   /// them. All other mistakes lead to one state, a wrong one perhaps.
   private Verdict judgeDifference() {
-    if (snapshot.environment().mistake() != Mistake.SILENCE
-        || snapshot.flights().values().stream()
-            .anyMatch(flight -> snapshot.canArrive(flight) && snapshot.isNews(flight))
-        || untold().anyMatch(LinkSnapshot::isPassable)) {
+    if (snapshot.environment().mistake() != Mistake.SILENCE) {
       return lawful;
     }
-    var cut = untold().map(link -> link.link().undirected()).distinct().toList();
-    return cut.isEmpty() ? differForGood() : new Verdict.CutOff(cut, List.of());
+    var isMoving = isNewsOnItsWay() || untold().anyMatch(LinkSnapshot::isPassable);
+    if (isMoving && !(lawful instanceof Verdict.CutOff)) {
+      return lawful;
+    }
+    var cut =
+        untold()
+            .filter(link -> !link.isPassable())
+            .map(link -> link.link().undirected())
+            .distinct()
+            .toList();
+    if (!cut.isEmpty()) {
+      return new Verdict.CutOff(cut, List.of());
+    }
+    return isMoving ? spreading() : differForGood();
+  }
+
+  private boolean isNewsOnItsWay() {
+    return snapshot.flights().values().stream()
+        .anyMatch(flight -> snapshot.canArrive(flight) && snapshot.isNews(flight));
+  }
+
+  private Verdict spreading() {
+    var all = PnOperations.join(running);
+    var heard = running.stream().filter(node -> node.state().equals(all)).count();
+    return new Verdict.Spreading((int) heard, running.size());
   }
 
   /// The links, open or not, by which a node could tell another something new.

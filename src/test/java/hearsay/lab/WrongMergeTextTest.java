@@ -1,0 +1,99 @@
+package hearsay.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.crdt.ActorId;
+import hearsay.crdt.CounterRule;
+import hearsay.crdt.PnCounter;
+import hearsay.crdt.Tally;
+import hearsay.journal.Story;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
+import hearsay.journal.verdict.Verdict;
+import hearsay.node.Mistake;
+import hearsay.node.Reception;
+import hearsay.protocol.Message;
+import hearsay.protocol.MessageKind;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Story and advice go by the rule that runs, however wrong that is.
+class WrongMergeTextTest {
+  private static Story three(Mistake mistake) {
+    return Story.of(CounterRule.PN)
+        .happens(new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 0, 1, true, mistake))
+        .happens(new JournalEvent.TopologyChanged("mesh", Story.mesh("n1", "n2", "n3")))
+        .start("n1")
+        .start("n2")
+        .start("n3");
+  }
+
+  @Test
+  void aClickThatWasOverwrittenIsLostThoughFramesThatNobodyWillTakeStillCarryIt() {
+    var story = three(Mistake.SUMS).click("n1", 1).click("n2", 2).tell("n2", "n3");
+    story.send("n1", "n2");
+
+    story.happens(
+        new JournalEvent.FrameDelivered(
+            story.send("n2", "n1"),
+            new Link("n2", "n1"),
+            MessageKind.STATE,
+            Reception.TAUGHT,
+            "",
+            story.node("n1").state(),
+            story.node("n2").state()));
+
+    assertThat(StoryTextTest.told(story)).isEqualTo("n1 and n2: concurrent. n1’s +1 is lost");
+    assertThat(story.verdict()).isInstanceOf(Verdict.AgreeButWrong.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SUMS, 1, state wins",
+    "SUMS, 3, restart n1",
+    "CLOCK, 3, state wins",
+    "ADDITION, 1, restart n1"
+  })
+  void aRestartIsAdvisedOnlyIfTheOthersWouldTakeWhatTheLogHolds(
+      Mistake mistake, int amount, String advice) {
+    var story = three(mistake).click("n1", amount).crash("n1").click("n2", 2).tell("n2", "n3");
+
+    assertThat(VerdictPanel.judge(story.snapshot()).detail()).endsWith(advice);
+  }
+
+  @Test
+  void whereNobodyForwardsOnlyALinkWithWhoCountedIsWorthHealing() {
+    var story = three(Mistake.SILENCE).partition(Set.of("n1", "n2"), Set.of("n3")).click("n2", 1);
+
+    assertThat(story.verdict().words()).isEqualTo("Cut off: heal n2–n3");
+  }
+
+  @Test
+  void whatALogBringsBackUnacknowledgedIsNotCountedTooOften() {
+    var story = three(Mistake.SUMS);
+
+    var old = story.crash("n1").node("n1");
+    var written = PnCounter.of(old.actor(), new Tally(1, 0));
+
+    // As after a loss of power: a new actor, with the log of the old one.
+    story.happens(
+        new JournalEvent.NodeStarted("n1", old.address(), new ActorId("n1", 99), written, false));
+
+    assertThat(story.verdict()).isInstanceOf(Verdict.Spreading.class);
+  }
+
+  @Test
+  void sidesMeetThoughTwoLivesOfOneNodeWereAddedUpToTheLimit() {
+    var full = new Tally(Tally.MAX, Tally.MAX);
+    var lives =
+        PnCounter.of(new ActorId("n1", 7), full).merge(PnCounter.of(new ActorId("n1", 8), full));
+    var story = three(Mistake.ADDITION).partition(Set.of("n1", "n2"), Set.of("n3"));
+    story.deliver(story.send("n1", "n2", new Message.State(lives)));
+
+    story.heal("n2", "n3").heal("n3", "n2");
+
+    assertThat(story.snapshot().groups()).hasSize(1);
+  }
+}
