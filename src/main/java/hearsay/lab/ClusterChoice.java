@@ -148,6 +148,17 @@ public final class ClusterChoice {
     }
   }
 
+  /// Ends what is beside the cluster; a second one that runs there only if somebody says so, for
+  /// nothing of it is kept.
+  public void askToEndTwin() {
+    if (twin.isRunning()) {
+      gate.confirmation()
+          .ask(() -> TEXTS.say("beside.ending"), () -> TEXTS.say("beside.ending.yes"), twin::end);
+    } else {
+      twin.end();
+    }
+  }
+
   /// Whether another cluster may take its place; if a lesson still needs it, a caption says so.
   private boolean isReplaceable() {
     captions.say(gate.refusal());

@@ -71,6 +71,16 @@ class TwinTest {
   }
 
   @Test
+  void aRunningTwinEndsOnlyIfSomebodySaysSo() {
+    ring.choice().askToEndTwin();
+    assertThat(ring.twin().shownProperty().get()).isNotNull();
+
+    ring.gate().confirmation().confirm();
+
+    assertThat(ring.twin().shownProperty().get()).isNull();
+  }
+
+  @Test
   void aTwinThatHasEndedLeavesItsJournalToTheCollector() {
     var journal = new WeakReference<>(star.cluster().journal());
     star = null;

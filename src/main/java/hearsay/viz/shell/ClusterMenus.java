@@ -79,7 +79,7 @@ record ClusterMenus(
   /// What can be seen beside the cluster, or how to be rid of it.
   MenuItem twins() {
     if (twin.shownProperty().get() != null) {
-      return item(TEXTS.say("twin.end"), twin::end);
+      return item(TEXTS.say("twin.end"), choice::askToEndTwin);
     }
     var offers =
         twin.offers().stream()
