@@ -1,0 +1,99 @@
+package hearsay.journal;
+
+import hearsay.crdt.VersionedCounter;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.Losses;
+import hearsay.journal.verdict.Verdict;
+import hearsay.node.Mistake;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Holds what the picture says at each moment of a run against what the nodes did next.
+public final class Hindsight {
+  private final List<String> refuted = new ArrayList<>();
+  private ClusterSnapshot before = ClusterSnapshot.EMPTY;
+  private Verdict said = Verdict.of(before);
+
+  private Hindsight() {}
+
+  /// What turned out to be untrue, each with its position; empty if nothing did.
+  ///
+  /// @param entries of a run without foreign nodes, from its beginning
+  public static List<String> refuted(List<JournalEntry> entries) {
+    var hindsight = new Hindsight();
+    entries.forEach(hindsight::take);
+    return hindsight.refuted;
+  }
+
+  private void take(JournalEntry entry) {
+    var after = before.with(entry);
+    var verdict = Verdict.of(after);
+    if (entry.event() instanceof JournalEvent.FrameDelivered delivered) {
+      inkIsWhatChangesItsReceiver(delivered);
+      aSideThatAgreesHoldsAsManyAsItsVersionSays(after);
+    }
+    if (entry.event() instanceof JournalEvent.FrameEvent) {
+      if (isLastWord() && !verdict.equals(said)) {
+        refute("%s became %s".formatted(said, verdict));
+      }
+      noFrameBringsBackWhatWasLost(after);
+    }
+    before = after;
+    said = verdict;
+  }
+
+  private void inkIsWhatChangesItsReceiver(JournalEvent.FrameDelivered delivered) {
+    var flight = before.flights().get(delivered.frame());
+    var isChanged = !delivered.before().equals(delivered.after());
+    if (flight == null) {
+      expect(!isChanged, "a frame that was not drawn changed its receiver: " + delivered.link());
+    } else {
+      expect(before.isNews(flight) == isChanged, isChanged ? "hollow news" : "ink without news");
+    }
+    expect(!(isChanged && said instanceof Verdict.Converged), "green before the last ink landed");
+  }
+
+  /// Who adds up is never at rest: a late digest is enough to begin again.
+  private boolean isLastWord() {
+    return before.environment().mistake() != Mistake.ADDITION
+        && !(said instanceof Verdict.Spreading || said instanceof Verdict.CutOff);
+  }
+
+  /// A node that acknowledged in haste may save a click, once it hears how far it had come; totals
+  /// that are added up grow over any gap.
+  private void noFrameBringsBackWhatWasLost(ClusterSnapshot after) {
+    var mistake = before.environment().mistake();
+    if (mistake != Mistake.HASTE && mistake != Mistake.ADDITION) {
+      for (var node : before.nodes().values()) {
+        var still = after.node(node.name()).orElseThrow().lost();
+        expect(still.covers(node.lost()), "the loss of " + node.name() + " came back");
+      }
+    }
+  }
+
+  private void aSideThatAgreesHoldsAsManyAsItsVersionSays(ClusterSnapshot now) {
+    for (var side : now.groups()) {
+      var states =
+          side.members().stream()
+              .map(name -> now.node(name).orElseThrow().state())
+              .distinct()
+              .toList();
+      if (states.size() == 1 && states.getFirst() instanceof VersionedCounter state) {
+        var held = Losses.heldBy(side, now.operations().lineages()).size();
+        expect(held == state.versionBits(), "%s holds %d in %s".formatted(side, held, state));
+      }
+    }
+  }
+
+  private void expect(boolean isTrue, String otherwise) {
+    if (!isTrue) {
+      refute(otherwise);
+    }
+  }
+
+  private void refute(String what) {
+    refuted.add(before.position() + ": " + what);
+  }
+}
