@@ -1,7 +1,6 @@
 package hearsay.lab;
 
 import hearsay.crdt.CounterRule;
-import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
 import hearsay.crdt.VersionedCounter;
 import hearsay.journal.event.Link;
@@ -104,9 +103,8 @@ public record VerdictText(Shape shape, Tone tone, String words, String detail, L
       case Verdict.DifferForGood _ -> of(verdict, Shape.NOT_EQUAL, Tone.WRONG, lost(lost));
       case Verdict.Full _ -> of(verdict, Shape.NOT_EQUAL, Tone.WRONG, TEXTS.say("verdict.full"));
       case Verdict.NobodyRuns(var failed) when !failed.isEmpty() ->
-          of(verdict, Shape.EXCLAMATION, Tone.WRONG, joined(total, lost(lost)));
-      case Verdict.NobodyRuns _ ->
-          of(verdict, Shape.NOTHING, Tone.NEUTRAL, joined(total, lost(lost)));
+          of(verdict, Shape.EXCLAMATION, Tone.WRONG, total);
+      case Verdict.NobodyRuns _ -> of(verdict, Shape.NOTHING, Tone.NEUTRAL, total);
       case Verdict.NotJudged _ ->
           of(verdict, Shape.NOTHING, Tone.NEUTRAL, TEXTS.say("verdict.traced"));
     };
@@ -139,29 +137,18 @@ public record VerdictText(Shape shape, Tone tone, String words, String detail, L
   }
 
   /// The same, without the advice to restart where that would not help: under Part 0 only a higher
-  /// version is adopted, whatever a log holds, and a wrong merge may prefer what the others hold.
+  /// version is adopted, whatever a log holds.
   VerdictText unlessOutranked(Verdict verdict, ClusterSnapshot snapshot) {
-    if (!(verdict instanceof Verdict.HeldOnlyByCrashed(var held, _))) {
+    if (!(verdict instanceof Verdict.HeldOnlyByCrashed(var held, _))
+        || !(snapshot.running().getFirst().state() instanceof VersionedCounter agreed)) {
       return this;
     }
-    var other = snapshot.running().getFirst();
-    var mistake = snapshot.environment().mistake();
-    var isAnyTaken =
+    var isAnyHigher =
         snapshot.logged().stream()
             .filter(node -> held.containsKey(node.name()))
-            .anyMatch(
-                node ->
-                    switch (node.state()) {
-                      case VersionedCounter its ->
-                          other.state() instanceof VersionedCounter agreed && agreed.adopts(its);
-                      case PnCounter its ->
-                          !mistake.isAboutMerging() || other.isChangedBy(its, mistake);
-                    });
-    var why =
-        mistake.isAboutMerging()
-            ? TEXTS.say("verdict.overruled")
-            : TEXTS.say("verdict.outranked", other.state().version().toString());
-    return isAnyTaken ? this : new VerdictText(shape, tone, words, why, heal);
+            .anyMatch(node -> node.state() instanceof VersionedCounter its && agreed.adopts(its));
+    var why = TEXTS.say("verdict.outranked", agreed.version().toString());
+    return isAnyHigher ? this : new VerdictText(shape, tone, words, why, heal);
   }
 
   /// The same; a crash is not blamed for what was lost by a node that is there no more.

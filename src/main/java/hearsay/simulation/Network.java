@@ -13,7 +13,9 @@ import hearsay.protocol.Frame;
 import hearsay.protocol.Message;
 import hearsay.protocol.PeerAddress;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The ways between nodes. Like connections they keep their frames in order, unless a link is
@@ -55,8 +57,7 @@ final class Network {
     long lastDueNanos;
     boolean hasFailed;
 
-    /// Frames of an earlier one are lost.
-    int era;
+    final Map<FrameKey, VirtualFrame> flying = new LinkedHashMap<>();
 
     Way(Link link, long seed, LinkFaults drawn) {
       this.link = link;
@@ -136,7 +137,7 @@ final class Network {
     way.drawn = withHop(faults);
     if (faults.isSevered()) {
       close(way, "link cut");
-      way.era++;
+      loseAll(way, "link cut");
     }
     recorder.add(() -> new JournalEvent.LinkFaultsChanged(way.link, faults));
     if (isHealed) {
@@ -151,6 +152,7 @@ final class Network {
       if (other != machine) {
         close(way(machine, other.number()), "node down");
         var towards = way(other, machine.number());
+        loseAll(towards, "node down");
         if (towards.connection != 0) {
           close(towards, "node down");
           tell(other, new Event.ConnectionLost(machine.address()));
@@ -244,16 +246,11 @@ final class Network {
   private void carry(VirtualFrame flight, Machine to, Way way, long dueNanos) {
     var kind = flight.frame().message().kind();
     recorder.add(() -> new JournalEvent.FrameHeld(flight.key(), way.link, kind, dueNanos));
-    int era = way.era;
-    int life = to.life();
+    way.flying.put(flight.key(), flight);
     agenda.after(
         dueNanos - agenda.nowNanos(),
         () -> {
-          if (way.era != era) {
-            lose(flight, "link cut");
-          } else if (to.life() != life) {
-            lose(flight, "node down");
-          } else {
+          if (way.flying.remove(flight.key()) != null) {
             if (flight.key().copy() == 0 && flight.key().ordinal() < way.farthest) {
               sightings.saw(Corner.FRAME_OVERTAKEN);
             }
@@ -262,6 +259,12 @@ final class Network {
             to.receive(new Event.FrameReceived(frame.sender(), frame.message()), flight);
           }
         });
+  }
+
+  /// At once, as with the sockets of a real cluster.
+  private void loseAll(Way way, String reason) {
+    way.flying.values().forEach(flight -> lose(flight, reason));
+    way.flying.clear();
   }
 
   void lose(VirtualFrame flight, String reason) {
