@@ -183,29 +183,32 @@ final class GraphNotes extends Pane {
     hasRoomForHint = !isHintWanted || hint.isVisible();
   }
 
-  /// Into a corner where it covers no card; where there is none, the legend is what can be missed.
+  /// Into a corner where it covers no card, as a column if no row fits; where there is none, the
+  /// legend is what can be missed.
   private void placeLegend(Box area, Collection<Box> cards) {
+    legend.arrange(false);
+    // Rather where no hull around the cards would cross it.
+    var spot = corner(area, cards, HULL).or(() -> corner(area, cards, EDGE));
+    if (spot.isEmpty()) {
+      legend.arrange(true);
+      spot = corner(area, cards, HULL);
+    }
+    put(legend, spot);
+  }
+
+  /// @param apart from every card, in pixels
+  private Optional<Box> corner(Box area, Collection<Box> cards, double apart) {
     var right = area.right() - EDGE - legend.getWidth();
     var bottom = area.bottom() - EDGE - legend.getHeight();
-    var corners =
-        Stream.of(
-                new Point(right, bottom),
-                new Point(area.x() + EDGE, bottom),
-                new Point(right, area.y() + EDGE))
-            .map(at -> new Box(at.x(), at.y(), legend.getWidth(), legend.getHeight()))
-            .filter(box -> box.x() >= area.x() && box.right() <= area.right())
-            .toList();
-    // Rather where no hull around the cards would cross it.
-    var spot =
-        Stream.of(HULL, EDGE)
-            .flatMap(
-                apart ->
-                    corners.stream()
-                        .filter(
-                            box ->
-                                cards.stream().noneMatch(card -> card.grown(apart).overlaps(box))))
-            .findFirst();
-    put(legend, spot);
+    return Stream.of(
+            new Point(right, bottom),
+            new Point(area.x() + EDGE, bottom),
+            new Point(right, area.y() + EDGE))
+        .map(at -> new Box(at.x(), at.y(), legend.getWidth(), legend.getHeight()))
+        .filter(box -> box.x() >= area.x() && box.right() <= area.right())
+        .filter(box -> box.y() >= area.y() && box.bottom() <= area.bottom())
+        .filter(box -> cards.stream().noneMatch(card -> card.grown(apart).overlaps(box)))
+        .findFirst();
   }
 
   /// Where notes stand that stay.

@@ -3,15 +3,17 @@ package hearsay.viz.graph;
 import hearsay.crdt.CounterRule;
 import hearsay.text.Texts;
 import hearsay.viz.control.Presence;
-import javafx.geometry.Pos;
+import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
+import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
 import org.jspecify.annotations.Nullable;
 
 /// What the dots mean, in the words of the rule that runs.
-final class Legend extends HBox {
+final class Legend extends GridPane {
   private static final Texts TEXTS = Texts.of(Legend.class);
+  private static final PseudoClass COLUMN = PseudoClass.getPseudoClass("column");
 
   private final Label pushed = entry("legend-delta");
   private final Label repair = entry("legend-state");
@@ -22,7 +24,7 @@ final class Legend extends HBox {
 
   Legend() {
     getStyleClass().add("legend");
-    setAlignment(Pos.CENTER_RIGHT);
+
     setMouseTransparent(true);
     setManaged(false);
     getChildren().addAll(pushed, repair, question, old, lost, discovery);
@@ -44,12 +46,25 @@ final class Legend extends HBox {
     Presence.set(discovery, showsDiscovery);
   }
 
+  /// In a row, or one below the other.
+  void arrange(boolean isColumn) {
+    var entries = getManagedChildren();
+    for (int i = 0; i < entries.size(); i++) {
+      setConstraints(entries.get(i), isColumn ? 0 : i, isColumn ? i : 0);
+    }
+    pseudoClassStateChanged(COLUMN, isColumn);
+    applyCss();
+    autosize();
+  }
+
   private static Label entry(String styleClass) {
     var sign = new Region();
     sign.getStyleClass().addAll("legend-sign", styleClass);
     sign.setMinSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
     sign.setMaxSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
-    var label = new Label("", sign);
+    var slot = new StackPane(sign);
+    slot.getStyleClass().add("legend-slot");
+    var label = new Label("", slot);
     label.getStyleClass().add("legend-word");
     return label;
   }

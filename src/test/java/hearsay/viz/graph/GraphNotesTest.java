@@ -8,6 +8,7 @@ import hearsay.lab.LabViewModel.Level;
 import java.util.List;
 import java.util.Map;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.scene.Scene;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.framework.junit5.ApplicationExtension;
@@ -24,6 +25,19 @@ class GraphNotesTest {
     var beside = new Box(usual.x() - 70, usual.y(), 50, 20);
 
     assertThat(onFx(() -> legend(notes, beside)).overlaps(beside.grown(30))).isFalse();
+  }
+
+  @Test
+  void whereNoRowFitsTheLegendIsAColumn() {
+    var notes = onFx(() -> new GraphNotes(new SimpleBooleanProperty()));
+    onFx(() -> new Scene(notes));
+    var row = onFx(() -> legend(notes, new Box(600, 300, 50, 50)));
+
+    var wide = new Box(AREA.x(), AREA.y(), row.x() - AREA.x() + 1, AREA.height());
+
+    var column = onFx(() -> legend(notes, wide));
+    assertThat(column.overlaps(wide)).isFalse();
+    assertThat(column.height()).isGreaterThan(3 * row.height());
   }
 
   private static Box legend(GraphNotes notes, Box card) {
