@@ -6,7 +6,9 @@ import hearsay.crdt.Tally;
 import hearsay.crdt.VersionedCounter;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.PnOperations;
 import hearsay.lab.Selection;
+import hearsay.node.MistakenState;
 import hearsay.protocol.Message;
 import hearsay.protocol.Summary;
 import hearsay.text.Texts;
@@ -37,9 +39,21 @@ record CarriedSection(JournalEvent.@Nullable FrameDelivered delivery, String rec
     };
   }
 
-  private Section entries(PnCounter entries) {
+  private Section entries(PnCounter sent) {
+    var stamped = MistakenState.of(sent);
+    var entries = stamped.counter();
     var rows = new ArrayList<Row>();
     entries.forEach((actor, tally) -> rows.add(entry(actor, tally)));
+    if (delivery != null) {
+      // A wrong merge drops what the frame does not name.
+      var after = PnOperations.of(delivery.after());
+      PnOperations.missing(after, PnOperations.of(delivery.before())).keySet().stream()
+          .filter(actor -> entries.tally(actor).equals(Tally.ZERO))
+          .forEach(actor -> rows.add(entry(actor, after.tally(actor))));
+    }
+    if (stamped.writtenNanos() > 0) {
+      rows.add(Row.words(TEXTS.say("carried.written", Figures.grouped(stamped.writtenNanos()))));
+    }
     if (rows.isEmpty()) {
       rows.add(Row.words(TEXTS.say("carried.none")));
     }
@@ -77,6 +91,10 @@ record CarriedSection(JournalEvent.@Nullable FrameDelivered delivery, String rec
     var had = before.tally(actor);
     if (!isLearnt) {
       return TEXTS.say("carried.entry.known");
+    }
+    var dropped = PnOperations.minus(had, PnOperations.of(delivery.after()).tally(actor));
+    if (!dropped.equals(Tally.ZERO)) {
+      return TEXTS.say("carried.entry.dropped", NodeNames.signed(dropped));
     }
     return had.equals(Tally.ZERO)
         ? TEXTS.say("carried.entry.new")

@@ -3,9 +3,18 @@ package hearsay.viz.inspector;
 import static hearsay.viz.inspector.InspectedStory.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterRule;
+import hearsay.crdt.PnCounter;
+import hearsay.crdt.Tally;
+import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
 import hearsay.journal.trace.FrameStory;
 import hearsay.lab.Selection;
+import hearsay.node.Reception;
+import hearsay.protocol.Message;
+import hearsay.protocol.MessageKind;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +33,32 @@ class MessageInspectionTest {
     assertThat(rows(said, "Carried")).containsExactly("n1|+1|−0|learnt, was new");
     assertThat(rows(said, "On the wire"))
         .contains("arrived|0:01, after 1.0 s: taught it something");
+  }
+
+  @Test
+  void aFrameThatOverwritesSaysWhatItsReceiverDroppedAndItsTimeIsNoActor() {
+    var theirs = PnCounter.of(new ActorId("n1", 1), new Tally(1, 0));
+    var before = theirs.plus(new ActorId("n2", 1), 2, 0);
+    var delivery =
+        new JournalEvent.FrameDelivered(
+            new FrameKey(1, 1, 0),
+            new Link("n1", "n2"),
+            MessageKind.STATE,
+            Reception.TAUGHT,
+            "",
+            before,
+            theirs);
+
+    var rows =
+        CarriedSection.of(
+                new Message.State(theirs.plus(new ActorId("clock", 0), 7, 7)),
+                Optional.of(delivery),
+                "n2")
+            .rows();
+
+    assertThat(rows).hasSize(3);
+    assertThat(rows.toString())
+        .containsSubsequence("n1", "knew it", "n2", "dropped +2", "Written at 7 ns");
   }
 
   @Test
