@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -170,7 +171,10 @@ final class NodeCommand implements Callable<Integer> {
         Introduction.MAX_NAME_BYTES);
     check(mistake == Mistake.NONE || rule == CounterRule.PN, "mistake.rule");
     check(mistake != Mistake.HASTE || dataDirectory != null, "mistake.haste");
-    check(mistake != Mistake.AMNESIA || dataDirectory == null, "mistake.amnesia");
+    check(
+        mistake.suits(rule, dataDirectory != null),
+        "mistake.unlogged",
+        mistake.name().toLowerCase(Locale.ROOT));
     check(!isRepairing || dataDirectory != null, "repair.log");
     check(dataDirectory == null || !dataDirectory.toString().isEmpty(), "directory.empty");
     check(dataDirectory == null || name != null || listen.port() != 0, "directory.name");

@@ -90,7 +90,7 @@ public record ClusterSettings(
 
   /// The same with a law broken, or none; rule and log are such that it shows.
   public ClusterSettings withMistake(Mistake other) {
-    boolean needsLog = other == Mistake.HASTE || (isLogged && other != Mistake.AMNESIA);
+    boolean needsLog = other.suits(CounterRule.PN, isLogged) ? isLogged : !isLogged;
     return new ClusterSettings(
         nodes,
         other == Mistake.NONE ? rule : CounterRule.PN,

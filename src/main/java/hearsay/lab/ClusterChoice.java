@@ -128,7 +128,8 @@ public final class ClusterChoice {
     if (twin.forbidsLog(settings(wanted))) {
       captions.say(TEXTS.say("choice.log.twin", twin.there(), isLogged ? 1 : 0));
     } else {
-      ask(wanted, () -> TEXTS.say("choice.log", isLogged ? 1 : 0));
+      var key = wrong == mistake.get() ? "choice.log" : "choice.log.mends";
+      ask(wanted, () -> TEXTS.say(key, isLogged ? 1 : 0));
     }
   }
 

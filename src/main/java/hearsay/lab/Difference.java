@@ -121,9 +121,13 @@ public record Difference(
     return new Difference(Aspect.TOPOLOGY, settings -> settings.withTopology(topology));
   }
 
-  /// A mistake stays, unless it is one of the log or of having none.
+  /// A mistake stays, unless it is one of the log or of having none. Beside a wrong merge that
+  /// can't have one it makes no difference: the log would seem to be the cure.
   private static ClusterSettings withOtherLog(ClusterSettings own) {
     var isKept = own.mistake().suits(own.rule(), !own.isLogged());
+    if (!isKept && own.mistake().isAboutMerging()) {
+      return own;
+    }
     return (isKept ? own : own.withMistake(Mistake.NONE)).withLog(!own.isLogged());
   }
 

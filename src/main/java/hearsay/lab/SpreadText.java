@@ -201,7 +201,7 @@ final class SpreadText {
   private boolean hasItsNumber(String node) {
     return now.rule() == CounterRule.PN
         && now.node(node).filter(NodeSnapshot::isRunning).orElse(null) instanceof NodeSnapshot it
-        && PnOperations.of(it.state()).covers(spread.totals());
+        && PnOperations.of(it.state()).covers(PnOperations.totals(spread.operation()));
   }
 
   /// Under Part 0, a node takes only a version that is higher than its own, whoever tells it.

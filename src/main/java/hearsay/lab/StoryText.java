@@ -136,7 +136,9 @@ public record StoryText(String words, String more) {
       return ofLosers;
     }
     var kept = PnOperations.kept(now).merge(PnOperations.onTheirWay(now));
-    return ofLosers.stream().filter(spread -> !kept.covers(spread.totals())).toList();
+    return ofLosers.stream()
+        .filter(spread -> !kept.covers(PnOperations.totals(spread.operation())))
+        .toList();
   }
 
   private static boolean isLost(Click click, OperationSet lost) {

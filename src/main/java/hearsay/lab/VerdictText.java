@@ -103,8 +103,9 @@ public record VerdictText(Shape shape, Tone tone, String words, String detail, L
       case Verdict.DifferForGood _ -> of(verdict, Shape.NOT_EQUAL, Tone.WRONG, lost(lost));
       case Verdict.Full _ -> of(verdict, Shape.NOT_EQUAL, Tone.WRONG, TEXTS.say("verdict.full"));
       case Verdict.NobodyRuns(var failed) when !failed.isEmpty() ->
-          of(verdict, Shape.EXCLAMATION, Tone.WRONG, total);
-      case Verdict.NobodyRuns _ -> of(verdict, Shape.NOTHING, Tone.NEUTRAL, total);
+          of(verdict, Shape.EXCLAMATION, Tone.WRONG, joined(total, lost(lost)));
+      case Verdict.NobodyRuns _ ->
+          of(verdict, Shape.NOTHING, Tone.NEUTRAL, joined(total, lost(lost)));
       case Verdict.NotJudged _ ->
           of(verdict, Shape.NOTHING, Tone.NEUTRAL, TEXTS.say("verdict.traced"));
     };

@@ -21,13 +21,14 @@ public enum Mistake {
   /// ([RecoveredState.Kind#AMNESIA]), so that what they count hides below what others remember.
   AMNESIA;
 
-  /// Whether a cluster that counts so, and that keeps a log or not, shows the mistake at all.
+  /// Whether a cluster that counts so, and that keeps a log or not, shows the mistake at all. A log
+  /// merges its records rightly and keeps no time: it would bring back what a node has dropped.
   public boolean suits(CounterRule rule, boolean isLogged) {
     return switch (this) {
       case NONE -> true;
-      case ADDITION, SUMS, CLOCK, SILENCE -> rule == CounterRule.PN;
+      case ADDITION, SILENCE -> rule == CounterRule.PN;
       case HASTE -> rule == CounterRule.PN && isLogged;
-      case AMNESIA -> rule == CounterRule.PN && !isLogged;
+      case SUMS, CLOCK, AMNESIA -> rule == CounterRule.PN && !isLogged;
     };
   }
 

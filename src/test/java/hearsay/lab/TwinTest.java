@@ -269,15 +269,25 @@ class TwinTest {
 
   @Test
   void aTwinThatDiffersInItsLogMakesTheSameMistake() {
-    var sums = ClusterSettings.of(3).withMistake(Mistake.SUMS);
+    var adding = ClusterSettings.of(3).withMistake(Mistake.ADDITION);
     var log =
-        Difference.offers(sums, 3, true).stream()
-            .filter(offer -> offer.words(sums).equals("a log"))
+        Difference.offers(adding, 3, true).stream()
+            .filter(offer -> offer.words(adding).equals("a log"))
             .findFirst()
             .orElseThrow();
 
-    assertThat(log.first(sums)).isEqualTo(sums);
-    assertThat(log.change().apply(sums)).isEqualTo(sums.withLog(true));
+    assertThat(log.first(adding)).isEqualTo(adding);
+    assertThat(log.change().apply(adding)).isEqualTo(adding.withLog(true));
+  }
+
+  @Test
+  void aMergeThatDropsStatesRunsWithoutALogAndIsOfferedNoTwinWithOne() {
+    var sums = ClusterSettings.of(3).withLog(true).withMistake(Mistake.SUMS);
+
+    assertThat(sums.isLogged()).isFalse();
+    assertThat(Difference.offers(sums, 3, true))
+        .map(offer -> offer.words(sums))
+        .noneMatch(words -> words.contains("log"));
   }
 
   @Test

@@ -16,14 +16,14 @@ import hearsay.protocol.Message;
 import hearsay.protocol.MessageKind;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /// Story and advice go by the rule that runs, however wrong that is.
 class WrongMergeTextTest {
   private static Story three(Mistake mistake) {
     return Story.of(CounterRule.PN)
-        .happens(new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 0, 1, true, mistake))
+        .happens(
+            new JournalEvent.ClusterStarted(
+                CounterRule.PN, "mesh", 0, 1, mistake.suits(CounterRule.PN, true), mistake))
         .happens(new JournalEvent.TopologyChanged("mesh", Story.mesh("n1", "n2", "n3")))
         .start("n1")
         .start("n2")
@@ -32,7 +32,7 @@ class WrongMergeTextTest {
 
   @Test
   void aClickThatWasOverwrittenIsLostThoughFramesThatNobodyWillTakeStillCarryIt() {
-    var story = three(Mistake.SUMS).click("n1", 1).click("n2", 2).tell("n2", "n3");
+    var story = three(Mistake.SUMS).click("n2", 2).click("n1", 1).tell("n2", "n3");
     story.send("n1", "n2");
 
     story.happens(
@@ -47,20 +47,21 @@ class WrongMergeTextTest {
 
     assertThat(StoryTextTest.told(story)).isEqualTo("n1 and n2: concurrent. n1’s +1 is lost");
     assertThat(story.verdict()).isInstanceOf(Verdict.AgreeButWrong.class);
+    assertThat(StoryTextTest.told(story.click("n3", 1))).isEqualTo("n3 has counted");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "SUMS, 1, state wins",
-    "SUMS, 3, restart n1",
-    "CLOCK, 3, state wins",
-    "ADDITION, 1, restart n1"
-  })
-  void aRestartIsAdvisedOnlyIfTheOthersWouldTakeWhatTheLogHolds(
-      Mistake mistake, int amount, String advice) {
-    var story = three(mistake).click("n1", amount).crash("n1").click("n2", 2).tell("n2", "n3");
+  @Test
+  void whereNobodyForwardsNodesDoNotDifferForGoodWhileALogHasWhatTheyLack() {
+    var story = three(Mistake.SILENCE).click("n1", 1).tell("n1", "n2").crash("n1");
 
-    assertThat(VerdictPanel.judge(story.snapshot()).detail()).endsWith(advice);
+    assertThat(story.verdict()).isInstanceOf(Verdict.CutOff.class);
+  }
+
+  @Test
+  void sidesThatMayNeverAgreeAreNotSaidToBringAnything() {
+    var story = three(Mistake.SILENCE).partition(Set.of("n1", "n2"), Set.of("n3")).click("n1", 1);
+
+    assertThat(story.heal("n2", "n3").heal("n3", "n2").snapshot().reunion()).isNull();
   }
 
   @Test
@@ -72,8 +73,7 @@ class WrongMergeTextTest {
 
   @Test
   void whatALogBringsBackUnacknowledgedIsNotCountedTooOften() {
-    var story = three(Mistake.SUMS);
-
+    var story = three(Mistake.SILENCE);
     var old = story.crash("n1").node("n1");
     var written = PnCounter.of(old.actor(), new Tally(1, 0));
 
@@ -81,15 +81,15 @@ class WrongMergeTextTest {
     story.happens(
         new JournalEvent.NodeStarted("n1", old.address(), new ActorId("n1", 99), written, false));
 
-    assertThat(story.verdict()).isInstanceOf(Verdict.Spreading.class);
+    assertThat(story.verdict()).isNotInstanceOf(Verdict.CountedTooOften.class);
   }
 
   @Test
-  void sidesMeetThoughTwoLivesOfOneNodeWereAddedUpToTheLimit() {
+  void sidesMeetThoughAFrameToldOfTwoLivesOfOneNodeAtTheLimit() {
     var full = new Tally(Tally.MAX, Tally.MAX);
     var lives =
         PnCounter.of(new ActorId("n1", 7), full).merge(PnCounter.of(new ActorId("n1", 8), full));
-    var story = three(Mistake.ADDITION).partition(Set.of("n1", "n2"), Set.of("n3"));
+    var story = three(Mistake.NONE).partition(Set.of("n1", "n2"), Set.of("n3"));
     story.deliver(story.send("n1", "n2", new Message.State(lives)));
 
     story.heal("n2", "n3").heal("n3", "n2");

@@ -354,7 +354,10 @@ final class ClusterFold {
       var before = reachability.groups();
       reachability = reachability.withLink(event.link(), link.isPassable());
       var after = reachability.groups();
-      reunion = before == after ? reunion : Reunion.next(reunion, before, after, nodes);
+      // Who adds up, or does not forward, may never agree: the sides would be shown for ever.
+      if (before != after && mistake() != Mistake.ADDITION && mistake() != Mistake.SILENCE) {
+        reunion = Reunion.next(reunion, before, after, nodes);
+      }
     }
   }
 

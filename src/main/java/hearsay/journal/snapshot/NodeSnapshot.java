@@ -110,7 +110,7 @@ public record NodeSnapshot(
   }
 
   /// Whether its state would change if it were sent these entries, and merged them so.
-  public boolean isChangedBy(PnCounter sent, Mistake mistake) {
+  boolean isChangedBy(PnCounter sent, Mistake mistake) {
     return !mistaken().meet(MistakenState.of(sent), mistake).counter().equals(state);
   }
 

@@ -4,6 +4,7 @@ import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterState;
 import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.protocol.Message;
 import java.util.Collection;
@@ -28,6 +29,11 @@ public final class PnOperations {
       }
     }
     return state;
+  }
+
+  /// The entry that an operation left at its actor; empty under Part 0.
+  public static PnCounter totals(JournalEvent.OperationsApplied operation) {
+    return of(operation.after()).deltaSince(of(operation.before()));
   }
 
   /// The entries that a message carries; empty if it carries none.

@@ -34,8 +34,8 @@ sealed interface OperationHolders {
   static OperationHolders of(JournalEvent.OperationsApplied applied, ClusterSnapshot then) {
     var others = then.nodes().values().stream().filter(node -> !node.name().equals(applied.node()));
     return switch (applied.after()) {
-      case PnCounter after -> {
-        var entry = new Entry(after.deltaSince(PnOperations.of(applied.before())));
+      case PnCounter _ -> {
+        var entry = new Entry(PnOperations.totals(applied));
         var mistake = then.environment().mistake();
         var isRenumbered =
             (mistake == Mistake.AMNESIA || mistake == Mistake.HASTE)

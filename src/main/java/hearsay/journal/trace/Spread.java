@@ -1,10 +1,8 @@
 package hearsay.journal.trace;
 
-import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
 import hearsay.journal.event.Click;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.snapshot.PnOperations;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -52,10 +50,5 @@ public record Spread(
 
   public Tally amount() {
     return new Tally(operation.increments(), operation.decrements());
-  }
-
-  /// PN: the entry that the operation left at its actor; empty under Part 0.
-  public PnCounter totals() {
-    return PnOperations.of(operation.after()).deltaSince(PnOperations.of(operation.before()));
   }
 }

@@ -1,5 +1,6 @@
 package hearsay.journal.trace;
 
+import hearsay.crdt.PnCounter;
 import hearsay.journal.event.Click;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -7,6 +8,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
+import hearsay.journal.snapshot.PnOperations;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -18,10 +20,12 @@ final class SpreadFold {
   /// News is passed on within this time, in cluster time; a burst of it waits for so long at most.
   private static final long PASSED_ON_NANOS = 25_000_000L;
 
-  private boolean isOriginDown;
+  /// Whether its node has crashed since, or taken a state without it.
+  private boolean isGivenUp;
 
   private final JournalEvent.OperationsApplied operation;
   private final @Nullable Click click;
+  private final PnCounter totals;
   private final RumourFold rumour;
   private final Set<String> told = new HashSet<>();
   private final Set<FrameKey> flying = new HashSet<>();
@@ -33,6 +37,7 @@ final class SpreadFold {
   /// @param now the cluster after it
   SpreadFold(JournalEntry entry, JournalEvent.OperationsApplied operation, ClusterSnapshot now) {
     this.operation = operation;
+    totals = PnOperations.totals(operation);
     click = now.operations().applied(operation.node(), operation.before()).orElse(null);
     present = now.nodes().keySet();
     rumour = new RumourFold(entry, operation, now);
@@ -40,9 +45,9 @@ final class SpreadFold {
 
   /// Whether neither node had heard of the other's operation although they can hear each other, or
   /// were fired together. Of others it goes without saying, and so it does of one whose node has
-  /// crashed since. Who has heard it and forgotten it in a crash has not crossed it either.
+  /// given it up since. Who has heard it and forgotten it in a crash has not crossed it either.
   boolean isCrossedBy(SpreadFold other, ClusterSnapshot now) {
-    return !isOriginDown
+    return !isGivenUp
         && click != null
         && other.click != null
         && click.isConcurrentWith(other.click)
@@ -74,10 +79,7 @@ final class SpreadFold {
   }
 
   void take(JournalEntry next) {
-    isOriginDown |=
-        next.event() instanceof JournalEvent.NodeCrashed(var node)
-            && click != null
-            && node.equals(click.node());
+    isGivenUp |= givesUp(next.event());
     if (next.event() instanceof JournalEvent.FrameDelivered delivered
         && flying.remove(delivered.frame())
         && hasHeard(delivered.link().to())) {
@@ -99,6 +101,14 @@ final class SpreadFold {
     } else if (next.event() instanceof JournalEvent.FrameLost lost) {
       flying.remove(lost.frame());
     }
+  }
+
+  private boolean givesUp(JournalEvent event) {
+    return event instanceof JournalEvent.NodeCrashed(var node)
+        ? node.equals(operation.node())
+        : event instanceof JournalEvent.FrameDelivered delivered
+            && delivered.link().to().equals(operation.node())
+            && !PnOperations.of(delivered.after()).covers(totals);
   }
 
   private boolean isPassedOn(long atNanos, JournalEvent.FrameSent sent) {

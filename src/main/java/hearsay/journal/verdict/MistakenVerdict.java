@@ -66,12 +66,12 @@ record MistakenVerdict(ClusterSnapshot snapshot, List<NodeSnapshot> running, Ver
     if (snapshot.environment().mistake() != Mistake.SILENCE) {
       return lawful;
     }
-    var isMoving = isNewsOnItsWay() || untold().anyMatch(LinkSnapshot::isPassable);
+    var isMoving = isNewsOnItsWay() || untold(running).anyMatch(LinkSnapshot::isPassable);
     if (isMoving && !(lawful instanceof Verdict.CutOff)) {
       return lawful;
     }
     var cut =
-        untold()
+        untold(running)
             .filter(link -> !link.isPassable())
             .map(link -> link.link().undirected())
             .distinct()
@@ -79,7 +79,11 @@ record MistakenVerdict(ClusterSnapshot snapshot, List<NodeSnapshot> running, Ver
     if (!cut.isEmpty()) {
       return new Verdict.CutOff(cut, List.of());
     }
-    return isMoving ? spreading() : differForGood();
+    if (isMoving) {
+      return spreading();
+    }
+    var mayRestartHelp = untold(snapshot.logged()).findAny().isPresent();
+    return mayRestartHelp ? new Verdict.CutOff(List.of(), List.of()) : differForGood();
   }
 
   private boolean isNewsOnItsWay() {
@@ -93,9 +97,9 @@ record MistakenVerdict(ClusterSnapshot snapshot, List<NodeSnapshot> running, Ver
     return new Verdict.Spreading((int) heard, running.size());
   }
 
-  /// The links, open or not, by which a node could tell another something new.
-  private Stream<LinkSnapshot> untold() {
-    return running.stream()
+  /// The links, open or not, by which one of these could tell a running node something new.
+  private Stream<LinkSnapshot> untold(List<NodeSnapshot> tellers) {
+    return tellers.stream()
         .flatMap(
             from ->
                 running.stream()
