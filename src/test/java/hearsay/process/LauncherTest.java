@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The packaged program's launcher, with something in Java's place that says how it was called.
 @EnabledOnOs(OS.LINUX)
@@ -104,6 +106,32 @@ class LauncherTest {
     assertThat(call(launcher, Map.of(), "node")).contains(compileLate);
     assertThat(Path.of("src/main/launcher/window.options")).content().contains(compileLate);
     assertThat(call(launcher, Map.of(), "simulate")).doesNotContain(compileLate);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node", "simulate", "simulate --dissemination", "simulate --open", "lab"})
+  void aLanguageChangesNothingOfHowJavaIsSetUp(String job) throws Exception {
+    assertThat(options("--lang de " + job)).isEqualTo(options(job));
+    assertThat(options("--lang=de " + job)).isEqualTo(options(job));
+  }
+
+  @Test
+  void onlyARumourAmongManyTakesTheMachinesMemory() throws Exception {
+    assertThat(options("simulate --schedules 10"))
+        .noneMatch(word -> word.contains("RAMPercentage"));
+    assertThat(options("simulate --seed 1 --dissemination"))
+        .contains("-XX:MaxRAMPercentage=75")
+        .noneMatch(word -> word.contains("AOTCache"));
+  }
+
+  @Test
+  void aSimulationThatIsOpenedGetsAWindowLikeAnyOther() throws Exception {
+    assertThat(options("simulate --open --seed 25")).containsSubsequence(options("lab"));
+  }
+
+  private List<String> options(String line) throws Exception {
+    var said = call(launcher, Map.of(), line.split(" "));
+    return said.subList(1, said.indexOf("-m"));
   }
 
   private static List<String> call(Path program, Map<String, String> environment, String... words)
