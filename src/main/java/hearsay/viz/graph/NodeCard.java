@@ -180,9 +180,10 @@ public final class NodeCard extends Region {
   }
 
   private Node handle() {
-    return Stream.of(".plus", ".disc", ".restart")
+    return Stream.of(".plus", ".disc", ".restart", ".small-restart")
         .flatMap(kind -> lookupAll(kind).stream())
-        .filter(control -> control.isVisible() && !control.isDisabled())
+        .filter(control -> control.isVisible() && control.getParent().isVisible())
+        .filter(control -> !control.isDisabled())
         .findFirst()
         .orElse(this);
   }

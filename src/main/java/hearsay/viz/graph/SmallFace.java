@@ -3,9 +3,13 @@ package hearsay.viz.graph;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot.Lifecycle;
 import hearsay.lab.LabViewModel;
+import hearsay.text.Texts;
 import hearsay.viz.control.Presence;
+import hearsay.viz.control.Said;
+import hearsay.viz.control.Tips;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -13,8 +17,10 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// Name, mark, value, + and a − below it; the rest is in the menu and, for the selected node, in
-/// the picture.
+/// the picture. One that is down has a cross instead, which restarts it.
 final class SmallFace implements CardFace {
+  private static final Texts TEXTS = Texts.of(SmallFace.class);
+
   private final HBox box = new HBox();
 
   /// A small card has this much room for a name; the address of a foreign node is cut to it.
@@ -28,6 +34,7 @@ final class SmallFace implements CardFace {
   private final Label letter = new Label();
   private final MarkIcon mark = MarkIcon.explained();
   private final Region down = new Region();
+  private final Button restart = new Button("", down);
   private final ValueLabel value;
   private final OperationButton plus;
   private final OperationButton minus;
@@ -56,7 +63,12 @@ final class SmallFace implements CardFace {
     box.getStyleClass().addAll("face", "small-face");
     box.setAlignment(Pos.CENTER);
     down.getStyleClass().add("down-sign");
-    box.getChildren().addAll(side, value, buttons, down);
+    restart.getStyleClass().setAll("small-restart");
+    restart.setId("restart-" + node);
+    restart.setOnAction(any -> model.nodes().restart(node));
+    Said.by(restart.accessibleTextProperty(), () -> TEXTS.say("menu.restart", node));
+    Tips.put(restart, () -> TEXTS.say("menu.restart", node));
+    box.getChildren().addAll(side, value, buttons, restart);
   }
 
   @Override
@@ -74,7 +86,8 @@ final class SmallFace implements CardFace {
     var hasMinus = metrics.em() >= SMALLEST_EM_WITH_MINUS;
     Presence.set(
         buttons, model.lifecycle() != Lifecycle.TRACED && !model.isForeign() && !model.isDown());
-    Presence.set(down, model.isDown());
+    Presence.set(restart, model.isDown());
+    restart.setDisable(model.isPast() || model.version().isEmpty());
     Presence.set(minus, hasMinus);
     Styles.toggle(buttons, "both", hasMinus);
     buttons.setDisable(model.isPast());

@@ -218,6 +218,33 @@ class PresenterTest {
     lab.untilWords("Converged on −1");
   }
 
+  @Test
+  void theCrossOfASmallCardRestartsItsNode() {
+    crashOnASmallCard();
+
+    lab.click("#restart-n2");
+
+    lab.until(() -> lab.isShown("#plus-n2"));
+  }
+
+  @Test
+  void theKeyboardFindsASmallCardThatIsDown() {
+    crashOnASmallCard();
+
+    lab.run(() -> lab.node("#plus-n1").requestFocus());
+    lab.robot().type(KeyCode.RIGHT, KeyCode.ENTER);
+
+    lab.until(() -> lab.isShown("#plus-n2"));
+  }
+
+  private void crashOnASmallCard() {
+    makeSmallest();
+    lab.click("#projector");
+    lab.until(() -> lab.node("#node-n2").getStyleClass().contains("small"));
+    lab.run(() -> lab.viewModel().nodes().crash("n2"));
+    lab.until(() -> lab.isShown("#restart-n2") && lab.isInside("#restart-n2"));
+  }
+
   private void makeSmallest() {
     lab.run(
         () -> {
