@@ -6,13 +6,16 @@ import hearsay.protocol.MessageKind;
 
 /// Which frames are drawn.
 public enum FrameFilter {
-  /// Those that carry news, and whatever else taught; digests and what answers them stay away.
+  /// Those that carry news, and whatever else teaches; digests and what answers them stay away.
   NEWS,
   /// Every frame.
   ALL;
 
   boolean isShown(Arrow arrow) {
-    return this == ALL || arrow.isForNews() || arrow.fate() == Arrow.Fate.TAUGHT;
+    return this == ALL
+        || arrow.isForNews()
+        || arrow.fate() == Arrow.Fate.TAUGHT
+        || arrow.fate() == Arrow.Fate.FLYING;
   }
 
   /// Whether an entry has a place of its own in the even order: whether it begins or ends an arrow

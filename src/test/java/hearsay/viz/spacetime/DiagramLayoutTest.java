@@ -6,6 +6,7 @@ import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
+import hearsay.crdt.VersionedCounter;
 import hearsay.journal.LineOrder;
 import hearsay.journal.Story;
 import hearsay.journal.event.FrameKey;
@@ -256,6 +257,24 @@ class DiagramLayoutTest {
       assertThat(arrow.fate() == Arrow.Fate.FLYING)
           .isEqualTo(flight != null && snapshot.isNews(flight));
     }
+  }
+
+  @Test
+  void aQuestionThatBringsNewsIsDrawnWhileItFlies() {
+    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1);
+    story.send("n1", "n2", new Message.Pull((VersionedCounter) story.node("n1").state()));
+    story.send("n2", "n1", new Message.Pull(VersionedCounter.ZERO));
+    var journal = story.spread(1);
+    var index = DiagramReader.all(journal, journal.end());
+
+    index.judge(journal.latest());
+
+    var flying = new ArrayList<Arrow>();
+    index.arrows(index.end(), index.end(), flying::add);
+    assertThat(flying)
+        .filteredOn(FrameFilter.NEWS::isShown)
+        .extracting(arrow -> arrow.link().from())
+        .containsExactly("n1");
   }
 
   @Test
