@@ -22,16 +22,18 @@ public final class PaceControl {
   private final LastingWords text = new LastingWords();
   private final ReadOnlyBooleanWrapper paused = new ReadOnlyBooleanWrapper();
   private long hopNanos;
-  private long saidNanos = -1;
+  private long shownNanos = -1;
+
+  /// The slider is being put where the pace is, and asks for nothing.
+  private boolean isFollowing;
 
   /// @param hopNanos the pace that the cluster was started with
   PaceControl(CommandGate gate, Captions captions, long hopNanos) {
     this.gate = gate;
     this.captions = captions;
     this.hopNanos = hopNanos;
-    position.set(PaceScale.position(hopNanos));
-    say(hopNanos);
-    position.addListener((property, before, now) -> change(PaceScale.hopNanos(position.get())));
+    show(hopNanos);
+    position.addListener((property, before, now) -> moved());
   }
 
   /// The slider's position on [PaceScale]; setting it changes the pace.
@@ -55,7 +57,7 @@ public final class PaceControl {
 
   /// Sets the pace and with it the slider.
   public void setHopNanos(long wanted) {
-    position.set(PaceScale.position(wanted));
+    change(PaceScale.hopNanos(PaceScale.position(wanted)));
   }
 
   /// Of twins the first to get to it decides for both: one may have ended a step just before.
@@ -95,33 +97,42 @@ public final class PaceControl {
 
   /// Another cluster runs, at this pace.
   void adopted(long present) {
-    if (present != hopNanos) {
-      hopNanos = present;
-      say(present);
-      position.set(PaceScale.position(present));
-    }
+    hopNanos = present;
+    show(present);
   }
 
   void pulsed(ClusterSnapshot snapshot) {
     paused.set(snapshot.isPaused());
   }
 
-  /// Of the past and of a recording, its words tell how long a hop took then.
+  /// Of the past and of a recording, slider and words tell how long a hop took then.
   void shown(ShownMoment showing) {
-    say(showing.isLive() ? hopNanos : showing.snapshot().hopNanos());
+    show(showing.isLive() ? hopNanos : showing.snapshot().hopNanos());
   }
 
-  private void say(long nanos) {
-    if (nanos != saidNanos) {
-      saidNanos = nanos;
+  private void show(long nanos) {
+    if (nanos != shownNanos) {
+      shownNanos = nanos;
       text.say(() -> PaceScale.text(nanos));
+      // Under a hand it stays where it is, between two rounded paces. A file may say any pace.
+      if (PaceScale.hopNanos(position.get()) != nanos) {
+        isFollowing = true;
+        position.set(PaceScale.position(Math.clamp(nanos, 0, PaceScale.SLOWEST_NANOS)));
+        isFollowing = false;
+      }
+    }
+  }
+
+  private void moved() {
+    if (!isFollowing) {
+      change(PaceScale.hopNanos(position.get()));
     }
   }
 
   private void change(long wanted) {
     if (wanted != hopNanos) {
       hopNanos = wanted;
-      say(wanted);
+      show(wanted);
       if (gate.can(Ability.TIME)) {
         gate.command(
             TEXTS.say("pace.changing"), cluster -> cluster.own().time().setHopNanos(wanted));

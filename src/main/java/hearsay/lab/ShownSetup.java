@@ -1,6 +1,7 @@
 package hearsay.lab;
 
 import hearsay.crdt.CounterRule;
+import hearsay.journal.event.MistakeWords;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.node.Mistake;
@@ -29,6 +30,11 @@ public record ShownSetup(
         running.shape().topologyProperty().get().words(),
         running.shape().nodesProperty().get(),
         running.loggedProperty().get());
+  }
+
+  /// "PN-counter"; what is broken on purpose is none, and has its own name.
+  public String ruleName() {
+    return mistake == Mistake.NONE ? ClusterChoice.name(rule) : MistakeWords.name(mistake);
   }
 
   /// "Mesh"; a dash if the nodes were linked in no way that has a name.

@@ -93,9 +93,13 @@ class SessionsTest {
     assertThat(lab.model().setupProperty().get())
         .isEqualTo(new ShownSetup(CounterRule.PN, Mistake.NONE, "mesh", 3, false));
     assertThat(lab.model().pace().textProperty().get()).isEqualTo("real time");
+    assertThat(lab.model().pace().positionProperty().get()).isZero();
+    assertThat(lab.model().pace().hopNanos()).isEqualTo(PaceScale.LIVELY_NANOS);
     lab.model().sessions().close();
     lab.until(() -> lab.model().setupProperty().get().equals(running));
     assertThat(lab.model().pace().textProperty().get()).isEqualTo("0.15 s a hop");
+    assertThat(lab.model().pace().positionProperty().get())
+        .isEqualTo(PaceScale.position(PaceScale.LIVELY_NANOS));
   }
 
   @Test

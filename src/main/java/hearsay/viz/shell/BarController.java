@@ -6,7 +6,6 @@ import static hearsay.viz.control.MenuItems.menu;
 import static hearsay.viz.control.MenuItems.tick;
 
 import hearsay.cluster.Ability;
-import hearsay.lab.ClusterChoice;
 import hearsay.lab.LabViewModel;
 import hearsay.lab.Lessons;
 import hearsay.lab.PaceScale;
@@ -149,7 +148,7 @@ public final class BarController {
 
   private void bindCluster() {
     var shown = viewModel.setupProperty();
-    Said.by(rule.textProperty(), () -> ClusterChoice.name(shown.get().rule()), shown);
+    Said.by(rule.textProperty(), () -> shown.get().ruleName(), shown);
     Said.by(topology.textProperty(), () -> shown.get().topologyName(), shown);
     Said.by(nodes.textProperty(), () -> TEXTS.say("nodes", shown.get().nodes()), shown);
     Said.by(log.textProperty(), () -> LogMenu.text(shown.get().isLogged()), shown);

@@ -80,6 +80,7 @@ class ExploreTest {
     lab.untilSnapshot(now -> now.environment().mistake() == Mistake.SUMS);
     lab.until(() -> lab.isShown("#mistake"));
     assertThat(lab.onFx(() -> lab.stage().getTitle())).endsWith("Maximum of sums");
+    assertThat(lab.text("#rule")).isEqualTo("Maximum of sums");
     assertThat(lab.onFx(() -> lab.viewModel().judgement().verdictProperty().get().spoken()))
         .contains("broken on purpose");
   }
