@@ -18,7 +18,7 @@ class PictureTest {
   private static final int MAX_ENTRIES = 2_000;
 
   private static final Set<Class<?>> UNSEEN =
-      Set.of(Deed.Replay.class, Deed.Spoil.class, Deed.Stall.class, Deed.Leave.class);
+      Set.of(Deed.Replay.class, Deed.Spoil.class, Deed.Stall.class);
 
   @ParameterizedTest
   @CsvSource({
@@ -35,8 +35,8 @@ class PictureTest {
     }
   }
 
-  /// Without what no picture knows beforehand: clocks that run apart, forgers, spoilt disks, frames
-  /// that have passed a cut and wait in a stalled node, and those of a node that has left.
+  /// Without what no picture knows beforehand: clocks that run apart, forgers, spoilt disks, and
+  /// frames that have passed a cut and wait in a stalled node.
   private static Schedule foreseeable(Schedule drawn) {
     var its = drawn.settings();
     return new Schedule(
