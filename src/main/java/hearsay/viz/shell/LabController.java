@@ -2,6 +2,7 @@ package hearsay.viz.shell;
 
 import hearsay.lab.LabViewModel;
 import hearsay.lab.Lessons;
+import hearsay.node.Mistake;
 import hearsay.text.Texts;
 import hearsay.viz.control.Presence;
 import hearsay.viz.timeline.PastBanner;
@@ -22,6 +23,7 @@ import javafx.scene.layout.VBox;
 /// screen reader speaks.
 public final class LabController {
   private static final Texts TEXTS = Texts.of(LabController.class);
+  private static final PseudoClass FIRST_BROKEN = PseudoClass.getPseudoClass("first-broken");
 
   /// From this width of the graph on, a sentence in its corner ends before the card in its middle.
   private static final int SIGN_ROOM_EM = 48;
@@ -91,6 +93,11 @@ public final class LabController {
     graphArea.getChildren().add(new PlayButton(viewModel.timeline(), viewModel.pulses()));
     framed.setMinSize(0, 0);
     body.getChildren().setAll(new Panes(viewModel, files).around(framed));
+    body.getStyleClass().add("twins");
+    viewModel
+        .setupProperty()
+        .map(setup -> setup.mistake() != Mistake.NONE)
+        .subscribe(isBroken -> body.pseudoClassStateChanged(FIRST_BROKEN, isBroken));
     blank.visibleProperty().bind(panels.blankProperty());
     blank.setOnMousePressed(event -> panels.unblank());
     new LessonPlace(

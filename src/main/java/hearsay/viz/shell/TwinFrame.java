@@ -2,7 +2,6 @@ package hearsay.viz.shell;
 
 import hearsay.lab.LabViewModel;
 import hearsay.lab.Twin;
-import hearsay.node.Mistake;
 import hearsay.text.Texts;
 import hearsay.viz.control.FormParts;
 import hearsay.viz.control.Presence;
@@ -10,7 +9,6 @@ import hearsay.viz.control.Said;
 import hearsay.viz.graph.GraphView;
 import java.util.Map;
 import javafx.beans.binding.Bindings;
-import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -24,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class TwinFrame extends HBox {
 
   private static final Texts TEXTS = Texts.of(TwinFrame.class);
-
-  private static final PseudoClass FIRST_BROKEN = PseudoClass.getPseudoClass("first-broken");
 
   private final Twin twin;
   private final ClusterMenus menus;
@@ -51,11 +47,8 @@ final class TwinFrame extends HBox {
     var side = new VBox(here, view);
     VBox.setVgrow(view, Priority.ALWAYS);
     add(side);
-    getStyleClass().add("twins");
+
     twin.shownProperty().subscribe(this::show);
-    viewModel
-        .setupProperty()
-        .subscribe(setup -> pseudoClassStateChanged(FIRST_BROKEN, setup.mistake() != Mistake.NONE));
   }
 
   /// Moves a sign of the upper left corner below the headings while it would cover the first.
