@@ -24,8 +24,10 @@ final class StarLayout {
     var above = (height - cell.height()) / 2 - cell.height();
     var aside = Math.min(ASIDE * cell.width(), (width - cell.width()) / 2);
     var isLow = above < Math.min(cell.height() / 2, aside - cell.width());
+    // A ring, too, has three rows.
+    var rows = Math.max(3, height / cell.height());
     var around =
-        count > 3 && isLow && Math.ceilDiv(count - 1, 2) * cell.height() <= height
+        count > 3 && isLow && Math.ceilDiv(count - 1, 2) <= rows
             ? columns(count - 1, hub, aside, height)
             : RingLayout.centers(count - 1, width, height, cell);
     return Stream.concat(Stream.of(hub), around.stream()).toList();

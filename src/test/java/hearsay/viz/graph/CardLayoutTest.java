@@ -264,7 +264,7 @@ class CardLayoutTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"star,4", "star,5", "line,4", "line,5"})
+  @CsvSource({"star,4", "star,5", "star,6", "star,7", "line,4", "line,5"})
   void linksOfAStarAndALineHaveRoomForADotBesideThePanes(String topology, int count) {
     var cards =
         List.copyOf(plan(new Area(936, 364), count, topology, Map.of(), DESK).boxes().values());
