@@ -114,7 +114,8 @@ public record NodeSnapshot(
     return !mistaken().meet(MistakenState.of(sent), mistake).counter().equals(state);
   }
 
-  MistakenState mistaken() {
+  /// What it holds, as a wrong rule sees it.
+  public MistakenState mistaken() {
     return new MistakenState(PnOperations.of(state), writtenNanos == null ? 0 : writtenNanos);
   }
 

@@ -72,7 +72,7 @@ record CarriedSection(JournalEvent.@Nullable FrameDelivered delivery, String rec
             Cell.of(NodeNames.plain(actor.name())),
             Cell.of(Figures.plus(tally.increments())),
             Cell.quiet(Figures.minus(tally.decrements())),
-            Cell.quiet(learnt(actor, isLearnt)));
+            Cell.quiet(learnt(actor, tally, isLearnt)));
     var highlight = isLearnt ? Row.Highlight.CHANGED : Row.Highlight.NONE;
     return new Row.Cells(cells, highlight, Selection.NONE);
   }
@@ -84,13 +84,13 @@ record CarriedSection(JournalEvent.@Nullable FrameDelivered delivery, String rec
         && !before.tally(actor).equals(after.tally(actor));
   }
 
-  private String learnt(ActorId actor, boolean isLearnt) {
+  private String learnt(ActorId actor, Tally sent, boolean isLearnt) {
     if (delivery == null || !(delivery.before() instanceof PnCounter before)) {
       return "";
     }
     var had = before.tally(actor);
     if (!isLearnt) {
-      return TEXTS.say("carried.entry.known");
+      return TEXTS.say(had.covers(sent) ? "carried.entry.known" : "carried.entry.refused");
     }
     var dropped = PnOperations.minus(had, PnOperations.of(delivery.after()).tally(actor));
     if (!dropped.equals(Tally.ZERO)) {

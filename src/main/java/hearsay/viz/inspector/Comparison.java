@@ -7,6 +7,7 @@ import hearsay.crdt.VersionedCounter;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.lab.Selection;
+import hearsay.node.Mistake;
 import hearsay.text.Texts;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -23,10 +24,10 @@ final class Comparison {
 
   private Comparison() {}
 
-  static Section of(NodeSnapshot one, NodeSnapshot other) {
+  static Section of(NodeSnapshot one, NodeSnapshot other, Mistake mistake) {
     return switch (one.state()) {
       case PnCounter mine when other.state() instanceof PnCounter theirs ->
-          merge(one.name(), mine, other.name(), theirs);
+          merge(one.name(), mine, other.name(), theirs, outcome(one, other, mistake));
       case VersionedCounter mine when other.state() instanceof VersionedCounter theirs ->
           adoption(one.name(), mine, other.name(), theirs);
       case PnCounter _, VersionedCounter _ ->
@@ -39,19 +40,20 @@ final class Comparison {
   }
 
   /// The pointwise maximum, cell by cell.
-  private static Section merge(String one, PnCounter mine, String other, PnCounter theirs) {
+  private static Section merge(
+      String one, PnCounter mine, String other, PnCounter theirs, String outcome) {
     var actors = new TreeSet<>(ORDER);
     mine.forEach((actor, tally) -> actors.add(actor));
     theirs.forEach((actor, tally) -> actors.add(actor));
     var rows = new ArrayList<Row>();
     rows.add(header(one, other));
-    var merged = mine.merge(theirs);
+
     var isNameEnough = actors.stream().map(ActorId::name).distinct().count() == actors.size();
     for (var actor : actors) {
       var label = isNameEnough ? NodeNames.plain(actor.name()) : Figures.actor(actor);
       rows.add(row(label, mine.tally(actor), theirs.tally(actor)));
     }
-    rows.add(Row.words(verdict(one, mine, other, theirs, merged)));
+    rows.add(Row.words(outcome));
     return Section.of(title(one, other), SectionColumn.MERGE, rows);
   }
 
@@ -93,6 +95,21 @@ final class Comparison {
       return "=";
     }
     return mine.covers(theirs) ? "◀" : theirs.covers(mine) ? "▶" : "◀▶";
+  }
+
+  private static String outcome(NodeSnapshot one, NodeSnapshot other, Mistake mistake) {
+    var mine = one.mistaken();
+    var theirs = other.mistaken();
+    var right = mine.counter().merge(theirs.counter());
+    var met = mine.meet(theirs, mistake).counter();
+    return mistake.isAboutMerging() && !met.equals(right)
+        ? TEXTS.say(
+            "compare.mistaken",
+            one.name(),
+            Figures.number(met.value()),
+            other.name(),
+            Figures.number(right.value()))
+        : verdict(one.name(), mine.counter(), other.name(), theirs.counter(), right);
   }
 
   private static String verdict(

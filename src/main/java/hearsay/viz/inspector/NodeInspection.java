@@ -37,7 +37,7 @@ record NodeInspection(Context context, NodeSnapshot node, NodeHistory history) {
     sections.add(state());
     var other = context.snapshot().nodes().get(compared);
     if (other != null && !compared.equals(node.name())) {
-      sections.add(Comparison.of(node, other));
+      sections.add(Comparison.of(node, other, context.snapshot().environment().mistake()));
     }
     sections.add(SocketsSection.of(context, node));
     if (!node.isForeign()) {

@@ -4,6 +4,8 @@ import static hearsay.viz.inspector.InspectedStory.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.CounterRule;
+import hearsay.journal.Story;
+import hearsay.node.Mistake;
 import org.junit.jupiter.api.Test;
 
 class ComparisonTest {
@@ -28,6 +30,14 @@ class ComparisonTest {
 
     assertThat(rows(story.inspect("n1", "n2"), "Compare").getLast())
         .isEqualTo("n1 would adopt v2 of n2 whole and say 2; its own 1 is gone.");
+  }
+
+  @Test
+  void aWrongRuleIsNotSaidToMergeRightly() {
+    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).click("n2", 3);
+
+    assertThat(Comparison.of(story.node("n1"), story.node("n2"), Mistake.SUMS).rows())
+        .endsWith(Row.words("By this rule n1 would say 3 on hearing n2; a right merge gives 4."));
   }
 
   @Test

@@ -62,6 +62,19 @@ class MessageInspectionTest {
   }
 
   @Test
+  void whatAReceiverDidNotTakeIsNotSaidToBeKnownToIt() {
+    var own = PnCounter.of(new ActorId("n2", 1), new Tally(2, 0));
+    var sent = new Message.Delta(PnCounter.of(new ActorId("n1", 1), new Tally(1, 0)));
+    var link = new Link("n1", "n2");
+    var delivery =
+        new JournalEvent.FrameDelivered(
+            new FrameKey(1, 1, 0), link, sent.kind(), Reception.KNEW, "", own, own);
+
+    assertThat(CarriedSection.of(sent, Optional.of(delivery), "n2").rows().toString())
+        .contains("not taken");
+  }
+
+  @Test
   void ofAFrameOnItsWayNobodyHasLearntYet() {
     story.click("n1");
 

@@ -97,7 +97,7 @@ class NodeInspectionTest {
 
     var rows = rows(story.inspect("n2"), "Last message");
 
-    assertThat(rows.getFirst()).isEqualTo("DELTA from n1 · nothing new in it");
+    assertThat(rows.getFirst()).isEqualTo("DELTA from n1 · it changed nothing");
     assertThat(rows.getLast()).startsWith("0f3132372e302e302e313a3230303031" + "13");
   }
 
