@@ -89,6 +89,17 @@ record ForkPoint(ClusterSnapshot moment, Topology topology, List<NodeSnapshot> n
     return moment.environment().isAmnesiac();
   }
 
+  /// Where the last writer wins: when a node's state was written, on a clock that begins anew.
+  /// States keep their order, within its first microsecond; 0 if nothing was written.
+  long writtenNanos(NodeSnapshot node) {
+    var its = node.writtenNanos();
+    return its == null
+        ? 0
+        : nodes.stream()
+            .filter(other -> other.writtenNanos() instanceof Long theirs && theirs <= its)
+            .count();
+  }
+
   /// The links among its nodes.
   Set<Link> links() {
     return ownLinks().map(LinkSnapshot::link).collect(Collectors.toUnmodifiableSet());

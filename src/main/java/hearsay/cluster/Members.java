@@ -3,6 +3,7 @@ package hearsay.cluster;
 import hearsay.crdt.CounterRule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.NodeNames;
 import hearsay.node.Mistake;
 import hearsay.node.NodeSettings;
 import hearsay.node.RecoveredState;
@@ -139,7 +140,7 @@ final class Members {
   Map<String, Prepared> prepare(ForkPoint past) throws IOException {
     var prepared = new LinkedHashMap<String, Prepared>();
     for (var node : past.nodes()) {
-      var next = prepare(node.name(), 0, () -> recovery.resume(node, past.isAmnesiac()));
+      var next = prepare(node.name(), 0, () -> recovery.resume(node, past));
       names.add(next.address(), next.name());
       prepared.put(next.name(), next);
     }
@@ -195,13 +196,15 @@ final class Members {
   /// Journals that the node starts now, and what it found in its log if it was there before.
   void announce(Prepared prepared) {
     var beginning = prepared.beginning();
+    long writtenNanos = beginning.recovered().writtenNanos();
     journal.append(
         new JournalEvent.NodeStarted(
             prepared.name(),
             prepared.address(),
             beginning.actor(),
             beginning.recovered().state(),
-            false));
+            false,
+            writtenNanos == 0 ? null : writtenNanos));
     if (beginning.log() != null && members.containsKey(prepared.name())) {
       var recovery = beginning.log().recovery();
       journal.append(
@@ -241,6 +244,14 @@ final class Members {
     return beginning.log() == null
         ? NodeRunner.start(settings, peers, transport, clock, watch, seed)
         : NodeRunner.start(settings, peers, transport, clock, watch, seed, beginning.log());
+  }
+
+  /// As if they had been added by their numbers, whichever started first: the order says who is a
+  /// hub or a neighbour, and who goes next.
+  void sort() {
+    synchronized (members) {
+      NodeNames.sorted(names()).forEach(name -> members.put(name, members.remove(name)));
+    }
   }
 
   void crash(Member member) {

@@ -71,14 +71,14 @@ final class NodeRecovery {
   /// under its actor, since only the states handed on here know of that; where another node knows
   /// more of it than itself, it renews, as ever.
   ///
-  /// @param isAmnesiac whether it was a matter of teaching then that nodes do not
   /// @throws IOException if its log can't be had; the message is for people
-  Beginning resume(NodeSnapshot past, boolean isAmnesiac) throws IOException {
+  Beginning resume(NodeSnapshot past, ForkPoint point) throws IOException {
     if (logs != null) {
       return begin(logs.open(past.name()), past.actor(), past.state(), false);
     }
-    var kind = isAmnesiac ? RecoveredState.Kind.AMNESIA : RecoveredState.Kind.NONE;
-    return new Beginning(past.actor(), new RecoveredState(past.state(), kind), null);
+    var kind = point.isAmnesiac() ? RecoveredState.Kind.AMNESIA : RecoveredState.Kind.NONE;
+    var memory = new RecoveredState(past.state(), kind, false, point.writtenNanos(past));
+    return new Beginning(past.actor(), memory, null);
   }
 
   private static Beginning begin(

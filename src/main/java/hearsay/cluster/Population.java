@@ -94,6 +94,7 @@ final class Population {
       }
     }
     prepared.values().forEach(node -> startAmong(prepared, node));
+    members.sort();
   }
 
   private void journalStart() {

@@ -27,7 +27,8 @@ final class MistakenReplication implements Replication {
     this.round = round;
     this.outbox = outbox;
     this.actor = settings.actor();
-    this.held = new MistakenState((PnCounter) settings.recovered().state(), 0);
+    var memory = settings.recovered();
+    this.held = new MistakenState((PnCounter) memory.state(), memory.writtenNanos());
   }
 
   @Override

@@ -12,7 +12,8 @@ import hearsay.crdt.VersionedCounter;
 /// @param kind how it remembers
 /// @param isActorNew whether the actor was made for this start, so that nobody can know more of it
 ///   than the node does
-public record RecoveredState(CounterState state, Kind kind, boolean isActorNew) {
+/// @param writtenNanos when the state was written; only [Mistake#CLOCK] goes by it
+public record RecoveredState(CounterState state, Kind kind, boolean isActorNew, long writtenNanos) {
   /// How a node remembers.
   public enum Kind {
     /// Not at all: an operation is acknowledged once it is applied, and each start after a crash is
@@ -23,6 +24,11 @@ public record RecoveredState(CounterState state, Kind kind, boolean isActorNew) 
     /// Broken on purpose, for teaching: the node comes back empty under its old incarnation, and
     /// what peers remember of it hides what it counts.
     AMNESIA
+  }
+
+  /// A memory that does not know when it was written.
+  public RecoveredState(CounterState state, Kind kind, boolean isActorNew) {
+    this(state, kind, isActorNew, 0);
   }
 
   /// The memory of a node that goes on as an actor of earlier days.

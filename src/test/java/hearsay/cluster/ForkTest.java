@@ -23,6 +23,7 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Verdict;
+import hearsay.node.Mistake;
 import hearsay.node.RecoveredState;
 import hearsay.protocol.PeerAddress;
 import java.io.IOException;
@@ -109,6 +110,22 @@ class ForkTest {
     fork.time().resume();
     fork.steps().healAll();
     awaitValue(fork, rule == CounterRule.PN ? 5 : 3);
+  }
+
+  @Test
+  void whoWroteLastBeforeAForkWinsAfterIt() throws IOException {
+    var source =
+        started(
+            new ClusterSettings(5, CounterRule.PN, Topology.MESH, 0, 1).withMistake(Mistake.CLOCK));
+    source.steps().sever(source.links(), "Cut");
+    for (var number : List.of(5, 1, 4, 2, 3)) {
+      click(source, "n" + number, number);
+    }
+
+    var fork = forked(forked(source));
+    fork.steps().healAll();
+
+    awaitValue(fork, 3);
   }
 
   @Test

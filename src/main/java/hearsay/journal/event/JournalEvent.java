@@ -130,13 +130,25 @@ public sealed interface JournalEvent {
       implements OperationEvent {}
 
   /// @param address null if the node is known from the trace of another program only
+  /// @param writtenNanos where the last writer wins: when a state that it inherits was written
   record NodeStarted(
       String node,
       @Nullable PeerAddress address,
       ActorId actor,
       CounterState state,
-      boolean isForeign)
+      boolean isForeign,
+      @Nullable Long writtenNanos)
       implements NodeEvent {
+    /// With a state that has no time.
+    public NodeStarted(
+        String node,
+        @Nullable PeerAddress address,
+        ActorId actor,
+        CounterState state,
+        boolean isForeign) {
+      this(node, address, actor, state, isForeign, null);
+    }
+
     /// Whether it runs, or ran, in this process.
     public boolean isOwn() {
       return !isForeign && address != null;

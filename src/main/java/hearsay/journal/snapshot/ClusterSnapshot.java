@@ -11,6 +11,7 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationSet;
 import hearsay.node.Mistake;
+import hearsay.node.MistakenState;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -269,8 +270,23 @@ public record ClusterSnapshot(
     return heldOnlyBy(names, List.of());
   }
 
-  /// The part of that which no frame carries to another node yet: frames outlive a crash of their
-  /// sender.
+  /// What no running node and no log holds, but a frame on its way: a fork would lose it.
+  public Tally heldOnlyByFrames() {
+    return switch (rule()) {
+      case PN ->
+          PnOperations.missing(
+                  PnOperations.kept(this),
+                  MistakenState.of(PnOperations.onTheirWay(this)).counter())
+              .values()
+              .stream()
+              .reduce(Tally.ZERO, PnOperations::plus);
+      case PART0 ->
+          operations.lineages().tally(operations.lineages().adrift().minus(lineageOf(logged())));
+    };
+  }
+
+  /// The part of what [#heldOnlyBy] names which no frame carries to another node yet: frames
+  /// outlive a crash of their sender.
   public Tally unsentBy(Set<String> names) {
     return heldOnlyBy(
         names,

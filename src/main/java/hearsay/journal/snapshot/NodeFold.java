@@ -70,7 +70,7 @@ final class NodeFold {
             HashTreePMap.empty(),
             lost,
             TreePVector.empty(),
-            null));
+            event.writtenNanos()));
   }
 
   private String startedHow(JournalEvent.NodeStarted event, boolean isAmnesiac) {

@@ -1,0 +1,91 @@
+package hearsay.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.crdt.CounterRule;
+import hearsay.crdt.Tally;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.verdict.Verdict;
+import hearsay.node.Mistake;
+import hearsay.simulation.Schedule;
+import hearsay.simulation.Simulation;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Moments of simulated runs go on over real sockets. `-Dforks=300` tries so many under each rule.
+class ForkOfAnyMomentTest {
+  private static final int FORKS = Integer.getInteger("forks", 8);
+  private static final int MAX_ENTRIES = 2_000;
+
+  @ParameterizedTest
+  @CsvSource({
+    "PN, NONE",
+    "PART0, NONE",
+    "PN, SUMS",
+    "PN, CLOCK",
+    "PN, SILENCE",
+    "PN, HASTE",
+    "PN, AMNESIA"
+  })
+  void aForkBeginsAsItsMomentWas(CounterRule rule, Mistake mistake) throws IOException {
+    for (var seed = 0; seed < FORKS; seed++) {
+      var then = paused(seed, new Schedule.Wishes(2, 5, rule, mistake));
+      var base = ClusterSettings.of(1).withLog(then.environment().isLogged());
+      var isCalm = then.flights().values().stream().noneMatch(then::isNews);
+
+      try (var fork = Cluster.fork(then, base)) {
+        var now = fork.journal().latest();
+        assertThat(fork.nodes())
+            .as("seed %d", seed)
+            .isEqualTo(NodeNames.sorted(then.nodes().keySet()));
+        assertThat(facts(now)).as("seed %d", seed).isEqualTo(facts(then));
+        if (isCalm) {
+          assertThat(Verdict.of(now).getClass())
+              .as("seed %d", seed)
+              .isEqualTo(Verdict.of(then).getClass());
+        }
+        if (then.heldOnlyByFrames().equals(Tally.ZERO)) {
+          assertThat(losses(now)).as("seed %d", seed).isEqualTo(losses(then));
+        }
+      }
+    }
+  }
+
+  private static ClusterSnapshot paused(long seed, Schedule.Wishes wishes) {
+    var entries = Simulation.demonstrate(Schedule.draw(seed, wishes));
+    var end = Math.min(entries.size(), MAX_ENTRIES);
+    var then =
+        ClusterSnapshot.EMPTY.with(
+            entries.subList(0, new SplittableRandom(seed).nextInt(end / 3, end)));
+    return then.with(
+        new JournalEntry(then.position(), then.atNanos(), 0, new JournalEvent.Paused()));
+  }
+
+  /// With what each node would make of the state of each other one.
+  private static List<Object> facts(ClusterSnapshot at) {
+    var mistake = at.environment().mistake();
+    var facts = new ArrayList<Object>(List.of(mistake, at.operations().value(), at.severedLinks()));
+    for (var node : nodes(at)) {
+      facts.addAll(List.of(node.actor(), node.state(), node.isDown()));
+      nodes(at)
+          .forEach(other -> facts.add(node.mistaken().meet(other.mistaken(), mistake).counter()));
+    }
+    return facts;
+  }
+
+  private static List<Tally> losses(ClusterSnapshot at) {
+    return nodes(at).stream().map(NodeSnapshot::lost).toList();
+  }
+
+  private static List<NodeSnapshot> nodes(ClusterSnapshot at) {
+    return NodeNames.sorted(at.nodes().keySet()).stream().map(at.nodes()::get).toList();
+  }
+}
