@@ -5,7 +5,9 @@ import hearsay.cluster.ClusterSettings;
 import hearsay.cluster.DiscoveryChoice;
 import hearsay.cluster.Gossip;
 import hearsay.crdt.CounterRule;
+import hearsay.crdt.Tally;
 import hearsay.journal.event.MistakeWords;
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.lesson.Page.Control;
@@ -105,9 +107,9 @@ public final class ClusterChoice {
 
   /// Asks whether to start over with this law broken on purpose.
   public void askFor(Mistake wrong) {
-    ask(
-        new Wanted(CounterRule.PN, logged.get(), wrong),
-        () -> TEXTS.say("choice.break", MistakeWords.name(wrong)));
+    var wanted = new Wanted(CounterRule.PN, logged.get(), wrong);
+    var key = settings(wanted).isLogged() == logged.get() ? "choice.break" : "choice.break.log";
+    ask(wanted, () -> TEXTS.say(key, MistakeWords.name(wrong), wanted.isLogged() ? 0 : 1));
   }
 
   /// Asks whether to start over with a second cluster beside this one.
@@ -174,9 +176,16 @@ public final class ClusterChoice {
     Supplier<String> heirs = () -> isOurs ? time : TEXTS.say("choice.heirs", time);
     var ending = running.find().isEmpty() ? 0 : twin.isRunning() ? 2 : 1;
     ask(
-        () -> TEXTS.say("choice.fork", heirs.get(), ending),
+        () -> warning(TEXTS.say("choice.fork", heirs.get(), ending), moment.heldOnlyByFrames()),
         ClusterChoice::fork,
         () -> fork(moment, heirs.get()));
+  }
+
+  /// Frames stay behind with their sockets.
+  private static String warning(String question, Tally onItsWay) {
+    return onItsWay.equals(Tally.ZERO)
+        ? question
+        : TEXTS.say("choice.adrift", question, NodeNames.signed(onItsWay));
   }
 
   private void fork(ClusterSnapshot moment, String words) {
@@ -191,7 +200,11 @@ public final class ClusterChoice {
                         TEXTS.say("choice.fork.failed", reason), TEXTS.say("choice.fork.remedy"))));
     var itsPace = PaceScale.text(moment.hopNanos());
     var isSamePace = itsPace.equals(PaceScale.text(pace.hopNanos()));
-    begun(isBegun, TEXTS.say(isSamePace ? "choice.forked" : "choice.forked.pace", words, itsPace));
+    var plain =
+        moment.flights().values().stream().anyMatch(moment::isNews)
+            ? "choice.forked.frames"
+            : "choice.forked";
+    begun(isBegun, TEXTS.say(isSamePace ? plain : "choice.forked.pace", words, itsPace));
   }
 
   boolean begun(boolean isBegun, String words) {
@@ -275,12 +288,23 @@ public final class ClusterChoice {
         .withMistake(wanted.mistake());
   }
 
-  /// Lets the nodes talk more or less: they start again with what they hold.
+  /// Lets the nodes talk more or less: they start again with what they hold. Not while a click is
+  /// in frames only, which would end with their sockets.
   public void gossip(Gossip wanted) {
     if (gate.isOpen()) {
-      var next = settings(present()).withGossip(wanted);
-      begun(twin.restart(next, notices::failedToStart), TEXTS.say("choice.gossip"));
+      gate.both().stream()
+          .map(ClusterSnapshot::heldOnlyByFrames)
+          .filter(held -> !held.equals(Tally.ZERO))
+          .findFirst()
+          .ifPresentOrElse(
+              held -> captions.say(TEXTS.say("choice.gossip.wait", NodeNames.signed(held))),
+              () -> restart(wanted));
     }
+  }
+
+  private void restart(Gossip wanted) {
+    var next = settings(present()).withGossip(wanted);
+    begun(twin.restart(next, notices::failedToStart), TEXTS.say("choice.gossip"));
   }
 
   /// Nodes of others find a fresh cluster where they found this one, if its port is still free.

@@ -23,6 +23,23 @@ public final class NodeCommands {
     gate.of(Control.CRASH).command(TEXTS.say("crashing", node), cluster -> cluster.crash(node));
   }
 
+  /// Crashes it at once, or asks first if it holds what no other node and no log does.
+  public void askToCrash(String node) {
+    var loss = Loss.with(Set.of(node), gate.both()).filter(its -> its.fate() != Loss.Fate.KEPT);
+    if (loss.isEmpty()) {
+      crash(node);
+    } else if (gate.of(Control.CRASH).isOpen()) {
+      gate.confirmation()
+          .ask(
+              () ->
+                  TEXTS.say("held.alone", loss.get().words(), node)
+                      + " · "
+                      + loss.get().fate().words(),
+              () -> TEXTS.say("crash.yes"),
+              () -> crash(node));
+    }
+  }
+
   /// Trouble with it becomes a notice.
   public void restart(String node) {
     gate.of(Control.CRASH)

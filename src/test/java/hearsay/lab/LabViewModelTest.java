@@ -159,7 +159,7 @@ class LabViewModelTest {
     lab.pulse();
 
     assertThat(confirmation.questionProperty().get())
-        .isEqualTo("Remove n2 and n3? +1 would be lost: nobody else has heard it");
+        .isEqualTo("Remove n2 and n3? +1 would be lost");
     assertThat(lab.now().nodes()).hasSize(3);
 
     confirmation.confirm();

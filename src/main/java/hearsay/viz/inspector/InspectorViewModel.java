@@ -92,7 +92,7 @@ final class InspectorViewModel implements PulseListener {
   /// [Action.Deed.Compare] only offers; see [#compare].
   void perform(Action.Deed deed) {
     switch (deed) {
-      case Action.Deed.Crash(var node) -> nodes.crash(node);
+      case Action.Deed.Crash(var node) -> nodes.askToCrash(node);
       case Action.Deed.Restart(var node) -> nodes.restart(node);
       case Action.Deed.Isolate(var node) -> links.isolate(node);
       case Action.Deed.Compare _ -> {}
