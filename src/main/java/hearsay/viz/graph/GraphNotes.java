@@ -171,7 +171,7 @@ final class GraphNotes extends Pane {
           case DOT -> isAnyoneRunning ? TEXTS.say("hint.dot.click") : TEXTS.say("hint.dot.restart");
         });
     thinned.setMaxWidth(
-        map.width() > 0 ? Math.max(0, map.x() - area.x() - 2 * EDGE) : Region.USE_COMPUTED_SIZE);
+        Math.max(0, (map.width() > 0 ? map.x() - area.x() : area.width()) - 2 * EDGE));
     for (var child : getChildren()) {
       child.applyCss();
       child.autosize();

@@ -9,6 +9,7 @@ import hearsay.text.Texts;
 import hearsay.viz.control.BusySign;
 import hearsay.viz.control.Presence;
 import hearsay.viz.control.Said;
+import java.util.List;
 import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.binding.Bindings;
@@ -20,6 +21,7 @@ import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 
 /// Binds what is asked before nodes are replaced, and what is said meanwhile. It has its place in
 /// the row of captions, so that the graph does not move for it.
@@ -35,7 +37,7 @@ public final class QuestionController {
   @FXML private HBox root;
   @FXML private HBox progress;
   @FXML private Label progressText;
-  @FXML private HBox question;
+
   @FXML private Label questionText;
   @FXML private Button restart;
   @FXML private Button save;
@@ -74,6 +76,9 @@ public final class QuestionController {
         Bindings.createBooleanBinding(() -> answer.get().equals(ClusterChoice.fork()), answer)
             .and(sessions.recordingProperty().isEmpty()));
     questionText.textProperty().bind(confirmation.questionProperty());
+    var question = new QuestionPane(questionText, List.of(restart, save, keep));
+    HBox.setHgrow(question, Priority.ALWAYS);
+    root.getChildren().add(question);
     Presence.bind(question, confirmation.questionProperty().isNotEmpty());
     question.visibleProperty().subscribe(isAsked -> Platform.runLater(this::awaitAnswer));
     question.addEventFilter(KeyEvent.KEY_PRESSED, this::walk);
@@ -82,7 +87,7 @@ public final class QuestionController {
 
   /// Who has no mouse finds the keyboard on the last answer, by which all stays as it is.
   private void awaitAnswer() {
-    if (question.isVisible()) {
+    if (!confirmation.questionProperty().get().isEmpty()) {
       (save.isVisible() ? save : restart).requestFocusTraversal(TraversalDirection.NEXT);
     }
   }
