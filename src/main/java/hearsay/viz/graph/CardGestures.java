@@ -99,6 +99,9 @@ final class CardGestures {
       }
     } else {
       model.insight().selectedNodeProperty().set(card.name());
+      if (button == null) {
+        card.requestFocus(); // arrows go on from here, and digits into no field
+      }
       if (card.name().equals(ForeignCrowd.NAME)) {
         openMenu(event.getScreenX(), event.getScreenY());
       }

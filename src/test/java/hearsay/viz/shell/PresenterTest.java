@@ -2,7 +2,9 @@ package hearsay.viz.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.crdt.CounterRule;
 import hearsay.journal.event.Link;
+import hearsay.lab.Difference;
 import hearsay.lab.LabSettings;
 import hearsay.lab.LabViewModel;
 import hearsay.lab.Selection;
@@ -12,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
+import javafx.scene.text.Text;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -228,13 +231,34 @@ class PresenterTest {
   }
 
   @Test
-  void theKeyboardFindsASmallCardThatIsDown() {
+  void arrowsLeadFromACardThatWasClickedToASmallOneThatIsDown() {
     crashOnASmallCard();
 
-    lab.run(() -> lab.node("#plus-n1").requestFocus());
+    lab.click("#value-n1");
     lab.robot().type(KeyCode.RIGHT, KeyCode.ENTER);
 
     lab.until(() -> lab.isShown("#plus-n2"));
+  }
+
+  @Test
+  void aQuestionIsReadToItsEndInHalfOfTheSmallestWindow() {
+    var choice = lab.viewModel().choice();
+    makeSmallest();
+    lab.click("#projector");
+    lab.run(() -> choice.askFor(Difference.of(CounterRule.PART0)));
+    lab.click("#restart");
+    lab.until(() -> lab.isShown("#twin"));
+
+    lab.run(() -> choice.askForFork(lab.viewModel().snapshotProperty().get(), "0:01"));
+
+    lab.until(
+        () ->
+            lab.node("#questionText .text") instanceof Text drawn
+                && drawn.getText().endsWith("Both clusters end")
+                && lab.isInside("#questionText")
+                && lab.areApart("#questionText", "#restart"));
+    lab.click("#keep");
+    lab.until(() -> !lab.isShown("#question"));
   }
 
   private void crashOnASmallCard() {
