@@ -11,6 +11,7 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.node.Mistake;
 import hearsay.text.Texts;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,8 @@ import java.util.stream.Stream;
 ///
 /// @param moment the whole picture
 /// @param topology by which new nodes are linked
-/// @param nodes those of its process, n2 before n10
+/// @param nodes those of its process, n2 before n10; one that is down with no more than its log
+///   holds
 record ForkPoint(ClusterSnapshot moment, Topology topology, List<NodeSnapshot> nodes) {
   private static final Texts TEXTS = Texts.of(ForkPoint.class);
 
@@ -37,8 +39,10 @@ record ForkPoint(ClusterSnapshot moment, Topology topology, List<NodeSnapshot> n
 
   /// @throws IllegalArgumentException if no cluster can go on from there; the message says why
   static ForkPoint of(ClusterSnapshot moment) {
+    var all = new HashMap<>(moment.nodes());
+    moment.logged().forEach(down -> all.put(down.name(), down));
     var nodes =
-        moment.nodes().values().stream()
+        all.values().stream()
             .filter(node -> !node.isForeign())
             .sorted(Comparator.comparing(NodeSnapshot::name, NodeNames.ORDER))
             .toList();

@@ -1,22 +1,30 @@
 package hearsay.cluster;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.Tally;
+import hearsay.fault.LinkFaults;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.node.Mistake;
+import hearsay.simulation.Counterexample;
 import hearsay.simulation.Schedule;
 import hearsay.simulation.Simulation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -59,6 +67,34 @@ class ForkOfAnyMomentTest {
     }
   }
 
+  @Test
+  void whatALogLackedAtACrashItLacksInAFork() throws IOException {
+    var entries =
+        Simulation.demonstrate(Counterexample.find(Mistake.HASTE).orElseThrow().schedule());
+    var then = ClusterSnapshot.EMPTY;
+    while (then.down().isEmpty()) {
+      then = then.with(entries.get((int) then.position()));
+    }
+
+    try (var fork = Cluster.fork(then, ClusterSettings.of(1).withLog(true))) {
+      fork.restart("n1");
+
+      assertThat(fork.state("n1").value()).isZero();
+    }
+  }
+
+  @Test
+  void whatTheLogsOfAForkBeginWithIsNotCalledLost() throws IOException {
+    try (var source = Cluster.start(ClusterSettings.of(1).withMistake(Mistake.HASTE))) {
+      source.operate("n1", 2).join();
+      try (var fork = Cluster.fork(source.journal().latest(), source.settings())) {
+        fork.crash("n1");
+
+        assertThat(losses(fork.journal().latest())).containsExactly(Tally.ZERO);
+      }
+    }
+  }
+
   private static ClusterSnapshot paused(long seed, Schedule.Wishes wishes) {
     var entries = Simulation.demonstrate(Schedule.draw(seed, wishes));
     var end = Math.min(entries.size(), MAX_ENTRIES);
@@ -72,7 +108,7 @@ class ForkOfAnyMomentTest {
   /// With what each node would make of the state of each other one.
   private static List<Object> facts(ClusterSnapshot at) {
     var mistake = at.environment().mistake();
-    var facts = new ArrayList<Object>(List.of(mistake, at.operations().value(), at.severedLinks()));
+    var facts = new ArrayList<Object>(List.of(mistake, at.operations().value(), faults(at)));
     for (var node : nodes(at)) {
       facts.addAll(List.of(node.actor(), node.state(), node.isDown()));
       nodes(at)
@@ -81,11 +117,21 @@ class ForkOfAnyMomentTest {
     return facts;
   }
 
+  /// The links of a newcomer are drawn a moment before it is there.
+  private static Map<Link, LinkFaults> faults(ClusterSnapshot at) {
+    return at.links().values().stream()
+        .filter(its -> at.nodes().keySet().containsAll(List.of(its.link().from(), its.link().to())))
+        .collect(toMap(LinkSnapshot::link, LinkSnapshot::faults));
+  }
+
   private static List<Tally> losses(ClusterSnapshot at) {
     return nodes(at).stream().map(NodeSnapshot::lost).toList();
   }
 
+  /// Those that are down with what they will come back with.
   private static List<NodeSnapshot> nodes(ClusterSnapshot at) {
-    return NodeNames.sorted(at.nodes().keySet()).stream().map(at.nodes()::get).toList();
+    var nodes = new TreeMap<>(at.nodes());
+    at.logged().forEach(down -> nodes.put(down.name(), down));
+    return List.copyOf(nodes.values());
   }
 }

@@ -129,7 +129,7 @@ final class ClusterFold {
       case JournalEvent.PaceChanged event -> paceChanged(event);
       case JournalEvent.BytesRejected event ->
           nodes.happened(event.node(), "refused " + event.what(), atNanos);
-      case JournalEvent.LogRecovered event -> nodes.recovered(event, mistake(), atNanos);
+      case JournalEvent.LogRecovered event -> nodes.recovered(event, atNanos);
       case JournalEvent.LogAppended event -> nodes.logged(event, atNanos);
       case JournalEvent.Forked event -> operations = new OperationFold(event.operations().forked());
       case JournalEvent.AmnesiaChanged event -> environment.amnesiaChanged(event.isOn());
@@ -166,7 +166,7 @@ final class ClusterFold {
     if (event.isOwn() && nodes.nodes().isEmpty()) {
       operations.began(event.state());
     }
-    nodes.started(event, environment.environment().isAmnesiac(), lost, atNanos);
+    nodes.started(event, environment.environment(), lost, atNanos);
     if (!event.isOwn()) {
       return;
     }

@@ -53,7 +53,12 @@ final class NodeFold {
   }
 
   /// @param lost operations of the node's earlier lives that are lost
-  void started(JournalEvent.NodeStarted event, boolean isAmnesiac, Tally lost, long atNanos) {
+  void started(JournalEvent.NodeStarted event, Environment around, Tally lost, long atNanos) {
+    // Where a log lags behind its node, it matters what it began with: that is its record 0.
+    var begun =
+        around.mistake() == Mistake.HASTE && event.state().version().signum() > 0
+            ? TreePVector.singleton(new LogRecord(0, event.actor(), event.state(), atNanos))
+            : TreePVector.<LogRecord>empty();
     nodes.put(
         event.node(),
         new NodeSnapshot(
@@ -63,13 +68,13 @@ final class NodeFold {
             lifecycle(event),
             event.state(),
             null,
-            startedHow(event, isAmnesiac),
+            startedHow(event, around.isAmnesiac()),
             atNanos,
             atNanos,
             atNanos,
             HashTreePMap.empty(),
             lost,
-            TreePVector.empty(),
+            begun,
             event.writtenNanos()));
   }
 
@@ -131,16 +136,12 @@ final class NodeFold {
     update(event.node(), draft -> draft.logged(record));
   }
 
-  /// Where a log lags behind its node, it matters what it began with: that is its record 0.
-  void recovered(JournalEvent.LogRecovered event, Mistake mistake, long atNanos) {
+  void recovered(JournalEvent.LogRecovered event, long atNanos) {
     update(
         event.node(),
         draft -> {
           var isDamaged = !event.dropped().isEmpty();
           draft.happened(HappeningWords.recovered(draft.state.version(), isDamaged), atNanos);
-          if (mistake == Mistake.HASTE && draft.state.version().signum() > 0) {
-            draft.logged(new LogRecord(0, draft.actor, draft.state, atNanos));
-          }
         });
   }
 
