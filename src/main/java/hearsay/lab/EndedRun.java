@@ -12,7 +12,8 @@ import java.util.function.Supplier;
 /// What is left of a cluster that another one took the place of.
 ///
 /// @param last the last moment of the run; what follows is its end
-record EndedRun(Journal journal, ClusterSnapshot last) {
+/// @param isResumed whether the same nodes go on from there, with other settings
+record EndedRun(Journal journal, ClusterSnapshot last, boolean isResumed) {
   /// Among so many a fork says that it is one.
   private static final int FIRST_ENTRIES = 4;
 

@@ -108,8 +108,18 @@ public final class Insight {
     }
   }
 
+  /// There is another cluster; if the same nodes go on in it, one that is selected stays so.
+  void clusterChanged(boolean isResumed) {
+    var was = selection.get();
+    known = journal.get();
+    clear();
+    if (isResumed && was instanceof Selection.Node) {
+      selection.set(was);
+    }
+  }
+
   /// Another journal is shown: its positions mean something else.
-  void clear() {
+  private void clear() {
     selection.set(Selection.NONE);
     lightsOff();
   }

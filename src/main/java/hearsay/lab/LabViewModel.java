@@ -336,14 +336,17 @@ public final class LabViewModel implements AutoCloseable {
 
   /// There is another cluster.
   private void forgetCluster() {
-    operations.clear();
+    var isResumed = running.ended().filter(EndedRun::isResumed).isPresent();
+
+    operations.clear(isResumed);
     trials.clear();
     notices.clear();
     judgement.clear();
     discovery.clear();
-    insight.clear();
+
     sessions.clusterChanged(running.ended());
     timeline.clusterChanged();
+    insight.clusterChanged(isResumed);
     choice.adopted();
     pace.adopted(running.settings().hopNanos());
     twin.clusterChanged(this);

@@ -103,9 +103,11 @@ public final class OperationCommands {
     armed.pulsed(now);
   }
 
-  /// There is another cluster.
-  void clear() {
-    armed.clear();
+  /// There is another cluster; if the same nodes go on in it, they stay armed.
+  void clear(boolean isResumed) {
+    if (!isResumed) {
+      armed.clear();
+    }
     refusals.clear();
   }
 }

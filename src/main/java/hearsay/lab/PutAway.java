@@ -3,8 +3,13 @@ package hearsay.lab;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
+import hearsay.text.Language;
 import hearsay.text.Texts;
 import java.lang.ref.WeakReference;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.FormatStyle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +37,7 @@ public final class PutAway {
       return !note.isEmpty();
     }
 
-    /// "An earlier run · “split here”"
+    /// "The run until 10:15:02 · “split here”"
     public String words() {
       return isNoted() ? TEXTS.say("away.noted", title.get(), note) : title.get();
     }
@@ -45,6 +50,7 @@ public final class PutAway {
   private final Map<Journal, List<Bookmark>> savedNotes = new WeakHashMap<>();
 
   private @Nullable Item lastRun;
+  private LocalTime lastEnded = LocalTime.MIDNIGHT;
 
   /// What went from sight last.
   private @Nullable Item latest;
@@ -53,6 +59,7 @@ public final class PutAway {
   private WeakReference<Journal> back = new WeakReference<>(null);
 
   private boolean isLastRunBack;
+  private boolean isBackSaved;
   private Runnable warning = () -> {};
 
   PutAway() {}
@@ -75,6 +82,7 @@ public final class PutAway {
   /// These notes on this journal need not be kept here.
   void saved(Journal journal, List<Bookmark> notes) {
     savedNotes.put(journal, List.copyOf(notes));
+    isBackSaved |= back.refersTo(journal);
   }
 
   /// Whether one of these notes on this journal is in no file.
@@ -120,16 +128,17 @@ public final class PutAway {
     back = new WeakReference<>(session.journal());
     isLastRunBack = item.equals(lastRun);
     saved(session.journal(), item.isNoted() ? List.of() : session.bookmarks());
+    isBackSaved = false;
   }
 
-  /// A recording goes from sight.
+  /// A recording goes from sight; one that was brought back is put away again, unless it was saved.
   ///
-  /// @return whether it is kept, as no file holds it so
+  /// @return whether it has notes that no file holds
   boolean left(Supplier<String> title, Session session) {
     var item = new Item(title, () -> session, unsavedNote(session.journal(), session.bookmarks()));
     if (isLastRun(session.journal())) {
       lastRun = item;
-    } else if (item.isNoted()) {
+    } else if (item.isNoted() || (back.refersTo(session.journal()) && !isBackSaved)) {
       keep(item);
     }
     latest = item.isNoted() ? item : latest;
@@ -146,14 +155,22 @@ public final class PutAway {
       Supplier<Session> run, String note, Journal shown, boolean isShownKept, boolean isFork) {
     latest = isShownKept ? latest : null;
     var former = lastRun;
+    var formerEnded = lastEnded;
+    lastEnded = LocalTime.now(ZoneId.systemDefault());
     var wasShown = isLastRun(shown);
     lastRun = new Item(() -> TEXTS.say("session.last"), run, note);
     isLastRunBack = false;
     if (former != null && (wasShown || isFork || former.isNoted())) {
-      var earlier = new Item(() -> TEXTS.say("session.earlier"), former.session(), former.note());
+      var earlier = new Item(() -> earlier(formerEnded), former.session(), former.note());
       keep(earlier);
       latest = wasShown ? earlier : latest;
     }
+  }
+
+  private static String earlier(LocalTime ended) {
+    var format =
+        DateTimeFormatter.ofLocalizedTime(FormatStyle.MEDIUM).withLocale(Language.spoken());
+    return TEXTS.say("session.earlier", format.format(ended));
   }
 
   private void keep(Item item) {

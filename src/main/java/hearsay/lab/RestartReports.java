@@ -33,11 +33,8 @@ final class RestartReports {
         case JournalEvent.Forked _ -> isForking = true;
         case JournalEvent.NodeCrashed(var node) -> {
           down.add(node);
-          var caption = new Caption(TEXTS.say("crashed", node), new Caption.Restart(node));
-          if (isForking) {
-            captions.mention(caption); // it was down in the moment that was forked
-          } else {
-            captions.show(caption);
+          if (!isForking) { // else it was down in the moment that was forked
+            captions.offer(TEXTS.say("crashed", node), new Caption.Restart(node));
           }
         }
         case JournalEvent.NodeFailed(var node, _) -> {

@@ -303,7 +303,7 @@ final class RunningCluster implements AutoCloseable {
 
   private void adopt(Engine next, Succession succession) {
     if (cluster != null) {
-      ended = new EndedRun(cluster.journal(), succession.end(reader.lastRead()));
+      ended = new EndedRun(cluster.journal(), succession.end(reader.lastRead()), isRestarting);
       end(cluster);
     }
     successor = null;

@@ -183,7 +183,8 @@ class SessionsTest {
 
     assertThat(sessions.putAway().others())
         .map(PutAway.Item::words)
-        .containsExactly("An earlier run · “second”", "An earlier run · “first”");
+        .map(words -> words.replaceFirst("The run until \\d.* · ", ""))
+        .containsExactly("“second”", "“first”");
     assertThat(lab.model().start().mayQuit(() -> {})).isFalse();
     assertThat(lab.model().start().mayQuit(() -> {})).as("by a double click").isFalse();
   }

@@ -19,7 +19,9 @@ import hearsay.viz.timeline.EventList;
 import hearsay.viz.timeline.TimelinePane;
 import java.util.List;
 import java.util.function.Supplier;
+import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
@@ -163,7 +165,7 @@ record Panes(LabViewModel model, FileMenu files) {
                     () ->
                         new MeasurePane(
                             model.choice(),
-                            model.engine().offers(Ability.GOSSIP),
+                            hasGossip(),
                             model.gate(),
                             model.insight(),
                             model.trials(),
@@ -181,5 +183,11 @@ record Panes(LabViewModel model, FileMenu files) {
     tabs.content().setVisible(false);
     tabs.content().visibleProperty().bind(pane.visibleProperty());
     return pane;
+  }
+
+  /// A recording does not say how its nodes gossiped.
+  private ObservableValue<Boolean> hasGossip() {
+    return BooleanExpression.booleanExpression(model.engine().offers(Ability.GOSSIP))
+        .and(model.sessions().recordingProperty().isEmpty());
   }
 }
