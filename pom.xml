@@ -217,15 +217,15 @@
         <version>3.6.1</version>
         <configuration>
           <!-- Many tests wait: for windows, processes, real time. Three at once keep two cores busy.
-               Most code runs for one test only, and is not worth being optimized as soon as Java would
-               (never to optimize it is no quicker). The robot's mouse need not visit every pixel on its way. -->
+               Little of their code is worth being optimized: the directives say which, and Java is not to
+               mention them where Surefire listens. The robot's mouse need not visit every pixel on its way. -->
           <forkCount>3</forkCount>
           <!-- The same on every machine, and the long bench does not come last, alone. -->
           <runOrder>alphabetical</runOrder>
           <argLine>@{argLine} -XX:+UseSerialGC -Duser.language=en -Duser.country= -Dglass.platform=${fx.test.platform} -Dprism.order=sw -Djava.awt.headless=true
             -Dtestfx.robot.move_max_count=20
-            -XX:Tier4InvocationThreshold=25000 -XX:Tier4MinInvocationThreshold=3000
-            -XX:Tier4CompileThreshold=75000 -XX:Tier4BackEdgeThreshold=200000
+            -XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=src/test/compiler-directives.txt
+            -XX:-DisplayVMOutput
             --enable-native-access=javafx.graphics
             --add-opens=javafx.graphics/com.sun.javafx.application=ALL-UNNAMED</argLine>
         </configuration>
