@@ -95,7 +95,7 @@ public final class Cluster implements Engine {
   /// discovery server is a fresh one, and stopped if that was. With a log, each node's begins with
   /// what it held.
   ///
-  /// @param base all else: seed, log, discovery, host
+  /// @param base all else: seed, log, gossip, discovery, host
   /// @throws IllegalArgumentException if no cluster can go on from there; the message says why
   /// @throws IOException if no ports or no logs can be had; the message says which
   public static Cluster fork(ClusterSnapshot from, ClusterSettings base) throws IOException {

@@ -3,6 +3,7 @@ package hearsay.cluster;
 import static hearsay.contract.Contract.require;
 
 import hearsay.crdt.CounterRule;
+import hearsay.journal.event.Gossip;
 import hearsay.journal.event.Topology;
 import hearsay.node.Mistake;
 

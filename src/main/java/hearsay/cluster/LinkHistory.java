@@ -27,6 +27,18 @@ final class LinkHistory {
     }
   }
 
+  /// Hands its steps to a fresh history, which belongs to other sockets.
+  synchronized void passTo(LinkHistory heir) {
+    synchronized (heir) {
+      done.stream().map(LinkHistory::inherited).forEach(heir.done::add);
+      undone.stream().map(LinkHistory::inherited).forEach(heir.undone::add);
+    }
+  }
+
+  private static LinkStep inherited(LinkStep step) {
+    return step instanceof LinkStep.FaultsSet ? step : new LinkStep.Expired(step.caption());
+  }
+
   /// How many steps were ever remembered.
   synchronized long added() {
     return added;

@@ -23,4 +23,7 @@ sealed interface LinkStep {
 
   /// A frame got a copy; taken back, the copy is lost.
   record FrameDuplicated(String caption, SteppedFrame copy) implements LinkStep {}
+
+  /// One against a frame that ended with its sockets.
+  record Expired(String caption) implements LinkStep {}
 }

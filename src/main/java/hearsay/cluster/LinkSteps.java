@@ -141,6 +141,11 @@ public final class LinkSteps {
     }
   }
 
+  /// Lets a fresh cluster with the same links take back, and do again, what was done here.
+  void passTo(LinkSteps heir) {
+    history.passTo(heir.history);
+  }
+
   /// Takes back the last step.
   ///
   /// @return empty if there is none
@@ -159,6 +164,7 @@ public final class LinkSteps {
                       said(caption, frame.putOnItsWay());
                   case LinkStep.FrameDuplicated(var caption, var copy) ->
                       said(caption, copy.takeAway());
+                  case LinkStep.Expired(var caption) -> said(caption, false);
                 });
   }
 
@@ -178,6 +184,7 @@ public final class LinkSteps {
                       said(caption, frame.takeAway());
                   case LinkStep.FrameDuplicated(var caption, var copy) ->
                       said(caption, copy.putOnItsWay());
+                  case LinkStep.Expired(var caption) -> said(caption, false);
                 });
   }
 

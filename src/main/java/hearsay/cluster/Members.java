@@ -2,6 +2,7 @@ package hearsay.cluster;
 
 import hearsay.crdt.CounterRule;
 import hearsay.journal.Journal;
+import hearsay.journal.event.Gossip;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.node.Mistake;

@@ -105,7 +105,8 @@ final class Population {
             settings.hopNanos(),
             settings.seed(),
             settings.isLogged(),
-            settings.mistake()));
+            settings.mistake(),
+            settings.gossip()));
   }
 
   private void journalPace() {

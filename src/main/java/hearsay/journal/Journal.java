@@ -19,6 +19,9 @@ import java.util.function.LongSupplier;
 /// appending and reading take one for moments only; folding has its own, so that nobody who looks
 /// holds up those who append.
 public final class Journal {
+  /// Among so many first ones a fork says that it is one.
+  private static final int FORK_ENTRIES = 4;
+
   /// Entries kept by default: some minutes of a busy class.
   public static final int DEFAULT_CAPACITY = 200_000;
 
@@ -310,5 +313,12 @@ public final class Journal {
   /// The snapshot of everything appended so far; cheap when asked often (folds only what is new).
   public ClusterSnapshot latest() {
     return snapshotAt(end());
+  }
+
+  /// Whether it goes on from another cluster's past, whose history it does not hold; false once its
+  /// beginning is forgotten.
+  public boolean isFork() {
+    return read(0, FORK_ENTRIES).stream()
+        .anyMatch(entry -> entry.event() instanceof JournalEvent.Forked);
   }
 }

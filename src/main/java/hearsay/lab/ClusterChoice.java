@@ -3,9 +3,9 @@ package hearsay.lab;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterSettings;
 import hearsay.cluster.DiscoveryChoice;
-import hearsay.cluster.Gossip;
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.Tally;
+import hearsay.journal.event.Gossip;
 import hearsay.journal.event.MistakeWords;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
@@ -189,7 +189,9 @@ public final class ClusterChoice {
   }
 
   private void fork(ClusterSnapshot moment, String words) {
-    var base = settings(new Wanted(moment.rule(), moment.environment().isLogged(), Mistake.NONE));
+    var base =
+        settings(new Wanted(moment.rule(), moment.environment().isLogged(), Mistake.NONE))
+            .withGossip(moment.environment().gossip());
     var isBegun =
         running.replace(
             TEXTS.say("choice.forking", words),

@@ -2,9 +2,9 @@ package hearsay.lab;
 
 import hearsay.cluster.ClusterSettings;
 import hearsay.cluster.Engine;
-import hearsay.cluster.Gossip;
 import hearsay.cluster.Starter;
 import hearsay.crdt.CounterRule;
+import hearsay.journal.event.Gossip;
 import hearsay.journal.event.MistakeWords;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;

@@ -2,7 +2,6 @@ package hearsay.lab;
 
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
-import hearsay.journal.event.JournalEvent;
 import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
@@ -14,8 +13,6 @@ import java.util.function.Supplier;
 /// @param last the last moment of the run; what follows is its end
 /// @param isResumed whether the same nodes go on from there, with other settings
 record EndedRun(Journal journal, ClusterSnapshot last, boolean isResumed) {
-  /// Among so many a fork says that it is one.
-  private static final int FIRST_ENTRIES = 4;
 
   /// Whether nobody counted in it, and nothing in it is cut or down: nobody would miss it.
   boolean isBlank() {
@@ -24,12 +21,6 @@ record EndedRun(Journal journal, ClusterSnapshot last, boolean isResumed) {
         && operations.decrements().signum() == 0
         && last.severedLinks().isEmpty()
         && last.down().isEmpty();
-  }
-
-  /// Whether it went on from another run, whose history it does not hold.
-  boolean isFork() {
-    return journal.read(0, FIRST_ENTRIES).stream()
-        .anyMatch(entry -> entry.event() instanceof JournalEvent.Forked);
   }
 
   /// Makes a session of it when that is asked for, on any thread, with what is given now.

@@ -4,10 +4,10 @@ import static hearsay.contract.Contract.require;
 
 import hearsay.cluster.ClusterSettings;
 import hearsay.cluster.DiscoveryChoice;
-import hearsay.cluster.Gossip;
 import hearsay.cluster.Place;
 import hearsay.cluster.Starter;
 import hearsay.crdt.CounterRule;
+import hearsay.journal.event.Gossip;
 import hearsay.journal.event.Topology;
 import hearsay.lesson.Lesson;
 import hearsay.node.Mistake;

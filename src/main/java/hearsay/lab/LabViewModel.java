@@ -344,7 +344,7 @@ public final class LabViewModel implements AutoCloseable {
     judgement.clear();
     discovery.clear();
 
-    sessions.clusterChanged(running.ended());
+    sessions.clusterChanged(running.ended(), running.cluster().journal().isFork());
     timeline.clusterChanged();
     insight.clusterChanged(isResumed);
     choice.adopted();

@@ -131,6 +131,14 @@ public final class PutAway {
     isBackSaved = false;
   }
 
+  /// A fork goes on from the recording in sight, which no file holds: that is to be kept as one
+  /// that was brought back.
+  void forkedFrom(Journal shown) {
+    isLastRunBack = isLastRun(shown);
+    back = new WeakReference<>(shown);
+    isBackSaved = false;
+  }
+
   /// A recording goes from sight; one that was brought back is put away again, unless it was saved.
   ///
   /// @return whether it has notes that no file holds

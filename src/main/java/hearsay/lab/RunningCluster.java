@@ -270,7 +270,7 @@ final class RunningCluster implements AutoCloseable {
   ///
   /// @param along adds what is to start together with them
   boolean restart(ClusterSettings settings, UnaryOperator<Starter> along, Consumer<String> failed) {
-    var journal = cluster().journal();
+    var heir = Starter.resuming(cluster());
     var clicked = lastOperation;
     var clickedBeside = twin == null ? clicked : twin.lastOperation;
     var isBegun =
@@ -279,7 +279,7 @@ final class RunningCluster implements AutoCloseable {
             () -> {
               clicked.get();
               clickedBeside.get();
-              return along.apply(next -> Cluster.fork(journal.latest(), next)).start(settings);
+              return along.apply(heir).start(settings);
             },
             failed);
     isRestarting |= isBegun;

@@ -9,15 +9,10 @@ import hearsay.journal.file.TextFormat;
 import hearsay.lesson.file.LessonFile;
 import hearsay.lesson.record.LessonRecorder;
 import hearsay.lesson.record.Reenactment;
-import hearsay.text.Language;
 import hearsay.text.Texts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
-import java.time.format.FormatStyle;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -122,6 +117,13 @@ public final class Sessions {
         TEXTS.say("session.unsaved.remedy"));
   }
 
+  /// Whether a lesson may come of what is shown; if not, a caption says why.
+  public boolean admitsLesson() {
+    var obstacle = LessonRecorder.obstacle(timeline.journal());
+    obstacle.ifPresent(why -> captions.say(TEXTS.say("session.lesson.failed") + ": " + why));
+    return obstacle.isEmpty();
+  }
+
   /// Makes a lesson of what was done in the session shown, and tries it out, in the background.
   public void saveAsLesson(Path file) {
     var target = named(file, LessonFile.EXTENSION);
@@ -172,7 +174,7 @@ public final class Sessions {
   ///
   /// @param name for people
   public void show(Session session, String name) {
-    Supplier<String> title = () -> title(name, session.savedMillis());
+    Supplier<String> title = () -> ShownSession.title(name, session.savedMillis());
     shown.show(title, session);
     shown.explore();
     if (putAway().others().stream().anyMatch(item -> item.title().get().equals(title.get()))) {
@@ -197,7 +199,10 @@ public final class Sessions {
 
   /// There is another cluster in place of one that ended. Called before its bookmarks are
   /// forgotten.
-  void clusterChanged(Optional<EndedRun> former) {
+  void clusterChanged(Optional<EndedRun> former, boolean isFork) {
+    if (isFork && timeline.isRecording() && fileOf(0).isEmpty()) {
+      putAway().forkedFrom(timeline.journal());
+    }
     var bookmarks = timeline.runningBookmarks();
     // The second click of a double one on "Start over" must not cost the run that the first kept.
     former
@@ -386,13 +391,5 @@ public final class Sessions {
 
   private static String name(Path file) {
     return String.valueOf(file.getFileName());
-  }
-
-  private static String title(String name, long savedMillis) {
-    var date =
-        DateTimeFormatter.ofLocalizedDateTime(FormatStyle.MEDIUM, FormatStyle.SHORT)
-            .withLocale(Language.spoken())
-            .format(Instant.ofEpochMilli(savedMillis).atZone(ZoneId.systemDefault()));
-    return savedMillis == Session.ON_NO_DAY ? name : TEXTS.say("session.title", name, date);
   }
 }

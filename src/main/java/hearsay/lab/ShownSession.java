@@ -2,6 +2,12 @@ package hearsay.lab;
 
 import hearsay.journal.Bookmark;
 import hearsay.journal.file.Session;
+import hearsay.text.Language;
+import hearsay.text.Texts;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.FormatStyle;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +19,8 @@ import javafx.collections.ObservableMap;
 /// their lines. A recording takes the place of all that, and gives it back. Application thread
 /// only.
 final class ShownSession {
+  private static final Texts TEXTS = Texts.of(ShownSession.class);
+
   private final Timeline timeline;
   private final Appearance appearance;
   private final ObservableMap<String, double[]> positions;
@@ -78,7 +86,7 @@ final class ShownSession {
         putAway.unsavedNote(run.journal(), bookmarks),
         timeline.journal(),
         isKept,
-        run.isFork());
+        run.journal().isFork());
   }
 
   void show(Supplier<String> title, Session session) {
@@ -118,5 +126,14 @@ final class ShownSession {
       stashedPositions = Map.of();
     }
     return isNoted;
+  }
+
+  /// "lesson.hearsay · saved 12 May 2026, 10:15"
+  static String title(String name, long savedMillis) {
+    var date =
+        DateTimeFormatter.ofLocalizedDateTime(FormatStyle.MEDIUM, FormatStyle.SHORT)
+            .withLocale(Language.spoken())
+            .format(Instant.ofEpochMilli(savedMillis).atZone(ZoneId.systemDefault()));
+    return savedMillis == Session.ON_NO_DAY ? name : TEXTS.say("session.title", name, date);
   }
 }

@@ -209,9 +209,8 @@ public final class Twin implements AutoCloseable {
     if (difference == null || other == null || !isRunning()) {
       return running.restart(settings, UnaryOperator.identity(), failed);
     }
-    var beside = other.cluster().journal();
     var its = difference.change().apply(settings).withDiscovery(new DiscoveryChoice.None());
-    Starter heir = next -> Cluster.fork(beside.latest(), next);
+    var heir = Starter.resuming(other.cluster());
     return running.restart(settings, own -> next -> startBoth(own, next, heir, its), failed);
   }
 

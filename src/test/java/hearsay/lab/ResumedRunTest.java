@@ -3,9 +3,14 @@ package hearsay.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.ClusterSettings;
-import hearsay.cluster.Gossip;
+import hearsay.journal.event.Gossip;
+import hearsay.journal.file.SessionFile;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.lesson.record.Reenactment;
 import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// What stays when the same nodes go on with other gossip.
 class ResumedRunTest {
@@ -45,6 +50,73 @@ class ResumedRunTest {
           .map(PutAway.Item::words)
           .containsExactly(earlier.words());
     }
+  }
+
+  @Test
+  void aCutCanBeTakenBackAndMadeAgainAfterNewGossip() throws IOException {
+    try (var lab = new PulsedLab(ClusterSettings.of(2))) {
+      lab.model().links().isolate("n1");
+      lab.until(() -> !lab.now().severedLinks().isEmpty());
+
+      resume(lab, 300);
+      lab.model().links().undo();
+      lab.until(() -> lab.now().severedLinks().isEmpty());
+
+      resume(lab, 400);
+      lab.model().links().redo();
+      lab.until(() -> lab.now().severedLinks().size() == 2);
+    }
+  }
+
+  @Test
+  void aForkAndAReenactmentGossipAsTheSavedRunDid(@TempDir Path directory) throws Exception {
+    try (var lab = new PulsedLab(ClusterSettings.of(2))) {
+      var file = directory.resolve("tuned.hearsay");
+      resume(lab, 300);
+      SessionFile.write(file, lab.model().sessions().present(), _ -> {});
+      resume(lab, 400);
+      var saved = SessionFile.read(file, _ -> {}).journal();
+
+      fork(lab, saved.latest());
+
+      var tuned = new Gossip(3, 300, 2);
+      assertThat(lab.model().choice().gossipProperty().get()).isEqualTo(tuned);
+      assertThat(Reenactment.of(saved).play().journal().latest().environment().gossip())
+          .isEqualTo(tuned);
+    }
+  }
+
+  @Test
+  void aSimulatedRunThatAForkCameFromCanBeBroughtBack() throws IOException {
+    try (var lab = new PulsedLab(ClusterSettings.of(1))) {
+      lab.model().demonstration().showPart0();
+      lab.until(() -> lab.model().timeline().isRecording());
+
+      fork(lab, lab.model().timeline().journal().latest());
+
+      assertThat(lab.model().sessions().putAway().others())
+          .map(PutAway.Item::words)
+          .containsExactly("Part 0");
+    }
+  }
+
+  @Test
+  void thatAForkMakesNoLessonIsSaidBeforeAFileIsNamed() throws IOException {
+    try (var lab = new PulsedLab(ClusterSettings.of(1))) {
+      assertThat(lab.model().sessions().admitsLesson()).isTrue();
+
+      resume(lab, 300);
+
+      assertThat(lab.model().sessions().admitsLesson()).isFalse();
+      assertThat(lab.caption().text()).contains("another cluster’s past");
+    }
+  }
+
+  private static void fork(PulsedLab lab, ClusterSnapshot moment) {
+    var old = lab.model().cluster();
+    lab.model().choice().askForFork(moment, "then");
+    lab.model().gate().confirmation().confirm();
+    lab.until(() -> lab.model().cluster() != old && !lab.model().isBusy());
   }
 
   private static void resume(PulsedLab lab, int intervalMillis) {

@@ -3,7 +3,7 @@ package hearsay.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import hearsay.cluster.Gossip;
+import hearsay.journal.event.Gossip;
 import hearsay.journal.verdict.Verdict;
 import java.io.IOException;
 import java.time.Duration;

@@ -45,16 +45,30 @@ public sealed interface JournalEvent {
   /// @param isLogged whether its nodes keep a log
   /// @param mistake which law they break on purpose; null if none, so that older programs can read
   ///   on
+  /// @param tuned how much they talk; null if as usual, for the same reason
   record ClusterStarted(
       CounterRule rule,
       String topology,
       long hopNanos,
       long seed,
       boolean isLogged,
-      @Nullable Mistake mistake)
+      @Nullable Mistake mistake,
+      @Nullable Gossip tuned)
       implements ClusterEvent {
     public ClusterStarted {
       mistake = mistake == Mistake.NONE ? null : mistake;
+      tuned = Gossip.USUAL.equals(tuned) ? null : tuned;
+    }
+
+    /// A cluster that gossips as usual.
+    public ClusterStarted(
+        CounterRule rule,
+        String topology,
+        long hopNanos,
+        long seed,
+        boolean isLogged,
+        @Nullable Mistake mistake) {
+      this(rule, topology, hopNanos, seed, isLogged, mistake, null);
     }
 
     /// A cluster that breaks no law.

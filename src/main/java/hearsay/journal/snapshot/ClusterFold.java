@@ -153,8 +153,7 @@ final class ClusterFold {
     nodes = new NodeFold(HashTreePMap.empty());
     links = new LinkFold(HashTreePMap.empty());
     flights = new FlightFold(HashTreePMap.empty());
-    environment =
-        new EnvironmentFold(new Environment(event.isLogged(), false, null, event.mistake()));
+    environment = new EnvironmentFold(Environment.of(event));
     operations = new OperationFold(OperationLedger.EMPTY);
     reachability = Reachability.EMPTY;
     reunion = null;

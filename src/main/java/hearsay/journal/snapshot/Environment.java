@@ -1,5 +1,7 @@
 package hearsay.journal.snapshot;
 
+import hearsay.journal.event.Gossip;
+import hearsay.journal.event.JournalEvent;
 import hearsay.node.Mistake;
 import java.util.List;
 import java.util.Objects;
@@ -14,22 +16,28 @@ import org.pcollections.PVector;
 /// @param discovery the server they register with, null if there is none
 /// @param begunWith the mistake that the cluster started with, null if none. What is broken now
 ///   [#mistake] tells
+/// @param tuned how much the nodes talk, null if as usual: see [#gossip]
 /// @param departed foreign nodes that have left, the earliest first; null if none has
 public record Environment(
     boolean isLogged,
     boolean isAmnesiac,
     @Nullable DiscoverySnapshot discovery,
     @Nullable Mistake begunWith,
+    @Nullable Gossip tuned,
     @Nullable PVector<Departed> departed) {
   public static final Environment NONE = new Environment(false, false, null, null);
 
-  /// Nobody has left yet.
+  /// They gossip as usual, and nobody has left yet.
   public Environment(
       boolean isLogged,
       boolean isAmnesiac,
       @Nullable DiscoverySnapshot discovery,
       @Nullable Mistake begunWith) {
-    this(isLogged, isAmnesiac, discovery, begunWith, null);
+    this(isLogged, isAmnesiac, discovery, begunWith, null, null);
+  }
+
+  static Environment of(JournalEvent.ClusterStarted start) {
+    return new Environment(start.isLogged(), false, null, start.mistake(), start.tuned(), null);
   }
 
   /// A foreign node that has left; another one may come at its address.
@@ -52,5 +60,10 @@ public record Environment(
     return begunWith == Mistake.AMNESIA
         ? Mistake.NONE
         : Objects.requireNonNullElse(begunWith, Mistake.NONE);
+  }
+
+  /// How much the nodes talk.
+  public Gossip gossip() {
+    return Objects.requireNonNullElse(tuned, Gossip.USUAL);
   }
 }

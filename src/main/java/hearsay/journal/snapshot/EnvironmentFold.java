@@ -31,6 +31,7 @@ final class EnvironmentFold {
             isOn,
             environment.discovery(),
             environment.begunWith(),
+            environment.tuned(),
             environment.departed());
   }
 
@@ -104,6 +105,7 @@ final class EnvironmentFold {
               environment.isAmnesiac(),
               environment.discovery(),
               environment.begunWith(),
+              environment.tuned(),
               kept.size() > MAX_DEPARTED ? kept.minus(0) : kept);
     }
     var discovery = environment.discovery();
@@ -122,6 +124,7 @@ final class EnvironmentFold {
             environment.isAmnesiac(),
             discovery,
             environment.begunWith(),
+            environment.tuned(),
             environment.departed());
   }
 }

@@ -2,6 +2,7 @@ package hearsay.journal.trace;
 
 import hearsay.crdt.Tally;
 import hearsay.fault.LinkFaults;
+import hearsay.journal.event.Gossip;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.KeptWords;
@@ -177,9 +178,17 @@ public final class EventWords {
     var rule = started.rule().toString();
     var topology = KeptWords.say(started.topology());
     var mistake = started.mistake();
-    return mistake == null
-        ? TEXTS.say("cluster.fresh", rule, topology)
-        : TEXTS.say("cluster.broken", rule, topology, MistakeWords.name(mistake));
+    var words =
+        mistake == null
+            ? TEXTS.say("cluster.fresh", rule, topology)
+            : TEXTS.say("cluster.broken", rule, topology, MistakeWords.name(mistake));
+    return started.tuned() == null ? words : words + "; " + gossip(started.tuned());
+  }
+
+  /// "fan-out 3, a round every 500 ms with 2 peers"
+  public static String gossip(Gossip gossip) {
+    return TEXTS.say(
+        "cluster.gossip", gossip.fanout(), gossip.syncIntervalMillis(), gossip.maxSyncPeers());
   }
 
   private static String applied(JournalEvent.OperationsApplied applied) {

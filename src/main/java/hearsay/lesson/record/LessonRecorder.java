@@ -5,7 +5,6 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.ClusterStarted;
-import hearsay.journal.event.JournalEvent.Forked;
 import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.lesson.Command;
@@ -13,17 +12,21 @@ import hearsay.lesson.file.LessonCheck;
 import hearsay.lesson.file.LessonFile;
 import hearsay.lesson.file.Problem;
 import hearsay.text.Language;
+import hearsay.text.Texts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Turns what was done in a session into a lesson that has others do the same.
 ///
 /// Clicks, cuts, crashes and so on become commands. A page begins at each bookmark, which gives it
 /// its words and, if it ends with "?", asks a question; and wherever somebody paused.
 public final class LessonRecorder {
+  private static final Texts TEXTS = Texts.of(LessonRecorder.class);
+
   private static final int CHUNK = 4_096;
 
   private LessonRecorder() {}
@@ -42,24 +45,37 @@ public final class LessonRecorder {
     return LessonCheck.of(file, true);
   }
 
+  /// Why no lesson can be made of a journal, for people, as far as its first entries tell: to be
+  /// asked before somebody thinks of a name for the file.
+  public static Optional<String> obstacle(Journal journal) {
+    var first = journal.read(0, 1);
+    if (first.isEmpty() || !(first.getFirst().event() instanceof ClusterStarted start)) {
+      return Optional.of(TEXTS.say("record.forgotten"));
+    }
+    if (journal.isFork()) {
+      return Optional.of(TEXTS.say("record.forked"));
+    }
+    return Optional.ofNullable(start.mistake()).map(_ -> TEXTS.say("record.broken"));
+  }
+
   static String text(Session session, String id) throws IOException {
     var journal = session.journal();
+    var obstacle = obstacle(journal);
+    if (obstacle.isPresent()) {
+      throw new IOException(obstacle.get());
+    }
     var entries = entries(journal);
     if (entries.isEmpty() || !(entries.getFirst().event() instanceof ClusterStarted start)) {
-      throw new IOException("how the cluster began is forgotten: start over, and do it again");
+      throw new IOException(TEXTS.say("record.forgotten"));
     }
     int begun = begun(entries);
-    if (entries.stream().anyMatch(entry -> entry.event() instanceof Forked)
-        || !isBlank(journal.snapshotAt(begun))) {
-      throw new IOException("it goes on from another cluster's past: start over, and do it again");
-    }
-    if (start.mistake() != null) {
-      throw new IOException("its nodes break a law on purpose, which those of a lesson can't");
+    if (!isBlank(journal.snapshotAt(begun))) {
+      throw new IOException(TEXTS.say("record.forked"));
     }
     var acts = ActReader.read(entries);
     acts.removeIf(act -> act.begin() < begun);
     if (acts.isEmpty()) {
-      throw new IOException("nothing was done yet: click, cut or crash something first");
+      throw new IOException(TEXTS.say("record.empty"));
     }
     var end = entries.getLast().position() + 1;
     if (journal.snapshotAt(end).isPaused()) { // a lesson goes on to its end

@@ -13,6 +13,7 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Verdict;
+import hearsay.text.Texts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +27,8 @@ import java.util.function.DoubleConsumer;
 /// Has what was done to a recorded cluster, simulated or not, done to real nodes on real sockets,
 /// in the same order, and says where these end otherwise. One thread, which waits.
 public final class Reenactment {
+  private static final Texts TEXTS = Texts.of(Reenactment.class);
+
   /// Between two deeds passes as much time as it did, but no more than this: gossip is long through
   /// by then.
   private static final long MAX_GAP_NANOS = 400_000_000L;
@@ -73,11 +76,11 @@ public final class Reenactment {
   public static Reenactment of(Journal journal) throws IOException {
     var entries = LessonRecorder.entries(journal);
     if (entries.isEmpty() || !(entries.getFirst().event() instanceof ClusterStarted start)) {
-      throw new IOException("how the recorded cluster began is forgotten");
+      throw new IOException(TEXTS.say("again.forgotten"));
     }
     var reenactment = new Reenactment(start, journal, entries);
     if (reenactment.beginning.running().isEmpty()) {
-      throw new IOException("the recorded cluster began without a node of ours");
+      throw new IOException(TEXTS.say("again.foreign"));
     }
     return reenactment;
   }
@@ -99,7 +102,8 @@ public final class Reenactment {
                 Topology.parse(start.topology()),
                 start.hopNanos(),
                 start.seed())
-            .withLog(start.isLogged());
+            .withLog(start.isLogged())
+            .withGossip(beginning.environment().gossip());
     var mistake = start.mistake();
     return mistake == null ? settings : settings.withMistake(mistake);
   }

@@ -5,7 +5,7 @@ import static hearsay.viz.control.FormParts.label;
 import static hearsay.viz.control.FormParts.section;
 import static hearsay.viz.control.FormParts.sections;
 
-import hearsay.cluster.Gossip;
+import hearsay.journal.event.Gossip;
 import hearsay.journal.trace.EventWords;
 import hearsay.lab.Appearance;
 import hearsay.lab.ClusterChoice;
@@ -13,6 +13,7 @@ import hearsay.lab.CommandGate;
 import hearsay.lab.Insight;
 import hearsay.lab.Trials;
 import hearsay.text.Texts;
+import hearsay.viz.control.FormParts;
 import hearsay.viz.control.Presence;
 import hearsay.viz.control.Said;
 import hearsay.viz.draw.PixelLayer;
@@ -150,6 +151,7 @@ public final class MeasurePane extends StackPane {
     var cancel = button(() -> TEXTS.say("cancel"), "cancelTrials", trials::cancel);
     cancel.setMinWidth(USE_PREF_SIZE);
     Presence.bind(cancel, isRunning);
+    List.of(start, cancel).forEach(FormParts::ignoreSecondClick);
     var progress = label("", "quiet");
     progress.textProperty().bind(trials.progressProperty());
     var actions = new HBox(start, first, cancel, progress);

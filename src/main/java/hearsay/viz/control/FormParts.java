@@ -5,6 +5,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
@@ -52,5 +53,17 @@ public final class FormParts {
     button.setId(id);
     button.setOnAction(event -> action.run());
     return button;
+  }
+
+  /// For a button that takes the place of another: the second half of a double click was meant for
+  /// that one.
+  public static void ignoreSecondClick(Button button) {
+    button.addEventFilter(
+        MouseEvent.MOUSE_PRESSED,
+        event -> {
+          if (event.getClickCount() > 1) {
+            event.consume();
+          }
+        });
   }
 }

@@ -159,7 +159,8 @@ record NodeInspection(Context context, NodeSnapshot node, NodeHistory history) {
     if (rows.isEmpty()) {
       rows.add(Row.words(TEXTS.say("peers.none")));
     }
-    if (node.isRunning()) {
+    // Who has nobody to ask tells of no rounds.
+    if (node.isRunning() && node.peers().keySet().stream().anyMatch(this::isStillPeer)) {
       rows.add(Row.fact(TEXTS.say("peers.round"), rounds()));
     }
     return Section.of(TEXTS.say("peers"), SectionColumn.FACTS, rows);

@@ -1,9 +1,9 @@
 package hearsay.viz.lesson;
 
+import hearsay.viz.control.FormParts;
 import javafx.geometry.Orientation;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 
 /// What pages of lessons are made of.
@@ -49,13 +49,7 @@ final class PageParts {
     var link = button(id, words, action);
     link.setMinWidth(0);
     link.setWrapText(true);
-    link.addEventFilter(
-        MouseEvent.MOUSE_PRESSED,
-        event -> {
-          if (event.getClickCount() > 1) {
-            event.consume();
-          }
-        });
+    FormParts.ignoreSecondClick(link);
     link.getStyleClass().addAll("flat", "link");
     return link;
   }

@@ -234,6 +234,9 @@ final class FileMenu {
 
   /// What was done, for others to do.
   private void saveAsLesson(@Nullable Window owner) {
+    if (!sessions.admitsLesson()) {
+      return;
+    }
     var dialog = dialog(TEXTS.say("save_lesson.title"));
     dialog.getExtensionFilters().setAll(lessonFiles());
     dialog.setInitialFileName("my-lesson" + LessonFile.EXTENSION);

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterSettings;
-import hearsay.cluster.Gossip;
 import hearsay.crdt.CounterRule;
 import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.Gossip;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.FrameHeld;

@@ -1,4 +1,4 @@
-package hearsay.cluster;
+package hearsay.journal.event;
 
 import static hearsay.contract.Contract.require;
 
