@@ -7,6 +7,7 @@ import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
 import hearsay.crdt.VersionedCounter;
 import hearsay.fault.LinkFaults;
+import hearsay.journal.event.Gossip;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -167,7 +168,8 @@ public final class Simulation {
                     settings.hopNanos(),
                     settings.seed(),
                     settings.isLogged(),
-                    settings.mistake()));
+                    settings.mistake(),
+                    Gossip.every(settings.syncIntervalNanos())));
     if (settings.mistake() == Mistake.AMNESIA) {
       world.recorder().add(() -> new JournalEvent.AmnesiaChanged(true));
     }

@@ -15,11 +15,7 @@ public record Gossip(int fanout, int syncIntervalMillis, int maxSyncPeers) {
   public static final int MAX_INTERVAL_MILLIS = 10_000;
 
   /// As nodes do that nobody told otherwise.
-  public static final Gossip USUAL =
-      new Gossip(
-          NodeSettings.DEFAULT_FANOUT,
-          (int) (NodeSettings.DEFAULT_SYNC_INTERVAL_NANOS / 1_000_000),
-          NodeSettings.DEFAULT_MAX_SYNC_PEERS);
+  public static final Gossip USUAL = every(NodeSettings.DEFAULT_SYNC_INTERVAL_NANOS);
 
   public Gossip {
     require(fanout >= 1 && fanout <= MAX_PEERS, "the fanout is 1 to 16");
@@ -27,5 +23,13 @@ public record Gossip(int fanout, int syncIntervalMillis, int maxSyncPeers) {
         syncIntervalMillis >= MIN_INTERVAL_MILLIS && syncIntervalMillis <= MAX_INTERVAL_MILLIS,
         "a sync interval takes 20 ms to 10 s");
     require(maxSyncPeers >= 1 && maxSyncPeers <= MAX_PEERS, "a round speaks to 1 to 16 peers");
+  }
+
+  /// As usual, but for the time between two rounds.
+  public static Gossip every(long syncIntervalNanos) {
+    return new Gossip(
+        NodeSettings.DEFAULT_FANOUT,
+        (int) (syncIntervalNanos / 1_000_000),
+        NodeSettings.DEFAULT_MAX_SYNC_PEERS);
   }
 }
