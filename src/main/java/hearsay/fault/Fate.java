@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 ///
 /// @param isLost it never arrives
 /// @param delayNanos how much longer than usual its way takes
-/// @param isDuplicated it arrives twice
+/// @param isDuplicated it arrives twice; never one that is lost, or loss would be less than it says
 /// @param duplicateDelayNanos how much longer than usual the way of the second copy takes
 /// @param isReordered later frames may overtake it
 /// @param setback how far it falls behind if it is reordered, as a part of its way, 0 to 1
@@ -38,7 +38,7 @@ public record Fate(
     var random = new SplittableRandom(mixed(linkSeed ^ mixed(ordinal)));
     var isLost = random.nextDouble() < faults.loss();
     var delayNanos = delay(faults, random.nextDouble());
-    var isDuplicated = random.nextDouble() < faults.duplication();
+    var isDuplicated = random.nextDouble() < faults.duplication() && !isLost;
     var duplicateDelayNanos = delay(faults, random.nextDouble());
     var isReordered = random.nextDouble() < faults.reordering();
     return new Fate(

@@ -9,7 +9,7 @@ import static hearsay.contract.Contract.require;
 /// @param jitterNanos up to this much more, chosen evenly; order on the link is kept unless
 ///   `reordering` says otherwise
 /// @param loss probability that a frame is lost on the way, 0 to 1
-/// @param duplication probability that a frame arrives twice, 0 to 1
+/// @param duplication probability that a frame which is not lost arrives twice, 0 to 1
 /// @param reordering probability that a frame may be overtaken by later ones, 0 to 1
 public record LinkFaults(
     boolean isSevered,

@@ -207,7 +207,10 @@ final class Network {
     var flight = new VirtualFrame(key, way.link, frame);
     recorder.add(() -> new JournalEvent.FrameSent(key, way.link, message, bytes));
     var fate = Fate.of(way.drawn, way.seed, way.frames);
-    if (!fate.isLost()) {
+    if (fate.isLost()) {
+      sightings.saw(Corner.FRAME_LOST);
+      lose(flight, "lost on the way");
+    } else {
       carry(flight, to, way, dueNanos(way, fate));
     }
     if (fate.isDuplicated()) {
@@ -215,10 +218,6 @@ final class Network {
       var copy =
           new VirtualFrame(new FrameKey(key.connection(), key.ordinal(), 1), way.link, frame);
       carry(copy, to, way, agenda.nowNanos() + fate.duplicateDelayNanos());
-    }
-    if (fate.isLost()) { // last: the journal knows what a copy carries by its original
-      sightings.saw(Corner.FRAME_LOST);
-      lose(flight, "lost on the way");
     }
   }
 

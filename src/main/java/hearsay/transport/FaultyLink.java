@@ -73,11 +73,9 @@ final class FaultyLink {
     if (fate.isReordered()) {
       wayNanos += (long) (fate.setback() * Math.max(wayNanos, LEAST_SETBACK_NANOS));
     }
-    // A copy is known by its original, which must not be gone before it.
-    if (wayNanos == 0
-        && !(fate.isLost() && fate.isDuplicated())
-        && held.isEmpty()
-        && !frames.clock().isPaused()) {
+
+    if (wayNanos == 0 && held.isEmpty() && !frames.clock().isPaused()) {
+
       finishAtOnce(id, frame, fate.isLost());
     } else {
       hold(entry(id, frame, dueNanos(wayNanos, fate.isReordered()), copies), fate.isLost());

@@ -33,7 +33,8 @@ class FateTest {
     var fates = fates(new LinkFaults(false, 1, 0, loss, duplication, reordering), 7);
 
     assertThat(Math.abs(share(fates, Fate::isLost) - loss)).isLessThan(0.02);
-    assertThat(Math.abs(share(fates, Fate::isDuplicated) - duplication)).isLessThan(0.02);
+    assertThat(Math.abs(share(fates, Fate::isDuplicated) - (1 - loss) * duplication))
+        .isLessThan(0.02);
     assertThat(Math.abs(share(fates, Fate::isReordered) - reordering)).isLessThan(0.02);
   }
 
@@ -41,10 +42,10 @@ class FateTest {
   void faultsStrikeIndependentlyOfEachOtherAndOfTheFrameBefore() {
     var fates = fates(new LinkFaults(false, 1, 0, 0.5, 0.5, 0.5), 3);
 
-    assertThat(share(fates, fate -> fate.isLost() && fate.isDuplicated())).isBetween(0.23, 0.27);
+    assertThat(share(fates, fate -> fate.isLost() && fate.isReordered())).isBetween(0.23, 0.27);
     var both =
         LongStream.range(1, FRAMES)
-            .filter(n -> fates.get((int) n - 1).isDuplicated() && fates.get((int) n).isLost())
+            .filter(n -> fates.get((int) n - 1).isReordered() && fates.get((int) n).isLost())
             .count();
     assertThat(both / (double) FRAMES).isBetween(0.23, 0.27);
   }
@@ -70,15 +71,12 @@ class FateTest {
 
   @Test
   void aChangeOfOneFaultLeavesTheDrawsOfTheOthers() {
-    var few = fates(new LinkFaults(false, 0, 1_000, 0.1, 0.5, 0.5), 9);
-    var many = fates(new LinkFaults(false, 0, 1_000, 0.9, 0.5, 0.5), 9);
+    var few = fates(new LinkFaults(false, 0, 1_000, 0.5, 0.1, 0.5), 9);
+    var many = fates(new LinkFaults(false, 0, 1_000, 0.5, 0.9, 0.5), 9);
 
-    assertThat(many).extracting(Fate::isDuplicated).isEqualTo(duplicated(few));
-    assertThat(share(few, Fate::isLost)).isLessThan(share(many, Fate::isLost));
-  }
-
-  private static List<Boolean> duplicated(List<Fate> fates) {
-    return fates.stream().map(Fate::isDuplicated).toList();
+    assertThat(many).extracting(Fate::isLost).isEqualTo(few.stream().map(Fate::isLost).toList());
+    assertThat(many).extracting(Fate::setback).isEqualTo(few.stream().map(Fate::setback).toList());
+    assertThat(share(few, Fate::isDuplicated)).isLessThan(share(many, Fate::isDuplicated));
   }
 
   @Test

@@ -62,7 +62,7 @@ class FaultsAtWorkTest extends WatchedFaults {
     assertThat(recorder.count(Lost.class)).as("seed %d", seed).isBetween(850L, 1_150L);
     assertThat(recorder.all(Delivered.class).stream().filter(event -> event.id().copy() > 0))
         .as("seed %d", seed)
-        .hasSizeBetween(1_850, 2_150);
+        .hasSizeBetween(1_350, 1_650);
   }
 
   @Test
@@ -117,7 +117,7 @@ class FaultsAtWorkTest extends WatchedFaults {
   }
 
   @Test
-  void evenWithoutDelayACopyIsToldOfBeforeItsOriginalIsLost() {
+  void aFrameThatIsLostLeavesNoCopy() {
     hopNanos.set(0);
     faulty.setIncomingFaults(PEER, faults(1, 1, 0));
 
@@ -126,7 +126,8 @@ class FaultsAtWorkTest extends WatchedFaults {
 
     assertThat(recorder.all(Recorder.Event.class))
         .<Class<?>>map(Object::getClass)
-        .containsSubsequence(Held.class, Lost.class, Delivered.class);
+        .contains(Lost.class)
+        .doesNotContain(Held.class, Delivered.class);
   }
 
   @Test
