@@ -11,8 +11,10 @@ import hearsay.journal.trace.FaultWords;
 import hearsay.text.Texts;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -35,10 +37,14 @@ public record FaultsPreview(String caption, List<String> lines) {
   /// @param wanted the faults that links would have; those that are no links of the cluster count
   ///   for nothing
   public static FaultsPreview of(ClusterSnapshot now, Map<Link, LinkFaults> wanted) {
+    // In the order in which it would be done, cuts first: the letters of groups follow from that.
     var changes =
-        wanted.entrySet().stream()
-            .filter(entry -> now.links().containsKey(entry.getKey()))
-            .map(entry -> new Change(entry.getKey(), before(now, entry.getKey()), entry.getValue()))
+        now.links().keySet().stream()
+            .filter(wanted::containsKey)
+            .map(
+                link ->
+                    new Change(link, before(now, link), Objects.requireNonNull(wanted.get(link))))
+            .sorted(Comparator.comparing(change -> !change.after().isSevered()))
             .filter(change -> !change.before().equals(change.after()))
             .toList();
     return changes.isEmpty()

@@ -34,16 +34,18 @@ final class CostText {
     var hops = hearings.stream().mapToInt(Rumour.Heard::hop).max().orElse(0);
     var seconds = Rumour.seconds(hearings);
     var cost = spread.cost();
-    return TEXTS.say(
-        "cost",
-        hearings.size(),
-        hops,
-        seconds < 0.1 ? Math.round(seconds * 1_000) + " ms" : decimal(seconds) + " s",
-        cost.frames(),
-        cost.bytes() < BYTES_PER_KB
-            ? cost.bytes() + " B"
-            : decimal((double) cost.bytes() / BYTES_PER_KB) + " KB",
-        Math.round(100.0 * cost.redundant() / cost.frames()));
+    var words =
+        TEXTS.say(
+            "cost",
+            hearings.size(),
+            hops,
+            seconds < 0.1 ? Math.round(seconds * 1_000) + " ms" : decimal(seconds) + " s",
+            cost.frames(),
+            cost.bytes() < BYTES_PER_KB
+                ? cost.bytes() + " B"
+                : decimal((double) cost.bytes() / BYTES_PER_KB) + " KB",
+            Math.round(100.0 * cost.redundant() / cost.frames()));
+    return cost.lost() == 0 ? words : TEXTS.say("cost.lost", words, cost.lost());
   }
 
   private static boolean isOver(Spread.Cost cost) {

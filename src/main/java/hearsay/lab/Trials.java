@@ -1,13 +1,16 @@
 package hearsay.lab;
 
 import hearsay.cluster.Engine;
+import hearsay.crdt.CounterRule;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.trace.Rumour;
 import hearsay.journal.trace.RumourInquiry;
+import hearsay.journal.verdict.Verdict;
 import hearsay.lesson.Page.Control;
+import hearsay.node.Mistake;
 import hearsay.text.Texts;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +34,8 @@ public final class Trials {
   /// One operation until all running nodes had heard of it.
   ///
   /// @param seconds of real time, @param hops of the longest way
-  public record Run(double seconds, int hops) {}
+  /// @param isDisturbed whether pace, links or nodes had changed since the first one began
+  public record Run(double seconds, int hops, boolean isDisturbed) {}
 
   private final CommandGate gate;
   private final Captions captions;
@@ -46,6 +50,11 @@ public final class Trials {
 
   /// Whether the next operation is yet to be made: it waits while somebody looks at the past.
   private boolean isDue;
+
+  /// Entries of the journal below are from before the first run.
+  private long begun;
+
+  private boolean isDisturbed;
 
   Trials(CommandGate gate, Captions captions) {
     this.captions = captions;
@@ -75,6 +84,8 @@ public final class Trials {
     if (gate.isOpen() && !running.isEmpty()) {
       clear();
       node = running.contains(wanted) ? wanted : running.getFirst();
+      begun = gate.latest().position();
+      isDisturbed = false;
       next();
     }
   }
@@ -116,18 +127,46 @@ public final class Trials {
       return;
     }
     if (!running(now).contains(node) || fresh.stream().anyMatch(this::isRefusal)) {
-      captions.say(TEXTS.say("trials.broken", node, runs.size()));
-      cancel();
+      giveUp("trials.broken");
       return;
     }
+    isDisturbed |= fresh.stream().anyMatch(this::disturbs);
     countIfDue();
     if (inquiry == null) {
       inquiry = fresh.stream().filter(this::isOurs).findFirst().flatMap(this::inquire).orElse(null);
     }
     if (inquiry != null) {
       inquiry.readOn(MOST_ENTRIES);
-      judge(inquiry.found(), now);
+      judge(inquiry.found(), now, inquiry.hasRead(now.position()));
     }
+  }
+
+  private void giveUp(String why) {
+    captions.say(TEXTS.say(why, node, runs.size()));
+    cancel();
+  }
+
+  private boolean disturbs(JournalEntry entry) {
+    var event = entry.event();
+    return entry.position() >= begun
+        && (event instanceof JournalEvent.PaceChanged
+            || event instanceof JournalEvent.LinkFaultsChanged
+            || event instanceof JournalEvent.TopologyChanged
+            || event instanceof JournalEvent.NodeStarted
+            || event instanceof JournalEvent.NodeCrashed
+            || event instanceof JournalEvent.NodeFailed);
+  }
+
+  /// Whether nobody will learn anything more, under a rule that may lose an operation on its way.
+  private static boolean hasEnded(ClusterSnapshot now) {
+    if ((now.rule() == CounterRule.PN && now.environment().mistake() == Mistake.NONE)
+        || now.flights().values().stream().anyMatch(now::isNews)) {
+      return false;
+    }
+    var verdict = Verdict.of(now);
+    return now.isAgreed()
+        || verdict instanceof Verdict.Stuck
+        || verdict instanceof Verdict.DifferForGood;
   }
 
   private boolean isOurs(JournalEntry entry) {
@@ -148,11 +187,14 @@ public final class Trials {
         .flatMap(journal -> RumourInquiry.of(journal, entry.position()));
   }
 
-  private void judge(Rumour rumour, ClusterSnapshot now) {
+  private void judge(Rumour rumour, ClusterSnapshot now, boolean isUpToDate) {
     var running = running(now);
     var heard = running.stream().filter(rumour.heard()::containsKey).count();
     if (heard < running.size()) {
       progress.set(TEXTS.say("trials.heard", runs.size() + 1, RUNS, heard, running.size()));
+      if (isUpToDate && hasEnded(now)) {
+        giveUp("trials.lost");
+      }
       return;
     }
     runs.add(run(rumour));
@@ -163,10 +205,10 @@ public final class Trials {
     }
   }
 
-  private static Run run(Rumour rumour) {
+  private Run run(Rumour rumour) {
     var all = rumour.heard().values();
     var hops = all.stream().mapToInt(Rumour.Heard::hop).max().orElse(0);
-    return new Run(Rumour.seconds(all), hops);
+    return new Run(Rumour.seconds(all), hops, isDisturbed);
   }
 
   private static List<String> running(ClusterSnapshot now) {

@@ -2,11 +2,20 @@ package hearsay.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.cluster.ClusterSettings;
 import hearsay.crdt.CounterRule;
+import hearsay.fault.LinkFaults;
 import hearsay.journal.Story;
+import hearsay.journal.event.Gossip;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
+import hearsay.journal.event.Topology;
 import hearsay.journal.trace.LatestNews;
+import java.io.IOException;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CostTextTest {
   @Test
@@ -37,6 +46,45 @@ class CostTextTest {
     story.happens(new JournalEvent.PaceChanged(1, 0.0001)).deliver(frame);
 
     assertThat(costAtASecondAnEntry(story)).contains(", 12.0 s");
+  }
+
+  @Test
+  void framesThatWereLostAreNamed() {
+    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+
+    story.lose(story.send("n1", "n2")).tell("n1", "n2");
+
+    assertThat(costAtASecondAnEntry(story)).contains("2 frames").endsWith("1 lost");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 5_000_000})
+  void whatTheNetworkDoublesTeachesNothing(long hopNanos) throws IOException {
+    var rarely = Gossip.every(10_000_000_000L);
+    try (var lab =
+        new PulsedLab(
+            new ClusterSettings(2, CounterRule.PN, Topology.MESH, hopNanos, 1)
+                .withGossip(rarely))) {
+      var twice = new LinkFaults(false, 0, 0, 0, 1, 0);
+      lab.model().cluster().steps().setFaults(Map.of(new Link("n1", "n2"), twice), "twice");
+
+      lab.model().operations().operate("n1", 1);
+
+      var cost = lab.model().story().costProperty();
+      lab.until(() -> !cost.get().isEmpty());
+      assertThat(cost.get()).containsPattern(" [5-9][0-9] % taught nothing");
+    }
+  }
+
+  @Test
+  void aLinkRemembersHowLongFramesTookAtAnotherPace() {
+    var story = Story.of(CounterRule.PN, "n1", "n2");
+
+    story.happens(new JournalEvent.PaceChanged(1, 0.001)).tell("n1", "n2");
+    story.happens(new JournalEvent.PaceChanged(0, 1)).tell("n1", "n2");
+
+    var took = story.snapshot().links().get(new Link("n1", "n2")).traffic().latency();
+    assertThat(took.maxNanos()).isPositive().isEqualTo(1_000 * took.minNanos());
   }
 
   private static String costAtASecondAnEntry(Story story) {

@@ -3,13 +3,19 @@ package hearsay.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import hearsay.cluster.ClusterSettings;
+import hearsay.crdt.CounterRule;
 import hearsay.journal.event.Gossip;
+import hearsay.journal.event.Topology;
 import hearsay.journal.verdict.Verdict;
+import hearsay.node.Mistake;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TrialsTest {
   private PulsedLab lab;
@@ -32,6 +38,7 @@ class TrialsTest {
 
     assertThat(lab.model().trials().progressProperty().get()).isEmpty();
     assertThat(lab.model().trials().runs())
+        .noneMatch(Trials.Run::isDisturbed)
         .allSatisfy(run -> assertThat(run.seconds()).isPositive())
         .allSatisfy(run -> assertThat(run.hops()).isBetween(1, 2));
     // Trials read on in the journal; the picture follows with the next pulse.
@@ -148,5 +155,53 @@ class TrialsTest {
         .map(run -> run.session().get().journal().latest().operations().recent())
         .singleElement()
         .satisfies(counted -> assertThat(counted).hasSize(1));
+  }
+
+  @Test
+  void aSeriesSaysIfTheClusterChangedUnderIt() {
+    var trials = lab.model().trials();
+    lab.model().links().isolate("n3");
+    lab.until(() -> !lab.now().severedLinks().isEmpty());
+    trials.start("n1");
+    lab.until(() -> trials.progressProperty().get().endsWith("2 of 3 have heard"));
+
+    lab.model().nodes().crash("n3");
+
+    lab.until(() -> !trials.runs().isEmpty());
+    assertThat(trials.runs()).allMatch(Trials.Run::isDisturbed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PART0, NONE, 1", "PART0, NONE, -1", "PN, CLOCK, 1", "PN, SUMS, 5"})
+  void measuringEndsWhenItsClickIsLost(CounterRule rule, Mistake mistake, int other)
+      throws IOException {
+    lab.close();
+    lab = new PulsedLab(new ClusterSettings(2, rule, Topology.MESH, 0, 1).withMistake(mistake));
+    var trials = lab.model().trials();
+    lab.model().operations().operate("n1", 1);
+    lab.until(() -> lab.value("n2") == 1);
+    lab.model().links().isolate("n2");
+    lab.until(() -> lab.now().severedLinks().size() == 2);
+    trials.start("n1");
+    lab.until(() -> lab.value("n1") == 2);
+    lab.model().cluster().operate("n2", other).join();
+
+    lab.model().cluster().steps().healAll();
+
+    lab.until(() -> trials.progressProperty().get().isEmpty());
+    assertThat(lab.caption().text()).startsWith("The click on n1 will never reach all");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PART0, NONE", "PN, CLOCK", "PN, SUMS", "PN, SILENCE", "PN, AMNESIA"})
+  void aWrongRuleAloneEndsNoSeries(CounterRule rule, Mistake mistake) throws IOException {
+    lab.close();
+    lab = new PulsedLab(new ClusterSettings(3, rule, Topology.MESH, 0, 1).withMistake(mistake));
+    var trials = lab.model().trials();
+
+    trials.start("n1");
+
+    lab.until(() -> trials.progressProperty().get().isEmpty());
+    assertThat(trials.runs()).hasSize(Trials.RUNS);
   }
 }

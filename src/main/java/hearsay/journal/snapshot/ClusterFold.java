@@ -291,7 +291,7 @@ final class ClusterFold {
     var flight = flights.ended(event.frame());
     var to = event.link().to();
     boolean taught = event.reception() == Reception.TAUGHT;
-    links.delivered(event.link(), taught, flight, atNanos);
+    links.delivered(event.link(), taught, flight, atNanos, clockRate);
     if (event.after() instanceof VersionedCounter after) {
       operations.delivered(event.link(), isForeign(event.link().from()), flight, taught, after);
     }

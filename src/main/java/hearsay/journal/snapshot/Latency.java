@@ -1,6 +1,7 @@
 package hearsay.journal.snapshot;
 
-/// How long frames of one link took from sending to handling, in cluster nanoseconds.
+/// How long frames of one link took from sending to handling, in real nanoseconds without pauses:
+/// each at the pace at which it arrived.
 ///
 /// @param count how many are summed up; all others are 0 while it is 0
 public record Latency(long count, long lastNanos, long minNanos, long maxNanos, long sumNanos) {

@@ -97,9 +97,11 @@ final class LinkFold {
   }
 
   /// @param flight as which it was under way, null if that is not known
-  void delivered(Link link, boolean hasTaught, @Nullable Flight flight, long atNanos) {
-    var sentAtNanos = flight == null ? null : (Long) flight.sentAtNanos();
-    update(link, old -> old.delivered(hasTaught, sentAtNanos, atNanos));
+  void delivered(
+      Link link, boolean hasTaught, @Nullable Flight flight, long atNanos, double clockRate) {
+    var tookNanos =
+        flight == null ? null : (Long) Math.round((atNanos - flight.sentAtNanos()) / clockRate);
+    update(link, old -> old.delivered(hasTaught, tookNanos, atNanos));
   }
 
   void doubled(Link link) {

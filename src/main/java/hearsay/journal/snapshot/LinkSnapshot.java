@@ -151,10 +151,9 @@ public record LinkSnapshot(
     return new LinkSnapshot(link, faults, counted, traffic.sent(bytes), pushes);
   }
 
-  /// @param sentAtNanos when it was sent, null if that is not known
-  LinkSnapshot delivered(boolean hasTaught, @Nullable Long sentAtNanos, long atNanos) {
-    var latency =
-        sentAtNanos == null ? traffic.latency() : traffic.latency().with(atNanos - sentAtNanos);
+  /// @param tookNanos real time since it was sent, null if that is not known
+  LinkSnapshot delivered(boolean hasTaught, @Nullable Long tookNanos, long atNanos) {
+    var latency = tookNanos == null ? traffic.latency() : traffic.latency().with(tookNanos);
     return new LinkSnapshot(
         link, faults, sockets, traffic.delivered(hasTaught, atNanos, latency), pushes);
   }

@@ -91,6 +91,11 @@ public final class FaultWords {
     if (probability >= 1) {
       return TEXTS.say("share.all");
     }
+    // Between a quarter and three quarters, "1 of n" is too coarse.
+    var tenths = Math.round(10 * probability);
+    if (probability > 0.25 && probability < 0.75) {
+      return tenths == 5 ? TEXTS.say("share.few", 2) : TEXTS.say("share.most", tenths, 10);
+    }
     if (probability <= 0.5) {
       return TEXTS.say("share.few", Math.round(1 / probability));
     }

@@ -53,4 +53,9 @@ public final class RumourInquiry implements Inquiry<Rumour> {
   public Rumour found() {
     return new Rumour(position, origin, operation, fold.heard(), note);
   }
+
+  /// Whether all entries below this position were followed.
+  public boolean hasRead(long end) {
+    return readTo >= end;
+  }
 }

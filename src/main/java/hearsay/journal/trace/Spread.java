@@ -28,11 +28,12 @@ public record Spread(
   /// What it took to tell others. Frames that repeat it later, while nodes compare what they know,
   /// are not among them.
   ///
-  /// @param frames that were sent
-  /// @param bytes of them
+  /// @param frames that were sent, or doubled on their way
+  /// @param bytes of those sent
   /// @param flying how many of them are still on their way
+  /// @param lost how many of them never arrived
   /// @param again by node: how often it was told what it had heard already
-  public record Cost(long frames, long bytes, long flying, Map<String, Integer> again) {
+  public record Cost(long frames, long bytes, long flying, long lost, Map<String, Integer> again) {
     public Cost {
       again = Map.copyOf(again);
     }

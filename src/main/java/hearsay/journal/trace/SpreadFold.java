@@ -32,6 +32,7 @@ final class SpreadFold {
   private final Map<String, Integer> again = new HashMap<>();
   private final Set<String> present;
   private long frames;
+  private long lost;
   private long bytes;
 
   /// @param now the cluster after it
@@ -98,9 +99,17 @@ final class SpreadFold {
       if (sent.link().from().equals(operation.node())) {
         told.add(sent.link().to());
       }
-    } else if (next.event() instanceof JournalEvent.FrameLost lost) {
-      flying.remove(lost.frame());
+    } else if (next.event() instanceof JournalEvent.FrameHeld held && isCopy(held.frame())) {
+      flying.add(held.frame());
+      frames++;
+    } else if (next.event() instanceof JournalEvent.FrameLost gone && flying.remove(gone.frame())) {
+      lost++;
     }
+  }
+
+  /// Whether the network has just doubled a frame that tells of it.
+  private boolean isCopy(FrameKey frame) {
+    return frame.copy() > 0 && !flying.contains(frame) && flying.contains(frame.original());
   }
 
   private boolean givesUp(JournalEvent event) {
@@ -123,6 +132,6 @@ final class SpreadFold {
         click,
         rumour.heard(),
         told,
-        new Spread.Cost(frames, bytes, flying.size(), again));
+        new Spread.Cost(frames, bytes, flying.size(), lost, again));
   }
 }

@@ -11,20 +11,26 @@ import java.util.List;
 /// in it, and a line where half of them were over. Pure.
 ///
 /// @param seconds from the shortest to the longest
-record TrialsDrawing(List<Double> seconds) {
+/// @param isMixed whether not all ran under the same conditions
+record TrialsDrawing(List<Double> seconds, boolean isMixed) {
   private static final Texts TEXTS = Texts.of(TrialsDrawing.class);
 
   private static final int COLUMNS = 12;
 
   static TrialsDrawing of(List<Trials.Run> runs) {
-    return new TrialsDrawing(runs.stream().map(Trials.Run::seconds).sorted().toList());
+    return new TrialsDrawing(
+        runs.stream().map(Trials.Run::seconds).sorted().toList(),
+        runs.stream().anyMatch(Trials.Run::isDisturbed));
   }
 
-  /// "Half within 2.4 s, all within 3.6 s"; empty without runs.
+  /// "Half within 2.4 s, all within 3.6 s · 20 runs"; empty without runs.
   String words() {
-    return seconds.isEmpty()
-        ? ""
-        : TEXTS.say("trials.result", words(median()), words(seconds.getLast()));
+    if (seconds.isEmpty()) {
+      return "";
+    }
+    var result =
+        TEXTS.say("trials.result", words(median()), words(seconds.getLast()), seconds.size());
+    return isMixed ? TEXTS.say("trials.mixed", result) : result;
   }
 
   private static String words(double seconds) {

@@ -170,8 +170,7 @@ public final class GraphView extends Region {
         (showing.isJump() && (server.isVisible() || PlanChanges.areBetween(before, next)))
             || wasLive != showing.isLive()
             || areMoving
-            || before.links().size() != next.links().size()
-            || before.sides() != next.sides()
+            || PlanChanges.areImplied(before, next)
             || fresh.stream().anyMatch(entry -> PlanChanges.isOne(entry.event()))
             || outputScale() != paintedScale;
     var areLinksDue = links.isDue(showing);

@@ -23,6 +23,17 @@ final class PlanChanges {
             .anyMatch(link -> isOther(one.links().get(link.link()), link));
   }
 
+  /// Whether something differs that no entry tells of by itself: links to strangers, sides, or the
+  /// delays written on links, which are of real time.
+  static boolean areImplied(ClusterSnapshot one, ClusterSnapshot other) {
+    return one.links().size() != other.links().size()
+        || one.sides() != other.sides()
+        || (one.clockRate() != other.clockRate()
+            && other.links().values().stream()
+                .map(LinkSnapshot::faults)
+                .anyMatch(faults -> faults.latencyNanos() > 0 || faults.jitterNanos() > 0));
+  }
+
   private static boolean isOther(@Nullable NodeSnapshot before, NodeSnapshot node) {
     return before == null || before.lifecycle() != node.lifecycle();
   }

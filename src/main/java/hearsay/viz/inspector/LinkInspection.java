@@ -241,9 +241,7 @@ final class LinkInspection {
         name,
         side -> {
           var latency = side.traffic().latency();
-          return latency.count() == 0
-              ? "–"
-              : Figures.span(context.real(nanos.applyAsLong(latency)));
+          return latency.count() == 0 ? "–" : Figures.span(nanos.applyAsLong(latency));
         });
   }
 

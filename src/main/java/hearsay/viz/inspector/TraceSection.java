@@ -23,35 +23,34 @@ final class TraceSection {
 
   /// @param context who hears later than its moment is not named yet
   static Section of(Rumour rumour, Context context) {
-    var origin = rumour.heard().get(rumour.origin());
-    var start = origin == null ? 0 : millis(origin, context);
+
     var rows = new ArrayList<Row>();
     rumour.heard().entrySet().stream()
         .filter(heard -> heard.getValue().position() < context.end())
         .sorted(ORDER)
         .limit(Section.MAX_ROWS)
-        .map(heard -> row(heard.getKey(), heard.getValue(), start, context))
+        .map(heard -> row(heard.getKey(), heard.getValue(), context))
         .forEach(rows::add);
     return Section.of(TEXTS.say("trace", rumour.words()), SectionColumn.TRACE, rows);
   }
 
-  private static Row row(String node, Rumour.Heard heard, long startMillis, Context context) {
+  private static Row row(String node, Rumour.Heard heard, Context context) {
     return new Row.Cells(
         List.of(
             Cell.quiet(TEXTS.say("trace.hop", heard.hop())),
             Cell.of(context.snapshot().title(node)),
-            Cell.of(when(heard, startMillis, context)),
+            Cell.of(when(heard, context)),
             Cell.quiet(by(heard, context))),
         Row.Highlight.NONE,
         new Selection.Event(heard.position()));
   }
 
-  /// At the origin when it was, elsewhere how much later: frames of one hop differ by little.
-  private static String when(Rumour.Heard heard, long startMillis, Context context) {
-    var millis = millis(heard, context);
+  /// At the origin when it was, elsewhere how much later, without pauses: frames of one hop differ
+  /// by little.
+  private static String when(Rumour.Heard heard, Context context) {
     return heard.hop() == 0
-        ? context.times().text(millis)
-        : "+" + Figures.span((millis - startMillis) * 1_000_000);
+        ? context.times().text(millis(heard, context))
+        : "+" + Figures.span(Math.round(heard.afterSeconds() * 1e9));
   }
 
   private static long millis(Rumour.Heard heard, Context context) {

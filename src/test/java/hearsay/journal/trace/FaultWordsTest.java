@@ -28,6 +28,8 @@ class FaultWordsTest {
   @CsvSource({
     "1, every frame",
     "0.2, about 1 of 5 frames",
+    "0.3, about 3 of 10 frames",
+    "0.4, about 4 of 10 frames",
     "0.5, about 1 of 2 frames",
     "0.95, about 19 of 20 frames",
     "0.75, about 3 of 4 frames"

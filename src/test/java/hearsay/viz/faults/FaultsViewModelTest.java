@@ -274,4 +274,20 @@ class FaultsViewModelTest {
         .filter(flight -> flight.message().kind().name().equals("DELTA"))
         .findAny();
   }
+
+  @Test
+  void sidesGetTheLettersThatThePreviewNames() {
+    lab.choice().shape().setNodes(6);
+    pulsed.until(() -> lab.cluster().journal().latest().links().size() == 30);
+    pulsed.pulse();
+    type("Loss", "100");
+    var preview = faults.previewProperty().get();
+
+    faults.apply();
+
+    pulsed.until(() -> lab.cluster().journal().latest().groups().size() == 6);
+    for (var side : lab.cluster().journal().latest().groups()) {
+      assertThat(preview).contains(side.letter() + ": " + side.members().iterator().next());
+    }
+  }
 }
