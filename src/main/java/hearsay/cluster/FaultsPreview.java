@@ -31,6 +31,14 @@ public record FaultsPreview(String caption, List<String> lines) {
     lines = List.copyOf(lines);
   }
 
+  /// What comes of wanted faults: all but a cut strike where a frame arrives, and another process
+  /// knows nothing of them.
+  public static LinkFaults feasible(Link link, LinkFaults wanted) {
+    return NodeNames.isAddress(link.to())
+        ? LinkFaults.NONE.withSevered(wanted.isSevered())
+        : wanted;
+  }
+
   /// The preview of a change.
   ///
   /// @param now the cluster before the change
@@ -43,13 +51,23 @@ public record FaultsPreview(String caption, List<String> lines) {
             .filter(wanted::containsKey)
             .map(
                 link ->
-                    new Change(link, before(now, link), Objects.requireNonNull(wanted.get(link))))
+                    new Change(
+                        link,
+                        before(now, link),
+                        feasible(link, Objects.requireNonNull(wanted.get(link)))))
             .sorted(Comparator.comparing(change -> !change.after().isSevered()))
             .filter(change -> !change.before().equals(change.after()))
             .toList();
-    return changes.isEmpty()
-        ? new FaultsPreview("", List.of(TEXTS.say("preview.nothing")))
-        : of(now, changes, wanted.size());
+    var preview =
+        changes.isEmpty()
+            ? new FaultsPreview("", List.of(TEXTS.say("preview.nothing")))
+            : of(now, changes, wanted.size());
+    var lines = new ArrayList<>(preview.lines);
+    if (wanted.entrySet().stream()
+        .anyMatch(it -> !feasible(it.getKey(), it.getValue()).equals(it.getValue()))) {
+      lines.add(TEXTS.say("effect.foreign"));
+    }
+    return new FaultsPreview(preview.caption, lines);
   }
 
   private static FaultsPreview of(ClusterSnapshot now, List<Change> changes, int links) {

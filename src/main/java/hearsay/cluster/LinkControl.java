@@ -42,7 +42,7 @@ final class LinkControl implements LinkTable {
   private final Map<Link, LinkFaults> faulty = new ConcurrentHashMap<>();
 
   /// What was wrong with links that a topology has taken away since anybody cut or healed one.
-  private final Map<Link, LinkFaults> dormant = new HashMap<>();
+  private final Map<Link, LinkFaults> dormant = new ConcurrentHashMap<>();
 
   private volatile Set<Link> links = Set.of();
   private Map<String, Set<String>> neighbours = Map.of();
@@ -225,6 +225,16 @@ final class LinkControl implements LinkTable {
     return List.copyOf(faulty.keySet());
   }
 
+  @Override
+  public Map<Link, LinkFaults> dormant() {
+    return Map.copyOf(dormant);
+  }
+
+  @Override
+  public void setDormant(Link link, LinkFaults faults) {
+    dormant.compute(link, (_, _) -> faults.equals(LinkFaults.NONE) ? null : faults);
+  }
+
   /// The links of the topology that let frames through now, if both ends run. Any thread.
   Stream<Link> passable() {
     return links.stream().filter(link -> !faults(link).isSevered() && faults(link).loss() < 1);
@@ -257,7 +267,7 @@ final class LinkControl implements LinkTable {
   /// told that the link is open may speak at once and must be heard.
   @Override
   public void apply(Map<Link, LinkFaults> target) {
-    dormant.clear();
+
     var cut = filter(target, LinkFaults::isSevered);
     var open = filter(target, faults -> !faults.isSevered());
     cut.keySet().forEach(this::sever);

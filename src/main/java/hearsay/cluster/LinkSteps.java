@@ -53,15 +53,20 @@ public final class LinkSteps {
     var changed = new LinkedHashMap<Link, LinkFaults>();
     var before = new LinkedHashMap<Link, LinkFaults>();
     after.forEach(
-        (link, faults) -> {
+        (link, wanted) -> {
+          var faults = FaultsPreview.feasible(link, wanted);
           if (!links.faults(link).equals(faults)) {
             changed.put(link, faults);
             before.put(link, links.faults(link));
           }
         });
     if (!changed.isEmpty()) {
+      // What a topology hides is forgotten with this step, and back when it is undone.
+      var hidden = links.dormant();
+      before.putAll(hidden);
+      hidden.keySet().forEach(link -> changed.put(link, LinkFaults.NONE));
       history.add(new LinkStep.FaultsSet(caption, before, changed));
-      links.apply(changed);
+      apply(changed);
     }
   }
 
@@ -144,6 +149,7 @@ public final class LinkSteps {
   /// Lets a fresh cluster with the same links take back, and do again, what was done here.
   void passTo(LinkSteps heir) {
     history.passTo(heir.history);
+    links.dormant().forEach(heir.links::setDormant);
   }
 
   /// Takes back the last step.
@@ -188,12 +194,21 @@ public final class LinkSteps {
                 });
   }
 
-  /// Links that are gone meanwhile have no faults.
   private Retaken restored(String caption, Map<Link, LinkFaults> faults) {
+    apply(faults);
+    return new Retaken(caption, false);
+  }
+
+  private void apply(Map<Link, LinkFaults> faults) {
     var present = new LinkedHashMap<>(faults);
     present.keySet().retainAll(links.links());
     links.apply(present);
-    return new Retaken(caption, false);
+    faults.forEach(
+        (link, its) -> {
+          if (!present.containsKey(link)) {
+            links.setDormant(link, its);
+          }
+        });
   }
 
   private static Retaken said(String caption, boolean isDone) {

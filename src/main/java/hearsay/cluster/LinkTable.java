@@ -22,6 +22,14 @@ public interface LinkTable {
   /// Makes these the faults, and returns when they hold. Nothing else changes.
   void apply(Map<Link, LinkFaults> faults);
 
+  /// What was wrong with links that a topology has taken away; none where links stay.
+  default Map<Link, LinkFaults> dormant() {
+    return Map.of();
+  }
+
+  /// A link that is not there has these faults if a topology brings it back.
+  default void setDormant(Link link, LinkFaults faults) {}
+
   /// @throws IllegalArgumentException if there is no node of this name
   void requireNode(String name);
 

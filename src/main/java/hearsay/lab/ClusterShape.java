@@ -132,7 +132,11 @@ public final class ClusterShape {
 
   /// Whether links have come to others that are slow or lose frames: new ones are well.
   private static boolean isSpared(ClusterSnapshot before, ClusterSnapshot now) {
-    return !before.links().keySet().containsAll(now.links().keySet())
+    return now.links().values().stream()
+            .anyMatch(
+                link ->
+                    !before.links().containsKey(link.link())
+                        && link.faults().equals(LinkFaults.NONE))
         && before.links().values().stream()
             .anyMatch(link -> !link.faults().withSevered(false).equals(LinkFaults.NONE));
   }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import hearsay.crdt.ActorId;
 import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
+import hearsay.fault.LinkFaults;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -19,6 +20,7 @@ import hearsay.protocol.Message;
 import hearsay.protocol.Summary;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -202,5 +204,18 @@ class ForeignNodeJoinsTest {
     cluster.removeNode(added);
     assertThat(now().links()).doesNotContainKey(from(added));
     assertThat(cluster.links()).doesNotContain(from(added));
+  }
+
+  @Test
+  void theWayToItCanOnlyBeCutAndThePreviewSaysSo() throws IOException, InterruptedException {
+    join();
+    var lossy = LinkFaults.NONE.withLoss(1);
+    var wanted = Map.of(from("n1"), lossy, to("n1"), lossy);
+    assertThat(FaultsPreview.of(now(), wanted).lines().getLast()).contains("can only be cut");
+
+    cluster.steps().setFaults(wanted, "lossy");
+
+    assertThat(link(from("n1")).faults()).isEqualTo(LinkFaults.NONE);
+    assertThat(link(to("n1")).faults()).isEqualTo(lossy);
   }
 }
