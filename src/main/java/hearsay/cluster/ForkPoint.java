@@ -1,7 +1,11 @@
 package hearsay.cluster;
 
 import hearsay.crdt.ActorId;
+import hearsay.crdt.CounterRule;
+import hearsay.crdt.Tally;
 import hearsay.fault.LinkFaults;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
@@ -10,6 +14,8 @@ import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.node.Mistake;
 import hearsay.text.Texts;
+import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -58,6 +64,21 @@ record ForkPoint(ClusterSnapshot moment, Topology topology, List<NodeSnapshot> n
       demand(node.state().rule() == moment.rule(), "fork.rule", node.name());
     }
     return new ForkPoint(moment, Topology.parse(moment.topology()), nodes);
+  }
+
+  /// The moment, as if each lawful PN node had just taken a new incarnation.
+  static ClusterSnapshot reborn(ClusterSnapshot moment) {
+    if (moment.rule() != CounterRule.PN || moment.environment().mistake() != Mistake.NONE) {
+      return moment;
+    }
+    var incarnations = new SecureRandom();
+    var renewals = new ArrayList<JournalEntry>();
+    for (var node : of(moment).nodes()) {
+      var next = new ActorId(node.name(), incarnations.nextLong());
+      var renewal = new JournalEvent.ActorRenewed(node.name(), node.actor(), next, "", Tally.ZERO);
+      renewals.add(new JournalEntry(moment.position() - 1, moment.atNanos(), 0, renewal));
+    }
+    return moment.with(renewals);
   }
 
   private static void demand(boolean holds, String otherwise, Object... parts) {

@@ -68,8 +68,8 @@ final class NodeRecovery {
   }
 
   /// What a node begins with that goes on from another cluster's past: all it was. It counts on
-  /// under its actor, since only the states handed on here know of that; where another node knows
-  /// more of it than itself, it renews, as ever.
+  /// under the actor that it has there (see [Starter#branching]); where another node knows more of
+  /// it than itself, it renews, as ever.
   ///
   /// @throws IOException if its log can't be had; the message is for people
   Beginning resume(NodeSnapshot past, ForkPoint point) throws IOException {

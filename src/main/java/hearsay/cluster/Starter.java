@@ -1,5 +1,6 @@
 package hearsay.cluster;
 
+import hearsay.journal.snapshot.ClusterSnapshot;
 import java.io.IOException;
 
 /// Starts clusters of one engine.
@@ -15,5 +16,12 @@ public interface Starter {
       old.steps().passTo(heir.steps());
       return heir;
     };
+  }
+
+  /// Starts nodes that go on from a moment which others have gone on from before. To a foreign node
+  /// that heard those, they are a backup put back: so they count under new incarnations, or it
+  /// would take their operations for old news. A wrong rule stays as wrong as it was.
+  static Starter branching(ClusterSnapshot moment) {
+    return settings -> Cluster.fork(ForkPoint.reborn(moment), settings);
   }
 }

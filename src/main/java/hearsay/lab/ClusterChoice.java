@@ -1,8 +1,8 @@
 package hearsay.lab;
 
-import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterSettings;
 import hearsay.cluster.DiscoveryChoice;
+import hearsay.cluster.Starter;
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.Tally;
 import hearsay.journal.event.Gossip;
@@ -195,7 +195,7 @@ public final class ClusterChoice {
     var isBegun =
         running.replace(
             TEXTS.say("choice.forking", words),
-            () -> Cluster.fork(moment, base),
+            () -> Starter.branching(moment).start(base),
             reason ->
                 notices.add(
                     Notice.advising(

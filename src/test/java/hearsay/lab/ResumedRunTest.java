@@ -6,11 +6,15 @@ import hearsay.cluster.ClusterSettings;
 import hearsay.journal.event.Gossip;
 import hearsay.journal.file.SessionFile;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.PnOperations;
+import hearsay.journal.verdict.Verdict;
 import hearsay.lesson.record.Reenactment;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What stays when the same nodes go on with other gossip.
 class ResumedRunTest {
@@ -109,6 +113,25 @@ class ResumedRunTest {
 
       assertThat(lab.model().sessions().admitsLesson()).isFalse();
       assertThat(lab.caption().text()).contains("another cluster’s past");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void whoHeardWhatAForkLeftBehindSwallowsNoneOfItsClicks(boolean isLogged) throws IOException {
+    try (var lab = new PulsedLab(ClusterSettings.of(2).withLog(isLogged))) {
+      lab.model().operations().operate("n1", 1);
+      lab.until(() -> lab.value("n2") == 1);
+      var moment = lab.now();
+      lab.model().operations().operate("n1", 3);
+      lab.until(() -> lab.value("n2") == 4);
+      var heard = PnOperations.kept(lab.now());
+
+      fork(lab, moment);
+      lab.model().operations().operate("n1", 2);
+
+      lab.until(() -> Verdict.of(lab.now()).words().equals("Converged on 3"));
+      assertThat(PnOperations.kept(lab.now()).merge(heard).value()).isEqualTo(6);
     }
   }
 
