@@ -43,8 +43,12 @@ final class ForeignReports {
       var rule = ClusterChoice.name(snapshot.rule());
       captions.say(TEXTS.say("foreign.rule", come.firstEntry().getValue(), rule));
     } else {
-      captions.mention(
-          Caption.of(TEXTS.say("foreign.joined", come.size(), come.firstEntry().getValue())));
+      var words = TEXTS.say("foreign.joined", come.size(), come.firstEntry().getValue());
+      if (snapshot.foreign().joinSides()) {
+        captions.say(TEXTS.say("nodes.bridging", words));
+      } else {
+        captions.mention(Caption.of(words));
+      }
     }
   }
 

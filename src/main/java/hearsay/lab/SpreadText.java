@@ -139,7 +139,12 @@ final class SpreadText {
     }
     if (told.size() + deaf.size() >= others.size()) {
       return new StoryText(
-          TEXTS.say("story.tells", now.title(origin), names(told), all(told)), cutOff());
+          TEXTS.say(
+              told.stream().allMatch(this::hasShownIt) ? "story.told" : "story.tells",
+              now.title(origin),
+              names(told),
+              all(told)),
+          cutOff());
     }
     if (isSilent()) {
       return new StoryText(TEXTS.say("story.tells", now.title(origin), names(told), 0), "");
@@ -195,6 +200,14 @@ final class SpreadText {
   private boolean isStalled() {
     return spread.cost().flying() == 0
         && now.nodes().values().stream().noneMatch(NodeSnapshot::isForeign);
+  }
+
+  /// A foreign node that passes nothing on shows by its digests alone that it has heard.
+  private boolean hasShownIt(String node) {
+    var totals = PnOperations.totals(spread.operation());
+    return heard.contains(node)
+        || now.foreign().keepers().stream()
+            .anyMatch(it -> it.name().equals(node) && PnOperations.of(it.state()).covers(totals));
   }
 
   /// Who has not heard of an operation holds its number for another, which its node forgot.

@@ -82,6 +82,7 @@ public final class VerdictPanel {
     var isAlone = !snapshot.hasMetForeign();
     return VerdictText.of(
             judged, operations.increments(), operations.decrements(), lost(snapshot), isAlone)
+        .naming(snapshot)
         .unlessOutranked(judged, snapshot)
         .removing(judged, snapshot.nodes().keySet())
         .after(snapshot.reunion(), judged)

@@ -163,6 +163,15 @@ public record VerdictText(Shape shape, Tone tone, String words, String detail, L
     return new VerdictText(shape, tone, said, detail, heal);
   }
 
+  /// The same, with foreign nodes by their names where a link to one is to be healed.
+  VerdictText naming(ClusterSnapshot snapshot) {
+    if (heal.isEmpty()) {
+      return this;
+    }
+    var named = new Verdict.CutOff(heal.stream().map(snapshot::titled).toList(), List.of());
+    return new VerdictText(shape, tone, named.words(), detail, heal);
+  }
+
   /// The same with a figure that moves, where nobody has heard all of a crowd's clicks for long.
   VerdictText progressing(Verdict verdict, ClusterSnapshot snapshot) {
     if (!(verdict instanceof Verdict.Spreading(var heard, var nodes))

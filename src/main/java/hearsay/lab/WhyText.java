@@ -94,7 +94,9 @@ public record WhyText(List<String> lines) {
 
   private static Optional<String> remedy(Verdict.CutOff cut, ClusterSnapshot snapshot) {
     if (!cut.heal().isEmpty()) {
-      return Optional.of(TEXTS.say("why.heal", NodeNames.links(cut.heal())));
+      return Optional.of(
+          TEXTS.say(
+              "why.heal", NodeNames.links(cut.heal().stream().map(snapshot::titled).toList())));
     }
     var down =
         snapshot.nodes().values().stream()

@@ -10,7 +10,6 @@ import hearsay.journal.event.OperationLedger;
 import hearsay.node.Mistake;
 import hearsay.node.Reception;
 import hearsay.protocol.Message;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 
@@ -138,7 +137,7 @@ final class ClusterFold {
       case JournalEvent.DiscoveryContacted event ->
           environment.contacted(event, nodes.get(event.node()), atNanos);
       case JournalEvent.DiscoveryListed event ->
-          environment.listed(event, nodes.isForeign(event.node()));
+          environment.listed(event, nodes.listed(event, atNanos));
       case JournalEvent.OperationsInDoubt event -> operationsInDoubt(event);
       case JournalEvent.Warned event -> nodes.happened(event.node(), event.text(), atNanos);
     }
@@ -253,6 +252,9 @@ final class ClusterFold {
     var from = event.link().from();
     if (isForeign(from)) {
       nodes.told(from, event.message());
+      if (rule == CounterRule.PN && nodes.isAnyLost()) {
+        reviewLosses();
+      }
     } else if (mistake() == Mistake.CLOCK) {
       nodes.dated(from, event.message(), true);
     }
@@ -297,7 +299,10 @@ final class ClusterFold {
     }
     if (taught) {
       // Of several sides some have met by now: they are one when the others come.
-      reunion = reachability.groups().size() > 1 ? null : reunion;
+      // What a stranger brings belongs to none.
+      var isBeyond =
+          reunion != null && isForeign(event.link().from()) && !nodes.hold(event.after());
+      reunion = isBeyond || reachability.groups().size() > 1 ? null : reunion;
       nodes.changed(to, event.after(), HappeningWords.heard(event.link().from()), atNanos);
     } else if (event.reception() == Reception.REFUSED) {
       var refused = flight == null ? null : flight.message();
@@ -373,15 +378,7 @@ final class ClusterFold {
   }
 
   private void regroup() {
-    var own = nodes.ownNodes();
-    reachability =
-        reachability.rebuilt(
-            own.stream().map(NodeSnapshot::name).collect(Collectors.toSet()),
-            own.stream()
-                .filter(NodeSnapshot::isRunning)
-                .map(NodeSnapshot::name)
-                .collect(Collectors.toSet()),
-            links.links().values());
+    reachability = reachability.rebuilt(nodes.ownNodes(), links.links().values());
   }
 
   /// Something happened by which operations may be lost, or turn out not to be.

@@ -110,7 +110,12 @@ public record ClusterSnapshot(
     return former.isEmpty() ? node : former.getLast().name();
   }
 
-  /// The same as of an earlier entry: another node may have had that address then.
+  /// The same for both ends of a link.
+  public Link titled(Link link) {
+    return new Link(title(link.from()), title(link.to()));
+  }
+
+  /// What [#title(String)] said at an earlier entry: another node may have had that address then.
   public String title(String node, long entryPosition) {
     return environment.departedFrom(node).stream()
         .filter(former -> former.position() >= entryPosition)
@@ -301,8 +306,10 @@ public record ClusterSnapshot(
             .filter(node -> names.contains(node.name()))
             .toList();
     var others =
-        nodes.values().stream()
-            .filter(other -> other.isRunning() && !names.contains(other.name()))
+        Stream.concat(
+                nodes.values().stream().filter(NodeSnapshot::isRunning),
+                foreign().keepers().stream().filter(other -> !isGone(other)))
+            .filter(other -> !names.contains(other.name()))
             .toList();
     return switch (rule()) {
       case PN ->
@@ -329,10 +336,18 @@ public record ClusterSnapshot(
         .reduce(OperationSet.EMPTY, OperationSet::union);
   }
 
-  /// Which running nodes can hear each other (strongly connected components of open links), by
-  /// index. The same list while nothing about it changes.
+  /// Which running nodes can hear each other (strongly connected components of open links, also
+  /// through a foreign node), by index.
   public PVector<Group> groups() {
-    return reachability.groups();
+    var own = reachability.groups();
+    return own.size() < 2 || nodes.size() == reachability.size()
+        ? own
+        : foreign().relayed().groups();
+  }
+
+  /// What nodes of other processes mean to ours.
+  public ForeignPeers foreign() {
+    return new ForeignPeers(this);
   }
 
   /// Whether all running nodes hold the same.

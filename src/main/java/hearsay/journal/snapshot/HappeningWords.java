@@ -16,6 +16,8 @@ final class HappeningWords {
   /// How a warning begins that says what befell the log of a node that is down.
   static final String OF_ITS_LOG = "its log ";
 
+  static final String SILENT = "has fallen silent";
+
   private HappeningWords() {}
 
   static String clicked(int amount) {

@@ -235,6 +235,8 @@ final class NodeFold {
     update(
         node,
         draft -> {
+          draft.happened("", 0); // it is not silent
+
           switch (message) {
             case Message.Pull pull -> draft.state = pull.state();
             case Message.Push push -> draft.state = push.state();
@@ -250,7 +252,7 @@ final class NodeFold {
 
   /// A node that says less than it said before, or goes by another actor, has begun anew: what its
   /// earlier frames told is over.
-  private static void sumUp(NodeDraft node, Summary summary) {
+  private void sumUp(NodeDraft node, Summary summary) {
     var before = node.told;
     boolean isNew =
         before != null
@@ -260,6 +262,29 @@ final class NodeFold {
       node.state = PnCounter.empty();
     }
     node.told = summary;
+    // Who shows the fingerprint of a node of ours holds what that one does.
+    if (node.state instanceof PnCounter && !node.state.hash().equals(summary.hash())) {
+      ownNodes().stream()
+          .filter(own -> own.state().hash().equals(summary.hash()))
+          .findAny()
+          .ifPresent(own -> merge(node, PnOperations.of(own.state())));
+    }
+  }
+
+  /// A stranger whom the server no longer lists is silent until it is listed or heard again.
+  ///
+  /// @return whether it is a foreign node
+  boolean listed(JournalEvent.DiscoveryListed event, long atNanos) {
+    var isForeign = isForeign(event.node());
+    if (isForeign) {
+      happened(event.node(), event.isListed() ? "" : HappeningWords.SILENT, atNanos);
+    }
+    return isForeign;
+  }
+
+  /// Whether nodes of this process hold all of a state's entries between them.
+  boolean hold(CounterState state) {
+    return PnOperations.join(ownNodes()).covers(PnOperations.of(state));
   }
 
   private static void merge(NodeDraft node, PnCounter entries) {

@@ -123,6 +123,12 @@ public record NodeSnapshot(
     return lifecycle == Lifecycle.FOREIGN;
   }
 
+  /// Whether it is a foreign node that the discovery server has given up, and that sent nothing
+  /// since.
+  public boolean isSilent() {
+    return isForeign() && happening.equals(HappeningWords.SILENT);
+  }
+
   /// The value to show: of a node of this process its state's; of a foreign node the best of what
   /// it told. A digest sums up its whole state, other frames carry parts of it, which count only
   /// where they are ahead of the digest.

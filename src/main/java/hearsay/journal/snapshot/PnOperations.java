@@ -80,9 +80,9 @@ public final class PnOperations {
     return joined;
   }
 
-  /// All that running nodes hold, and the logs of those that are down.
+  /// All that running nodes hold, foreign ones too, and the logs of those that are down.
   public static PnCounter kept(ClusterSnapshot snapshot) {
-    return join(snapshot.running()).merge(join(snapshot.logged()));
+    return join(snapshot.running()).merge(join(snapshot.logged())).merge(snapshot.foreign().kept());
   }
 
   /// Acknowledged operations that nobody can bring back: no running node holds them, nor the log of

@@ -70,8 +70,8 @@ public final class Reachability {
   /// Another set of nodes and links; groups keep their letters as far as they can.
   ///
   /// @param links of the topology; passable ones can carry frames
-  Reachability rebuilt(Set<String> nodes, Set<String> runningNodes, Iterable<LinkSnapshot> links) {
-    var newNames = nodes.stream().sorted(NodeNames.ORDER).toList();
+  Reachability rebuilt(List<NodeSnapshot> nodes, Iterable<LinkSnapshot> links) {
+    var newNames = nodes.stream().map(NodeSnapshot::name).sorted(NodeNames.ORDER).toList();
     var newIndexes = new HashMap<String, Integer>();
     newNames.forEach(name -> newIndexes.put(name, newIndexes.size()));
     var newLinked = rows(newNames.size());
@@ -87,13 +87,17 @@ public final class Reachability {
       }
     }
     var newRunning = new BitSet();
-    for (int index = 0; index < newNames.size(); index++) {
-      newRunning.set(index, runningNodes.contains(newNames.get(index)));
-    }
+    nodes.forEach(
+        node -> newRunning.set(newIndexes.getOrDefault(node.name(), 0), node.isRunning()));
     var rebuilt =
         new Reachability(
             newNames, newIndexes, newLinked, newOut, newIn, newRunning, List.of(), groups);
     return rebuilt.grouped(rebuilt.reaches());
+  }
+
+  /// How many nodes it knows.
+  int size() {
+    return names.size();
   }
 
   boolean knows(String name) {

@@ -2,7 +2,6 @@ package hearsay.journal.verdict;
 
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.Tally;
-import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -146,7 +145,7 @@ public record Explanation(List<Lack> lacks, List<Dissent> dissents) {
 
   /// Foreign nodes that are here and of which one knows what they hold.
   private static Stream<NodeSnapshot> speaking(ClusterSnapshot snapshot) {
-    return present(snapshot).filter(node -> !isUnheard(snapshot, node));
+    return present(snapshot).filter(node -> !snapshot.foreign().isUnheard(node));
   }
 
   private static Stream<NodeSnapshot> present(ClusterSnapshot snapshot) {
@@ -154,23 +153,12 @@ public record Explanation(List<Lack> lacks, List<Dissent> dissents) {
         .filter(node -> node.isForeign() && hasSaid(node) && !snapshot.isGone(node));
   }
 
-  /// "ada is cut off"; empty if no foreign node is.
+  /// "ada is cut off", or has fallen silent; empty if all foreign nodes are heard.
   private static String unheard(ClusterSnapshot snapshot) {
-    var unheard =
-        present(snapshot)
-            .filter(node -> isUnheard(snapshot, node))
-            .map(node -> snapshot.title(node.name()))
-            .toList();
-    return unheard.isEmpty() ? "" : TEXTS.say("unheard", NodeNames.list(unheard), unheard.size());
-  }
-
-  /// Whether all its ways to running nodes are cut: what it said last may be long over.
-  private static boolean isUnheard(ClusterSnapshot snapshot, NodeSnapshot foreign) {
-    var ways =
-        snapshot.running().stream()
-            .flatMap(own -> snapshot.link(new Link(foreign.name(), own.name())).stream())
-            .toList();
-    return !ways.isEmpty() && ways.stream().allMatch(way -> way.faults().isSevered());
+    var unheard = present(snapshot).filter(snapshot.foreign()::isUnheard).toList();
+    var names = unheard.stream().map(node -> snapshot.title(node.name())).toList();
+    var key = unheard.stream().anyMatch(NodeSnapshot::isSilent) ? "unheard.silent" : "unheard";
+    return names.isEmpty() ? "" : TEXTS.say(key, NodeNames.list(names), names.size());
   }
 
   /// Whether the foreign node told its whole state. PN: its deltas alone are only parts of it.

@@ -212,7 +212,7 @@ public final class FaultsPane extends StackPane {
     @Override
     protected void updateItem(FaultyLinkRow row, boolean isEmpty) {
       super.updateItem(row, isEmpty);
-      setText(isEmpty || row == null ? "" : row.link() + "  " + row.words());
+      setText(isEmpty || row == null ? "" : row.title() + "  " + row.words());
     }
   }
 

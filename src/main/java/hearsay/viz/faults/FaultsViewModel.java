@@ -226,7 +226,7 @@ final class FaultsViewModel {
             .sorted(
                 Comparator.comparing((LinkSnapshot it) -> it.link().from(), NodeNames.ORDER)
                     .thenComparing(it -> it.link().to(), NodeNames.ORDER))
-            .map(it -> new FaultyLinkRow(it.link(), FaultWords.of(it.faults(), now.clockRate())))
+            .map(it -> FaultyLinkRow.of(it, now))
             .toList());
     var chosen = link.get();
     if (chosen != null && !now.links().containsKey(chosen)) {
@@ -251,7 +251,10 @@ final class FaultsViewModel {
   }
 
   private void show() {
-    form.present(links().stream().map(this::faults).toList(), now.clockRate());
+    // Ways to other processes have no faults, and would make all others look various.
+    var ours = links().stream().filter(it -> !NodeNames.isAddress(it.to())).toList();
+    form.present(
+        (ours.isEmpty() ? links() : ours).stream().map(this::faults).toList(), now.clockRate());
     isStale = true;
   }
 

@@ -172,6 +172,9 @@ final class CardModels {
     if (!node.hasSpoken() && !node.isTraced()) {
       return new Line(TEXTS.say("silent"), CardModel.LineKind.HAPPENING);
     }
+    if (snapshot.foreign().isUnheard(node)) {
+      return new Line(TEXTS.say("unheard"), CardModel.LineKind.HAPPENING);
+    }
     var sinceNanos = realNanos(snapshot, clusterNanos - node.happenedAtNanos());
     var isNews = !node.happening().isEmpty() && sinceNanos < newsNanos(snapshot);
     var untilNanos = realNanos(snapshot, node.nextRoundAtNanos() - clusterNanos);

@@ -27,7 +27,7 @@ final class PlanChanges {
   /// delays written on links, which are of real time.
   static boolean areImplied(ClusterSnapshot one, ClusterSnapshot other) {
     return one.links().size() != other.links().size()
-        || one.sides() != other.sides()
+        || !one.sides().equals(other.sides())
         || (one.clockRate() != other.clockRate()
             && other.links().values().stream()
                 .map(LinkSnapshot::faults)

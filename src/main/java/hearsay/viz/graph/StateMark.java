@@ -88,6 +88,9 @@ public record StateMark(int cells) {
     return (isSumRight || Verdict.of(snapshot) instanceof Verdict.Converged)
         && snapshot.nodes().values().stream()
             .filter(node -> node.isForeign() && node.hasSpoken() && !snapshot.isGone(node))
-            .allMatch(node -> node.shownHash().equals(own.shownHash()));
+            .allMatch(
+                node ->
+                    node.shownHash().equals(own.shownHash())
+                        && !snapshot.foreign().isUnheard(node));
   }
 }

@@ -80,7 +80,8 @@ class FaultsViewModelTest {
 
     assertThat(lab.cluster().faults(LINK).loss()).isEqualTo(0.2);
     assertThat(lab.captions().currentProperty().get().text()).isEqualTo("n1→n2: loses 20 %");
-    assertThat(faults.faultyLinks()).containsExactly(new FaultyLinkRow(LINK, "loses 20 %"));
+    assertThat(faults.faultyLinks())
+        .containsExactly(new FaultyLinkRow(LINK, "n1→n2", "loses 20 %"));
     assertThat(faults.applicableProperty().get()).isFalse();
     assertThat(faults.undoableProperty().get()).isEqualTo("n1→n2: loses 20 %");
     faults.undo();

@@ -1,0 +1,97 @@
+package hearsay.journal.snapshot;
+
+import hearsay.crdt.CounterRule;
+import hearsay.crdt.PnCounter;
+import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
+import hearsay.node.Mistake;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+
+/// What foreign nodes mean to ours at one moment: they keep operations, and carry news around cuts.
+/// What they send each other is not seen. Pure.
+public record ForeignPeers(ClusterSnapshot now) {
+  /// Those that have told of their state, in order of their addresses.
+  private List<NodeSnapshot> known() {
+    return now.nodes().values().stream()
+        .filter(node -> node.isForeign() && node.hasSpoken())
+        .sorted(Comparator.comparing(NodeSnapshot::name, NodeNames.ORDER))
+        .toList();
+  }
+
+  /// Those from whom operations can come back, for as long as they are shown: one whose sockets are
+  /// closed may have a log. None under a rule that may refuse them.
+  public List<NodeSnapshot> keepers() {
+    return now.rule() == CounterRule.PN && now.environment().mistake() == Mistake.NONE
+        ? known()
+        : List.of();
+  }
+
+  /// All that the [#keepers] have shown to hold.
+  PnCounter kept() {
+    return PnOperations.join(keepers());
+  }
+
+  /// The links from one of them to running nodes, n2 before n10.
+  public List<LinkSnapshot> waysFrom(NodeSnapshot stranger) {
+    return now.running().stream()
+        .flatMap(own -> now.link(new Link(stranger.name(), own.name())).stream())
+        .toList();
+  }
+
+  /// Whether it is foreign, and none of its frames gets through: what it said last may be long
+  /// over.
+  public boolean isCutOff(NodeSnapshot node) {
+    var ways = node.isForeign() ? waysFrom(node) : List.<LinkSnapshot>of();
+    return !ways.isEmpty() && ways.stream().noneMatch(LinkSnapshot::isPassable);
+  }
+
+  /// Whether it is cut off or has fallen silent.
+  public boolean isUnheard(NodeSnapshot node) {
+    return node.isSilent() || isCutOff(node);
+  }
+
+  /// Whether some of ours hear each other through them alone.
+  public boolean joinSides() {
+    return now.groups().size() < now.reachability().groups().size();
+  }
+
+  /// Who hears whom if they pass on what they hear; the same object unless that joins any groups.
+  Reachability relayed() {
+    var relayed = now.reachability();
+    for (var stranger : known()) {
+      if (!isRelay(stranger)) {
+        continue;
+      }
+      var hearers = oneOfEachGroup(relayed, own -> new Link(stranger.name(), own));
+      for (var from : oneOfEachGroup(relayed, own -> new Link(own, stranger.name()))) {
+        for (var to : hearers) {
+          relayed = from.equals(to) ? relayed : relayed.withLink(new Link(from, to), true);
+        }
+      }
+    }
+    return relayed;
+  }
+
+  /// Only PN-counters send digests: under Part 0 such a node is not understood.
+  private boolean isRelay(NodeSnapshot stranger) {
+    return !stranger.isSilent()
+        && !now.isGone(stranger)
+        && (now.rule() == CounterRule.PN || stranger.told() == null);
+  }
+
+  /// Always the same member, of those groups in which any has this way open.
+  private List<String> oneOfEachGroup(Reachability among, Function<String, Link> way) {
+    return among.groups().stream()
+        .map(Group::members)
+        .filter(
+            members ->
+                members.stream()
+                    .map(way)
+                    .flatMap(link -> now.link(link).stream())
+                    .anyMatch(LinkSnapshot::isPassable))
+        .map(members -> members.iterator().next())
+        .toList();
+  }
+}

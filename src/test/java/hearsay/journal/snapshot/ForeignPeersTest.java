@@ -1,0 +1,101 @@
+package hearsay.journal.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.crdt.ActorId;
+import hearsay.crdt.CounterRule;
+import hearsay.crdt.PnCounter;
+import hearsay.crdt.Tally;
+import hearsay.journal.Story;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
+import hearsay.journal.verdict.Explanation;
+import hearsay.journal.verdict.Verdict;
+import hearsay.protocol.Message;
+import hearsay.protocol.PeerAddress;
+import hearsay.protocol.Summary;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ForeignPeersTest {
+  private static final String ADA = "127.0.0.1:9001";
+  private static final ActorId ACTOR = new ActorId("ada", 1);
+
+  private final Story story = Story.of(CounterRule.PN, "n1", "n2");
+
+  @BeforeEach
+  void adaJoinsBoth() {
+    story.happens(
+        new JournalEvent.NodeStarted(ADA, PeerAddress.parse(ADA), ACTOR, PnCounter.empty(), true));
+    List.of("n1", "n2").forEach(own -> story.heal(own, ADA).heal(ADA, own));
+    story.happens(new JournalEvent.SocketOpened(new Link(ADA, "n1"), 1, 7000));
+    adaShowsWhatN1Holds();
+  }
+
+  private void adaShowsWhatN1Holds() {
+    story.deliver(
+        story.send(ADA, "n1", new Message.Digest(Summary.of(ACTOR, story.node("n1").state()))));
+  }
+
+  @Test
+  void newsGoesAroundACutThroughAStrangerAsFarAsItsLinksAreOpen() {
+    story.cut("n1", "n2").click("n1", 1);
+    assertThat(story.snapshot().foreign().joinSides()).isTrue();
+    assertThat(story.verdict()).isEqualTo(new Verdict.Spreading(1, 2));
+
+    story.sever("n2", ADA);
+    assertThat(story.snapshot().groups()).hasSize(2);
+    assertThat(story.verdict()).isEqualTo(new Verdict.Spreading(1, 2));
+
+    story.sever(ADA, "n2");
+    assertThat(story.verdict()).isInstanceOf(Verdict.CutOff.class);
+  }
+
+  @Test
+  void whoIsGoneCarriesNothing() {
+    story.cut("n1", "n2").happens(new JournalEvent.SocketClosed(new Link(ADA, "n1"), 1, "reset"));
+
+    assertThat(story.snapshot().groups()).hasSize(2);
+  }
+
+  @Test
+  void aClickThatAStrangerHoldsIsLostOnlyWithThatOne() {
+    story.cut("n1", "n2").cut("n2", ADA).click("n1", 1);
+    assertThat(story.snapshot().heldOnlyBy("n1")).isEqualTo(new Tally(1, 0));
+    adaShowsWhatN1Holds();
+    assertThat(story.snapshot().heldOnlyBy("n1")).isEqualTo(Tally.ZERO);
+
+    story.crash("n1");
+    assertThat(story.node("n1").lost()).isEqualTo(Tally.ZERO);
+    assertThat(story.verdict())
+        .isEqualTo(
+            new Verdict.CutOff(List.of(new Link(ADA, "n2")), List.of("the rest is with ada")));
+
+    story.happens(new JournalEvent.NodeRemoved(ADA));
+    assertThat(story.node("n1").lost()).isEqualTo(new Tally(1, 0));
+    assertThat(story.verdict()).isInstanceOf(Verdict.LostWithCrash.class);
+  }
+
+  @Test
+  void whatAStrangerCountsLaterIsNoPartOfTheSumOfAHeal() {
+    story.cut("n2", ADA).cut("n1", "n2").click("n1", 1);
+    story.heal("n1", "n2").heal("n2", "n1").tell("n1", "n2");
+    assertThat(story.snapshot().reunion()).isNotNull();
+
+    story.deliver(story.send(ADA, "n1", new Message.State(PnCounter.of(ACTOR, new Tally(5, 0)))));
+
+    assertThat(story.snapshot().reunion()).isNull();
+  }
+
+  @Test
+  void whomTheServerGaveUpIsNotCountedUntilItSpeaksAgain() {
+    story.happens(new JournalEvent.DiscoveryListed(ADA, false));
+    assertThat(Explanation.dissent(story.snapshot())).isEqualTo("ada has fallen silent");
+    assertThat(Explanation.agreeing(story.snapshot())).isZero();
+
+    adaShowsWhatN1Holds();
+
+    assertThat(Explanation.agreeing(story.snapshot())).isOne();
+  }
+}
