@@ -84,7 +84,8 @@ class SimulateCommandTest {
   void knowledgeThatGotLessIsNamedByItsEntryThoughTheValueRose() {
     run("--seed 100 --mistake sums");
 
-    assertThat(err.toString()).containsPattern("n1 knew \\S.* of n\\d+#\\w+, and now ");
+    assertThat(out.toString()).contains("n1 counts +1", "n2 knew −1 of n2#");
+    assertThat(err.toString()).containsPattern("n3 knew \\S.* of n\\d+#\\w+, and now ");
   }
 
   @Test

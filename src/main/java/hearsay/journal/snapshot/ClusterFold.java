@@ -136,8 +136,7 @@ final class ClusterFold {
       case JournalEvent.DiscoveryStopped _ -> environment.discoveryStopped();
       case JournalEvent.DiscoveryContacted event ->
           environment.contacted(event, nodes.get(event.node()), atNanos);
-      case JournalEvent.DiscoveryListed event ->
-          environment.listed(event, nodes.listed(event, atNanos));
+      case JournalEvent.DiscoveryListed event -> environment.listed(event, nodes.listed(event));
       case JournalEvent.OperationsInDoubt event -> operationsInDoubt(event);
       case JournalEvent.Warned event -> nodes.happened(event.node(), event.text(), atNanos);
     }
@@ -361,6 +360,9 @@ final class ClusterFold {
       // Who adds up, or does not forward, may never agree: the sides would be shown for ever.
       if (before != after && mistake() != Mistake.ADDITION && mistake() != Mistake.SILENCE) {
         reunion = Reunion.next(reunion, before, after, nodes);
+      }
+      if (mistake() != Mistake.NONE || nodes.isDown(event.link().from())) {
+        reviewLosses(); // a frame on it may hold what nobody else does
       }
     }
   }

@@ -75,4 +75,9 @@ final class NodeDraft {
         logTail,
         writtenNanos);
   }
+
+  /// Of a foreign node, whose time of arrival stays.
+  void silent(boolean isSilent) {
+    happening = isSilent ? HappeningWords.SILENT : "";
+  }
 }

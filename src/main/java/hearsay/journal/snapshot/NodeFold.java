@@ -40,6 +40,11 @@ final class NodeFold {
     return node != null && node.isForeign();
   }
 
+  boolean isDown(String name) {
+    var node = nodes.get(name);
+    return node != null && node.isDown();
+  }
+
   /// Whether the link joins a foreign node and one of this process, both in the picture.
   boolean isWithForeign(Link link) {
     return get(link.from()) != null
@@ -235,7 +240,7 @@ final class NodeFold {
     update(
         node,
         draft -> {
-          draft.happened("", 0); // it is not silent
+          draft.silent(false);
 
           switch (message) {
             case Message.Pull pull -> draft.state = pull.state();
@@ -274,10 +279,10 @@ final class NodeFold {
   /// A stranger whom the server no longer lists is silent until it is listed or heard again.
   ///
   /// @return whether it is a foreign node
-  boolean listed(JournalEvent.DiscoveryListed event, long atNanos) {
+  boolean listed(JournalEvent.DiscoveryListed event) {
     var isForeign = isForeign(event.node());
     if (isForeign) {
-      happened(event.node(), event.isListed() ? "" : HappeningWords.SILENT, atNanos);
+      update(event.node(), draft -> draft.silent(!event.isListed()));
     }
     return isForeign;
   }
