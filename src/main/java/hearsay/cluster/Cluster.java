@@ -91,7 +91,7 @@ public final class Cluster implements Engine {
   /// Goes on from a moment of another cluster, running or recorded, as a fresh one: each node has
   /// its name, its actor and what it held, crashed ones are crashed, and rule, links, their faults,
   /// pace, pause and amnesia are as they were. Frames on their way are not taken over (digests
-  /// repair what they would have brought), nor are foreign nodes and the steps to undo; its
+  /// repair what they would have brought), nor the steps to undo; foreign nodes join anew. Its
   /// discovery server is a fresh one, and stopped if that was. With a log, each node's begins with
   /// what it held.
   ///

@@ -35,6 +35,9 @@ final class ForeignNodes {
   /// Longer than a node waits before it dials again. Real time.
   static final long ABSENCE_NANOS = 5_000_000_000L;
 
+  /// Longer than a node takes to find that the discovery server has begun anew. Real time.
+  static final long EXPECTED_NANOS = 30_000_000_000L;
+
   private final NodeAddresses names;
   private final Journal journal;
   private final CounterState empty;
@@ -56,6 +59,9 @@ final class ForeignNodes {
     private boolean isToldAsListed;
     private boolean wasListed;
     private long lastSeenNanos;
+
+    /// Whether only another cluster has heard of it.
+    private boolean isExpected;
   }
 
   /// @param empty the state a foreign node is shown with until it says more
@@ -79,6 +85,7 @@ final class ForeignNodes {
     var presence = present.get(address);
     if (presence != null) {
       presence.connections.add(connection);
+      presence.isExpected = false;
       attach(own, address);
     }
   }
@@ -102,9 +109,31 @@ final class ForeignNodes {
           }
           presence.isListed = strangers.contains(address);
           presence.wasListed |= presence.isListed;
+          presence.isExpected &= !presence.isListed;
           tellListed(address, presence);
         });
     onMeeting.run();
+  }
+
+  /// Keeps a place for a while for one that another cluster knew. That may be a file's word, so
+  /// nobody dials it before it is listed or dials.
+  ///
+  /// @return whether it has a place
+  synchronized boolean expect(PeerAddress address, long realNanos) {
+    if (!names.isOwnByAnyName(address)) {
+      introduce(address);
+    }
+    var presence = present.get(address);
+    if (presence != null) {
+      presence.isExpected = true;
+      presence.wasListed = true;
+      presence.lastSeenNanos = realNanos + EXPECTED_NANOS;
+    }
+    return presence != null;
+  }
+
+  private boolean isExpected(Meeting meeting) {
+    return present.get(meeting.stranger()) instanceof Presence presence && presence.isExpected;
   }
 
   private void tellListed(PeerAddress address, Presence presence) {
@@ -154,8 +183,8 @@ final class ForeignNodes {
 
   /// The links made since this was asked last.
   synchronized List<Meeting> takeMeetings() {
-    var taken = List.copyOf(meetings);
-    meetings.clear();
+    var taken = meetings.stream().filter(meeting -> !isExpected(meeting)).toList();
+    taken.forEach(meetings::remove);
     return taken;
   }
 
@@ -186,7 +215,7 @@ final class ForeignNodes {
   /// The foreign nodes linked with one of ours.
   synchronized List<PeerAddress> neighbours(String own) {
     return present.entrySet().stream()
-        .filter(entry -> entry.getValue().neighbours.contains(own))
+        .filter(entry -> !entry.getValue().isExpected && entry.getValue().neighbours.contains(own))
         .map(Map.Entry::getKey)
         .toList();
   }

@@ -13,6 +13,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.node.Mistake;
+import hearsay.protocol.PeerAddress;
 import hearsay.text.Texts;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -136,6 +137,27 @@ record ForkPoint(ClusterSnapshot moment, Topology topology, List<NodeSnapshot> n
     ownLinks()
         .filter(link -> !link.faults().equals(LinkFaults.NONE))
         .forEach(link -> faults.put(link.link(), link.faults()));
+    return faults;
+  }
+
+  /// What was wrong with the links of each foreign node, where anything was.
+  Map<PeerAddress, Map<Link, LinkFaults>> foreignFaults() {
+    var faults = new LinkedHashMap<PeerAddress, Map<Link, LinkFaults>>();
+    for (var stranger : moment.nodes().values()) {
+      var address = stranger.address();
+      if (stranger.isForeign() && address != null) {
+        nodes.stream()
+            .map(own -> new Link(own.name(), address.toString()))
+            .flatMap(link -> Stream.of(link, link.reversed()))
+            .flatMap(link -> moment.link(link).stream())
+            .filter(link -> !link.faults().equals(LinkFaults.NONE))
+            .forEach(
+                link ->
+                    faults
+                        .computeIfAbsent(address, _ -> new LinkedHashMap<>())
+                        .put(link.link(), link.faults()));
+      }
+    }
     return faults;
   }
 

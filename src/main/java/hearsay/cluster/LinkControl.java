@@ -9,6 +9,7 @@ import hearsay.fault.LinkFaults;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
 import hearsay.node.Event;
 import hearsay.protocol.PeerAddress;
 import hearsay.transport.FrameId;
@@ -105,6 +106,24 @@ final class LinkControl implements LinkTable {
           from.transport().setOutgoingFaults(to.address(), faults);
           note(link, faults);
         });
+  }
+
+  /// The same for links with foreign nodes, which are yet to find these nodes.
+  void expect(Map<PeerAddress, Map<Link, LinkFaults>> wrong, Collection<Members.Prepared> nodes) {
+    wrong.forEach(
+        (stranger, its) -> {
+          if (foreign.expect(stranger, System.nanoTime())) {
+            its.keySet()
+                .forEach(
+                    link ->
+                        foreign.attach(
+                            NodeNames.isAddress(link.to()) ? link.from() : link.to(), stranger));
+            its.forEach(this::note);
+          }
+        });
+    if (!wrong.isEmpty()) {
+      nodes.forEach(this::prepare);
+    }
   }
 
   /// Makes these the links: forgets and closes those that go, introduces those that come. Cuts on

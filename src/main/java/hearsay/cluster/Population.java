@@ -87,6 +87,7 @@ final class Population {
     files.claim(files.needed(prepared.size(), links.topology()));
     journalTopology(links.topology());
     links.draw(past.faults(), prepared);
+    links.expect(past.foreignFaults(), prepared.values());
     for (var node : past.nodes()) {
       if (!node.isRunning()) {
         members.start(Objects.requireNonNull(prepared.remove(node.name())), List.of());

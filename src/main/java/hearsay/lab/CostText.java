@@ -22,6 +22,7 @@ final class CostText {
     }
     var spread = news.getFirst();
     if (spread.heard().size() == 1
+        || spread.isPartlyUnseen()
         || now.nodes().values().stream()
             .anyMatch(
                 node ->

@@ -1,6 +1,7 @@
 package hearsay.lab;
 
 import hearsay.crdt.CounterRule;
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.text.Texts;
@@ -16,12 +17,16 @@ final class ForeignReports {
   /// What those who are here are called, by their names in the journal.
   private Map<String, String> here = Map.of();
 
+  private int links;
+  private boolean wasBridged;
+
   ForeignReports(Captions captions) {
     this.captions = captions;
   }
 
   /// There is another cluster: who was in the one before has not left this one.
   void clusterChanged() {
+    wasBridged = false;
     here = Map.of();
   }
 
@@ -29,9 +34,19 @@ final class ForeignReports {
   void pulsed(ClusterSnapshot snapshot) {
     var before = here;
     here = present(snapshot);
-    if (here.keySet().equals(before.keySet())) {
-      return;
+    // A newcomer's links come one by one, before or after its name.
+    var hasGrown = snapshot.links().size() > links || here.size() > before.size();
+    var isBridged = snapshot.foreign().joinSides();
+    if (hasGrown && isBridged && !wasBridged) {
+      captions.say(TEXTS.say("foreign.bridging", NodeNames.list(here.values())));
+    } else if (!here.keySet().equals(before.keySet())) {
+      report(before, snapshot);
     }
+    links = snapshot.links().size();
+    wasBridged = isBridged;
+  }
+
+  private void report(Map<String, String> before, ClusterSnapshot snapshot) {
     var come = new TreeMap<>(here);
     come.keySet().removeAll(before.keySet());
     var gone = new TreeMap<>(before);
@@ -43,12 +58,8 @@ final class ForeignReports {
       var rule = ClusterChoice.name(snapshot.rule());
       captions.say(TEXTS.say("foreign.rule", come.firstEntry().getValue(), rule));
     } else {
-      var words = TEXTS.say("foreign.joined", come.size(), come.firstEntry().getValue());
-      if (snapshot.foreign().joinSides()) {
-        captions.say(TEXTS.say("nodes.bridging", words));
-      } else {
-        captions.mention(Caption.of(words));
-      }
+      captions.mention(
+          Caption.of(TEXTS.say("foreign.joined", come.size(), come.firstEntry().getValue())));
     }
   }
 

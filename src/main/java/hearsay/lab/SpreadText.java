@@ -7,6 +7,7 @@ import static hearsay.lab.StoryText.whose;
 
 import hearsay.crdt.CounterRule;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.trace.Rumour;
@@ -55,9 +56,15 @@ final class SpreadText {
 
   /// Whom the news can reach, over whatever detour.
   private Set<String> within() {
+    var knowing = new HashSet<>(spread.heard().keySet());
+    now.foreign().keepers().stream()
+        .filter(node -> spread.heard().containsKey(node.name()) && !now.isGone(node))
+        .flatMap(node -> now.foreign().waysFrom(node).stream())
+        .filter(LinkSnapshot::isPassable)
+        .forEach(way -> knowing.add(way.link().to()));
     var sources =
         now.groups().stream()
-            .filter(group -> group.members().stream().anyMatch(spread.heard()::containsKey))
+            .filter(group -> group.members().stream().anyMatch(knowing::contains))
             .map(group -> group.index())
             .collect(Collectors.toSet());
     return now.groups().stream()
@@ -161,6 +168,10 @@ final class SpreadText {
           TEXTS.say("story.told", now.title(origin), names(heard), all(heard)),
           deaf.isEmpty() ? again() : cutOff());
     }
+    if (spread.isPartlyUnseen()) {
+      return new StoryText(
+          TEXTS.say("story.unseen", now.title(origin), names(heard), all(heard)), "");
+    }
     var hops = heard.stream().mapToInt(node -> hearing(node).hop()).max().orElse(0);
     if (hops > 2 || direct.isEmpty()) {
       var first = direct.isEmpty() ? spread.told() : direct;
@@ -207,7 +218,11 @@ final class SpreadText {
     var totals = PnOperations.totals(spread.operation());
     return heard.contains(node)
         || now.foreign().keepers().stream()
-            .anyMatch(it -> it.name().equals(node) && PnOperations.of(it.state()).covers(totals));
+            .anyMatch(
+                it ->
+                    it.name().equals(node)
+                        && !totals.isEmpty()
+                        && PnOperations.of(it.state()).covers(totals));
   }
 
   /// Who has not heard of an operation holds its number for another, which its node forgot.

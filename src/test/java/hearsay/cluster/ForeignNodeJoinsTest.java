@@ -218,4 +218,23 @@ class ForeignNodeJoinsTest {
     assertThat(link(from("n1")).faults()).isEqualTo(LinkFaults.NONE);
     assertThat(link(to("n1")).faults()).isEqualTo(lossy);
   }
+
+  @Test
+  void itsCutsOutliveAForkAndCanBeUndoneThere() throws IOException, InterruptedException {
+    join();
+    var cut = Set.of(from("n1"), to("n1"));
+    cluster.steps().sever(cut, "cut");
+
+    try (var old = cluster) {
+      cluster = Starter.resuming(old).start(old.settings()).own();
+    }
+    eventually().until(() -> now().environment().discovery() != null);
+    stranger.register(server());
+
+    eventually().until(() -> cluster.openSockets(from("n2")) > 0);
+    assertThat(now().severedLinks()).isEqualTo(cut);
+    assertThat(cluster.openSockets(from("n1"))).isZero();
+    cluster.steps().undo();
+    eventually().until(() -> cluster.openSockets(from("n1")) > 0);
+  }
 }

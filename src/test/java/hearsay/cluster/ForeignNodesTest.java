@@ -199,4 +199,15 @@ class ForeignNodesTest {
     assertThat(foreign.links()).isEmpty();
     assertThat(foreign.takeMeetings()).isEmpty();
   }
+
+  @Test
+  void whomOnlyAFileNamesNobodyDialsAndItsPlaceIsGivenUp() {
+    foreign.expect(STRANGER, 0);
+    foreign.attach("n1", STRANGER);
+
+    assertThat(foreign.takeMeetings()).isEmpty();
+    assertThat(foreign.neighbours("n1")).isEmpty();
+    assertThat(foreign.sayGoodbye(LATER, link -> true)).isEmpty();
+    assertThat(foreign.sayGoodbye(ForeignNodes.EXPECTED_NANOS + LATER, link -> true)).hasSize(1);
+  }
 }

@@ -251,7 +251,7 @@ final class ClusterFold {
     var from = event.link().from();
     if (isForeign(from)) {
       nodes.told(from, event.message());
-      if (rule == CounterRule.PN && nodes.isAnyLost()) {
+      if (nodes.isAnyLost()) {
         reviewLosses();
       }
     } else if (mistake() == Mistake.CLOCK) {

@@ -5,27 +5,30 @@ import hearsay.crdt.PnCounter;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.node.Mistake;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// What foreign nodes mean to ours at one moment: they keep operations, and carry news around cuts.
 /// What they send each other is not seen. Pure.
 public record ForeignPeers(ClusterSnapshot now) {
-  /// Those that have told of their state, in order of their addresses.
+  /// Those that have told of their state, in order of their addresses. Only PN-counters send
+  /// digests: under Part 0 such a node is not understood.
   private List<NodeSnapshot> known() {
     return now.nodes().values().stream()
         .filter(node -> node.isForeign() && node.hasSpoken())
+        .filter(node -> now.rule() == CounterRule.PN || node.told() == null)
         .sorted(Comparator.comparing(NodeSnapshot::name, NodeNames.ORDER))
         .toList();
   }
 
   /// Those from whom operations can come back, for as long as they are shown: one whose sockets are
-  /// closed may have a log. None under a rule that may refuse them.
+  /// closed may have a log. None where a law is broken on purpose.
   public List<NodeSnapshot> keepers() {
-    return now.rule() == CounterRule.PN && now.environment().mistake() == Mistake.NONE
-        ? known()
-        : List.of();
+    return now.environment().mistake() == Mistake.NONE ? known() : List.of();
   }
 
   /// All that the [#keepers] have shown to hold.
@@ -60,12 +63,9 @@ public record ForeignPeers(ClusterSnapshot now) {
   /// Who hears whom if they pass on what they hear; the same object unless that joins any groups.
   Reachability relayed() {
     var relayed = now.reachability();
-    for (var stranger : known()) {
-      if (!isRelay(stranger)) {
-        continue;
-      }
-      var hearers = oneOfEachGroup(relayed, own -> new Link(stranger.name(), own));
-      for (var from : oneOfEachGroup(relayed, own -> new Link(own, stranger.name()))) {
+    for (var circle : circles()) {
+      var hearers = oneOfEachGroup(relayed, own -> isAnyOpen(circle, it -> new Link(it, own)));
+      for (var from : oneOfEachGroup(relayed, own -> isAnyOpen(circle, it -> new Link(own, it)))) {
         for (var to : hearers) {
           relayed = from.equals(to) ? relayed : relayed.withLink(new Link(from, to), true);
         }
@@ -74,23 +74,30 @@ public record ForeignPeers(ClusterSnapshot now) {
     return relayed;
   }
 
-  /// Only PN-counters send digests: under Part 0 such a node is not understood.
-  private boolean isRelay(NodeSnapshot stranger) {
-    return !stranger.isSilent()
-        && !now.isGone(stranger)
-        && (now.rule() == CounterRule.PN || stranger.told() == null);
+  /// Those that are alive, together where they are taken to talk: all on the server's list.
+  private Collection<List<String>> circles() {
+    var server = now.environment().discovery();
+    return known().stream()
+        .filter(node -> !node.isSilent() && !now.isGone(node))
+        .map(NodeSnapshot::name)
+        .collect(
+            Collectors.groupingBy(
+                name -> server != null && server.listed().contains(name) ? "" : name))
+        .values();
   }
 
-  /// Always the same member, of those groups in which any has this way open.
-  private List<String> oneOfEachGroup(Reachability among, Function<String, Link> way) {
+  private boolean isAnyOpen(List<String> circle, Function<String, Link> way) {
+    return circle.stream()
+        .map(way)
+        .flatMap(link -> now.link(link).stream())
+        .anyMatch(LinkSnapshot::isPassable);
+  }
+
+  /// Always the same member, of those groups in which any is linked.
+  private static List<String> oneOfEachGroup(Reachability among, Predicate<String> isLinked) {
     return among.groups().stream()
         .map(Group::members)
-        .filter(
-            members ->
-                members.stream()
-                    .map(way)
-                    .flatMap(link -> now.link(link).stream())
-                    .anyMatch(LinkSnapshot::isPassable))
+        .filter(members -> members.stream().anyMatch(isLinked))
         .map(members -> members.iterator().next())
         .toList();
   }

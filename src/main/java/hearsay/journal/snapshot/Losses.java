@@ -13,9 +13,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Part 0: which acknowledged operations are lost. An operation is held while it is in the lineage
-/// of a running node's state, or in the log of one that is down. If it is in none, it is *adrift*
-/// as long as a frame carries it that its receiver would still adopt, and *lost* otherwise. A lost
-/// one may come back only with a frame that its receiver adopts after it restarted empty.
+/// of a running node's state, of a foreign one ahead of them all, or in the log of one that is
+/// down. If it is in none, it is *adrift* as long as a frame carries it that its receiver would
+/// still adopt, and *lost* otherwise. A lost one may come back only with a frame that its receiver
+/// adopts after it restarted empty.
 ///
 /// Equal states can have different lineages: two nodes that count +1 at once both get version 1,
 /// counter 1. Nothing in them tells one from the other, and only one of the two operations counts.
@@ -42,7 +43,7 @@ public final class Losses {
     }
     var held = OperationSet.EMPTY;
     for (var node : nodes) {
-      if (node.isRunning() || (isLogged && node.isDown())) {
+      if (node.isRunning() || (isLogged && node.isDown()) || isAhead(node, nodes)) {
         held = held.union(agreed.heldBy(node.name()));
       }
     }
@@ -81,6 +82,15 @@ public final class Losses {
     var winner =
         holders.keySet().stream().reduce((one, other) -> other.precedes(one) ? other : one);
     return lineages.agreed(running.stream().map(NodeSnapshot::name).toList(), winner.orElseThrow());
+  }
+
+  /// Whether it is a foreign node whose last word all running ones of these would adopt.
+  public static boolean isAhead(NodeSnapshot node, Collection<NodeSnapshot> nodes) {
+    return node.isForeign()
+        && node.hasSpoken()
+        && nodes.stream()
+            .filter(NodeSnapshot::isRunning)
+            .allMatch(own -> own.state().version().compareTo(node.state().version()) < 0);
   }
 
   /// Whether some group holds operations that another one does not.

@@ -52,4 +52,16 @@ public record Spread(
   public Tally amount() {
     return new Tally(operation.increments(), operation.decrements());
   }
+
+  /// Whether somebody heard it from a node of which nobody knows who told that one: hops and frames
+  /// can't be counted then.
+  public boolean isPartlyUnseen() {
+    return heard.values().stream()
+        .anyMatch(
+            it ->
+                it.from() != null
+                    && heard.get(it.from()) instanceof Rumour.Heard teller
+                    && teller.hop() > 0
+                    && teller.from() == null);
+  }
 }

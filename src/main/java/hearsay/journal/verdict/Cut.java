@@ -1,7 +1,10 @@
 package hearsay.journal.verdict;
 
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
+import hearsay.journal.snapshot.LinkSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.text.Texts;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -75,5 +78,20 @@ final class Cut {
       }
     }
     return lines;
+  }
+
+  /// The verdict where these foreign nodes hold what all of ours lack.
+  static Verdict from(List<NodeSnapshot> keepers, ClusterSnapshot snapshot) {
+    var ways =
+        keepers.stream()
+            .filter(node -> !snapshot.isGone(node) && !node.isSilent())
+            .flatMap(node -> snapshot.foreign().waysFrom(node).stream())
+            .toList();
+    var names = keepers.stream().map(node -> snapshot.title(node.name())).toList();
+    return ways.stream().anyMatch(LinkSnapshot::isPassable)
+        ? new Verdict.Spreading(0, snapshot.running().size())
+        : new Verdict.CutOff(
+            ways.stream().limit(1).map(way -> way.link().undirected()).toList(),
+            List.of(TEXTS.say("foreign.keeps", NodeNames.list(names))));
   }
 }

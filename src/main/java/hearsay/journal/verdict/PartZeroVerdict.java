@@ -49,6 +49,15 @@ final class PartZeroVerdict {
     if (Losses.holdDifferently(groups, lineages)) {
       return cutOff(new Cut(snapshot, heard -> heard.cardinality() == groups.size()));
     }
+    var missing = lineages.acknowledged().minus(lineages.heldBy(running.getFirst().name()));
+    var keepers =
+        snapshot.foreign().keepers().stream()
+            .filter(node -> Losses.isAhead(node, running))
+            .filter(node -> !missing.intersection(lineages.heldBy(node.name())).isEmpty())
+            .toList();
+    if (!keepers.isEmpty()) {
+      return Cut.from(keepers, snapshot);
+    }
     var said = top.iterator().next().value();
     var acknowledged = snapshot.operations().value();
     var held = heldByCrashed();

@@ -5,14 +5,11 @@ import static hearsay.journal.snapshot.PnOperations.isSame;
 import hearsay.crdt.ActorId;
 import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
-import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
-import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.node.ActorLimit;
-import hearsay.text.Texts;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +18,6 @@ import java.util.Map;
 /// Judges a cluster under the PN rule. States tell which operations they hold, so joining them
 /// tells what can still be known.
 final class PnVerdict {
-  private static final Texts TEXTS = Texts.of(PnVerdict.class);
 
   private final ClusterSnapshot snapshot;
   private final List<NodeSnapshot> running;
@@ -55,7 +51,7 @@ final class PnVerdict {
     var keepers =
         snapshot.foreign().keepers().stream().filter(node -> holdsSome(node, missing)).toList();
     if (!keepers.isEmpty()) {
-      return judgeKeepers(keepers);
+      return Cut.from(keepers, snapshot);
     }
     var held = heldByCrashed(missing);
     var lost = PnOperations.lost(snapshot);
@@ -68,21 +64,6 @@ final class PnVerdict {
     var its = PnOperations.of(node.state());
     return missing.keySet().stream()
         .anyMatch(actor -> !total.tally(actor).covers(its.tally(actor)));
-  }
-
-  /// What all of ours lack, these foreign nodes hold.
-  private Verdict judgeKeepers(List<NodeSnapshot> keepers) {
-    var ways =
-        keepers.stream()
-            .filter(node -> !snapshot.isGone(node) && !node.isSilent())
-            .flatMap(node -> snapshot.foreign().waysFrom(node).stream())
-            .toList();
-    var names = keepers.stream().map(node -> snapshot.title(node.name())).toList();
-    return ways.stream().anyMatch(LinkSnapshot::isPassable)
-        ? new Verdict.Spreading(0, running.size())
-        : new Verdict.CutOff(
-            ways.stream().limit(1).map(way -> way.link().undirected()).toList(),
-            List.of(TEXTS.say("foreign.keeps", NodeNames.list(names))));
   }
 
   /// A node that runs holds all that it acknowledged as who it is now, unless it forgot.

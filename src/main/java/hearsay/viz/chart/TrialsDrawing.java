@@ -23,13 +23,18 @@ record TrialsDrawing(List<Double> seconds, boolean isMixed) {
         runs.stream().anyMatch(Trials.Run::isDisturbed));
   }
 
-  /// "Half within 2.4 s, all within 3.6 s · 20 runs"; empty without runs.
+  /// "Half within 2.4 s, all within 3.6 s · 7 of 20 runs"; empty without runs.
   String words() {
     if (seconds.isEmpty()) {
       return "";
     }
     var result =
-        TEXTS.say("trials.result", words(median()), words(seconds.getLast()), seconds.size());
+        TEXTS.say(
+            "trials.result",
+            words(median()),
+            words(seconds.getLast()),
+            seconds.size(),
+            Trials.RUNS);
     return isMixed ? TEXTS.say("trials.mixed", result) : result;
   }
 
@@ -74,7 +79,9 @@ record TrialsDrawing(List<Double> seconds, boolean isMixed) {
   private void times(ChartSurface surface, ChartColors colors, Area plot, double span) {
     double step = Ticks.step(span * 1e9 * 5 * surface.em() / plot.width());
     double y = plot.bottom() + surface.em();
-    for (long at = 0; at <= span * 1e9; at += (long) step) {
+    // Half of a label stands right of its tick.
+    double last = span * 1e9 * (1 - 2 * surface.em() / plot.width());
+    for (long at = 0; at <= last; at += (long) step) {
       double x = plot.left() + plot.width() * at / (span * 1e9);
       surface.upright(x, plot.bottom(), plot.bottom() + 4, 1, colors.muted());
       surface.write(

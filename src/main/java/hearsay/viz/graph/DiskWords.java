@@ -7,6 +7,7 @@ import hearsay.journal.event.KeptWords;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.Environment;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.PnOperations;
 import hearsay.node.Mistake;
 import hearsay.text.Texts;
 
@@ -31,7 +32,10 @@ final class DiskWords {
     }
     return switch (node.state()) {
       case PnCounter counter -> {
-        var own = counter.tally(node.actor());
+        // Under earlier incarnations, too: a fork takes new ones.
+        var own =
+            PnOperations.byNode(PnOperations.missing(PnCounter.empty(), counter))
+                .getOrDefault(node.actor().name(), Tally.ZERO);
         yield own.equals(Tally.ZERO)
             ? TEXTS.say("disk.heard")
             : environment.mistake() == Mistake.HASTE && !node.isWritten()

@@ -6,6 +6,7 @@ import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
+import hearsay.crdt.VersionedCounter;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -97,5 +98,38 @@ class ForeignPeersTest {
     adaShowsWhatN1Holds();
 
     assertThat(Explanation.agreeing(story.snapshot())).isOne();
+  }
+
+  @Test
+  void twoOnTheServersListAreTakenToTalk() {
+    var bob = "127.0.0.1:9002";
+    story.happens(
+        new JournalEvent.NodeStarted(bob, PeerAddress.parse(bob), ACTOR, PnCounter.empty(), true));
+    story.heal("n2", bob).heal(bob, "n2").cut("n2", ADA).cut("n1", "n2");
+    story.happens(new JournalEvent.SocketOpened(new Link(bob, "n2"), 2, 7001));
+    story.send(bob, "n2", new Message.Digest(Summary.of(ACTOR, PnCounter.empty())));
+    assertThat(story.snapshot().groups()).hasSize(2);
+
+    story.happens(new JournalEvent.DiscoveryStarted("http://127.0.0.1:1", true, ""));
+    List.of(ADA, bob).forEach(it -> story.happens(new JournalEvent.DiscoveryListed(it, true)));
+
+    assertThat(story.snapshot().groups()).hasSize(1);
+  }
+
+  @Test
+  void underPart0AStrangerKeepsAClickWhileItIsAheadOfAll() {
+    var old = Story.of(CounterRule.PART0, "n1", "n2");
+    old.happens(
+        new JournalEvent.NodeStarted(
+            ADA, PeerAddress.parse(ADA), ACTOR, VersionedCounter.ZERO, true));
+    old.heal("n1", ADA).cut("n2", ADA).click("n1", 1).send("n1", ADA);
+    old.deliver(old.send(ADA, "n1", new Message.Push(new VersionedCounter(1, 1))));
+
+    old.crash("n1");
+    assertThat(old.node("n1").lost()).isEqualTo(Tally.ZERO);
+    assertThat(old.verdict()).isInstanceOf(Verdict.CutOff.class);
+
+    old.click("n2", 1).click("n2", 1);
+    assertThat(old.node("n1").lost()).isEqualTo(new Tally(1, 0));
   }
 }

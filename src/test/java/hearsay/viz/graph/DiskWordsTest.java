@@ -2,7 +2,9 @@ package hearsay.viz.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterRule;
+import hearsay.crdt.Tally;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.Environment;
@@ -45,5 +47,17 @@ class DiskWordsTest {
             .happens(new JournalEvent.Warned("n1", "its log is gone"));
 
     assertThat(DiskWords.of(story.node("n1"), LOGGED)).isEqualTo("its log is gone");
+  }
+
+  @Test
+  void aLogKeepsWhatWasCountedUnderAnEarlierIncarnation() {
+    var story = Story.logged(CounterRule.PN, "n1").click("n1", 2);
+    var before = story.node("n1").actor();
+
+    story
+        .happens(new JournalEvent.ActorRenewed("n1", before, new ActorId("n1", 77), "", Tally.ZERO))
+        .crash("n1");
+
+    assertThat(DiskWords.of(story.node("n1"), LOGGED)).startsWith("its log keeps").endsWith("+2");
   }
 }
