@@ -7,6 +7,7 @@ import static hearsay.lab.StoryText.whose;
 
 import hearsay.crdt.CounterRule;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
@@ -17,6 +18,7 @@ import hearsay.text.Texts;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,6 +30,7 @@ final class SpreadText {
   private final Spread spread;
   private final String origin;
   private final ClusterSnapshot now;
+  private final List<Group> groups;
   private final Set<String> others;
   private final Set<String> heard;
 
@@ -37,6 +40,7 @@ final class SpreadText {
   SpreadText(Spread spread, ClusterSnapshot now) {
     this.spread = spread;
     this.now = now;
+    groups = now.foreign().among(now.groups());
     origin = spread.origin();
     // Who has heard it stays in the story, whatever became of that node since.
     others = present(now);
@@ -49,9 +53,7 @@ final class SpreadText {
     deaf.removeAll(within());
     // Who is yet to be linked will hear it.
     deaf.retainAll(
-        now.groups().stream()
-            .flatMap(group -> group.members().stream())
-            .collect(Collectors.toSet()));
+        groups.stream().flatMap(group -> group.members().stream()).collect(Collectors.toSet()));
   }
 
   /// Whom the news can reach, over whatever detour.
@@ -63,11 +65,11 @@ final class SpreadText {
         .filter(LinkSnapshot::isPassable)
         .forEach(way -> knowing.add(way.link().to()));
     var sources =
-        now.groups().stream()
+        groups.stream()
             .filter(group -> group.members().stream().anyMatch(knowing::contains))
             .map(group -> group.index())
             .collect(Collectors.toSet());
-    return now.groups().stream()
+    return groups.stream()
         .filter(
             group ->
                 sources.contains(group.index())

@@ -8,6 +8,7 @@ import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
 import hearsay.journal.trace.EventWords;
 import hearsay.journal.trace.LatestNews;
 import hearsay.protocol.Message;
@@ -67,6 +68,17 @@ class ForeignStoryTest {
     var delivery = story.entries().getLast();
 
     assertThat(EventWords.line(delivery, story::snapshot)).contains("ada").doesNotContain(ADA);
+  }
+
+  @Test
+  void beyondACutItIsAsDeafAsItsSide() {
+    story.heal("n1", ADA).heal(ADA, "n1").cut("n2", ADA).cut("n1", "n2");
+    story.happens(new JournalEvent.SocketOpened(new Link(ADA, "n1"), 1, 7000));
+
+    story.click("n2", 1);
+
+    assertThat(StoryText.of(news().found(), story.snapshot()).words())
+        .isEqualTo("Nobody can hear n2");
   }
 
   private void adaTells(String node, PnCounter entries) {

@@ -5,12 +5,14 @@ import hearsay.crdt.PnCounter;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.node.Mistake;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What foreign nodes mean to ours at one moment: they keep operations, and carry news around cuts.
 /// What they send each other is not seen. Pure.
@@ -60,6 +62,40 @@ public record ForeignPeers(ClusterSnapshot now) {
     return now.groups().size() < now.reachability().groups().size();
   }
 
+  /// These groups, each with the foreign nodes whose open links all lead to it, one at least both
+  /// ways.
+  public List<Group> among(List<Group> groups) {
+    if (groups.size() < 2) {
+      return groups;
+    }
+    var strangers =
+        now.nodes().values().stream()
+            .filter(node -> node.isForeign() && !now.isGone(node))
+            .toList();
+    var all = new ArrayList<>(groups);
+    for (var stranger : strangers) {
+      var linked = groups.stream().filter(group -> openWays(stranger, group) > 0).toList();
+      if (linked.size() == 1 && openWays(stranger, linked.getFirst()) == 2) {
+        var place = groups.indexOf(linked.getFirst());
+        all.set(place, all.get(place).with(stranger.name()));
+      }
+    }
+    return List.copyOf(all);
+  }
+
+  /// How many directions of its best link with a member are open: 0 to 2.
+  private long openWays(NodeSnapshot stranger, Group group) {
+    return group.members().stream()
+        .map(own -> new Link(own, stranger.name()))
+        .mapToLong(link -> Stream.of(link, link.reversed()).filter(this::isOpen).count())
+        .max()
+        .orElse(0);
+  }
+
+  private boolean isOpen(Link link) {
+    return now.link(link).filter(LinkSnapshot::isPassable).isPresent();
+  }
+
   /// Who hears whom if they pass on what they hear; the same object unless that joins any groups.
   Reachability relayed() {
     var relayed = now.reachability();
@@ -87,10 +123,7 @@ public record ForeignPeers(ClusterSnapshot now) {
   }
 
   private boolean isAnyOpen(List<String> circle, Function<String, Link> way) {
-    return circle.stream()
-        .map(way)
-        .flatMap(link -> now.link(link).stream())
-        .anyMatch(LinkSnapshot::isPassable);
+    return circle.stream().map(way).anyMatch(this::isOpen);
   }
 
   /// Always the same member, of those groups in which any is linked.

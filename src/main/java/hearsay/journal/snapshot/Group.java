@@ -1,5 +1,6 @@
 package hearsay.journal.snapshot;
 
+import java.util.HashSet;
 import java.util.Set;
 
 /// Running nodes that hear each other, directly or through others.
@@ -11,6 +12,12 @@ public record Group(int index, Set<String> members, Set<Integer> hears) {
   public Group {
     members = Set.copyOf(members);
     hears = Set.copyOf(hears);
+  }
+
+  Group with(String member) {
+    var more = new HashSet<>(members);
+    more.add(member);
+    return new Group(index, more, hears);
   }
 
   /// The letter of its index; see [#letter(int)].

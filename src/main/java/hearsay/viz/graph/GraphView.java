@@ -238,7 +238,7 @@ public final class GraphView extends Region {
     // The server's ways lead out of the area.
     pixels.setClip(server.isVisible() ? null : lens.frame(area));
     server.connect(plan);
-    groups = List.copyOf(snapshot.sides());
+    groups = List.copyOf(snapshot.foreign().among(snapshot.sides()));
     painter = new GraphPainter(palette(), plan, isMotionReduced);
     serverPainter =
         new ServerPainter(palette(), painter.dotRadius(), textSize().smallest(), isMotionReduced);

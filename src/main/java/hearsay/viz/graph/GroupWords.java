@@ -47,18 +47,19 @@ final class GroupWords {
   }
 
   private static String values(ClusterSnapshot snapshot, Group group) {
-    var states =
+    var nodes =
         group.members().stream()
             .flatMap(name -> snapshot.node(name).stream())
-            .map(NodeSnapshot::state)
+            .filter(node -> !node.isForeign() || node.hasSpoken())
             .toList();
-    var count = states.size();
+    var count = nodes.size();
     if (count == 0) {
       return "";
     }
-    var front = states.stream().max(Comparator.comparing(state -> state.version())).orElseThrow();
-    var holding = states.stream().filter(state -> state.value().equals(front.value())).count();
-    var value = NumberText.of(front.value());
+    var front = nodes.stream().max(Comparator.comparing(NodeSnapshot::shownVersion)).orElseThrow();
+    var holding =
+        nodes.stream().filter(node -> node.shownValue().equals(front.shownValue())).count();
+    var value = NumberText.of(front.shownValue());
     if (count == 1) {
       return TEXTS.say("side.one", value);
     }
