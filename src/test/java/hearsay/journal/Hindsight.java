@@ -1,10 +1,13 @@
 package hearsay.journal;
 
+import hearsay.crdt.CounterRule;
+import hearsay.crdt.Tally;
 import hearsay.crdt.VersionedCounter;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Losses;
+import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Verdict;
 import hearsay.node.Mistake;
 import java.util.ArrayList;
@@ -40,6 +43,7 @@ public final class Hindsight {
       }
       noFrameBringsBackWhatWasLost(after);
     }
+    cardsNameWhatIsLostByNow(after, entry.event());
     before = after;
     said = verdict;
   }
@@ -83,6 +87,21 @@ public final class Hindsight {
       if (states.size() == 1 && states.getFirst() instanceof VersionedCounter state) {
         var held = Losses.heldBy(side, now.operations().lineages()).size();
         expect(held == state.versionBits(), "%s holds %d in %s".formatted(side, held, state));
+      }
+    }
+  }
+
+  /// The fold looks for losses only after events that may change them.
+  private void cardsNameWhatIsLostByNow(ClusterSnapshot now, JournalEvent last) {
+    if (now.rule() == CounterRule.PN) {
+      var lost = PnOperations.byNode(PnOperations.lost(now));
+      for (var node : now.nodes().values()) {
+        var its = lost.getOrDefault(node.name(), Tally.ZERO);
+        if (!node.lost().equals(its)) {
+          refute(
+              "%s shows %s as lost, not %s, after %s"
+                  .formatted(node.name(), node.lost(), its, last));
+        }
       }
     }
   }

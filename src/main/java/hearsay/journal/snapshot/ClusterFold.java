@@ -225,7 +225,9 @@ final class ClusterFold {
     if (mistake() == Mistake.CLOCK) {
       nodes.wrote(node, atNanos);
     }
-    if (rule == CounterRule.PART0 || mistake() != Mistake.NONE) {
+    if (rule == CounterRule.PART0
+        || mistake() != Mistake.NONE
+        || operations.isHidden(node.actor(), event.after(), nodes)) {
       reviewLosses();
     }
   }
@@ -249,7 +251,7 @@ final class ClusterFold {
       links.pushed(event.link(), news);
     }
     var from = event.link().from();
-    if (isForeign(from)) {
+    if (nodes.isUnwatched(from)) {
       nodes.told(from, event.message());
       if (nodes.isAnyLost()) {
         reviewLosses();
@@ -267,7 +269,7 @@ final class ClusterFold {
             position,
             atNanos,
             due,
-            isForeign(event.link().to()) || event.isEndUnknown(),
+            nodes.isUnwatched(event.link().to()) || event.isEndUnknown(),
             lineage,
             operations.heardOf(from, rule)));
   }
@@ -276,12 +278,6 @@ final class ClusterFold {
     if (flights.held(event.frame(), event.dueNanos())) {
       links.doubled(event.link());
     }
-  }
-
-  /// Whether nobody here tells what this node does.
-  private boolean isForeign(String name) {
-    var node = nodes.get(name);
-    return node == null || node.isForeign();
   }
 
   private Mistake mistake() {
@@ -294,13 +290,14 @@ final class ClusterFold {
     boolean taught = event.reception() == Reception.TAUGHT;
     links.delivered(event.link(), taught, flight, atNanos, clockRate);
     if (event.after() instanceof VersionedCounter after) {
-      operations.delivered(event.link(), isForeign(event.link().from()), flight, taught, after);
+      operations.delivered(
+          event.link(), nodes.isUnwatched(event.link().from()), flight, taught, after);
     }
     if (taught) {
       // Of several sides some have met by now: they are one when the others come.
       // What a stranger brings belongs to none.
       var isBeyond =
-          reunion != null && isForeign(event.link().from()) && !nodes.hold(event.after());
+          reunion != null && nodes.isUnwatched(event.link().from()) && !nodes.hold(event.after());
       reunion = isBeyond || reachability.groups().size() > 1 ? null : reunion;
       nodes.changed(to, event.after(), HappeningWords.heard(event.link().from()), atNanos);
     } else if (event.reception() == Reception.REFUSED) {
@@ -310,18 +307,18 @@ final class ClusterFold {
     if (mistake() == Mistake.CLOCK && flight != null) {
       nodes.dated(to, flight.message(), false);
     }
-    if (mayChangeLosses(event.link().from(), taught)) {
+    if (mayChangeLosses(event, taught)) {
       reviewLosses();
     }
   }
 
-  private boolean mayChangeLosses(String from, boolean taught) {
+  private boolean mayChangeLosses(JournalEvent.FrameDelivered event, boolean taught) {
     if (rule == CounterRule.PART0) {
       return taught || operations.isAnyLossOpen();
     }
-    // Unless a law is broken a state only grows, and only a foreign node can bring back a loss.
+
     return mistake() == Mistake.NONE
-        ? taught && isForeign(from) && nodes.isAnyLost()
+        ? taught && nodes.mayChangeLosses(event)
         : taught || flights.flights().isEmpty();
   }
 

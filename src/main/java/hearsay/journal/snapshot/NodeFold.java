@@ -40,6 +40,11 @@ final class NodeFold {
     return node != null && node.isForeign();
   }
 
+  /// Whether nobody here tells what this node does.
+  boolean isUnwatched(String name) {
+    return nodes.get(name) == null || isForeign(name);
+  }
+
   boolean isDown(String name) {
     var node = nodes.get(name);
     return node != null && node.isDown();
@@ -205,6 +210,17 @@ final class NodeFold {
   /// Marks the nodes that had acknowledged these operations, and no others.
   void lost(Map<String, Tally> byNode) {
     nodes().keySet().forEach(node -> lost(node, byNode.getOrDefault(node, Tally.ZERO)));
+  }
+
+  /// Under the PN rule a state only grows. A loss comes back only from a foreign node, or when a
+  /// node hears that it had counted before, and saves what it can under a new incarnation.
+  boolean mayChangeLosses(JournalEvent.FrameDelivered event) {
+    var to = nodes.get(event.link().to());
+    return (isUnwatched(event.link().from()) && isAnyLost())
+        || (to != null
+            && !PnOperations.of(event.before())
+                .tally(to.actor())
+                .equals(PnOperations.of(event.after()).tally(to.actor())));
   }
 
   boolean isAnyLost() {

@@ -141,6 +141,15 @@ final class OperationFold {
         new Acknowledgement(actor, before, total, firstNumber, ledger.lineages().next(), atNanos));
   }
 
+  /// PN: whether an actor's own state holds less than it has acknowledged, and no node can tell it
+  /// so. Who counts on an old copy of its log comes to totals that others know already.
+  boolean isHidden(ActorId actor, CounterState state, NodeFold nodes) {
+    var own = PnOperations.of(state).tally(actor);
+    var known = ledger.acknowledged().getOrDefault(actor, Tally.ZERO);
+    return !own.covers(PnOperations.plus(known, counted.getOrDefault(actor, Tally.ZERO)))
+        && own.covers(PnOperations.join(nodes.nodes().values()).tally(actor));
+  }
+
   /// The node's clicks that were waiting are applied now. A node may take several in one batch:
   /// then they share it.
   private void answer(JournalEvent.OperationsApplied event, Click.Application application) {

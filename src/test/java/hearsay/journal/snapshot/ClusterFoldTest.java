@@ -281,4 +281,14 @@ class ClusterFoldTest {
 
     assertThat(part0.node("n1").happening()).isEqualTo("refused n2's state");
   }
+
+  @Test
+  void clicksOnAnOldCopyOfALogAreLostOnceNobodyKnowsHigherTotals() {
+    var story = Story.logged(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var backup = story.node("n1").state();
+    story.click("n1", 2).tell("n1", "n2").crash("n1").recover("n1", backup);
+
+    assertThat(story.click("n1", 1).node("n1").lost()).isEqualTo(Tally.ZERO);
+    assertThat(story.click("n1", 1).node("n1").lost()).isEqualTo(new Tally(2, 0));
+  }
 }
