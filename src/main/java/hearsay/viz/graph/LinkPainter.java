@@ -126,7 +126,7 @@ public final class LinkPainter {
       severed(surface, line.segment(), markAt(line, frame));
     } else if (line.isOneWay()) {
       var isForwardCut = line.forward() == LinkState.SEVERED;
-      oneWay(surface, isForwardCut ? line.segment() : line.segment().reversed());
+      oneWay(surface, line.wear(), isForwardCut ? line.segment() : line.segment().reversed());
     } else if (line.isDown()) {
       line.segment().dashes(surface, thickness * 0.6, 1.5, 5, palette.down());
     } else {
@@ -235,12 +235,14 @@ public final class LinkPainter {
         palette.cut());
   }
 
-  /// Two lanes, as on a road: the open one is whole and has an arrow; the cut one beside it leaves
-  /// its sender and ends in a bar. A bar across both would seem to stop the arrow.
+  /// Two lanes, as on a road: the open one wears its faults and has an arrow; the cut one beside it
+  /// leaves its sender and ends in a bar. A bar across both would seem to stop the arrow.
   ///
   /// @param way in the direction that is cut
-  private void oneWay(Surface surface, Segment way) {
-    way.draw(surface, thickness, palette.link());
+  private void oneWay(Surface surface, LinkWear wear, Segment way) {
+    var strokes = new LinkStrokes(surface, wear, thickness);
+    strokes.draw(way, 1, palette.link());
+    strokes.tellDelay(way.reversed(), palette);
     var lane = way.aside(LANE * thickness);
     var stub = new Segment(lane.start(), lane.at(0.42));
     stub.dashes(surface, thickness, 2 * DASH, DASH_GAP, palette.cut());

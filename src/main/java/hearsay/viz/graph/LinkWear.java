@@ -7,7 +7,7 @@ import hearsay.text.Language;
 import java.text.DecimalFormatSymbols;
 
 /// What is wrong with a link that carries frames all the same, as it shows on the link: the worse
-/// of both directions.
+/// of both directions, unless one is cut.
 ///
 /// @param loss probability that a frame is lost, @param duplication that it arrives twice
 /// @param delay how much longer a frame takes, in words ("+300 ms"; "≤ +2 s" if most of it is
@@ -30,6 +30,10 @@ public record LinkWear(double loss, double duplication, String delay, Ways ways)
 
   /// @param one forward, @param other backward
   static LinkWear of(ClusterSnapshot snapshot, LinkFaults one, LinkFaults other) {
+    if (one.isSevered() || other.isSevered()) {
+      var open = one.isSevered() ? other : one;
+      return open.isSevered() ? NONE : of(snapshot, open, open);
+    }
     if (one.equals(LinkFaults.NONE) && other.equals(LinkFaults.NONE)) {
       return NONE;
     }

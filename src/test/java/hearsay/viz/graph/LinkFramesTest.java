@@ -8,6 +8,7 @@ import hearsay.fault.LinkFaults;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.viz.draw.PixelSurface;
+import hearsay.viz.draw.SvgSurface;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -119,6 +120,18 @@ class LinkFramesTest {
     world.fault("n1", "n2", new LinkFaults(false, 5_000_000, 65_000_000, 0, 0, 0));
 
     assertThat(frame(world, "").lines().getFirst().wear().delay()).isEqualTo("≤ +2.1 s");
+  }
+
+  @Test
+  void aLinkThatIsCutOneWayWearsTheFaultsOfTheOther() {
+    var world = GraphWorld.mesh(2);
+    world.fault("n1", "n2", new LinkFaults(true, 20_000_000, 0, 0, 0, 0));
+    world.fault("n2", "n1", new LinkFaults(false, 10_000_000, 0, 0, 0, 0));
+    var svg = new SvgSurface(1_000, 800, "");
+
+    new LinkPainter(Palette.of(false), 16).paint(svg, frame(world, ""));
+
+    assertThat(svg.file()).containsOnlyOnce("+300 ms").doesNotContain("+600 ms");
   }
 
   @Test
