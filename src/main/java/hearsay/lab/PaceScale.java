@@ -48,12 +48,15 @@ public final class PaceScale {
     return REAL_TIME_END + fraction * (1 - REAL_TIME_END);
   }
 
-  /// "1.2 s a hop" or "real time".
+  /// "1.2 s a hop", "37 ms a hop" or "real time".
   public static String text(long hopNanos) {
     if (hopNanos == REAL_TIME_NANOS) {
       return TEXTS.say("pace.real");
     }
     var nanos = rounded(hopNanos);
+    if (nanos < SECOND_NANOS / 10 && nanos % 1_000_000 == 0) {
+      return TEXTS.say("pace.hop.short", nanos / 1_000_000);
+    }
     var decimals = Long.toString(SECOND_NANOS + nanos % SECOND_NANOS).substring(1);
     var seconds = nanos / SECOND_NANOS + "." + decimals;
     var point = DecimalFormatSymbols.getInstance(Language.spoken()).getDecimalSeparator();
