@@ -31,14 +31,6 @@ public record FaultsPreview(String caption, List<String> lines) {
     lines = List.copyOf(lines);
   }
 
-  /// What comes of wanted faults: all but a cut strike where a frame arrives, and another process
-  /// knows nothing of them.
-  public static LinkFaults feasible(Link link, LinkFaults wanted) {
-    return NodeNames.isAddress(link.to())
-        ? LinkFaults.NONE.withSevered(wanted.isSevered())
-        : wanted;
-  }
-
   /// The preview of a change.
   ///
   /// @param now the cluster before the change
@@ -54,7 +46,7 @@ public record FaultsPreview(String caption, List<String> lines) {
                     new Change(
                         link,
                         before(now, link),
-                        feasible(link, Objects.requireNonNull(wanted.get(link)))))
+                        link.feasible(Objects.requireNonNull(wanted.get(link)))))
             .sorted(Comparator.comparing(change -> !change.after().isSevered()))
             .filter(change -> !change.before().equals(change.after()))
             .toList();
@@ -64,7 +56,7 @@ public record FaultsPreview(String caption, List<String> lines) {
             : of(now, changes, wanted.size());
     var lines = new ArrayList<>(preview.lines);
     if (wanted.entrySet().stream()
-        .anyMatch(it -> !feasible(it.getKey(), it.getValue()).equals(it.getValue()))) {
+        .anyMatch(it -> !it.getKey().feasible(it.getValue()).equals(it.getValue()))) {
       lines.add(TEXTS.say("effect.foreign"));
     }
     return new FaultsPreview(preview.caption, lines);

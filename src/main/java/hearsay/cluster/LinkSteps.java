@@ -54,7 +54,7 @@ public final class LinkSteps {
     var before = new LinkedHashMap<Link, LinkFaults>();
     after.forEach(
         (link, wanted) -> {
-          var faults = FaultsPreview.feasible(link, wanted);
+          var faults = link.feasible(wanted);
           if (!links.faults(link).equals(faults)) {
             changed.put(link, faults);
             before.put(link, links.faults(link));

@@ -1,5 +1,6 @@
 package hearsay.journal.event;
 
+import hearsay.fault.LinkFaults;
 import org.jspecify.annotations.Nullable;
 
 /// One direction between two nodes, by name: what `from` sends and `to` hears.
@@ -14,6 +15,12 @@ public record Link(String from, String to) {
   /// Both directions, always the same way round.
   public Link undirected() {
     return from.compareTo(to) <= 0 ? this : reversed();
+  }
+
+  /// What comes of wanted faults here: all but a cut strike where a frame arrives, and another
+  /// process knows nothing of them.
+  public LinkFaults feasible(LinkFaults wanted) {
+    return NodeNames.isAddress(to) ? LinkFaults.NONE.withSevered(wanted.isSevered()) : wanted;
   }
 
   /// Written out for the reason that [hearsay.crdt.Tally#equals] names.
