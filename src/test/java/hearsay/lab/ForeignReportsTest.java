@@ -71,6 +71,18 @@ class ForeignReportsTest {
     assertThat(captions.currentProperty().get().isShown()).isFalse();
   }
 
+  @Test
+  void aNewcomerThatJoinsTheSidesOfACutIsSaidTo() {
+    story.start("n2").happens(new JournalEvent.TopologyChanged("mesh", Story.mesh("n1", "n2")));
+    story.cut("n1", "n2").heal("n1", STRANGER);
+    story.send(STRANGER, "n1", new Message.Digest(Summary.of(VISITOR, PnCounter.empty())));
+    assertThat(said()).isEqualTo("visitor joined from another process");
+
+    story.heal("n2", STRANGER).heal(STRANGER, "n2");
+
+    assertThat(said()).contains("visitor", "cut");
+  }
+
   private String said() {
     reports.pulsed(story.snapshot());
     return captions.currentProperty().get().text();

@@ -81,6 +81,17 @@ class ForeignStoryTest {
         .isEqualTo("Nobody can hear n2");
   }
 
+  @Test
+  void aWayThatWasNotSeenWholeIsNotCounted() {
+    story.click("n1", 1);
+
+    adaTells("n2", (PnCounter) story.node("n1").state());
+
+    assertThat(StoryText.of(news().found(), story.snapshot()).words())
+        .endsWith("partly through other processes");
+    assertThat(CostText.of(news().found(), story.snapshot())).isEmpty();
+  }
+
   private void adaTells(String node, PnCounter entries) {
     story.deliver(story.send(ADA, node, new Message.State(entries)));
   }

@@ -16,6 +16,7 @@ import hearsay.protocol.Message;
 import hearsay.protocol.PeerAddress;
 import hearsay.protocol.Summary;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +52,17 @@ class ForeignPeersTest {
 
     story.sever(ADA, "n2");
     assertThat(story.verdict()).isInstanceOf(Verdict.CutOff.class);
+  }
+
+  @Test
+  void aStrangerIsOfTheOneSideThatItTalksWith() {
+    var now = story.cut("n1", "n2").cut("n2", ADA).snapshot();
+    assertThat(now.foreign().among(now.sides()))
+        .extracting(Group::members)
+        .containsExactlyInAnyOrder(Set.of("n1", ADA), Set.of("n2"));
+
+    now = story.sever("n1", ADA).snapshot();
+    assertThat(now.foreign().among(now.sides())).isEqualTo(now.sides());
   }
 
   @Test

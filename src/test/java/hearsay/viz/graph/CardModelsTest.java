@@ -150,6 +150,16 @@ class CardModelsTest {
   }
 
   @Test
+  void foreignNodeThatNobodyHearsSaysThatItsValueIsOld() {
+    var stranger = "127.0.0.1:9001";
+    var world = GraphWorld.mesh(1).foreign(9001).tell(stranger, "n1", PnCounter.empty());
+
+    world.sever(stranger, "n1");
+
+    assertThat(shown(world, NONE).get(stranger).line()).isEqualTo("as last heard");
+  }
+
+  @Test
   void foreignNodeShowsWhatItsDigestToldAndSharesTheMarkOfEqualStates() {
     var world = GraphWorld.mesh(2).foreign(9001).click("n1");
     var held = (PnCounter) world.snapshot().node("n1").orElseThrow().state();
