@@ -1,20 +1,24 @@
 package hearsay.lab;
 
 import hearsay.crdt.CounterRule;
+import hearsay.crdt.Tally;
 import hearsay.journal.event.KeptWords;
 import hearsay.journal.event.MistakeWords;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationSet;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
 import hearsay.node.ActorLimit;
 import hearsay.node.Mistake;
 import hearsay.text.Texts;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// Why the verdict is what it is, in lines. Pure.
 ///
@@ -74,10 +78,10 @@ public record WhyText(List<String> lines) {
         .limit(Math.max(0, MAX_LINES - lines.size()))
         .map(dissent -> TEXTS.say("why.foreign", dissent.words()))
         .forEach(lines::add);
-    if (verdict instanceof Verdict.LostToAmnesia && !lacks.isEmpty()) {
-      lines.add(amnesia(snapshot));
-    }
-    if (mistake != Mistake.NONE && mistake != Mistake.AMNESIA) {
+    lines.addAll(causes(snapshot));
+    if (mistake != Mistake.NONE
+        && mistake != Mistake.AMNESIA
+        && !(verdict instanceof Verdict.LostWithCrash)) {
       lines.addFirst(MistakeWords.law(mistake));
     }
     if (verdict instanceof Verdict.Stuck && !lacks.isEmpty()) {
@@ -92,11 +96,33 @@ public record WhyText(List<String> lines) {
     return new WhyText(lines);
   }
 
+  /// PN: how operations came to be lost, where the law that is broken does not say it.
+  private static List<String> causes(ClusterSnapshot snapshot) {
+    if (snapshot.rule() != CounterRule.PN || !isAnyLost(snapshot)) {
+      return List.of();
+    }
+    var lost = PnOperations.lost(snapshot).keySet();
+    var alive = snapshot.running().stream().map(NodeSnapshot::actor).collect(Collectors.toSet());
+    var mistake = snapshot.environment().mistake();
+    var causes = new ArrayList<String>();
+    if ((mistake == Mistake.NONE || mistake == Mistake.AMNESIA)
+        && !Collections.disjoint(lost, alive)) {
+      causes.add(amnesia(snapshot));
+    }
+    if (mistake != Mistake.NONE && !snapshot.environment().isLogged() && !alive.containsAll(lost)) {
+      causes.add(TEXTS.say("why.crash"));
+    }
+    return causes;
+  }
+
   private static Optional<String> remedy(Verdict.CutOff cut, ClusterSnapshot snapshot) {
     if (!cut.heal().isEmpty()) {
+      var mistake = snapshot.environment().mistake();
+      var isEnough = snapshot.rule() == CounterRule.PN && !mistake.isAboutMeeting();
       return Optional.of(
           TEXTS.say(
-              "why.heal", NodeNames.links(cut.heal().stream().map(snapshot::titled).toList())));
+              isEnough ? "why.heal" : "why.heal.only",
+              NodeNames.links(cut.heal().stream().map(snapshot::titled).toList())));
     }
     var down =
         snapshot.nodes().values().stream()
@@ -115,14 +141,19 @@ public record WhyText(List<String> lines) {
     var since = lack.sinceNanos();
     var heard = lack.lastHeardNanos();
     var isOne = lack.operations().increments() + lack.operations().decrements() == 1;
-    var words =
-        since == null
-            ? lack.words()
-            : TEXTS.say("why.since", lack.words(), times.textOf(since), isOne ? 1 : 2);
+    var isUnheld = lack.nodes().size() == snapshot.running().size();
     var isLost =
-        snapshot.node(lack.of()).stream().anyMatch(of -> of.lost().covers(lack.operations()));
-    if (isLost || lack.nodes().size() == snapshot.running().size()) {
-      return TEXTS.say("why.unheld", words);
+        isUnheld
+            && snapshot.node(lack.of()).stream()
+                .anyMatch(of -> of.lost().covers(lack.operations()));
+    var what =
+        isLost
+            ? TEXTS.say("why.lost", NodeNames.signed(lack.operations()), NodeNames.plain(lack.of()))
+            : lack.words();
+    var words =
+        since == null ? what : TEXTS.say("why.since", what, times.textOf(since), isOne ? 1 : 2);
+    if (isUnheld) {
+      return isLost ? words : TEXTS.say("why.unheld", words);
     }
     return heard == null
         ? TEXTS.say("why.unheard", words)
@@ -152,6 +183,10 @@ public record WhyText(List<String> lines) {
     var environment = snapshot.environment();
     return TEXTS.say(
         environment.isLogged() && !environment.isAmnesiac() ? "why.set_back" : "why.amnesia");
+  }
+
+  private static boolean isAnyLost(ClusterSnapshot snapshot) {
+    return snapshot.nodes().values().stream().anyMatch(node -> !node.lost().equals(Tally.ZERO));
   }
 
   private static String failure(NodeSnapshot failed) {
@@ -186,7 +221,8 @@ public record WhyText(List<String> lines) {
       case Verdict.LostToAmnesia _ -> amnesia(snapshot);
       case Verdict.CountedTooOften _, Verdict.DifferForGood _ -> TEXTS.say("why.differ");
       case Verdict.Full _ -> TEXTS.say("why.full", ActorLimit.MAX_ACTORS);
-      case Verdict.NobodyRuns _ -> TEXTS.say("why.nobody");
+      case Verdict.NobodyRuns _ ->
+          TEXTS.say(isAnyLost(snapshot) ? "why.nobody.lost" : "why.nobody");
       case Verdict.NotJudged _ -> TEXTS.say("verdict.traced");
     };
   }

@@ -38,7 +38,7 @@ public enum Mistake {
   }
 
   /// Whether states meet wrongly, and so [MistakenReplication] is at work.
-  boolean isAboutMeeting() {
+  public boolean isAboutMeeting() {
     return isAboutMerging() || this == SILENCE;
   }
 }

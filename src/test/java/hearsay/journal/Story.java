@@ -15,6 +15,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Verdict;
+import hearsay.node.Mistake;
 import hearsay.node.Reception;
 import hearsay.protocol.Message;
 import hearsay.protocol.PeerAddress;
@@ -56,6 +57,15 @@ public final class Story {
   /// A full mesh of empty nodes that keep logs.
   public static Story logged(CounterRule rule, String... nodes) {
     return of(rule, mesh(nodes), true, nodes);
+  }
+
+  /// A full mesh that is said to break a law; its nodes merge rightly all the same.
+  public static Story mistaken(Mistake mistake, String... nodes) {
+    var story = new Story(CounterRule.PN);
+    story.happens(
+        new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 0, 1, false, mistake, null));
+    List.of(nodes).forEach(story::start);
+    return story.happens(new JournalEvent.TopologyChanged("mesh", mesh(nodes)));
   }
 
   /// Both directions between all of them.

@@ -11,6 +11,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.MistakeWords;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Verdict;
 import hearsay.node.Mistake;
 import hearsay.protocol.PeerAddress;
 import java.util.List;
@@ -101,7 +102,7 @@ class WhyTextTest {
     assertThat(why().lines())
         .containsExactly(
             "Running nodes agree; who held what they lack is gone.",
-            "n1 lacks +1 of n2, counted at 0:00; no running node holds it");
+            "Lost: +1 of n2, counted at 0:00");
   }
 
   @Test
@@ -128,7 +129,7 @@ class WhyTextTest {
     journal.append(new JournalEvent.OperationsApplied("n1", 1, 0, PnCounter.empty(), mine));
     journal.append(new JournalEvent.OperationsApplied("n2", 1, 0, PnCounter.empty(), mine));
 
-    assertThat(why().lines()).last().asString().endsWith("no running node holds it");
+    assertThat(why().lines()).last().isEqualTo("Lost: +1 of n2");
   }
 
   @Test
@@ -152,7 +153,7 @@ class WhyTextTest {
       journal.append(new JournalEvent.OperationsApplied(node, 0, 0, PnCounter.empty(), thrice));
     }
 
-    assertThat(why().lines()).contains("n2, n3 count +2 more of n1 than it acknowledged.");
+    assertThat(why().lines()).contains("n2, n3 count +2 more of n1 than n1 acknowledged.");
   }
 
   private void start(int nodes) {
@@ -186,5 +187,61 @@ class WhyTextTest {
     var why = WhyText.of(story.snapshot(), new JournalTimes(story.spread(1)), 0);
 
     assertThat(why.lines()).anyMatch(line -> line.contains("an old copy of its log"));
+  }
+
+  private static List<String> lines(Story story) {
+    return WhyText.of(story.snapshot(), new JournalTimes(story.spread(1)), 0).lines();
+  }
+
+  @ParameterizedTest
+  @EnumSource(CounterRule.class)
+  void whoLacksAsManyOfANodeNeedNotLackTheSame(CounterRule rule) {
+    var story = Story.of(rule, "n1", "n2").click("n1", 1).tell("n1", "n2").cut("n1", "n2");
+
+    story.click("n1", 2).crash("n1").start("n1").click("n1", 1);
+
+    assertThat(lines(story))
+        .map(line -> line.replaceFirst(", counted.*", ""))
+        .startsWith("n1 lacks +1 of n1", "n2 lacks +1 of n1", "Lost: +2 of n1");
+    assertThat(lines(story).getLast())
+        .startsWith(rule == CounterRule.PN ? "Enough to heal" : "Healing n1–n2 lets them talk");
+  }
+
+  @Test
+  void amnesiaIsBlamedOnlyForWhatHidesBelowThePeersMemory() {
+    var story = Story.of(CounterRule.PN, "n1", "n2").happens(new JournalEvent.AmnesiaChanged(true));
+
+    story
+        .click("n1", 2)
+        .crash("n1")
+        .recover("n1", PnCounter.empty())
+        .click("n1", 1)
+        .tell("n1", "n2");
+    assertThat(story.verdict().words()).isEqualTo("Lost with a crash: n1: +2");
+    assertThat(lines(story).getLast()).endsWith("under any rule.");
+
+    story.crash("n1").recover("n1", PnCounter.empty()).click("n1", 1);
+    assertThat(story.verdict().words())
+        .isEqualTo("Lost to amnesia: n1: +1; lost with a crash: n1: +2");
+    assertThat(lines(story.cut("n1", "n2").click("n2", 1)))
+        .anyMatch(line -> line.contains("as who it was"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      value = Mistake.class,
+      names = {"SILENCE", "ADDITION"})
+  void aRuleThatDropsNothingIsNotBlamedForACrash(Mistake mistake) {
+    var story = Story.mistaken(mistake, "n1", "n2").click("n1", 1).crash("n1");
+
+    assertThat(story.verdict()).isInstanceOf(Verdict.LostWithCrash.class);
+    assertThat(lines(story)).doesNotContain(MistakeWords.law(mistake));
+  }
+
+  @Test
+  void whatOnlyALogHoldsIsNotLost() {
+    var story = Story.logged(CounterRule.PN, "n1", "n2").click("n2", 1).crash("n2");
+
+    assertThat(lines(story)).singleElement().asString().endsWith("no running node holds it");
   }
 }

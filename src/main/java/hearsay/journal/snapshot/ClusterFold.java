@@ -162,6 +162,8 @@ final class ClusterFold {
     var lost = operations.ledger().lineages().lostOf(event.node());
     if (event.isOwn() && nodes.nodes().isEmpty()) {
       operations.began(event.state());
+    } else if (mistake() == Mistake.AMNESIA) {
+      operations.forgot(event, snapshot());
     }
     nodes.started(event, environment.environment(), lost, atNanos);
     if (!event.isOwn()) {

@@ -83,6 +83,19 @@ final class OperationFold {
     ledger = ledger().withoutWaiting(event.node());
   }
 
+  /// PN: a node is about to come back as who it was, but empty. What it had told nobody died with
+  /// the crash, as under any rule, and is booked to an incarnation that never returns: only the
+  /// rest is amnesia's doing.
+  void forgot(JournalEvent.NodeStarted event, ClusterSnapshot before) {
+    var actor = event.actor();
+    var down = before.nodes().get(event.node());
+    if (down != null && down.actor().equals(actor)) {
+      var known = PnOperations.kept(before).merge(PnOperations.onTheirWay(before));
+      var died = PnOperations.minus(PnOperations.of(down.state()).tally(actor), known.tally(actor));
+      ledger = ledger().renamed(actor, new ActorId(actor.name(), ~actor.incarnation()), died);
+    }
+  }
+
   /// What the first node of a cluster knows, somebody acknowledged before the journal began. A fork
   /// has the ledger of its past.
   void began(CounterState state) {

@@ -3,11 +3,9 @@ package hearsay.journal.verdict;
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.Tally;
 import hearsay.journal.event.Link;
-import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,55 +38,63 @@ final class Lacks {
     boolean hasSome(NodeSnapshot other, NodeSnapshot node, String of);
   }
 
-  private Lacks(ClusterSnapshot snapshot) {
-    this.snapshot = snapshot;
-    this.holdings =
-        snapshot.rule() == CounterRule.PN ? new PnHoldings(snapshot) : new Part0Holdings(snapshot);
+  /// Which operations are looked for. The two are never added up: only the first can be told.
+  enum Sought {
+    /// Those that some running node holds.
+    HELD,
+    /// Those that were acknowledged, and that no running node holds.
+    UNHELD
   }
 
-  /// Nodes that lack the same stand together, in order of their names.
+  private Lacks(ClusterSnapshot snapshot, Sought sought) {
+    this.snapshot = snapshot;
+    this.holdings =
+        snapshot.rule() == CounterRule.PN
+            ? new PnHoldings(snapshot, sought)
+            : new Part0Holdings(snapshot, sought);
+  }
+
+  /// Nodes that lack the same stand together, in order of their names; what all lack comes last.
   ///
   /// @param enough once more lacks than these are found, no further nodes are looked at
   static List<Explanation.Lack> of(ClusterSnapshot snapshot, int enough) {
-    return new Lacks(snapshot).list(enough);
+    var lacks = new ArrayList<Explanation.Lack>();
+    for (var sought : Sought.values()) {
+      if (lacks.size() <= enough) {
+        new Lacks(snapshot, sought).addTo(lacks, enough);
+      }
+    }
+    return lacks;
   }
 
   /// How many running nodes lack something.
   static int lacking(ClusterSnapshot snapshot) {
-    var holdings = new Lacks(snapshot).holdings;
-    return (int) snapshot.running().stream().filter(holdings::lacksAny).count();
+    var running = snapshot.running();
+    var lacking =
+        (int) running.stream().filter(new Lacks(snapshot, Sought.HELD).holdings::lacksAny).count();
+    return lacking < running.size()
+            && new Lacks(snapshot, Sought.UNHELD).holdings.lacksAny(running.getFirst())
+        ? running.size()
+        : lacking;
   }
 
-  private Map<Map<String, Tally>, List<NodeSnapshot>> together(int enough) {
+  /// Who lacks as many of a node's operations need not lack the same ones.
+  private void addTo(List<Explanation.Lack> lacks, int enough) {
     var alike = new LinkedHashMap<Object, List<NodeSnapshot>>();
     for (var node : snapshot.running()) {
       alike.computeIfAbsent(holdings.held(node), _ -> new ArrayList<>()).add(node);
     }
-    var together = new LinkedHashMap<Map<String, Tally>, List<NodeSnapshot>>();
-    var found = 0L;
-    for (var each = alike.values().iterator(); each.hasNext() && found <= enough; ) {
+    for (var each = alike.values().iterator(); each.hasNext() && lacks.size() <= enough; ) {
       var nodes = each.next();
-      var missing = holdings.missing(nodes.getFirst());
-      found += together.containsKey(missing) ? 0 : missing.size();
-      together.computeIfAbsent(missing, _ -> new ArrayList<>()).addAll(nodes);
+      holdings
+          .missing(nodes.getFirst())
+          .forEach(
+              (of, tally) ->
+                  lacks.add(
+                      lacks.size() < MAX_TOLD
+                          ? lack(nodes, of, tally)
+                          : new Explanation.Lack(names(nodes), of, tally, null, null)));
     }
-    var byName = Comparator.comparing(NodeSnapshot::name, NodeNames.ORDER);
-    together.values().forEach(nodes -> nodes.sort(byName));
-    return together;
-  }
-
-  private List<Explanation.Lack> list(int enough) {
-    var together = together(enough);
-    var lacks = new ArrayList<Explanation.Lack>();
-    together.forEach(
-        (missing, nodes) ->
-            missing.forEach(
-                (of, tally) ->
-                    lacks.add(
-                        lacks.size() < MAX_TOLD
-                            ? lack(nodes, of, tally)
-                            : new Explanation.Lack(names(nodes), of, tally, null, null))));
-    return lacks;
   }
 
   private Explanation.Lack lack(List<NodeSnapshot> nodes, String of, Tally tally) {

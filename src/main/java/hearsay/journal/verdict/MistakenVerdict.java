@@ -34,6 +34,10 @@ record MistakenVerdict(ClusterSnapshot snapshot, List<NodeSnapshot> running, Ver
       // All have heard, but to hear it again will change somebody.
       case Verdict.Converged _ when !isOvercounted && isNewsOnItsWay() -> spreading();
       case Verdict.Converged _ when !isOvercounted -> lawful;
+      // These two drop nothing that they have heard.
+      case Verdict.LostWithCrash _
+          when (mistake == Mistake.SILENCE || mistake == Mistake.ADDITION) && !isOvercounted ->
+          lawful;
       // No disk, however early, would have kept what a node took along when it was removed.
       case Verdict.LostWithCrash(var lost)
           when mistake == Mistake.HASTE

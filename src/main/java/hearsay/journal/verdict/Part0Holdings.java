@@ -13,10 +13,17 @@ import org.jspecify.annotations.Nullable;
 final class Part0Holdings implements Lacks.Holdings {
   private final OperationLedger operations;
   private final Lineages lineages;
+  private final OperationSet wanted;
 
-  Part0Holdings(ClusterSnapshot snapshot) {
+  Part0Holdings(ClusterSnapshot snapshot, Lacks.Sought sought) {
     this.operations = snapshot.operations();
     this.lineages = operations.lineages();
+    var held =
+        snapshot.running().stream()
+            .map(node -> lineages.heldBy(node.name()))
+            .reduce(OperationSet.EMPTY, OperationSet::union);
+    var all = lineages.acknowledged();
+    this.wanted = sought == Lacks.Sought.HELD ? all.intersection(held) : all.minus(held);
   }
 
   @Override
@@ -35,7 +42,7 @@ final class Part0Holdings implements Lacks.Holdings {
   }
 
   private OperationSet missingNumbers(NodeSnapshot node) {
-    return lineages.acknowledged().minus(lineages.heldBy(node.name()));
+    return wanted.minus(lineages.heldBy(node.name()));
   }
 
   private OperationSet missingNumbers(NodeSnapshot node, String of) {

@@ -4,7 +4,6 @@ import hearsay.crdt.ActorId;
 import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
 import hearsay.journal.event.Acknowledgement;
-import hearsay.journal.event.OperationLedger;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
@@ -13,18 +12,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Under the PN rule states tell which operations they hold.
 final class PnHoldings implements Lacks.Holdings {
-  private final OperationLedger operations;
+  private final Lacks.Sought sought;
 
   /// All that running nodes hold.
   private final PnCounter total;
 
-  private final PnCounter acknowledged;
+  private final PnCounter wanted;
 
   /// By node, and by whose operations they are.
   private final Map<String, Map<String, Set<ActorId>>> missingByNode = new HashMap<>();
@@ -32,10 +30,11 @@ final class PnHoldings implements Lacks.Holdings {
   /// By actor, oldest first: asked for each of many lacks.
   private final Map<ActorId, List<Acknowledgement>> recent = new HashMap<>();
 
-  PnHoldings(ClusterSnapshot snapshot) {
-    this.operations = snapshot.operations();
+  PnHoldings(ClusterSnapshot snapshot, Lacks.Sought sought) {
+    var operations = snapshot.operations();
+    this.sought = sought;
     this.total = PnOperations.join(snapshot.running());
-    this.acknowledged = PnOperations.of(operations.acknowledged());
+    this.wanted = sought == Lacks.Sought.HELD ? total : PnOperations.of(operations.acknowledged());
     for (var acknowledgement : operations.recent()) {
       recent
           .computeIfAbsent(acknowledgement.actor(), any -> new ArrayList<>())
@@ -44,14 +43,13 @@ final class PnHoldings implements Lacks.Holdings {
   }
 
   @Override
-  public Object held(NodeSnapshot node) {
-    return node.state();
+  public PnCounter held(NodeSnapshot node) {
+    return sought == Lacks.Sought.HELD ? PnOperations.of(node.state()) : total;
   }
 
   @Override
   public boolean lacksAny(NodeSnapshot node) {
-    var state = PnOperations.of(node.state());
-    return !state.covers(total) || !state.covers(acknowledged);
+    return !held(node).covers(wanted);
   }
 
   @Override
@@ -60,10 +58,7 @@ final class PnHoldings implements Lacks.Holdings {
   }
 
   private Map<ActorId, Tally> missingActors(NodeSnapshot node) {
-    var state = PnOperations.of(node.state());
-    var missing = new TreeMap<>(PnOperations.missing(state, total));
-    missing.putAll(PnOperations.missing(state, operations.acknowledged()));
-    return missing;
+    return PnOperations.missing(held(node), wanted);
   }
 
   private Set<ActorId> missingActors(NodeSnapshot node, String of) {
@@ -78,7 +73,7 @@ final class PnHoldings implements Lacks.Holdings {
 
   @Override
   public @Nullable Long since(NodeSnapshot node, String of) {
-    var state = PnOperations.of(node.state());
+    var state = held(node);
     @Nullable Long first = null;
     for (var actor : missingActors(node, of)) {
       var since = since(actor, state.tally(actor));
@@ -102,7 +97,7 @@ final class PnHoldings implements Lacks.Holdings {
   @Override
   public boolean hasSome(NodeSnapshot other, NodeSnapshot node, String of) {
     var its = PnOperations.of(other.state());
-    var own = PnOperations.of(node.state());
+    var own = held(node);
     return missingActors(node, of).stream()
         .anyMatch(actor -> !own.tally(actor).covers(its.tally(actor)));
   }

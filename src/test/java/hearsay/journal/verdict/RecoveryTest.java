@@ -137,9 +137,9 @@ class RecoveryTest {
 
   @Test
   void whatWasForgottenAndWhatWasLostWithACrashAreToldApart() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").click("n2", 5).click("n3", 1);
+    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").click("n2", 5).tell("n2", "n1");
     story.happens(new JournalEvent.AmnesiaChanged(true)).crash("n2").recover("n2", nothing());
-    story.remove("n3");
+    story.click("n2", 5).click("n3", 1).remove("n3");
 
     assertThat(story.verdict().words())
         .isEqualTo("Lost to amnesia: n2: +5; lost with a crash: n3: +1");
