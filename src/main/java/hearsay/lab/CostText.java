@@ -8,17 +8,20 @@ import hearsay.text.Texts;
 import java.util.List;
 
 /// What the latest operation took, in figures.
-final class CostText {
+///
+/// @param words "all 60 in 3 hops, 3.9 s · 214 frames, 17 KB · 72 % taught nothing"
+/// @param brief "3.9 s · 214 frames"
+public record CostText(String words, String brief) {
   private static final Texts TEXTS = Texts.of(CostText.class);
   private static final int BYTES_PER_KB = 1_000;
 
-  private CostText() {}
+  static final CostText NONE = new CostText("", "");
 
-  /// "all 60 in 3 hops, 3.9 s · 214 frames, 17 KB · 72 % taught nothing"; empty until all have
-  /// heard it, if it reached nobody, and of operations that crossed. Time is real, without pauses.
-  static String of(List<Spread> news, ClusterSnapshot now) {
+  /// Empty until all have heard it, if it reached nobody, and of operations that crossed. Time is
+  /// real, without pauses.
+  static CostText of(List<Spread> news, ClusterSnapshot now) {
     if (news.size() != 1 || !isOver(news.getFirst().cost())) {
-      return "";
+      return NONE;
     }
     var spread = news.getFirst();
     if (spread.heard().size() == 1
@@ -29,24 +32,27 @@ final class CostText {
                     !node.isDown()
                         && !node.isForeign()
                         && !spread.heard().containsKey(node.name()))) {
-      return "";
+      return NONE;
     }
     var hearings = spread.heard().values();
     var hops = hearings.stream().mapToInt(Rumour.Heard::hop).max().orElse(0);
     var seconds = Rumour.seconds(hearings);
+    var time = seconds < 0.1 ? Math.round(seconds * 1_000) + " ms" : decimal(seconds) + " s";
     var cost = spread.cost();
     var words =
         TEXTS.say(
             "cost",
             hearings.size(),
             hops,
-            seconds < 0.1 ? Math.round(seconds * 1_000) + " ms" : decimal(seconds) + " s",
+            time,
             cost.frames(),
             cost.bytes() < BYTES_PER_KB
                 ? cost.bytes() + " B"
                 : decimal((double) cost.bytes() / BYTES_PER_KB) + " KB",
             Math.round(100.0 * cost.redundant() / cost.frames()));
-    return cost.lost() == 0 ? words : TEXTS.say("cost.lost", words, cost.lost());
+    return new CostText(
+        cost.lost() == 0 ? words : TEXTS.say("cost.lost", words, cost.lost()),
+        TEXTS.say("cost.brief", time, cost.frames()));
   }
 
   private static boolean isOver(Spread.Cost cost) {

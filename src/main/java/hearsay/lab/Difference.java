@@ -51,7 +51,7 @@ public record Difference(
         case RULE ->
             settings.mistake() == Mistake.NONE
                 ? ClusterChoice.name(settings.rule())
-                : MistakeWords.name(settings.mistake());
+                : TEXTS.say("difference.wrong", MistakeWords.name(settings.mistake()));
         case LOG -> TEXTS.say(settings.isLogged() ? "difference.log" : "difference.no_log");
         case TOPOLOGY -> ClusterChoice.name(settings.topology());
         case FANOUT -> TEXTS.say("difference.fanout", settings.gossip().fanout());

@@ -5,15 +5,13 @@ import hearsay.journal.trace.LatestNews;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.beans.property.ReadOnlyStringProperty;
-import javafx.beans.property.ReadOnlyStringWrapper;
 
 /// Owns the sentence that tells of the latest operation at the moment shown. Application thread
 /// only.
 public final class StoryLine {
   private final Supplier<Journal> journal;
   private final ReadOnlyObjectWrapper<StoryText> text = new ReadOnlyObjectWrapper<>(StoryText.NONE);
-  private final ReadOnlyStringWrapper cost = new ReadOnlyStringWrapper("");
+  private final ReadOnlyObjectWrapper<CostText> cost = new ReadOnlyObjectWrapper<>(CostText.NONE);
   private LatestNews news = new LatestNews();
 
   /// @param journal the one that is shown
@@ -26,7 +24,7 @@ public final class StoryLine {
   }
 
   /// What it took, in figures; empty until all have heard.
-  public ReadOnlyStringProperty costProperty() {
+  public ReadOnlyObjectProperty<CostText> costProperty() {
     return cost.getReadOnlyProperty();
   }
 
@@ -39,7 +37,10 @@ public final class StoryLine {
       showing.fresh().forEach(entry -> news.take(entry, showing.snapshot()));
     }
     var found = news.found();
-    cost.set(CostText.of(found, showing.snapshot()));
+    var took = CostText.of(found, showing.snapshot());
+    if (!took.equals(cost.get())) {
+      cost.set(took);
+    }
     var told =
         news.brought()
             .map(brought -> StoryText.of(brought, showing.snapshot()))

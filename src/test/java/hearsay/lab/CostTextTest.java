@@ -71,8 +71,8 @@ class CostTextTest {
       lab.model().operations().operate("n1", 1);
 
       var cost = lab.model().story().costProperty();
-      lab.until(() -> !cost.get().isEmpty());
-      assertThat(cost.get()).containsPattern(" [5-9][0-9] % taught nothing");
+      lab.until(() -> !cost.get().words().isEmpty());
+      assertThat(cost.get().words()).containsPattern(" [5-9][0-9] % taught nothing");
     }
   }
 
@@ -89,6 +89,6 @@ class CostTextTest {
 
   private static String costAtASecondAnEntry(Story story) {
     var journal = story.spread(1_000);
-    return CostText.of(LatestNews.before(journal, journal.end()).found(), journal.latest());
+    return CostText.of(LatestNews.before(journal, journal.end()).found(), journal.latest()).words();
   }
 }

@@ -60,7 +60,7 @@ class ForeignStoryTest {
   void theCostOfAClickWaitsForNoFrameToAnotherProcess() {
     story.click("n1", 1).tell("n1", "n2").send("n1", ADA);
 
-    assertThat(CostText.of(news().found(), story.snapshot())).startsWith("all 2 in 1 hop");
+    assertThat(CostText.of(news().found(), story.snapshot()).words()).startsWith("all 2 in 1 hop");
   }
 
   @Test
@@ -89,7 +89,7 @@ class ForeignStoryTest {
 
     assertThat(StoryText.of(news().found(), story.snapshot()).words())
         .endsWith("partly through other processes");
-    assertThat(CostText.of(news().found(), story.snapshot())).isEmpty();
+    assertThat(CostText.of(news().found(), story.snapshot()).words()).isEmpty();
   }
 
   private void adaTells(String node, PnCounter entries) {

@@ -21,7 +21,7 @@ class LastingWordsTest {
     try (var lab = new PulsedLab()) {
       lab.model().judgement().whyAskedProperty().set(true);
       lab.model().operations().operate("n1", 1);
-      lab.until(() -> !lab.model().story().costProperty().get().isEmpty());
+      lab.until(() -> !lab.model().story().costProperty().get().words().isEmpty());
       lab.model().choice().askFor(CounterRule.PART0);
 
       assertThat(words(lab.model())).noneMatch(LastingWordsTest::isPseudo);
@@ -42,7 +42,7 @@ class LastingWordsTest {
         model.judgement().verdictProperty().get().detail(),
         model.judgement().whyProperty().get().lines().getFirst(),
         model.story().textProperty().get().words(),
-        model.story().costProperty().get(),
+        model.story().costProperty().get().words(),
         model.pace().textProperty().get(),
         model.gate().confirmation().questionProperty().get(),
         model.gate().confirmation().answerProperty().get());

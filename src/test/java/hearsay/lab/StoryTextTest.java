@@ -97,12 +97,14 @@ class StoryTextTest {
   void whoWasToldStaysInTheStoryWhenItCrashesOrLeaves() {
     var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4").click("n1", 1);
     story.tell("n1", "n2").tell("n1", "n3").tell("n1", "n4");
-    var cost = CostText.of(news(story), story.snapshot());
+    var cost = CostText.of(news(story), story.snapshot()).words();
 
     story.crash("n2").remove("n3");
 
     assertThat(told(story)).isEqualTo("n1 told all 3 others");
-    assertThat(CostText.of(news(story), story.snapshot())).isEqualTo(cost).startsWith("all 4 ");
+    assertThat(CostText.of(news(story), story.snapshot()).words())
+        .isEqualTo(cost)
+        .startsWith("all 4 ");
   }
 
   @ParameterizedTest
@@ -279,11 +281,11 @@ class StoryTextTest {
     var story = Story.of(rule, "n1", "n2", "n3").click("n1", 1).tell("n1", "n2").tell("n2", "n3");
     var late = story.send("n1", "n3");
 
-    assertThat(CostText.of(news(story), story.snapshot())).isEmpty();
+    assertThat(CostText.of(news(story), story.snapshot()).words()).isEmpty();
 
     story.deliver(late);
 
-    assertThat(CostText.of(news(story), story.snapshot()))
+    assertThat(CostText.of(news(story), story.snapshot()).words())
         .isEqualTo("all 3 in 2 hops, 4 ms\n3 frames, 90 B · 33 % taught nothing");
   }
 
@@ -293,20 +295,22 @@ class StoryTextTest {
 
     story.lose(story.send("n1", "n2")).remove("n2");
 
-    assertThat(CostText.of(news(story), story.snapshot())).isEmpty();
+    assertThat(CostText.of(news(story), story.snapshot()).words()).isEmpty();
   }
 
   @Test
   void whatIsRepeatedLaterCostsNothing() {
     var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
-    var cost = CostText.of(news(story), story.snapshot());
+    var cost = CostText.of(news(story), story.snapshot()).words();
     for (int i = 0; i < 15; i++) {
       story.happens(new JournalEvent.Paused()).happens(new JournalEvent.Resumed());
     }
 
     story.tell("n1", "n2");
 
-    assertThat(CostText.of(news(story), story.snapshot())).isEqualTo(cost).contains("1 frame,");
+    assertThat(CostText.of(news(story), story.snapshot()).words())
+        .isEqualTo(cost)
+        .contains("1 frame,");
   }
 
   @Test

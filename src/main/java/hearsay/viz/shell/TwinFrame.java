@@ -9,6 +9,7 @@ import hearsay.viz.control.Said;
 import hearsay.viz.graph.GraphView;
 import java.util.Map;
 import javafx.beans.binding.Bindings;
+import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -29,7 +30,7 @@ final class TwinFrame extends HBox {
 
   private final LabViewModel first;
 
-  private final Label here = new Label();
+  private final Label here;
   private final Region verdictHere;
   private @Nullable Region there;
   private @Nullable Region verdictThere;
@@ -41,8 +42,7 @@ final class TwinFrame extends HBox {
     this.files = files;
     first = viewModel;
     verdictHere = (Region) view.getBottom();
-    here.setId("twinHere");
-    here.getStyleClass().add("twin-name");
+    here = new TwinHeading(viewModel, "twinHere", ContentDisplay.LEFT);
     Presence.bind(here, twin.shownProperty().isNotNull().and(twin.seenProperty()));
     var side = new VBox(here, view);
     VBox.setVgrow(view, Priority.ALWAYS);
@@ -62,6 +62,7 @@ final class TwinFrame extends HBox {
                         : 0,
                 here.visibleProperty(),
                 here.textProperty(),
+                here.graphicProperty(),
                 here.layoutBoundsProperty(),
                 sign.widthProperty()));
   }
@@ -110,10 +111,9 @@ final class TwinFrame extends HBox {
   }
 
   private Region side(LabViewModel model) {
-    var name = new Label();
+    var name = new TwinHeading(model, "twinThere", ContentDisplay.RIGHT);
     Said.by(name.textProperty(), twin::there, model.snapshotProperty());
-    name.setId("twinThere");
-    name.getStyleClass().addAll("twin-name", "other");
+    name.getStyleClass().add("other");
     var side = new BorderPane(new GraphView(model));
     side.getStyleClass().add("middle");
     var time = model.timeline();

@@ -1,6 +1,7 @@
 package hearsay.viz.shell;
 
 import hearsay.lab.Caption;
+import hearsay.lab.CostText;
 import hearsay.lab.LabViewModel;
 import hearsay.lab.StoryText;
 import hearsay.lab.VerdictText;
@@ -88,7 +89,7 @@ public final class VerdictController {
 
   /// Beside the verdict, as far as there is room.
   private void bindCost() {
-    var text = viewModel.story().costProperty();
+    var text = viewModel.story().costProperty().map(CostText::words);
     var level = viewModel.appearance().levelProperty();
     cost.textProperty().bind(text);
     cost.maxWidthProperty()

@@ -382,4 +382,12 @@ class TwinOnScreenTest {
 
     lab.until(() -> twin().timeline().isLive() && say(twin().snapshotProperty().get(), 1));
   }
+
+  @Test
+  void eachSideSaysWhatAClickTook() {
+    lab.run(() -> lab.viewModel().operations().operate("n1", 1));
+
+    lab.until(() -> lab.isShown("#twinHereCost") && lab.isShown("#twinThereCost"));
+    assertThat(lab.text("#twinThereCost")).matches(".*s · \\d+ frames");
+  }
 }
