@@ -21,15 +21,17 @@ public record LinkWear(double loss, double duplication, String delay, Ways ways)
     BACKWARD
   }
 
-  static final LinkWear NONE = new LinkWear(0, 0, "");
+  public static final LinkWear NONE = new LinkWear(0, 0, "");
 
   /// In both directions.
   LinkWear(double loss, double duplication, String delay) {
     this(loss, duplication, delay, Ways.BOTH);
   }
 
+  /// Of a link with these faults, at the pace of a moment.
+  ///
   /// @param one forward, @param other backward
-  static LinkWear of(ClusterSnapshot snapshot, LinkFaults one, LinkFaults other) {
+  public static LinkWear of(ClusterSnapshot snapshot, LinkFaults one, LinkFaults other) {
     if (one.isSevered() || other.isSevered()) {
       var open = one.isSevered() ? other : one;
       return open.isSevered() ? NONE : of(snapshot, open, open);

@@ -3,16 +3,21 @@ package hearsay.viz.page;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.node.Reception;
 import hearsay.viz.graph.DotKind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /// The way of each frame: from whom to whom, what kind, when it left and ended by the cluster's
-/// clock, and how.
+/// clock, how, and when it was news.
 final class FrameWays {
   /// A page of more is slow to open. Then those are left out that taught nobody anything.
   private static final int MAX_FRAMES = 30_000;
@@ -28,6 +33,9 @@ final class FrameWays {
 
   private final ToIntFunction<String> number;
   private final Map<FrameKey, Way> ways = new LinkedHashMap<>();
+
+  /// When frames became news and ceased to be, in turns, in ticks: a receiver may forget.
+  private final Map<FrameKey, List<Long>> turns = new HashMap<>();
 
   /// @param number of a node, by its name
   FrameWays(ToIntFunction<String> number) {
@@ -53,9 +61,28 @@ final class FrameWays {
               ticks,
               delivered.reception() == Reception.TAUGHT ? TAUGHT : NOTHING_NEW);
       case JournalEvent.FrameLost lost -> end(lost.frame(), ticks, LOST);
-      case JournalEvent.FrameHeld held ->
-          end(held.frame(), held.dueNanos() / Play.TICK_NANOS, UNKNOWN);
+      case JournalEvent.FrameHeld held -> {
+        if (ways.get(held.frame().original()) instanceof Way original) {
+          ways.putIfAbsent(held.frame(), original);
+        }
+        end(held.frame(), held.dueNanos() / Play.TICK_NANOS, UNKNOWN);
+      }
       case JournalEvent.FrameUnsent _ -> {}
+    }
+  }
+
+  /// As in the window, a frame is ink until its receiver knows what it carries.
+  void look(ClusterSnapshot shown) {
+    var now = shown.atNanos() / Play.TICK_NANOS;
+    for (var flight : shown.flights().values()) {
+      var isFirstSeen = !turns.containsKey(flight.frame());
+      var its = turns.computeIfAbsent(flight.frame(), _ -> new ArrayList<>());
+      if (shown.isNews(flight) != (its.size() % 2 == 1)) {
+        its.add(isFirstSeen ? flight.sentAtNanos() / Play.TICK_NANOS : now);
+      }
+      if (flight.isForeign()) {
+        end(flight.frame(), flight.dueNanos() / Play.TICK_NANOS, UNKNOWN);
+      }
     }
   }
 
@@ -68,10 +95,16 @@ final class FrameWays {
   ArrayNode list() {
     var list = JsonNodeFactory.instance.arrayNode();
     boolean areTooMany = ways.size() > MAX_FRAMES;
-    for (var way : ways.values()) {
+    var bySending = Map.Entry.<FrameKey, Way>comparingByValue(Comparator.comparingLong(Way::sent));
+    for (var entry : ways.entrySet().stream().sorted(bySending).toList()) {
+      var way = entry.getValue();
+
       if (!areTooMany || way.outcome() != NOTHING_NEW) {
         list.add(way.sent()).add(way.end() - way.sent()).add(way.outcome());
         list.add(way.from()).add(way.to()).add(way.kind());
+        var unseen = way.outcome() == TAUGHT ? List.of(way.sent()) : List.<Long>of();
+        var ink = list.addArray();
+        turns.getOrDefault(entry.getKey(), unseen).forEach(at -> ink.add(at - way.sent()));
       }
     }
     return list;

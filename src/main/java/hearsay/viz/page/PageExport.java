@@ -24,7 +24,7 @@ public final class PageExport {
       List.of(
           "play", "pause", "speed", "theme", "time", "graph", "diagram", "values", "taught",
           "nothing", "lost", "crashed", "failed", "foreign", "keys", "made", "node", "linked",
-          "severed");
+          "severed", "left");
 
   private PageExport() {}
 

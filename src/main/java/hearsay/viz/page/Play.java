@@ -1,5 +1,7 @@
 package hearsay.viz.page;
 
+import hearsay.crdt.Tally;
+import hearsay.fault.LinkFaults;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -9,6 +11,7 @@ import hearsay.journal.file.Recording;
 import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
+import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.lab.LabViewModel;
 import hearsay.lab.Playback;
@@ -16,14 +19,17 @@ import hearsay.lab.VerdictPanel;
 import hearsay.lab.VerdictText;
 import hearsay.viz.draw.TextSize;
 import hearsay.viz.graph.CrowdLayout;
+import hearsay.viz.graph.LinkWear;
 import hearsay.viz.graph.StateMark;
 import java.io.InterruptedIOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +66,8 @@ final class Play {
   private final Map<String, ArrayNode> states = new HashMap<>();
   private final Map<String, NodeSnapshot> seen = new HashMap<>();
   private final Map<Link, ArrayNode> links = new LinkedHashMap<>();
-  private final Map<Link, Integer> ways = new HashMap<>();
+  private final Set<String> left = new HashSet<>();
+  private final Map<Link, Ways> ways = new HashMap<>();
   private final FrameWays frames;
   private final ArrayNode clock = page.putArray("clock");
   private final ArrayNode operations = page.putArray("operations");
@@ -162,23 +169,35 @@ final class Play {
     tick(shown.atNanos() / TICK_NANOS);
     for (var node : shown.nodes().values()) {
       var before = seen.put(node.name(), node);
-      if (before == null || !isSame(before, node)) {
+      var isGone = shown.isGone(node);
+      var hasComeOrGone = isGone ? left.add(node.name()) : left.remove(node.name());
+      if (before == null || hasComeOrGone || !isSame(before, node)) {
         state(node.name())
             .add(millis)
             .add(shown.title(node.name()))
             .add(node.hasSpoken() ? NodeNames.number(node.shownValue()) : "?")
             .add(node.isTraced() ? "" : NodeNames.number(node.shownVersion()))
             .add(node.isTraced() ? "" : StateMark.of(node.shownHash()).path())
-            .add(node.lifecycle().name().toLowerCase(Locale.ROOT))
-            .add(node.hasSpoken() ? node.shownValue() : null);
+            .add(isGone ? "left" : node.lifecycle().name().toLowerCase(Locale.ROOT))
+            .add(node.hasSpoken() && !node.isDown() && !isGone ? node.shownValue() : null)
+            .add(node.lost().equals(Tally.ZERO) ? "" : NodeNames.signed(node.lost()));
       }
     }
     for (var gone : new TreeSet<>(seen.keySet())) {
       if (!shown.nodes().containsKey(gone)) {
         seen.remove(gone);
-        state(gone).add(millis).add(gone).add("").add("").add("").add("gone").addNull();
+        state(gone)
+            .add(millis)
+            .add(shown.title(gone))
+            .add("")
+            .add("")
+            .add("")
+            .add("gone")
+            .addNull()
+            .add("");
       }
     }
+    frames.look(shown);
     lookAtLinks(shown);
     lookAtSides(shown);
     judge(shown);
@@ -220,6 +239,8 @@ final class Play {
         || (one.lifecycle() == other.lifecycle()
             && one.hasSpoken() == other.hasSpoken()
             && (!one.isTraced() || one.shownValue().equals(other.shownValue()))
+            && one.lost().equals(other.lost())
+            && (one.told() == null) == (other.told() == null)
             && one.actor().equals(other.actor())
             && one.shownHash().equals(other.shownHash()));
   }
@@ -229,14 +250,33 @@ final class Play {
     return states.computeIfAbsent(node, _ -> JsonNodeFactory.instance.arrayNode());
   }
 
-  private void lookAtLinks(ClusterSnapshot shown) {
-    var now = new HashMap<Link, Integer>();
-    for (var link : shown.links().values()) {
-      var pair = link.link().undirected();
-      int way = pair.equals(link.link()) ? 1 : 2;
-      now.merge(
-          pair, way | (link.faults().isSevered() ? way << 2 : 0), (one, other) -> one | other);
+  /// Both directions of a link.
+  ///
+  /// @param bits 1 and 2: there is one this way and that; 4 and 8: it is cut; 16: one has other
+  ///   faults
+  /// @param delay in words; empty if none is added
+  private record Ways(int bits, String delay) {
+    static final Ways NONE = new Ways(0, "");
+
+    static Ways of(ClusterSnapshot shown, Link pair) {
+      var forth = shown.link(pair).map(LinkSnapshot::faults);
+      var back = shown.link(pair.reversed()).map(LinkSnapshot::faults);
+      var wear = LinkWear.of(shown, forth.orElse(LinkFaults.NONE), back.orElse(LinkFaults.NONE));
+      return new Ways(
+          bits(forth) | bits(back) << 1 | (wear.equals(LinkWear.NONE) ? 0 : 16), wear.delay());
     }
+
+    private static int bits(Optional<LinkFaults> way) {
+      return way.map(faults -> faults.isSevered() ? 1 | 4 : 1).orElse(0);
+    }
+  }
+
+  private void lookAtLinks(ClusterSnapshot shown) {
+    var now = new HashMap<Link, Ways>();
+    shown
+        .links()
+        .keySet()
+        .forEach(link -> now.computeIfAbsent(link.undirected(), pair -> Ways.of(shown, pair)));
     if (now.equals(ways)) {
       return;
     }
@@ -244,9 +284,13 @@ final class Play {
     all.addAll(now.keySet());
     all.addAll(ways.keySet());
     for (var pair : all) {
-      int way = now.getOrDefault(pair, 0);
-      if (way != ways.getOrDefault(pair, 0)) {
-        links.computeIfAbsent(pair, _ -> JsonNodeFactory.instance.arrayNode()).add(millis).add(way);
+      var way = now.getOrDefault(pair, Ways.NONE);
+      if (!way.equals(ways.getOrDefault(pair, Ways.NONE))) {
+        links
+            .computeIfAbsent(pair, _ -> JsonNodeFactory.instance.arrayNode())
+            .add(millis)
+            .add(way.bits())
+            .add(way.delay());
       }
     }
     ways.clear();

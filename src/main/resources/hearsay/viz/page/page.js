@@ -27,8 +27,8 @@ function clusterTime(time) {
 }
 
 // The graph.
-const graph = byId('graph'), lines = svg('g', graph), flying = svg('g', graph), cards = svg('g', graph);
-const em = data.em, STATES = 7, FRAME = 6, DISC = 0, SQUARE = 1, DIAMOND = 2;
+const graph = byId('graph'), lines = svg('g', graph), delays = svg('g', graph), flying = svg('g', graph), cards = svg('g', graph);
+const em = data.em, STATES = 8, FRAME = 7, DISC = 0, SQUARE = 1, DIAMOND = 2;
 const middle = node => node.box ? [node.box[0] + node.box[2] / 2, node.box[1] + node.box[3] / 2] : [500, 280];
 // Where the way to another node leaves the card: dots are seen from edge to edge.
 function edge(node, other) {
@@ -38,7 +38,9 @@ function edge(node, other) {
 }
 const links = data.links.map(([from, to, states]) => {
   const [x1, y1] = middle(data.nodes[from]), [x2, y2] = middle(data.nodes[to]);
-  return { from, to, states, line: svg('line', lines, { x1, y1, x2, y2 }), stop: svg('path', lines, { class: 'stop' }) };
+  const line = svg('line', lines, { x1, y1, x2, y2 }), stop = svg('path', lines, { class: 'stop' });
+  const delay = svg('text', delays, { class: 'delay', x: x1 + 0.47 * (x2 - x1), y: y1 + 0.47 * (y2 - y1) + 5 });
+  return { from, to, states, line, stop, delay };
 });
 // Many links are thin, and the paler the more they are.
 if (links.length > 150) {
@@ -56,17 +58,19 @@ const nodes = data.nodes.map(node => {
   const value = text('value', width / 2, isFull ? height * 0.68 : isDot ? inDisc : height * 0.72, size);
   const label = isDot ? text('name middle', isNamed ? width / 2 : -1e4, 0.4 * height, 0.27 * width) : text('name', 0.7 * em, 1.4 * em, em);
   const version = text('version', isFull ? width - 2.2 * em : -1e4, 1.4 * em, em);
-  const life = text('life', width / 2, height - 0.7 * em, em);
+  const life = text('life', width / 2, height - 0.7 * em, em), loss = text('life loss', width / 2, 0.35 * em, em);
   const mark = svg('path', card, { class: 'mark', transform: `translate(${width - 1.8 * em} ${0.5 * em}) scale(${em / 4.4})` });
   const room = isDot ? 0.85 * width : width - (isFull ? 5 : 2.6) * em;
-  return { ...node, card, value, label, version, mark, life, isDot, room, size, whole: svg('title', card) };
+  return { ...node, card, value, label, version, mark, life, loss, isDot, room, size, whole: svg('title', card) };
 });
+
+const isDown = state => ['crashed', 'failed', 'left'].includes(state.life);
 
 function stateOf(node, time) {
   const at = find(node.states, STATES, time);
   if (at < 0) return { title: node.name, life: 'gone' };
-  const [, title, value, version, mark, life] = node.states.slice(at, at + STATES);
-  return { title, value, version, mark, life };
+  const [, title, value, version, mark, life, , lost] = node.states.slice(at, at + STATES);
+  return { title, value, version, mark, life, lost };
 }
 
 function showNode(node, time) {
@@ -74,7 +78,8 @@ function showNode(node, time) {
   node.card.style.display = state.life === 'gone' || !node.box ? 'none' : '';
   if (node.shown === JSON.stringify(state) || !node.box) return state;
   node.shown = JSON.stringify(state);
-  node.card.classList.toggle('down', state.life === 'crashed' || state.life === 'failed');
+  node.card.classList.toggle('down', isDown(state));
+  node.loss.textContent = state.lost ? `${state.lost} ${say.lost}` : '';
   node.label.textContent = node.whole.textContent = state.title;
   for (let end = state.title.length; end > 1 && node.label.getComputedTextLength() > node.room; end--) {
     node.label.textContent = state.title.slice(0, end) + '…';
@@ -116,13 +121,17 @@ function stopped(node, other) {
   return `M${x} ${y}l${halfX} ${halfY}m${halfY * bar} ${-halfX * bar}l${-2 * halfY * bar} ${2 * halfX * bar}`;
 }
 
-// 1 and 2: there is a link this way and that; 4 and 8: it is cut.
+// 1 and 2: there is a link this way and that; 4 and 8: it is cut; 16: it has other faults.
 function showLink(link, time, states) {
-  const at = find(link.states, 2, time), way = at < 0 ? 0 : link.states[at + 1];
+  const at = find(link.states, 3, time), way = at < 0 ? 0 : link.states[at + 1];
   link.isCut = (way & 12) !== 0;
   link.isThere = way !== 0 && states[link.from].life !== 'gone' && states[link.to].life !== 'gone';
-  const isOneWay = link.isThere && link.isCut && (way & 3) !== way >> 2, ends = [data.nodes[link.from], data.nodes[link.to]];
-  link.line.setAttribute('class', link.isCut && !isOneWay ? 'link cut' : 'link');
+  const isOneWay = link.isThere && link.isCut && (way & 3) !== (way >> 2 & 3), ends = [data.nodes[link.from], data.nodes[link.to]];
+  const isDead = isDown(states[link.from]) || isDown(states[link.to]);
+  const kind = link.isCut && !isOneWay ? 'cut' : isDead ? 'dead' : way & 16 ? 'worn' : '';
+  link.line.setAttribute('class', 'link ' + kind);
+  link.delay.setAttribute('dy', isOneWay ? -22 : 0);
+  link.delay.textContent = link.isThere && kind === 'worn' && links.length <= 30 ? link.states[at + 2] : '';
   link.stop.setAttribute('d', isOneWay ? stopped(...way & 4 ? ends : ends.reverse()) : '');
   link.line.style.display = link.isThere ? '' : 'none';
 }
@@ -132,18 +141,22 @@ const longest = data.frames.reduce((most, value, at) => at % FRAME === 1 ? Math.
 const length = Math.max(1, data.end - data.begin), pace = (data.clock[data.clock.length - 1] - data.clock[1]) / length;
 const LOST = 700 * pace, SHOWN_FRAMES = 300;
 
+// A frame becomes news and ceases to be, in turns.
+const isNews = (turns, age) => turns.filter(at => at <= age).length % 2 === 1;
+
 function showFrames(now) {
   flying.replaceChildren();
   let at = Math.max(0, find(data.frames, FRAME, now - longest - LOST));
   for (; at < data.frames.length && data.frames[at] <= now; at += FRAME) {
-    const [sent, took, outcome, from, to, kind] = data.frames.slice(at, at + FRAME);
+    const [sent, took, outcome, from, to, kind, ink] = data.frames.slice(at, at + FRAME);
     const isLost = outcome === 2, stays = isLost ? LOST : 0;
     if (took <= 0 && !isLost || now >= sent + took + stays || flying.childElementCount >= SHOWN_FRAMES) continue;
     const part = Math.min(1, (now - sent) / Math.max(1, took)) * (isLost ? 0.6 : 1);
     const [x1, y1] = edge(data.nodes[from], data.nodes[to]), [x2, y2] = edge(data.nodes[to], data.nodes[from]);
-    const transform = `translate(${x1 + (x2 - x1) * part} ${y1 + (y2 - y1) * part})`;
+    const lane = 5 / Math.max(1, Math.hypot(x2 - x1, y2 - y1)); // who meets another passes it
+    const transform = `translate(${x1 + (x2 - x1) * part - (y2 - y1) * lane} ${y1 + (y2 - y1) * part + (x2 - x1) * lane})`;
     if (isLost && now >= sent + took) { svg('path', flying, { class: 'frame lost', transform, d: 'M-7-7L7 7M7-7L-7 7' }); continue; }
-    const style = { class: outcome === 0 ? 'frame' : 'frame old', transform };
+    const style = { class: isNews(ink, now - sent) ? 'frame' : 'frame old', transform };
     if (kind === DISC) svg('circle', flying, { ...style, r: 8 });
     else if (kind === SQUARE) svg('rect', flying, { ...style, x: -7, y: -7, width: 14, height: 14 });
     else svg('path', flying, { ...style, d: kind === DIAMOND ? 'M0-6L6 0L0 6L-6 0Z' : 'M-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0' });
@@ -159,6 +172,7 @@ function showWords(time, states) {
   if (verdict.judged !== judged && judged) {
     verdict.judged = judged;
     verdict.className = judged[1];
+    graph.classList.toggle('agreed', judged[1] === 'good');
     verdict.firstElementChild.textContent = judged[2];
     verdict.lastElementChild.textContent = judged[3];
   }
@@ -180,7 +194,8 @@ function showWords(time, states) {
 // Diagram and values.
 const colour = name => getComputedStyle(document.documentElement).getPropertyValue('--' + name);
 const SEEN = Math.max(8 * longest, 10000 * pace), LEFT = 60, RIGHT = 12, TOP = 28;
-const rows = nodes.filter(node => node.box);
+const title = node => stateOf(node, data.end).title;
+const rows = nodes.filter(node => node.box).sort((one, other) => title(one).localeCompare(title(other), 'en', { numeric: true }));
 
 function canvas(id, height) {
   const element = byId(id), width = element.clientWidth, scale = window.devicePixelRatio || 1;
@@ -199,6 +214,23 @@ function canvas(id, height) {
 
 const line = (pen, x1, y1, x2, y2) => { pen.beginPath(); pen.moveTo(x1, y1); pen.lineTo(x2, y2); pen.stroke(); };
 
+// A band while sides are apart, and a dotted line from a cross on while a node is down.
+function drawTroubles(pen, x, y) {
+  const place = (moment = time) => x(clusterTime(Math.min(moment, time)));
+  pen.fillStyle = pen.strokeStyle = colour('cut');
+  pen.globalAlpha = 0.1;
+  data.sides.forEach(([at, sides], row) => sides.length && pen.fillRect(place(at), 0, place(data.sides[row + 1]?.[0]) - place(at), 1e4));
+  pen.globalAlpha = 1;
+  pen.setLineDash([2, 4]);
+  nodes.forEach((node, number) => {
+    for (let at = 0; node.box && node.states[at] <= time; at += STATES) {
+      if (!isDown(stateOf(node, node.states[at]))) continue;
+      line(pen, place(node.states[at]), y(number), place(node.states[at + STATES]), y(number));
+      if (!isDown(stateOf(node, node.states[at] - 1))) pen.fillText('✕', place(node.states[at]) - 6, y(number) + 1);
+    }
+  });
+}
+
 function drawDiagram(now) {
   const gap = rows.length > 12 ? 14 : 24, [pen, width] = canvas('diagram', gap * rows.length + TOP);
   const end = now + SEEN / 4, begin = end - SEEN;
@@ -208,18 +240,19 @@ function drawDiagram(now) {
     pen.strokeStyle = colour('line');
     line(pen, LEFT, TOP + row * gap, width - RIGHT, TOP + row * gap);
     pen.fillStyle = colour('ink');
-    pen.fillText(node.name, 4, TOP + row * gap, LEFT - 8);
+    pen.fillText(title(node), 4, TOP + row * gap, LEFT - 8);
   });
   pen.save();
   pen.beginPath();
   pen.rect(LEFT, 0, width, 1e4);
   pen.clip();
+  drawTroubles(pen, x, y);
   for (let at = Math.max(0, find(data.frames, FRAME, begin - longest)); at < data.frames.length; at += FRAME) {
-    const [sent, took, outcome, from, to, kind] = data.frames.slice(at, at + FRAME);
+    const [sent, took, outcome, from, to, , ink] = data.frames.slice(at, at + FRAME);
     if (sent > end) break;
-    if (outcome !== 0 && outcome !== 2 || sent > now) continue;
+    if (outcome !== 0 && outcome !== 2 && !ink.length || sent > now) continue;
     const arrived = Math.min(sent + took, now), part = took > 0 ? (arrived - sent) / took : 1;
-    pen.strokeStyle = pen.fillStyle = colour(outcome === 2 ? 'cut' : 'accent');
+    pen.strokeStyle = pen.fillStyle = colour(outcome === 2 ? 'cut' : outcome === 0 || isNews(ink, arrived - sent) ? 'accent' : 'link');
     pen.setLineDash(outcome === 2 ? [5, 4] : []);
     line(pen, x(sent), y(from), x(arrived), y(from) + (y(to) - y(from)) * part);
     if (part === 1 && outcome === 0) { pen.beginPath(); pen.arc(x(arrived), y(to), 3.5, 0, 7); pen.fill(); }

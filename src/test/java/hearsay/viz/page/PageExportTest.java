@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import hearsay.crdt.CounterRule;
+import hearsay.crdt.Tally;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.RandomStory;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,7 +56,22 @@ class PageExportTest {
             .isEqualTo(session.bookmarks().get(i).text());
         assertThat(reader.says("flying.querySelectorAll('.frame:not(.lost)').length"))
             .as("frames on their way at bookmark %d", i)
-            .isEqualTo("" + onTheirWay(journal, session.bookmarks().get(i).position()));
+            .isEqualTo("" + onTheirWay(journal, then.position()).count());
+        assertThat(reader.says("flying.querySelectorAll('.frame:not(.lost, .old)').length"))
+            .as("ink at bookmark %d", i)
+            .isEqualTo(
+                ""
+                    + onTheirWay(journal, then.position())
+                        .map(then.flights()::get)
+                        .filter(flight -> flight != null && then.isNews(flight))
+                        .count());
+        assertThat(reader.says("nodes.filter(node => node.loss?.textContent).length"))
+            .as("losses at bookmark %d", i)
+            .isEqualTo(
+                ""
+                    + then.nodes().values().stream()
+                        .filter(node -> !node.lost().equals(Tally.ZERO))
+                        .count());
         assertThat(reader.says("links.filter(link => link.stop.getAttribute('d')).length"))
             .as("links that are cut one way at bookmark %d", i)
             .isEqualTo("" + cutOneWay(then));
@@ -107,8 +124,8 @@ class PageExportTest {
         .count();
   }
 
-  /// How many frames were sent before that position and ended after it.
-  private static long onTheirWay(Journal journal, long position) {
+  /// The frames that were sent before that position and ended after it.
+  private static Stream<FrameKey> onTheirWay(Journal journal, long position) {
     var entries = journal.read(0, (int) journal.end());
     var sent = new HashSet<FrameKey>();
     for (var entry : entries.subList(0, (int) position)) {
@@ -116,7 +133,7 @@ class PageExportTest {
         sent.add(frame.frame());
       }
     }
-    return entries.stream().skip(position).filter(entry -> sent.remove(ended(entry))).count();
+    return entries.stream().skip(position).map(PageExportTest::ended).filter(sent::remove);
   }
 
   private static FrameKey ended(JournalEntry entry) {
@@ -156,7 +173,7 @@ class PageExportTest {
                         entry.event()))
             .toList();
     var bookmarks =
-        LongStream.iterate(10, at -> at < entries.size(), at -> at + 60)
+        LongStream.iterate(10, at -> at < entries.size(), at -> at + 20)
             .mapToObj(at -> new Bookmark(at, "at " + at))
             .toList();
     return new Session(Journal.recorded(ClusterSnapshot.EMPTY, entries), bookmarks, Map.of(), 0);
