@@ -79,7 +79,7 @@ public final class VerdictPanel {
   public static VerdictText judge(ClusterSnapshot snapshot) {
     var judged = verdict(snapshot);
     var operations = snapshot.operations();
-    var isAlone = !snapshot.hasMetForeign();
+    var isAlone = snapshot.foreign().isAllOurs();
     return VerdictText.of(
             judged, operations.increments(), operations.decrements(), lost(snapshot), isAlone)
         .naming(snapshot)

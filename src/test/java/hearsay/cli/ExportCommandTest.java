@@ -106,7 +106,7 @@ class ExportCommandTest {
     assertThat(out.toString().lines())
         .hasSize(3)
         .first(STRING)
-        .startsWith("{\"position\":10,\"seconds\":")
+        .startsWith("{\"position\":11,\"seconds\":")
         .contains("\"clusterNanos\":10000000,");
   }
 

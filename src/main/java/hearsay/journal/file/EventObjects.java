@@ -10,8 +10,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Every event as one JSON object on a line, which needs no other: where and when it was, what it
-/// was, and its fields, with the states that it names written out. `seconds` is the clock of the
-/// window; `clusterNanos` that of the nodes, which a slow pace slows and a pause stops.
+/// was, and its fields, with the states that it names written out. `position` is its number in the
+/// list of events, from 1; `seconds` is the clock of the window; `clusterNanos` that of the nodes,
+/// which a slow pace slows and a pause stops.
 final class EventObjects {
   private EventObjects() {}
 
@@ -61,7 +62,7 @@ final class EventObjects {
     var object =
         SessionJson.MAPPER
             .createObjectNode()
-            .put("position", entry.position())
+            .put("position", entry.position() + 1)
             .put("seconds", seconds)
             .put("time", Instant.ofEpochMilli(entry.wallMillis()).toString())
             .put("clusterNanos", entry.atNanos())

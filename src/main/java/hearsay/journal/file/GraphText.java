@@ -38,8 +38,8 @@ final class GraphText {
     return node.hasSpoken() && !node.isTraced() ? node.shownVersion().toString() : "?";
   }
 
-  private static String state(NodeSnapshot node) {
-    return node.lifecycle().name().toLowerCase(Locale.ROOT);
+  private static String state(ClusterSnapshot moment, NodeSnapshot node) {
+    return moment.isGone(node) ? "gone" : node.lifecycle().name().toLowerCase(Locale.ROOT);
   }
 
   /// "open", "down" where an end is, or what is wrong: "cut, 200 ms late".
@@ -51,7 +51,7 @@ final class GraphText {
   }
 
   private static boolean isDown(ClusterSnapshot moment, String node) {
-    return moment.node(node).map(NodeSnapshot::isDown).orElse(true);
+    return moment.node(node).map(it -> it.isDown() || moment.isGone(it)).orElse(true);
   }
 
   /// For Graphviz. Both directions of a link are one line, unless they differ.
@@ -70,8 +70,8 @@ final class GraphText {
                           + (version.equals("?") ? "" : " (v" + version + ")")),
                   quoted(value(node)),
                   quoted(version),
-                  quoted(state(node)),
-                  node.isDown() ? ", style=\"rounded,dashed\", color=gray" : ""));
+                  quoted(state(moment, node)),
+                  isDown(moment, node.name()) ? ", style=\"rounded,dashed\", color=gray" : ""));
     }
     for (var link : links(moment)) {
       var state = state(moment, link);
@@ -126,7 +126,7 @@ final class GraphText {
       data(out, "label", moment.title(node.name()));
       data(out, "value", value(node));
       data(out, "version", version(node));
-      data(out, "state", state(node));
+      data(out, "state", state(moment, node));
       out.append("</node>\n");
     }
     for (var link : links(moment)) {

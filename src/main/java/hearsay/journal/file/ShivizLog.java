@@ -1,6 +1,9 @@
 package hearsay.journal.file;
 
+import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.trace.EventWords;
 import hearsay.journal.trace.VectorClocks;
 import hearsay.text.Printable;
@@ -32,10 +35,15 @@ final class ShivizLog {
   private final Map<String, String> hosts = new HashMap<>();
   private final Set<String> taken = new HashSet<>();
 
-  private ShivizLog() {}
+  /// Knows what foreign nodes call themselves.
+  private final ClusterSnapshot last;
+
+  private ShivizLog(ClusterSnapshot last) {
+    this.last = last;
+  }
 
   static void write(ExportRange range, Appendable out) throws IOException {
-    var log = new ShivizLog();
+    var log = new ShivizLog(range.journal().latest());
     out.append(EXPRESSION).append("\n\n");
     range.forEach(
         entry -> {
@@ -73,7 +81,7 @@ final class ShivizLog {
   }
 
   private String text(VectorClocks.Stamped stamped) {
-    return words(stamped.entry().event())
+    return words(stamped.entry())
         + '\n'
         + host(stamped.host())
         + ' '
@@ -82,8 +90,8 @@ final class ShivizLog {
   }
 
   /// On one line, and nothing in it that looks like a clock: the parser would take it for one.
-  private static String words(JournalEvent event) {
-    return Printable.line(EventWords.line(event)).replace('{', '(').replace('}', ')');
+  private String words(JournalEntry entry) {
+    return Printable.line(EventWords.line(entry, () -> last)).replace('{', '(').replace('}', ')');
   }
 
   private String clock(Map<String, Long> clock) {
@@ -97,7 +105,11 @@ final class ShivizLog {
     return hosts.computeIfAbsent(
         node,
         name -> {
-          var plain = Printable.line(SPACES.matcher(name).replaceAll("_"));
+          var plain =
+              Printable.line(
+                  SPACES
+                      .matcher(NodeNames.isAddress(name) ? last.title(name) : name)
+                      .replaceAll("_"));
           var host = plain;
           for (int copy = 2; !taken.add(host); copy++) {
             host = plain + "_" + copy;

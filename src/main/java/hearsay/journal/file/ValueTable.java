@@ -29,13 +29,14 @@ final class ValueTable {
   static void write(ExportRange range, Appendable out) throws IOException {
     var start = range.start();
     var table = new ValueTable(names(range, start), start, out);
-    table.header();
+    table.header(range.journal().latest());
     table.row(range.startSeconds());
     range.forEach(
         entry -> {
           var before = table.snapshot;
           table.snapshot = before.with(entry);
-          if (table.snapshot.nodes() != before.nodes()) {
+          if (table.snapshot.nodes() != before.nodes()
+              || (entry.event() instanceof JournalEvent.LinkEvent && before.hasMetForeign())) {
             table.row(range.seconds(entry));
           }
         });
@@ -54,9 +55,13 @@ final class ValueTable {
     return List.copyOf(names);
   }
 
-  private void header() throws IOException {
+  private void header(ClusterSnapshot last) throws IOException {
     var cells = new ArrayList<>(List.of("seconds", "position"));
-    names.stream().map(CsvLine::words).forEach(cells::add); // a foreign node chose its name itself
+    for (var name : names) {
+      // A foreign node chose its name itself, and perhaps that of another.
+      var title = CsvLine.words(last.title(name));
+      cells.add(cells.contains(title) || names.contains(title) ? CsvLine.words(name) : title);
+    }
     out.append(CsvLine.of(cells));
   }
 
@@ -76,7 +81,7 @@ final class ValueTable {
   private String value(String name) {
     return snapshot
         .node(name)
-        .filter(node -> !node.isDown() && node.hasSpoken())
+        .filter(node -> !node.isDown() && !snapshot.isGone(node) && node.hasSpoken())
         .map(node -> node.shownValue().toString())
         .orElse("");
   }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// What foreign nodes mean to ours at one moment: they keep operations, and carry news around cuts.
@@ -31,6 +32,23 @@ public record ForeignPeers(ClusterSnapshot now) {
   /// closed may have a log. None where a law is broken on purpose.
   public List<NodeSnapshot> keepers() {
     return now.environment().mistake() == Mistake.NONE ? known() : List.of();
+  }
+
+  /// Whether no other process has had a part, as far as the first node tells: a fork holds what
+  /// they counted before it.
+  public boolean isAllOurs() {
+    var ours = now.operations().acknowledged();
+    return !now.hasMetForeign()
+        && now.nodes().values().stream()
+            .limit(1)
+            .map(node -> PnOperations.of(node.state()))
+            .allMatch(
+                state ->
+                    IntStream.range(0, state.size())
+                        .mapToObj(state::actorAt)
+                        .allMatch(
+                            actor ->
+                                ours.containsKey(actor) || now.nodes().containsKey(actor.name())));
   }
 
   /// All that the [#keepers] have shown to hold.

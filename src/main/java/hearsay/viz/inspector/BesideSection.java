@@ -40,7 +40,7 @@ final class BesideSection {
       var other = there.node(name).orElse(null);
       var lacks = isInflated ? "" : lacks(one, other);
       if (!said(one).equals(said(other)) || !lacks.isEmpty()) {
-        rows.add(row(name, one, other, lacks));
+        rows.add(row(name, (one == null ? there : here).title(name), one, other, lacks));
       }
     }
     var same = names.size() - (rows.size() - 1);
@@ -54,10 +54,14 @@ final class BesideSection {
   }
 
   private static Row row(
-      String name, @Nullable NodeSnapshot one, @Nullable NodeSnapshot other, String lacks) {
+      String name,
+      String title,
+      @Nullable NodeSnapshot one,
+      @Nullable NodeSnapshot other,
+      String lacks) {
     var cells =
         List.of(
-            Cell.of(NodeNames.plain(name)),
+            Cell.of(NodeNames.plain(title)),
             Cell.of(said(one)),
             Cell.of(said(other)),
             Cell.quiet(lacks));

@@ -56,7 +56,7 @@ final class SummaryInspection {
                 snapshot.links().size(),
                 totals.severed())));
     rows.add(Row.fact(TEXTS.say("make.sockets"), TEXTS.say("make.sockets.open", totals.sockets())));
-    var isAlone = !snapshot.hasMetForeign();
+    var isAlone = snapshot.foreign().isAllOurs();
     rows.add(
         Row.fact(
             TEXTS.say("make.acknowledged"),

@@ -12,7 +12,9 @@ import hearsay.journal.Story;
 import hearsay.journal.event.EventKinds;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.protocol.Message;
 import hearsay.protocol.PeerAddress;
+import hearsay.protocol.Summary;
 import hearsay.text.Printable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -140,7 +142,7 @@ class TextFormatTest {
     for (int i = 0; i < lines.size(); i++) {
       var object = JSON.readTree(lines.get(i));
       var entry = journal.entry(from + i);
-      assertThat(object.get("position").longValue()).isEqualTo(entry.position());
+      assertThat(object.get("position").longValue()).isEqualTo(entry.position() + 1);
       assertThat(object.get("event").stringValue())
           .isEqualTo(entry.event().getClass().getSimpleName());
       assertThat(object.get("time").stringValue()).endsWith("Z");
@@ -188,5 +190,31 @@ class TextFormatTest {
 
     assertThat(told).isSorted().startsWith(0.0).endsWith(1.0).hasSizeGreaterThan(4);
     assertThat(journal.latest().links()).containsKey(new Link("n1", "n2"));
+  }
+
+  @Test
+  void aForeignNodeGoesByItsNameAndHasNoValueOnceItIsGone() throws IOException {
+    var address = "127.0.0.1:9001";
+    var zoe = new ActorId("zoe", 1);
+    var story = Story.of(CounterRule.PN, "n1");
+    story.happens(
+        new JournalEvent.NodeStarted(
+            address, PeerAddress.parse(address), zoe, PnCounter.empty(), true));
+    story
+        .heal(address, "n1")
+        .happens(new JournalEvent.SocketOpened(new Link(address, "n1"), 1, 7000));
+    story.send(
+        address, "n1", new Message.Digest(Summary.of(zoe, PnCounter.empty().plus(zoe, 77, 0))));
+    var journal =
+        journal(story.happens(new JournalEvent.SocketClosed(new Link(address, "n1"), 1, "reset")));
+
+    var table = text(TextFormat.CSV, journal, 0, journal.end());
+
+    assertThat(table).contains("zoe", "77");
+    assertThat(table.lines().toList().getLast()).doesNotContain("77");
+    assertThat(text(TextFormat.DOT, journal, 0, journal.end()))
+        .contains("gone", "down")
+        .doesNotContain("open");
+    assertThat(text(TextFormat.SHIVIZ, journal, 0, journal.end())).contains("zoe {");
   }
 }

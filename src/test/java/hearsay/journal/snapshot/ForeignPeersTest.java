@@ -66,6 +66,16 @@ class ForeignPeersTest {
   }
 
   @Test
+  void whatAStrangerCountedBeforeAForkIsNotOurs() {
+    var forked = Story.logged(CounterRule.PN, "n1").click("n1", 1);
+    assertThat(forked.snapshot().foreign().isAllOurs()).isTrue();
+
+    forked.crash("n1").recover("n1", PnCounter.of(ACTOR, new Tally(5, 0)));
+
+    assertThat(forked.snapshot().foreign().isAllOurs()).isFalse();
+  }
+
+  @Test
   void whoIsGoneCarriesNothing() {
     story.cut("n1", "n2").happens(new JournalEvent.SocketClosed(new Link(ADA, "n1"), 1, "reset"));
 
