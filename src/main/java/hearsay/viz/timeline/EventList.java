@@ -85,6 +85,8 @@ public final class EventList extends VBox {
   }
 
   private void pulsed(ShownMoment showing) {
+    // A long journal is read over several pulses, and the row of the moment may come late.
+    var rowBefore = index.indexAt(followed - 1);
     index.narrow(filters.filter());
     list.layout(); // or who has just scrolled away from the end would seem to be there still
     var wasAtEnd = isAtEnd();
@@ -97,7 +99,8 @@ public final class EventList extends VBox {
         scrollTo(rows.size());
       }
       followed = -1;
-    } else if (followed != showing.snapshot().position()) {
+    } else if (followed != showing.snapshot().position()
+        || (isChanged && rowBefore != index.indexAt(followed - 1))) {
       followed = showing.snapshot().position();
       show(followed - 1);
     }
@@ -171,7 +174,7 @@ public final class EventList extends VBox {
   private String line(JournalEntry entry) {
     return "%d\t%s\t%s"
         .formatted(
-            entry.position(),
+            entry.position() + 1,
             timeline.timeText(entry.wallMillis()),
             EventWords.line(entry, timeline.journal()::latest));
   }

@@ -2,6 +2,7 @@ package hearsay.viz.timeline;
 
 import hearsay.crdt.CounterState;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.trace.EventWords;
 import hearsay.text.Printable;
 import hearsay.text.Texts;
@@ -14,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Which events are looked for, as people type it: words that an event's line has, and conditions
@@ -97,6 +99,10 @@ record EventQuery(List<Predicate<ListedEvent>> terms, boolean hasKind) {
     if (wanted.matches("n\\d{1,4}")) {
       var name = Pattern.compile(wanted + "(?!\\d)");
       return event -> name.matcher(event.line()).find();
+    }
+    if (wanted.matches("\\d{4,40}")) {
+      var grouped = NodeNames.number(new BigInteger(wanted));
+      return event -> Stream.of(wanted, grouped).anyMatch(event.line()::contains);
     }
     return event -> typed(event.line()).contains(wanted);
   }

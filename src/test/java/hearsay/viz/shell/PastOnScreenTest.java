@@ -5,9 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import hearsay.cluster.ClusterSettings;
 import hearsay.crdt.CounterRule;
+import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
+import hearsay.journal.file.Session;
 import hearsay.lab.LabViewModel.Level;
 import hearsay.lab.SideBySide;
 import hearsay.viz.control.TimeScaleEvent;
@@ -15,8 +18,10 @@ import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
@@ -307,6 +312,25 @@ class PastOnScreenTest {
           return scrubber.localToScreen(
               14 + fraction * (bounds.getWidth() - 28), bounds.getHeight() / 2);
         });
+  }
+
+  @Test
+  void aMomentFarIntoALongRecordingIsFoundInTheEvents() {
+    var story = Story.of(CounterRule.PN, "n1");
+    IntStream.range(0, 10_000).forEach(_ -> story.happens(new JournalEvent.Warned("n1", "again")));
+    var session = new Session(story.spread(1), List.of(), Map.of(), 0);
+    lab.click("#tab-events");
+
+    lab.run(
+        () -> {
+          lab.viewModel().sessions().show(session, "long");
+          lab.viewModel().timeline().seek(9_000);
+        });
+
+    lab.until(
+        () ->
+            events().getSelectionModel().getSelectedItem() instanceof JournalEntry entry
+                && entry.position() == 8_999);
   }
 
   private int firstRow() {
