@@ -52,12 +52,17 @@ record CarriedSection(JournalEvent.@Nullable FrameDelivered delivery, String rec
           .forEach(actor -> rows.add(entry(actor, after.tally(actor))));
     }
     if (stamped.writtenNanos() > 0) {
-      rows.add(Row.words(TEXTS.say("carried.written", Figures.grouped(stamped.writtenNanos()))));
+      rows.add(written(stamped.writtenNanos()));
     }
     if (rows.isEmpty()) {
       rows.add(Row.words(TEXTS.say("carried.none")));
     }
     return Section.of(title("carried.learnt"), SectionColumn.VECTOR, rows);
+  }
+
+  /// Where the last writer wins: the stamp that decides.
+  static Row written(long nanos) {
+    return Row.words(TEXTS.say("carried.written", Figures.grouped(nanos)));
   }
 
   /// While it is on its way, or if it was lost, the receiver has done nothing with it.

@@ -45,6 +45,10 @@ final class VectorSection {
       section.rows.add(Row.words(TEXTS.say("vector.empty")));
     }
     section.rows.add(sum(state));
+    snapshot
+        .node(owner)
+        .map(NodeSnapshot::writtenNanos)
+        .ifPresent(nanos -> section.rows.add(CarriedSection.written(nanos)));
     return new Section(
         TEXTS.say("vector"), section.copy.toString(), SectionColumn.VECTOR, section.rows);
   }

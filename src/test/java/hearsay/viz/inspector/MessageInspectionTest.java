@@ -58,7 +58,7 @@ class MessageInspectionTest {
 
     assertThat(rows).hasSize(3);
     assertThat(rows.toString())
-        .containsSubsequence("n1", "knew it", "n2", "dropped +2", "Written at 7 ns");
+        .containsSubsequence("n1", "knew it", "n2", "dropped +2", "Stamped 7 ");
   }
 
   @Test
