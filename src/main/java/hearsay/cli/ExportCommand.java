@@ -202,6 +202,7 @@ final class ExportCommand implements Callable<Integer> {
             height,
             isDark,
             or(at, journal, last),
+            at == null ? 0 : at.wallMillisIn(journal),
             first,
             last,
             DiagramPicture.Look.FIRST,

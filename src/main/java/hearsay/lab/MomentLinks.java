@@ -21,9 +21,25 @@ public record MomentLinks(LabViewModel lab) {
     var timeline = lab.timeline();
     var position = timeline.positionProperty().get();
     return new Moment(
-        PointInTime.of(timeline.journal(), position),
+        PointInTime.of(timeline.journal(), position, timeline.isLive() ? 0 : wallMillis()),
         words(lab.insight().selectionProperty().get()),
         timeline.names().at(position).map(Bookmark::text).orElse(""));
+  }
+
+  /// When the moment shown was, since the epoch; it may lie between two events.
+  public long wallMillis() {
+    var timeline = lab.timeline();
+    return timeline.isLive()
+        ? System.currentTimeMillis()
+        : Math.round(timeline.playback().wallNanos() / 1e6);
+  }
+
+  /// Shows a position as near to a time as it allows.
+  ///
+  /// @param wallMillis since the epoch; 0 for right after the last event
+  public void seek(long position, long wallMillis) {
+    lab.timeline().seek(position);
+    lab.timeline().playback().arriveAt(wallMillis);
   }
 
   /// The file in which the moment shown is saved; without one it can't be pointed at.
@@ -63,7 +79,7 @@ public record MomentLinks(LabViewModel lab) {
     var journal = timeline.journal();
     if (moment.at() != null) {
       var wanted = moment.at().in(journal);
-      timeline.seek(wanted);
+      seek(wanted, moment.at().wallMillisIn(journal));
       if (wanted != timeline.positionProperty().get()) {
         lab.notices()
             .add(

@@ -40,6 +40,9 @@ public final class Playback {
   /// 0 where it keeps its own time.
   private double nearNanos;
 
+  /// Likewise, for the next jump alone.
+  private double arrivalNanos;
+
   /// Cluster time of the moment.
   long clusterNanos() {
     return (long) clusterNanos;
@@ -80,6 +83,17 @@ public final class Playback {
     var beside = journal.read(Math.max(position - 1, 0), MAX_ENTRIES_PER_PULSE);
     landing = landing(beside);
     wallNanos = beside.isEmpty() ? 0 : beside.getFirst().wallMillis() * 1e6;
+    if (position < journal.end()) {
+      linger(journal, arrivalNanos);
+    }
+    arrivalNanos = 0;
+  }
+
+  /// The next jump ends as near to this time as its position allows: dots move between events.
+  ///
+  /// @param wallMillis real time since the epoch
+  void arriveAt(long wallMillis) {
+    arrivalNanos = wallMillis * 1e6;
   }
 
   /// Whenever it stands still from now on, it does so as near to this time as its position allows.
@@ -91,14 +105,18 @@ public final class Playback {
 
   /// Nothing happens, but it may be later than the last thing that did: see [#standNear].
   void stand(Journal journal) {
-    if (nearNanos == 0 || snapshot.position() <= journal.begin()) {
+    linger(journal, nearNanos);
+  }
+
+  private void linger(Journal journal, double wantedNanos) {
+    if (wantedNanos == 0 || snapshot.position() <= journal.begin()) {
       return;
     }
     var around = journal.read(snapshot.position() - 1, 2);
     var since = around.getFirst().wallMillis() * 1e6;
     var hasNext = around.size() > 1;
     var until = hasNext ? around.getLast().wallMillis() * 1e6 : Double.MAX_VALUE;
-    wallNanos = Math.max(since, Math.min(nearNanos, until));
+    wallNanos = Math.max(since, Math.min(wantedNanos, until));
     var passed = snapshot.isPaused() ? 0 : (wallNanos - since) * snapshot.clockRate();
     clusterNanos = Math.min(snapshot.atNanos() + passed, (double) around.getLast().atNanos());
   }

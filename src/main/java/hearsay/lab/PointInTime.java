@@ -65,6 +65,17 @@ public record PointInTime(Unit unit, long count) {
     return new PointInTime(Unit.EVENTS, position);
   }
 
+  /// The same, unless this later time, since the epoch, lies before the next event, too.
+  static PointInTime of(Journal journal, long position, long wallMillis) {
+    var exact = new PointInTime(Unit.MILLIS, Math.max(0, wallMillis - journal.originMillis()));
+    return journal.begin() == 0 && exact.in(journal) == position ? exact : of(journal, position);
+  }
+
+  /// Its real time since the epoch; 0 if it counts events.
+  public long wallMillisIn(Journal journal) {
+    return unit == Unit.MILLIS ? journal.originMillis() + count : 0;
+  }
+
   /// The position of this moment: entries below it have happened. Beyond the journal's end if it
   /// ended before, and before its beginning if it is forgotten.
   public long in(Journal journal) {

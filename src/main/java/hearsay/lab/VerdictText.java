@@ -129,12 +129,12 @@ public record VerdictText(Shape shape, Tone tone, String words, String detail, L
   VerdictText breaking(Mistake mistake) {
     return mistake == Mistake.NONE
         ? this
-        : new VerdictText(
-            shape,
-            tone,
-            words,
-            joined(TEXTS.say("verdict.broken", MistakeWords.name(mistake)), detail),
-            heal);
+        : new VerdictText(shape, tone, words, joined(broken(mistake), detail), heal);
+  }
+
+  /// "broken on purpose: Amnesia".
+  public static String broken(Mistake mistake) {
+    return TEXTS.say("verdict.broken", MistakeWords.name(mistake));
   }
 
   /// The same, without the advice to restart where that would not help: under Part 0 only a higher
@@ -241,11 +241,6 @@ public record VerdictText(Shape shape, Tone tone, String words, String detail, L
   /// All of it as one sentence, for a screen reader.
   public String spoken() {
     return detail.isEmpty() ? words : words + ", " + detail;
-  }
-
-  /// In one line, where no pill sets its two parts apart.
-  public String written() {
-    return joined(words, detail);
   }
 
   private static Tally sum(Map<String, Tally> operations) {

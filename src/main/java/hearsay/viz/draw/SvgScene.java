@@ -43,7 +43,7 @@ public final class SvgScene {
   }
 
   private void node(Node node) {
-    if (!node.isVisible()) {
+    if (!node.isVisible() || node.getOpacity() == 0) {
       return;
     }
     // What a button says is what a press would do.

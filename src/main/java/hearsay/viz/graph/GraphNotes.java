@@ -188,10 +188,14 @@ final class GraphNotes extends Pane {
   private void placeLegend(Box area, Collection<Box> cards) {
     legend.arrange(false);
     // Rather where no hull around the cards would cross it.
-    var spot = corner(area, cards, HULL).or(() -> corner(area, cards, EDGE));
+    var spot = corner(area, cards, HULL);
     if (spot.isEmpty()) {
       legend.arrange(true);
       spot = corner(area, cards, HULL);
+    }
+    if (spot.isEmpty()) {
+      legend.arrange(false);
+      spot = corner(area, cards, EDGE);
     }
     put(legend, spot);
   }

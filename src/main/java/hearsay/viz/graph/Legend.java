@@ -1,6 +1,7 @@
 package hearsay.viz.graph;
 
 import hearsay.crdt.CounterRule;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.text.Texts;
 import hearsay.viz.control.Presence;
 import javafx.css.PseudoClass;
@@ -11,7 +12,7 @@ import javafx.scene.layout.StackPane;
 import org.jspecify.annotations.Nullable;
 
 /// What the dots mean, in the words of the rule that runs.
-final class Legend extends GridPane {
+public final class Legend extends GridPane {
   private static final Texts TEXTS = Texts.of(Legend.class);
   private static final PseudoClass COLUMN = PseudoClass.getPseudoClass("column");
 
@@ -28,6 +29,15 @@ final class Legend extends GridPane {
     setMouseTransparent(true);
     setManaged(false);
     getChildren().addAll(pushed, repair, question, old, lost, discovery);
+  }
+
+  /// One that stands below a picture of this cluster.
+  public static Region row(ClusterSnapshot cluster) {
+    var legend = new Legend();
+    legend.show(cluster.isTraced() ? null : cluster.rule(), false);
+    legend.arrange(false);
+    legend.setManaged(true);
+    return legend;
   }
 
   /// @param rule null for the messages of another program

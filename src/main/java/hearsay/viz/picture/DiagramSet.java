@@ -1,8 +1,11 @@
 package hearsay.viz.picture;
 
 import hearsay.journal.file.Session;
+import hearsay.lab.VerdictText;
+import hearsay.node.Mistake;
 import hearsay.viz.spacetime.DiagramPicture;
 import javafx.scene.Scene;
+import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +20,13 @@ final class DiagramSet {
     caption = GraphSet.captioned(all, session, options);
     if (caption != null) {
       all.getChildren().add(DiagramPicture.legend());
+      var mistake = session.journal().snapshotAt(options.at()).environment().mistake();
+      if (mistake != Mistake.NONE) {
+        var broken = new Label(VerdictText.broken(mistake));
+        broken.getStyleClass().add("picture-detail");
+        broken.setMaxWidth(Double.MAX_VALUE);
+        all.getChildren().add(broken);
+      }
     }
     // Style sheets bring the fonts in which the diagram writes, and say what room it has.
     scene = GraphSet.scene(all, options);
@@ -43,7 +53,7 @@ final class DiagramSet {
   Scene at(long position) {
     picture.show(position);
     if (caption != null) {
-      caption.show(position);
+      caption.show(position, 0);
     }
     return GraphSet.settled(scene);
   }

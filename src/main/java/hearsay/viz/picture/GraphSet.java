@@ -6,9 +6,11 @@ import hearsay.cluster.ClusterSettings;
 import hearsay.journal.file.Session;
 import hearsay.lab.LabSettings;
 import hearsay.lab.LabViewModel;
+import hearsay.lab.MomentLinks;
 import hearsay.lab.StoryText;
 import hearsay.lab.VerdictText;
 import hearsay.viz.graph.GraphView;
+import hearsay.viz.graph.Legend;
 import java.util.List;
 import java.util.Objects;
 import javafx.beans.value.ObservableValue;
@@ -40,6 +42,11 @@ final class GraphSet {
     model.appearance().darkProperty().set(options.isDark());
     var picture = told(model);
     caption = captioned(picture, session, options);
+    if (caption != null) {
+      // Its own would give way to cards.
+      picture.getStyleClass().add("with-legend");
+      picture.getChildren().add(Legend.row(session.journal().latest()));
+    }
     scene = scene(picture, options);
   }
 
@@ -62,7 +69,8 @@ final class GraphSet {
     return new VBox(
         graph,
         words("picture-story", model.story().textProperty().map(StoryText::words)),
-        words("picture-verdict", model.judgement().verdictProperty().map(VerdictText::written)));
+        words("picture-verdict", model.judgement().verdictProperty().map(VerdictText::words)),
+        words("picture-detail", model.judgement().verdictProperty().map(VerdictText::detail)));
   }
 
   private static Label words(String styleClass, ObservableValue<String> text) {
@@ -93,7 +101,12 @@ final class GraphSet {
 
   /// Shows a moment.
   Scene at(long position) {
-    model.timeline().seek(position);
+    return at(position, 0);
+  }
+
+  /// @param wallMillis how late it is then, since the epoch
+  Scene at(long position, long wallMillis) {
+    new MomentLinks(model).seek(position, wallMillis);
     return after(0);
   }
 
@@ -110,7 +123,7 @@ final class GraphSet {
     nowNanos += nanos;
     model.pulse(nowNanos);
     if (caption != null) {
-      caption.show(position());
+      caption.show(position(), new MomentLinks(model).wallMillis());
     }
     return settled(scene);
   }

@@ -41,9 +41,10 @@ final class PictureCaption extends HBox {
   }
 
   /// @param position entries below it have happened
-  void show(long position) {
+  /// @param nowMillis since the epoch, if it is later than the last of them
+  void show(long position, long nowMillis) {
     long last = Math.clamp(position - 1, journal.begin(), end - 1);
-    long wallMillis = journal.entry(last).wallMillis();
+    long wallMillis = Math.max(nowMillis, journal.entry(last).wallMillis());
     long tenths = (wallMillis - journal.originMillis()) / 100;
     var since = "%d:%02d.%d".formatted(tenths / 600, tenths / 10 % 60, tenths % 10);
     var words = TEXTS.say("moment", since, last + 1, end);

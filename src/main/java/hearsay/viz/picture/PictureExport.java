@@ -48,6 +48,8 @@ public final class PictureExport {
   ///
   /// @param width in pixels, 100 to 8,000, @param height likewise
   /// @param at the moment of a still picture: entries below have happened
+  /// @param atMillis when that was, since the epoch, for dots move between entries; 0 for right
+  ///   after the last
   /// @param from the first position of a diagram or of what is played, @param to the one after it
   /// @param look of a diagram
   /// @param title written above it with the moment shown, and below a diagram what its arrows mean;
@@ -57,6 +59,7 @@ public final class PictureExport {
       double height,
       boolean isDark,
       long at,
+      long atMillis,
       long from,
       long to,
       DiagramPicture.Look look,
@@ -74,7 +77,7 @@ public final class PictureExport {
 
     /// The picture alone; a diagram looks as at first.
     public Options(double width, double height, boolean isDark, long at, long from, long to) {
-      this(width, height, isDark, at, from, to, DiagramPicture.Look.FIRST, null);
+      this(width, height, isDark, at, 0, from, to, DiagramPicture.Look.FIRST, null);
     }
 
     private static boolean isSide(double length) {

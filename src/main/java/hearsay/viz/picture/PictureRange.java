@@ -15,6 +15,7 @@ record PictureRange(PictureExport.Options options, String note) {
             wished.height(),
             wished.isDark(),
             Math.clamp(wished.at(), begin, end),
+            wished.atMillis(),
             Math.clamp(wished.from(), begin, end - 1),
             Math.clamp(wished.to(), begin + 1, end),
             wished.look(),

@@ -21,7 +21,7 @@ final class Still {
         () ->
             taken.apply(
                 switch (view) {
-                  case GRAPH -> new GraphSet(session, options).at(options.at());
+                  case GRAPH -> new GraphSet(session, options).at(options.at(), options.atMillis());
                   case DIAGRAM -> new DiagramSet(session, options).at(options.at());
                 }));
   }

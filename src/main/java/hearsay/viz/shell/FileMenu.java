@@ -114,7 +114,8 @@ final class FileMenu {
 
   private Menu export(@Nullable Window owner) {
     var menu = new Menu(TEXTS.say("export"));
-    menu.getItems().addAll(new PictureMenu(timeline, appearance, sessions, this).items(owner));
+    menu.getItems()
+        .addAll(new PictureMenu(timeline, appearance, sessions, links, this).items(owner));
     menu.getItems().add(item(TEXTS.say("export.window"), () -> exportWindow(owner)));
     menu.getItems().add(new SeparatorMenuItem());
     for (var format : TextFormat.values()) {

@@ -4,6 +4,7 @@ import static hearsay.viz.control.MenuItems.item;
 
 import hearsay.journal.Bookmark;
 import hearsay.lab.Appearance;
+import hearsay.lab.MomentLinks;
 import hearsay.lab.Sessions;
 import hearsay.lab.Timeline;
 import hearsay.text.Texts;
@@ -24,7 +25,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The pictures that can be written of what is shown, in the theme of the window. Application
 /// thread only.
-record PictureMenu(Timeline timeline, Appearance appearance, Sessions sessions, FileMenu files) {
+record PictureMenu(
+    Timeline timeline,
+    Appearance appearance,
+    Sessions sessions,
+    MomentLinks moments,
+    FileMenu files) {
   private static final Texts TEXTS = Texts.of(PictureMenu.class);
 
   /// Of a picture that nobody gave another size, in pixels.
@@ -115,7 +121,16 @@ record PictureMenu(Timeline timeline, Appearance appearance, Sessions sessions, 
     var lines = view == View.DIAGRAM ? session.journal().latest().nodes().size() : 0;
     var height = Math.clamp(LINE * (lines + 8), HEIGHT, MAX_HEIGHT);
     var options =
-        new Options(WIDTH, height, isDark, shown, from, stretch.to(), stretch.look(), title);
+        new Options(
+            WIDTH,
+            height,
+            isDark,
+            shown,
+            moments.wallMillis(),
+            from,
+            stretch.to(),
+            stretch.look(),
+            title);
     var ending = "." + format.name().toLowerCase(Locale.ROOT);
     files.ask(
         owner,

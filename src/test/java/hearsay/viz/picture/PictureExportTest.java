@@ -210,13 +210,17 @@ class PictureExportTest {
   @EnumSource
   void aCaptionTellsWhatAndWhenAndLeavesThePictureItsSize(View view) throws Exception {
     var options =
-        new Options(900, 600, false, end, 0, end, DiagramPicture.Look.FIRST, "lesson <1>");
+        new Options(900, 600, false, end, 0, 0, end, DiagramPicture.Look.FIRST, "lesson <1>");
 
     var document = parsed(write(Format.SVG, view, options));
 
     var words = elements(document).stream().map(Element::getTextContent).toList();
     assertThat(words).contains("lesson <1>").anyMatch(text -> text.contains("event " + end));
-    assertThat(words).as("legend").anyMatch(text -> text.endsWith("nothing new"));
+    assertThat(words)
+        .as("legend")
+        .anyMatch(text -> text.endsWith(view == View.GRAPH ? "nothing new" : "no change"));
+    assertThat(document.getDocumentElement().getTextContent())
+        .containsOnlyOnce(view == View.GRAPH ? "hollow: nothing new" : "no change");
     assertThat(document.getDocumentElement().getAttribute("viewBox")).isEqualTo("0 0 900 600");
   }
 

@@ -14,6 +14,7 @@ import hearsay.lab.LabSettings;
 import hearsay.lab.LabViewModel;
 import hearsay.lab.LabViewModel.Level;
 import hearsay.lab.Moment;
+import hearsay.lab.MomentLinks;
 import hearsay.lab.PointInTime;
 import hearsay.lab.Selection;
 import hearsay.lab.SideBySide;
@@ -72,6 +73,18 @@ class MomentOnScreenTest {
         .startsWith("hearsay " + directory)
         .contains(" --at=0:00.39 ")
         .endsWith(" --select=n2 --note='the update is lost here'");
+  }
+
+  @Test
+  void aMomentBetweenTwoEventsIsShownAndPointedAtAsItIs() {
+    lab.until(() -> lab.isShown("#noteWords"));
+    var links = new MomentLinks(lab.viewModel());
+    var between = new Moment(PointInTime.parse("0.506"), "", "");
+
+    lab.run(() -> links.show(between));
+
+    lab.until(() -> lab.now().position() == 51);
+    assertThat(lab.onFx(links::present).at()).isEqualTo(between.at());
   }
 
   @Test
