@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The nodes of other processes that dial ours or are on the discovery server's list, and to which
 /// of ours each is linked: journals that one has come, its links, and that it has gone. It goes
@@ -31,6 +32,9 @@ final class ForeignNodes {
   /// memory nor journal. Who comes beyond that is counted among the peers of our nodes, and not
   /// shown.
   static final int MAX = 512;
+
+  /// Directions that one cut makes beforehand: a class of 60 beside 60 nodes of ours has fewer.
+  private static final int MAX_FORESEEN = 8_192;
 
   /// Longer than a node waits before it dials again. Real time.
   static final long ABSENCE_NANOS = 5_000_000_000L;
@@ -179,6 +183,22 @@ final class ForeignNodes {
       meetings.add(new Meeting(own, stranger));
       onMeeting.run();
     }
+  }
+
+  /// Who is on the server's list knows all of our nodes, and dials others when some fall silent.
+  /// Makes these links now, as far as they are of a kind, and returns those directions.
+  synchronized Set<Link> foresee(List<String> ours, Predicate<Link> kind) {
+    var found = new LinkedHashSet<Link>();
+    for (var stranger : listed()) {
+      for (var own : ours) {
+        var out = new Link(own, names.of(stranger));
+        var ways = Stream.of(out, out.reversed()).filter(kind).toList();
+        if (found.size() < MAX_FORESEEN && found.addAll(ways)) {
+          attach(own, stranger);
+        }
+      }
+    }
+    return found;
   }
 
   /// The links made since this was asked last.

@@ -200,6 +200,11 @@ final class LinkControl implements LinkTable {
     }
   }
 
+  @Override
+  public Set<Link> foresee(Predicate<Link> kind) {
+    return foreign.foresee(members.names(), kind);
+  }
+
   /// Closes all connections with a foreign node and forgets it.
   void dismiss(String node) {
     var ways = foreign.links().stream().filter(link -> link.to().equals(node)).toList();

@@ -6,6 +6,7 @@ import hearsay.journal.event.Link;
 import hearsay.text.Texts;
 import hearsay.transport.FrameId;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,16 @@ public final class LinkSteps {
   /// Severs these directed links, whatever else is wrong with them.
   public void sever(Set<Link> severed, String caption) {
     commands.run(() -> set(each(severed, link -> links.faults(link).withSevered(true)), caption));
+  }
+
+  /// Severs the links of a cut, and those by which foreign nodes would get around it.
+  public void sever(Partitions.Cut cut) {
+    commands.run(
+        () -> {
+          var all = new HashSet<>(cut.links());
+          all.addAll(links.foresee(cut.rule()));
+          set(each(all, link -> links.faults(link).withSevered(true)), cut.caption());
+        });
   }
 
   /// Heals these directed links (all faults).

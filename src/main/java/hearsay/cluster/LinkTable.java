@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// The links of a cluster, as [LinkSteps] changes them: one command at a time.
 public interface LinkTable {
@@ -46,5 +47,12 @@ public interface LinkTable {
         throw CommandRefusal.noLink(link);
       }
     }
+  }
+
+  /// Makes those links of a kind that others may open at any time, so that they can be cut before.
+  ///
+  /// @return them; none where all links are ours to make
+  default Set<Link> foresee(Predicate<Link> kind) {
+    return Set.of();
   }
 }

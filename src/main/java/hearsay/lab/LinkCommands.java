@@ -320,7 +320,7 @@ public final class LinkCommands {
       return Caption.of(TEXTS.say("links.nothing"));
     }
     var caption = titled(cut.caption(), cluster);
-    cluster.steps().sever(severed, caption);
+    cluster.steps().sever(new Cut(severed, caption, cut.rule()));
     return undoable(caption);
   }
 

@@ -5,6 +5,7 @@ import static hearsay.cluster.Clusters.awaitValue;
 import static hearsay.cluster.Clusters.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import hearsay.crdt.ActorId;
 import hearsay.crdt.PnCounter;
@@ -19,6 +20,7 @@ import hearsay.journal.verdict.Verdict;
 import hearsay.protocol.Message;
 import hearsay.protocol.Summary;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -236,5 +238,32 @@ class ForeignNodeJoinsTest {
     assertThat(cluster.openSockets(from("n1"))).isZero();
     cluster.steps().undo();
     eventually().until(() -> cluster.openSockets(from("n1")) > 0);
+  }
+
+  @Test
+  void inACrowdItDoesNotDialAroundACut() throws IOException, InterruptedException {
+    cluster.close();
+    cluster = Cluster.start(Clusters.settings(12).withDiscovery(new DiscoveryChoice.Embedded(0)));
+    eventually().until(() -> now().environment().discovery() != null);
+    stranger.register(server());
+    eventually().until(() -> now().links().size() == 12 * 11 + 2 * Introductions.SOME);
+    var unmet =
+        now().running().stream()
+            .filter(node -> now().link(to(node.name())).isEmpty())
+            .findFirst()
+            .orElseThrow();
+
+    cluster.steps().sever(Partitions.isolate(unmet.name(), now().links().keySet()));
+
+    var socket = stranger.say(unmet.address(), counted(1));
+    socket.setSoTimeout(30_000);
+    assertThat(
+            catchThrowable(() -> socket.getInputStream().readAllBytes())
+                instanceof SocketTimeoutException)
+        .as("left open")
+        .isFalse();
+    assertThat(now().node(unmet.name()).orElseThrow().state().value()).isZero();
+    cluster.steps().undo();
+    assertThat(now().severedLinks()).isEmpty();
   }
 }
