@@ -34,7 +34,7 @@ final class DiagramLayout {
     this.wishes = wishes;
     viewport = wishes.viewport();
     var nodes = index.lives().nodes();
-    plot = plot(nodes, wishes.width(), wishes.height(), wishes.em());
+    plot = plot(index, wishes.width(), wishes.height(), wishes.em());
     var order = wishes.lanes().order();
     var strangers = (int) order.shown(nodes).stream().filter(index.lives()::isForeign).count();
     lanes = Lanes.of(nodes, strangers, plot, wishes.lanes());
@@ -43,8 +43,9 @@ final class DiagramLayout {
     last = index.firstAt(viewport.axis(), wishes.shown(), Math.nextUp(viewport.to())) - 1;
   }
 
-  static Plot plot(List<String> nodes, double width, double height, double em) {
-    return Plot.of(width, height, em, nodes.stream().mapToInt(String::length).max().orElse(2));
+  static Plot plot(DiagramIndex index, double width, double height, double em) {
+    var titles = index.lives().nodes().stream().map(index::title);
+    return Plot.of(width, height, em, titles.mapToInt(String::length).max().orElse(2));
   }
 
   static DiagramFrame frame(DiagramIndex index, DiagramWishes wishes) {

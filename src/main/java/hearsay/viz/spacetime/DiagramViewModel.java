@@ -86,7 +86,7 @@ final class DiagramViewModel {
     if (last != null
         && index == newIndex
         && canRest(newIndex, last, moment)
-        && last.plot().equals(DiagramLayout.plot(newIndex.lives().nodes(), width, height, em))) {
+        && last.plot().equals(DiagramLayout.plot(newIndex, width, height, em))) {
       rested++;
       return last;
     }
@@ -112,7 +112,7 @@ final class DiagramViewModel {
               : Math.max(viewport.span(), FirstSpan.of(Axis.ORDER, newIndex));
       viewport = new Viewport(Axis.ORDER, viewport.from(), span, viewport.isFollowing());
     }
-    var plot = DiagramLayout.plot(newIndex.lives().nodes(), width, height, em);
+    var plot = DiagramLayout.plot(newIndex, width, height, em);
     move(newIndex, moment);
     if (isNewTrace && newIndex.at(viewport.axis(), shown, traced) < viewport.from()) {
       show(traced);

@@ -38,8 +38,8 @@ record Stretch(
     return kind == Kind.PAUSE ? TEXTS.say("paused") : sides.words();
   }
 
-  /// Of a partition that is over only the letters: more would stand over what came after it.
+  /// Of a partition only the letters, for a band that is too narrow for its words.
   String brief() {
-    return isOpen() || sides.letters().isEmpty() ? words() : sides.letters();
+    return sides.letters().isEmpty() ? words() : sides.letters();
   }
 }

@@ -48,7 +48,7 @@ class TimeScaleTest {
             Insight.Light.NONE,
             Measure.NONE,
             List.of());
-    return TimeScale.of(index, wishes, DiagramLayout.plot(List.of("n1"), 800, 200, 12));
+    return TimeScale.of(index, wishes, DiagramLayout.plot(index, 800, 200, 12));
   }
 
   private static List<String> words(TimeScale scale) {
