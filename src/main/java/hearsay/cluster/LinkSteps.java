@@ -78,12 +78,13 @@ public final class LinkSteps {
 
   /// Severs the links of a cut, and those by which foreign nodes would get around it.
   public void sever(Partitions.Cut cut) {
-    commands.run(
-        () -> {
-          var all = new HashSet<>(cut.links());
-          all.addAll(links.foresee(cut.rule()));
-          set(each(all, link -> links.faults(link).withSevered(true)), cut.caption());
-        });
+    commands.run(() -> cutAlong(cut));
+  }
+
+  private void cutAlong(Partitions.Cut cut) {
+    var all = new HashSet<>(cut.links());
+    all.addAll(links.foresee(cut.rule()));
+    set(each(all, link -> links.faults(link).withSevered(true)), cut.caption());
   }
 
   /// Heals these directed links (all faults).
@@ -101,11 +102,7 @@ public final class LinkSteps {
   /// foreign nodes. See [Partitions] for presets.
   public void partition(List<Set<String>> groups, String caption) {
     groups.forEach(group -> group.forEach(links::requireNode));
-    commands.run(
-        () -> {
-          var between = Partitions.between(groups, links.links());
-          set(each(between, link -> links.faults(link).withSevered(true)), caption);
-        });
+    commands.run(() -> cutAlong(Partitions.between(groups, links.links(), caption)));
   }
 
   private static Map<Link, LinkFaults> each(

@@ -138,8 +138,8 @@ public final class Partitions {
   /// The links between different groups; the nodes in no group form one more.
   ///
   /// @throws IllegalArgumentException if a node is in two groups
-  public static Set<Link> between(List<Set<String>> groups, Collection<Link> links) {
-    return where(links, crossing(groups));
+  static Cut between(List<Set<String>> groups, Collection<Link> links, String caption) {
+    return cut(links, crossing(groups), caption);
   }
 
   private static Predicate<Link> crossing(List<Set<String>> groups) {

@@ -78,7 +78,7 @@ class PartitionsTest {
 
   @Test
   void nodesInNoGroupFormOneMore() {
-    var cut = Partitions.between(List.of(Set.of("n1"), Set.of("n2")), MESH);
+    var cut = Partitions.between(List.of(Set.of("n1"), Set.of("n2")), MESH, "").links();
 
     assertThat(cut).contains(new Link("n1", "n2"), new Link("n1", "n3"), new Link("n4", "n2"));
     assertThat(cut).doesNotContain(new Link("n3", "n4"));
@@ -86,7 +86,7 @@ class PartitionsTest {
 
   @Test
   void aNodeInTwoGroupsIsRefused() {
-    assertThatThrownBy(() -> Partitions.between(List.of(Set.of("n1"), Set.of("n1")), MESH))
+    assertThatThrownBy(() -> Partitions.between(List.of(Set.of("n1"), Set.of("n1")), MESH, ""))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("n1 is in two groups");
   }

@@ -31,10 +31,8 @@ public final class Commands {
       case Command.Cut(var links) -> cluster.steps().sever(links, "Cut " + words(links));
       case Command.Split(var groups) ->
           cluster.steps().partition(groups, "Cut into %d groups".formatted(groups.size()));
-      case Command.Isolate(var node) -> {
-        var cut = Partitions.isolate(node, cluster.links());
-        cluster.steps().sever(cut.links(), cut.caption());
-      }
+      case Command.Isolate(var node) ->
+          cluster.steps().sever(Partitions.isolate(node, cluster.links()));
       case Command.Heal(var links) -> heal(cluster, links);
       case Command.Lose(double loss, var links) -> lose(cluster, loss, links);
       case Command.Crash(var node) -> cluster.crash(node);
