@@ -3,6 +3,7 @@ package hearsay.viz.graph;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -34,17 +35,25 @@ record ConvexHull(List<Point> corners) {
   /// The hull of boxes with a margin, its corners rounded by twice that margin as far as the boxes
   /// allow.
   static ConvexHull around(Collection<Box> boxes, double margin) {
-    var points = new ArrayList<Point>();
+    var centers = new HashMap<Double, List<Point>>();
     for (var box : boxes) {
       var inset = Math.min(margin, Math.min(box.width(), box.height()) / 2);
-      var radius = margin + inset;
-      for (var i = 0; i < ROUNDING_STEPS; i++) {
-        var angle = 2 * Math.PI * (i + 0.5) / ROUNDING_STEPS;
-        var x = Math.cos(angle) < 0 ? box.x() + inset : box.right() - inset;
-        var y = Math.sin(angle) < 0 ? box.y() + inset : box.bottom() - inset;
-        points.add(new Point(x + radius * Math.cos(angle), y + radius * Math.sin(angle)));
-      }
+      centers
+          .computeIfAbsent(margin + inset, _ -> new ArrayList<>())
+          .addAll(cornersOf(box.grown(-inset)));
     }
+    // Of equal circles only the outermost count, and they are few of a crowd's.
+    var points = new ArrayList<Point>();
+    centers.forEach(
+        (radius, all) -> {
+          for (var at : of(all).corners) {
+            for (var i = 0; i < ROUNDING_STEPS; i++) {
+              var angle = 2 * Math.PI * (i + 0.5) / ROUNDING_STEPS;
+              points.add(
+                  new Point(at.x() + radius * Math.cos(angle), at.y() + radius * Math.sin(angle)));
+            }
+          }
+        });
     return of(points);
   }
 

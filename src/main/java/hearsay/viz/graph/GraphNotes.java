@@ -37,8 +37,7 @@ final class GraphNotes extends Pane {
 
   private final Label hint = new Label();
 
-  /// A crashed node has no +.
-  private boolean isAnyoneRunning = true;
+  private List<Group> groups = List.of();
 
   private final Legend legend = new Legend();
   private final LightLegend lights = new LightLegend();
@@ -70,7 +69,7 @@ final class GraphNotes extends Pane {
       boolean hasServer,
       ClusterSnapshot snapshot) {
     legend.show(snapshot.isTraced() ? null : snapshot.rule(), hasServer);
-    isAnyoneRunning = !groups.isEmpty();
+    this.groups = groups;
     thinned.setVisible(links.isThinned());
     legend.setVisible(level != LabViewModel.Level.LECTURE);
     hint.setVisible(isFirst && level == LabViewModel.Level.LECTURE);
@@ -164,6 +163,8 @@ final class GraphNotes extends Pane {
   void place(Box area, CardPlan plan, Box map) {
     var cards = new ArrayList<>(plan.boxes().values());
     cards.add(map);
+    var isAnyoneRunning = !groups.isEmpty(); // a crashed node has no +
+
     hint.setText(
         switch (plan.metrics().size()) {
           case FULL, SMALL -> isAnyoneRunning ? TEXTS.say("hint.click") : TEXTS.say("hint.restart");
@@ -177,31 +178,33 @@ final class GraphNotes extends Pane {
       child.autosize();
     }
     thinned.relocate(area.x() + EDGE, area.bottom());
-    placeLegend(area, cards);
+    var hasHulls = legend.isVisible() && groups.size() > 1;
+    placeLegend(area, cards, hasHulls ? HullLayout.outlines(groups, plan).values() : List.of());
     var isHintWanted = hint.isVisible();
     put(hint, free(hint, area.center(), area, cards));
     hasRoomForHint = !isHintWanted || hint.isVisible();
   }
 
-  /// Into a corner where it covers no card, as a column if no row fits; where there is none, the
-  /// legend is what can be missed.
-  private void placeLegend(Box area, Collection<Box> cards) {
+  /// Into a corner where it covers no card and no side, as a column if no row fits; where there is
+  /// none, the legend is what can be missed.
+  private void placeLegend(Box area, Collection<Box> cards, Collection<ConvexHull> hulls) {
     legend.arrange(false);
     // Rather where no hull around the cards would cross it.
-    var spot = corner(area, cards, HULL);
+    var spot = corner(area, cards, hulls, HULL);
     if (spot.isEmpty()) {
       legend.arrange(true);
-      spot = corner(area, cards, HULL);
+      spot = corner(area, cards, hulls, HULL);
     }
     if (spot.isEmpty()) {
       legend.arrange(false);
-      spot = corner(area, cards, EDGE);
+      spot = corner(area, cards, hulls, EDGE);
     }
     put(legend, spot);
   }
 
   /// @param apart from every card, in pixels
-  private Optional<Box> corner(Box area, Collection<Box> cards, double apart) {
+  private Optional<Box> corner(
+      Box area, Collection<Box> cards, Collection<ConvexHull> hulls, double apart) {
     var right = area.right() - EDGE - legend.getWidth();
     var bottom = area.bottom() - EDGE - legend.getHeight();
     return Stream.of(
@@ -212,6 +215,7 @@ final class GraphNotes extends Pane {
         .filter(box -> box.x() >= area.x() && box.right() <= area.right())
         .filter(box -> box.y() >= area.y() && box.bottom() <= area.bottom())
         .filter(box -> cards.stream().noneMatch(card -> card.grown(apart).overlaps(box)))
+        .filter(box -> hulls.stream().noneMatch(hull -> hull.touches(box)))
         .findFirst();
   }
 

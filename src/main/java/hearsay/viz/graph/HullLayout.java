@@ -107,7 +107,7 @@ final class HullLayout {
     return new Hull(group.index(), corners, group.letter(), at, true);
   }
 
-  private static Map<Group, ConvexHull> outlines(List<Group> groups, CardPlan plan) {
+  static Map<Group, ConvexHull> outlines(List<Group> groups, CardPlan plan) {
     var outlines = new LinkedHashMap<Group, ConvexHull>();
     for (var group : groups) {
       var isTooSmall = group.members().size() == 1 && groups.size() > MAX_GROUPS_WITH_SINGLES;
