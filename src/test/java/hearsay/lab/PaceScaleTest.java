@@ -12,6 +12,7 @@ class PaceScaleTest {
   @ParameterizedTest
   @CsvSource({
     "0, real time",
+    "37000000, 37 ms a hop",
     "150000000, 0.15 s a hop",
     "1200000000, 1.2 s a hop",
     "5000000000, 5 s a hop"

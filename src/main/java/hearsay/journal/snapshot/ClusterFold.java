@@ -318,7 +318,6 @@ final class ClusterFold {
     if (rule == CounterRule.PART0) {
       return taught || operations.isAnyLossOpen();
     }
-
     return mistake() == Mistake.NONE
         ? taught && nodes.mayChangeLosses(event)
         : taught || flights.flights().isEmpty();

@@ -98,7 +98,6 @@ final class FrameWays {
     var bySending = Map.Entry.<FrameKey, Way>comparingByValue(Comparator.comparingLong(Way::sent));
     for (var entry : ways.entrySet().stream().sorted(bySending).toList()) {
       var way = entry.getValue();
-
       if (!areTooMany || way.outcome() != NOTHING_NEW) {
         list.add(way.sent()).add(way.end() - way.sent()).add(way.outcome());
         list.add(way.from()).add(way.to()).add(way.kind());

@@ -143,10 +143,10 @@ class EventQueryTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"n1 counts", "\"counts -2\"", "n1's"})
+  @ValueSource(strings = {"n1 counts", "\"counts -2\"", "n1's", "12345", "12,345"})
   void wordsAreFoundAsTheyAreTypedAndNamesWhole(String text) {
     var crowd =
-        Story.of(CounterRule.PN, "n1", "n12").applied("n1", -2).applied("n12", 1).logged("n1");
+        Story.of(CounterRule.PN, "n1", "n12").applied("n1", -2).applied("n12", 12_345).logged("n1");
 
     assertThat(crowd.entries())
         .map(entry -> new ListedEvent(entry, () -> ClusterSnapshot.EMPTY))
