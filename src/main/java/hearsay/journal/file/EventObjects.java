@@ -5,6 +5,7 @@ import hearsay.text.Printable;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -14,10 +15,25 @@ import tools.jackson.databind.node.ObjectNode;
 /// list of events, from 1; `seconds` is the clock of the window; `clusterNanos` that of the nodes,
 /// which a slow pace slows and a pause stops.
 final class EventObjects {
+  /// What only stands in for the rumours of another program's trace, whose `note` has what it said.
+  private static final List<String> UNTRACED =
+      List.of(
+          "actor",
+          "state",
+          "before",
+          "after",
+          "increments",
+          "decrements",
+          "message",
+          "bytes",
+          "kind",
+          "reception");
+
   private EventObjects() {}
 
   static void write(ExportRange range, Appendable out) throws IOException {
-    range.forEach(entry -> out.append(text(entry, range.seconds(entry))).append('\n'));
+    var unsaid = range.journal().latest().isTraced() ? UNTRACED : List.<String>of();
+    range.forEach(entry -> out.append(text(entry, range.seconds(entry), unsaid)).append('\n'));
   }
 
   /// Whether this is such an object.
@@ -40,7 +56,7 @@ final class EventObjects {
       case "NodeCrashed", "NodeFailed", "NodeRemoved" -> line.put("event", "crash");
       case "OperationsApplied" -> {
         var sum = object.path("increments").asLong(0) - object.path("decrements").asLong(0);
-        line.put("event", (sum < 0 ? "" : "+") + sum);
+        line.put("event", object.has("increments") ? (sum < 0 ? "" : "+") + sum : "value");
       }
       case "FrameSent" ->
           line.put("event", "send")
@@ -55,10 +71,13 @@ final class EventObjects {
         return Optional.empty();
       }
     }
+    if (object.path("note") instanceof ObjectNode note) {
+      line.set("text", note.path("words")).set("value", note.path("value"));
+    }
     return Optional.of(line);
   }
 
-  private static String text(JournalEntry entry, BigDecimal seconds) {
+  private static String text(JournalEntry entry, BigDecimal seconds, List<String> unsaid) {
     var object =
         SessionJson.MAPPER
             .createObjectNode()
@@ -69,6 +88,7 @@ final class EventObjects {
             .put("event", entry.event().getClass().getSimpleName());
     ObjectNode parts = SessionJson.MAPPER.valueToTree(entry.event());
     parts.remove("type");
+    parts.remove(unsaid);
     return Printable.json(SessionJson.MAPPER.writeValueAsString(object.setAll(parts)));
   }
 }

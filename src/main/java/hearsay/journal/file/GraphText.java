@@ -1,14 +1,18 @@
 package hearsay.journal.file;
 
+import hearsay.crdt.CounterRule;
 import hearsay.fault.LinkFaults;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.MistakeWords;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.trace.FaultWords;
+import hearsay.node.Mistake;
 import hearsay.text.Printable;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -54,9 +58,18 @@ final class GraphText {
     return moment.node(node).map(it -> it.isDown() || moment.isGone(it)).orElse(true);
   }
 
+  /// Empty unless nodes count by a rule that goes wrong.
+  private static String rule(ClusterSnapshot moment) {
+    var mistake = moment.environment().mistake();
+    return mistake != Mistake.NONE
+        ? "broken on purpose: " + MistakeWords.name(mistake)
+        : moment.rule() == CounterRule.PART0 ? "Part 0" : "";
+  }
+
   /// For Graphviz. Both directions of a link are one line, unless they differ.
   static void dot(ClusterSnapshot moment, Appendable out) throws IOException {
     out.append("digraph hearsay {\n  layout=circo;\n  node [shape=box, style=rounded];\n");
+    var footnotes = new ArrayList<String>();
     for (var node : nodes(moment)) {
       var version = version(node);
       out.append(
@@ -85,20 +98,32 @@ final class GraphText {
                     quoted(link.link().to()),
                     quoted(state),
                     isBoth ? ", dir=none" : "",
-                    look(link, state)));
+                    look(link, state, footnotes)));
       }
     }
-    out.append("}\n");
+    var below = new StringBuilder(rule(moment));
+    for (int i = 0; i < footnotes.size(); i++) {
+      below.append("\n(%d) %s".formatted(i + 1, footnotes.get(i)));
+    }
+    out.append(below.isEmpty() ? "" : "  label=" + quoted(below.toString()) + ";\n").append("}\n");
   }
 
-  private static String look(LinkSnapshot link, String state) {
+  /// @param footnotes takes the words that would cover other links
+  private static String look(LinkSnapshot link, String state, List<String> footnotes) {
     if (state.equals("open")) {
       return "";
     }
-    return state.equals("down")
-        ? ", style=dotted, color=gray"
-        : ", label=%s%s"
-            .formatted(quoted(state), link.faults().isSevered() ? ", style=dashed, color=red" : "");
+    if (state.equals("down")) {
+      return ", style=dotted, color=gray";
+    }
+    var isLong = state.contains(", ");
+    if (isLong && !footnotes.contains(state)) {
+      footnotes.add(state);
+    }
+    return ", label=%s%s"
+        .formatted(
+            quoted(isLong ? "(" + (footnotes.indexOf(state) + 1) + ")" : state),
+            link.faults().isSevered() ? ", style=dashed, color=red" : "");
   }
 
   private static String quoted(String text) {
@@ -121,6 +146,9 @@ final class GraphText {
               .formatted(key, key.equals("state") ? "all" : "node", key));
     }
     out.append("  <graph id=\"hearsay\" edgedefault=\"directed\">\n");
+    if (!rule(moment).isEmpty()) {
+      out.append("    <desc>%s</desc>\n".formatted(escaped(rule(moment))));
+    }
     for (var node : nodes(moment)) {
       out.append("    <node id=\"%s\">".formatted(escaped(node.name())));
       data(out, "label", moment.title(node.name()));

@@ -148,9 +148,11 @@ final class TraceJournal {
         }
       }
       case START -> {
-        if (down.remove(event.node())) {
+        var isBack = down.remove(event.node());
+        if (isBack) {
           start(event.node());
-        } else {
+        }
+        if (!isBack || isNews(event)) {
           did(event, event.words());
         }
       }

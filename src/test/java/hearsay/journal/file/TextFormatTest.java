@@ -12,6 +12,7 @@ import hearsay.journal.Story;
 import hearsay.journal.event.EventKinds;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.node.Mistake;
 import hearsay.protocol.Message;
 import hearsay.protocol.PeerAddress;
 import hearsay.protocol.Summary;
@@ -190,6 +191,14 @@ class TextFormatTest {
 
     assertThat(told).isSorted().startsWith(0.0).endsWith(1.0).hasSizeGreaterThan(4);
     assertThat(journal.latest().links()).containsKey(new Link("n1", "n2"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DOT", "GRAPHML"})
+  void aGraphNamesARuleThatGoesWrong(TextFormat format) throws IOException {
+    assertThat(text(format, journal(Story.mistaken(Mistake.ADDITION, "n1")), 0, 99))
+        .contains("broken on purpose: Merge by addition");
+    assertThat(text(format, journal(Story.of(CounterRule.PART0, "n1")), 0, 99)).contains("Part 0");
   }
 
   @Test

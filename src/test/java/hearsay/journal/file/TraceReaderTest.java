@@ -259,6 +259,25 @@ class TraceReaderTest {
                     .isEqualTo(node.shownValue()));
   }
 
+  @Test
+  void aTraceWrittenAsJsonLinesKeepsItsValuesAndGainsNone() throws Exception {
+    var trace =
+        read(
+"""
+{"node":"a","event":"paid","value":100}
+{"node":"a","event":"send","to":"b","carries":"order"}
+{"node":"b","event":"receive","from":"a"}
+{"node":"c","event":"crash"}
+{"node":"c","event":"start","value":-5}
+""");
+
+    var again = read(TextFormatTest.text(TextFormat.JSONL, trace.journal(), 0, Long.MAX_VALUE));
+
+    assertThat(again.journal().latest().nodes().values())
+        .map(node -> node.name() + " " + (node.hasSpoken() ? node.shownValue() : "?"))
+        .containsExactlyInAnyOrder("a 100", "b ?", "c -5");
+  }
+
   private static long sent(Journal journal) {
     return journal.read(0, (int) journal.end()).stream()
         .filter(entry -> entry.event() instanceof JournalEvent.FrameSent)
