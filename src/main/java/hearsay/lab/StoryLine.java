@@ -36,7 +36,10 @@ public final class StoryLine {
     } else {
       showing.fresh().forEach(entry -> news.take(entry, showing.snapshot()));
     }
-    var found = news.found();
+    var found =
+        showing.isLive()
+            ? news.found()
+            : news.foundAt(journal.get(), showing.snapshot().position());
     var took = CostText.of(found, showing.snapshot());
     if (!took.equals(cost.get())) {
       cost.set(took);

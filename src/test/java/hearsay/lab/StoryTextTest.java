@@ -109,6 +109,20 @@ class StoryTextTest {
 
   @ParameterizedTest
   @EnumSource
+  void betweenTwoFramesOfOneStepNobodySeemsLeftOut(CounterRule rule) {
+    var story = five(rule).click("n2", 1);
+    story.send("n2", "n1");
+    var then = story.snapshot();
+    List.of("n3", "n4", "n5").forEach(other -> story.send("n2", other));
+    var journal = story.spread(1);
+
+    var news = LatestNews.before(journal, then.position()).foundAt(journal, then.position());
+
+    assertThat(StoryText.of(news, then).words()).isEqualTo("n2 tells all 4 others");
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void whyOneDotIsEnoughIsExplained(CounterRule rule) {
     var story = five(rule).click("n2", 1);
     var only = story.send("n2", "n1");

@@ -26,6 +26,11 @@ public final class LatestNews {
   /// The same where it has crossed all of those. Of more than these, a jump tells of the last only.
   private static final int MAX_CROSSED = 200;
 
+  /// Within so many entries, and so much real time, a node has sent what one step of it sends.
+  private static final int STEP_ENTRIES = 64;
+
+  private static final long STEP_MILLIS = 50;
+
   private final List<SpreadFold> followed = new ArrayList<>();
 
   private @Nullable Brought brought;
@@ -132,6 +137,16 @@ public final class LatestNews {
   /// The latest operation, after those that it crossed; empty if there was none, or if many of
   /// hundreds of nodes were fired together.
   public List<Spread> found() {
-    return followed.stream().map(SpreadFold::found).toList();
+    return followed.stream().map(spread -> spread.found(List.of())).toList();
+  }
+
+  /// The same at a position of the past, where it is known whom a node is just about to tell, too.
+  public List<Spread> foundAt(Journal journal, long position) {
+    var around = journal.read(Math.max(0, position - 1), STEP_ENTRIES);
+    var next =
+        around.stream()
+            .takeWhile(entry -> entry.wallMillis() - around.getFirst().wallMillis() <= STEP_MILLIS)
+            .toList();
+    return followed.stream().map(spread -> spread.found(next)).toList();
   }
 }

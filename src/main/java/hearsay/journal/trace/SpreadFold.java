@@ -9,8 +9,10 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.PnOperations;
+import hearsay.protocol.Message;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,7 @@ final class SpreadFold {
   private final Set<FrameKey> flying = new HashSet<>();
   private final Map<String, Integer> again = new HashMap<>();
   private final Set<String> present;
+  private @Nullable Message telling;
   private long frames;
   private long lost;
   private long bytes;
@@ -98,6 +101,7 @@ final class SpreadFold {
       bytes += sent.bytes();
       if (sent.link().from().equals(operation.node())) {
         told.add(sent.link().to());
+        telling = sent.message();
       }
     } else if (next.event() instanceof JournalEvent.FrameHeld held && isCopy(held.frame())) {
       flying.add(held.frame());
@@ -126,12 +130,22 @@ final class SpreadFold {
         || (sender != null && atNanos - sender.atNanos() <= PASSED_ON_NANOS);
   }
 
-  Spread found() {
+  /// @param next entries that follow at once: a node sends to several in one step, and between two
+  ///   of these frames it would seem to leave the others out
+  Spread found(List<JournalEntry> next) {
+    var all = new HashSet<>(told);
+    for (var entry : next) {
+      if (entry.event() instanceof JournalEvent.FrameSent sent
+          && sent.link().from().equals(operation.node())
+          && sent.message().equals(telling)) {
+        all.add(sent.link().to());
+      }
+    }
     return new Spread(
         operation,
         click,
         rumour.heard(),
-        told,
+        all,
         new Spread.Cost(frames, bytes, flying.size(), lost, again));
   }
 }
