@@ -165,7 +165,7 @@ class LabViewModelTest {
     confirmation.confirm();
 
     var verdict = viewModel.judgement().verdictProperty();
-    lab.until(() -> verdict.get().words().equals("Lost with a removed node: +1 of n3"));
+    lab.until(() -> verdict.get().words().equals("Lost: +1 of n3, now removed"));
   }
 
   @Test
