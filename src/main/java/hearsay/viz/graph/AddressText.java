@@ -24,8 +24,13 @@ final class AddressText {
       return name;
     }
     var colon = name.lastIndexOf(':');
-    var port = colon < 0 ? "" : name.substring(colon);
+    var port = colon < 0 ? number(name, characters / 2) : name.substring(colon);
     var head = Math.max(0, characters - port.length() - GAP.length());
     return head == 0 && !port.isEmpty() ? port : name.substring(0, head) + GAP + port;
+  }
+
+  /// The last digits of a name, which tell "gateway-1" from "gateway-2"; at most so many.
+  private static String number(String name, int digits) {
+    return name.substring(name.length() - digits).replaceFirst("(?s).*\\D", "");
   }
 }

@@ -195,14 +195,13 @@ final class WordLayout {
 
   void flags(List<DiagramLayout.Flag> flags) {
     for (var flag : flags) {
-      put(
-          flag.x() + 0.9 * em,
-          CAPTION_EM * em,
-          Anchor.START,
-          flag.words(),
-          Word.Role.INK,
-          em,
-          true);
+      var y = CAPTION_EM * em;
+      var before =
+          new Word(flag.x() - 0.4 * em, y, Anchor.END, flag.words(), Word.Role.INK, em, true);
+      if (!put(flag.x() + 0.9 * em, y, Anchor.START, flag.words(), Word.Role.INK, em, true)
+          && before.left() >= 0) {
+        put(before);
+      }
     }
   }
 

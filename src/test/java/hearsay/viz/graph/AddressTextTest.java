@@ -15,6 +15,7 @@ class AddressTextTest {
     "127.0.0.1:9001, 5, :9001",
     "127.0.0.1:54321, 5, :54321",
     "lab-machine-7.example.org:9001, 12, lab-ma…:9001",
+    "gateway-eu-west-12, 8, gatew…12",
     "averylongname, 6, avery…"
   })
   void portStaysWhateverIsLeftOut(String name, int characters, String expected) {
