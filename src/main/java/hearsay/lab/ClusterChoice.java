@@ -353,4 +353,9 @@ public final class ClusterChoice {
   public static String name(Topology topology) {
     return TEXTS.say("topology." + topology.name().toLowerCase(Locale.ROOT));
   }
+
+  /// The title of what is exported: whoever sees it lose updates should know by which rule.
+  public static String titled(String title, CounterRule rule) {
+    return rule == CounterRule.PN ? title : title + " · " + name(rule);
+  }
 }

@@ -32,13 +32,15 @@ final class FrameWays {
   private record Way(int from, int to, int kind, long sent, long end, int outcome) {}
 
   private final ToIntFunction<String> number;
+  private final PageClock time;
   private final Map<FrameKey, Way> ways = new LinkedHashMap<>();
 
   /// When frames became news and ceased to be, in turns, in ticks: a receiver may forget.
   private final Map<FrameKey, List<Long>> turns = new HashMap<>();
 
   /// @param number of a node, by its name
-  FrameWays(ToIntFunction<String> number) {
+  FrameWays(ToIntFunction<String> number, PageClock time) {
+    this.time = time;
     this.number = number;
   }
 
@@ -65,7 +67,7 @@ final class FrameWays {
         if (ways.get(held.frame().original()) instanceof Way original) {
           ways.putIfAbsent(held.frame(), original);
         }
-        end(held.frame(), held.dueNanos() / Play.TICK_NANOS, UNKNOWN);
+        end(held.frame(), time.ticks(held.dueNanos()), UNKNOWN);
       }
       case JournalEvent.FrameUnsent _ -> {}
     }
@@ -73,15 +75,15 @@ final class FrameWays {
 
   /// As in the window, a frame is ink until its receiver knows what it carries.
   void look(ClusterSnapshot shown) {
-    var now = shown.atNanos() / Play.TICK_NANOS;
+    var now = time.ticks(shown.atNanos());
     for (var flight : shown.flights().values()) {
       var isFirstSeen = !turns.containsKey(flight.frame());
       var its = turns.computeIfAbsent(flight.frame(), _ -> new ArrayList<>());
       if (shown.isNews(flight) != (its.size() % 2 == 1)) {
-        its.add(isFirstSeen ? flight.sentAtNanos() / Play.TICK_NANOS : now);
+        its.add(isFirstSeen ? time.ticks(flight.sentAtNanos()) : now);
       }
       if (flight.isForeign()) {
-        end(flight.frame(), flight.dueNanos() / Play.TICK_NANOS, UNKNOWN);
+        end(flight.frame(), time.ticks(flight.dueNanos()), UNKNOWN);
       }
     }
   }

@@ -2,6 +2,7 @@ package hearsay.viz.page;
 
 import hearsay.file.WholeFile;
 import hearsay.journal.file.Session;
+import hearsay.lab.ClusterChoice;
 import hearsay.text.Language;
 import hearsay.text.Texts;
 import java.io.IOException;
@@ -24,7 +25,7 @@ public final class PageExport {
       List.of(
           "play", "pause", "speed", "theme", "time", "graph", "diagram", "values", "taught",
           "nothing", "lost", "crashed", "failed", "foreign", "keys", "made", "node", "linked",
-          "severed", "left");
+          "severed", "left", "cut", "half", "worn", "slowed");
 
   private PageExport() {}
 
@@ -44,15 +45,18 @@ public final class PageExport {
   private static String page(
       Session session, String title, long from, long to, DoubleConsumer progress)
       throws IOException {
-    var data = new Play(session).read(from, to, progress);
-    data.put("title", title).put("language", Language.spoken().toLanguageTag());
+    var data = new Play(session, from, to).read(progress);
+    data.put("title", ClusterChoice.titled(title, session.journal().latest().rule()))
+        .put("language", Language.spoken().toLanguageTag());
     var texts = data.putObject("texts");
     SAID.forEach(key -> texts.put(key, TEXTS.say(key)));
     // Nothing in it ends the element that it stands in: names come from strangers.
     var json = data.toString().replace("<", "\\u003c");
     return part("page.html")
         .replace("/* page.css */", part("page.css"))
-        .replace("/* page.js */", part("page.js"))
+        .replace(
+            "/* page.js */",
+            part("data.js") + part("graph.js") + part("charts.js") + part("page.js"))
         .replace("{/* data */}", json);
   }
 

@@ -2,6 +2,7 @@ package hearsay.viz.page;
 
 import hearsay.crdt.Tally;
 import hearsay.fault.LinkFaults;
+import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -13,6 +14,8 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.trace.QuickRun;
+import hearsay.journal.trace.StepSize;
 import hearsay.lab.LabViewModel;
 import hearsay.lab.Playback;
 import hearsay.lab.VerdictPanel;
@@ -22,6 +25,7 @@ import hearsay.viz.graph.CrowdLayout;
 import hearsay.viz.graph.LinkWear;
 import hearsay.viz.graph.StateMark;
 import java.io.InterruptedIOException;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -29,6 +33,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.DoubleConsumer;
@@ -38,8 +43,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// What happened in a session, as lists that a browser searches by time: who said what from when
-/// on, which links were cut, and the way of each frame. Times are milliseconds as the window counts
-/// them. Frames fly by the cluster's clock, which stands still in a pause.
+/// on, which links were cut, and the way of each frame. Times are milliseconds of the [PageClock].
+/// Frames fly by the cluster's clock, which stands still in a pause.
 final class Play {
   /// The area that cards are laid out in, in pixels.
   private static final double WIDTH = 1_000;
@@ -55,8 +60,8 @@ final class Play {
   /// The eye sees no less.
   private static final long STEP_MILLIS = 15;
 
-  /// What the cluster's clock is told in: at a slow pace a second there is a minute here.
-  static final long TICK_NANOS = 100_000;
+  /// Of no more nodes each change is written at its very millisecond: a link may point there.
+  private static final int MAX_EXACT_NODES = 60;
 
   private static final long EVEN_TICKS = 5;
 
@@ -72,82 +77,105 @@ final class Play {
   private final ArrayNode clock = page.putArray("clock");
   private final ArrayNode operations = page.putArray("operations");
   private final ArrayNode verdicts = page.putArray("verdicts");
+  private final ArrayNode bookmarks = page.putArray("bookmarks");
   private final ArrayNode silences = page.putArray("silences");
   private final ArrayNode sides = page.putArray("sides");
   private List<Group> apart = List.of();
   private @Nullable VerdictText judged;
-  private long millis;
+  private final Journal journal;
+  private final long first;
+  private final long last;
+  private final PageClock time;
 
-  Play(Session session) {
+  /// Whether links may differ from the last look.
+  private boolean isRelinked = true;
+
+  /// When sides last changed, and the longest time for which some were apart, with its last moment.
+  private long sidedMillis;
+
+  private long partedMillis;
+  private ClusterSnapshot parted = ClusterSnapshot.EMPTY;
+
+  /// @param from the first position, @param to the one behind the last; cut to what there is
+  Play(Session session, long from, long to) {
     this.session = session;
-    frames = new FrameWays(this::number);
+    journal = Recording.of(session.journal()); // which may go on meanwhile
+    first = Math.clamp(from, journal.begin(), journal.end());
+    last = Math.clamp(to, first, journal.end());
+    long origin = journal.originMillis();
+    long begin =
+        journal.begin() == journal.end() ? 0 : journal.entry(first - 1).wallMillis() - origin;
+    time =
+        new PageClock(
+            origin,
+            begin,
+            QuickRun.changes(journal, Math.max(first, Playback.start(journal)), last));
+    frames = new FrameWays(this::number, time);
   }
 
   private int number(String node) {
     return nodes.computeIfAbsent(node, _ -> nodes.size());
   }
 
-  /// @param from the first position, @param to the one behind the last; cut to what there is
   /// @param progress told 0 to 1
-  ObjectNode read(long from, long to, DoubleConsumer progress) throws InterruptedIOException {
-    var journal = Recording.of(session.journal()); // which may go on meanwhile
-    long first = Math.clamp(from, journal.begin(), journal.end());
-    long last = Math.clamp(to, first, journal.end());
+  ObjectNode read(DoubleConsumer progress) throws InterruptedIOException {
     var shown = journal.snapshotAt(first);
-    var oldest = journal.read(journal.begin(), 1);
-    long originMillis = journal.originMillis();
-    millis = oldest.isEmpty() ? 0 : journal.entry(first - 1).wallMillis() - originMillis;
-    page.put("begin", millis);
+    page.put("begin", time.millis()).put("start", 0);
     look(shown);
-    long lookedMillis = millis;
-    var marks = session.bookmarks().iterator();
-    var bookmarks = page.putArray("bookmarks");
-    var mark = marks.hasNext() ? marks.next() : null;
+    long lookedMillis = time.millis();
+    long start = Playback.start(journal); // before that the page would be empty
+    var isChanged = false;
+    var marks = new ArrayDeque<>(session.bookmarks());
+    note(marks, first);
     for (long next = first; next < last; next += CHUNK) {
       if (Thread.currentThread().isInterrupted()) {
         throw new InterruptedIOException("the export was called off");
       }
       progress.accept((double) (next - first) / (last - first));
       for (var entry : journal.read(next, (int) Math.min(CHUNK, last - next))) {
-        while (mark != null && mark.position() <= entry.position()) {
-          bookmarks.addArray().add(millis).add(mark.text());
-          mark = marks.hasNext() ? marks.next() : null;
+        long before = time.millis();
+        long now = time.millisOf(entry, shown);
+        if (now - before > MAX_SILENCE_MILLIS) {
+          silences.add(before + MAX_SILENCE_MILLIS / 2).add(now - MAX_SILENCE_MILLIS / 2);
         }
-        long now = Math.max(millis, entry.wallMillis() - originMillis);
-        if (now - millis > MAX_SILENCE_MILLIS) {
-          silences.add(millis + MAX_SILENCE_MILLIS / 2).add(now - MAX_SILENCE_MILLIS / 2);
-        }
-        if (now - lookedMillis >= STEP_MILLIS) {
+        if (now - lookedMillis >= STEP_MILLIS || (isChanged && now > before)) {
           look(shown); // what has changed did so when the last entry was taken
           lookedMillis = now;
+          isChanged = false;
         }
-        millis = now;
+        time.reach(entry, now);
         shown = shown.with(entry);
         take(entry);
+        note(marks, shown.position());
+        isChanged |=
+            shown.nodes().size() <= MAX_EXACT_NODES
+                && (isRelinked || StepSize.STATE.isAt(entry.event()));
+        if (shown.position() == start) {
+          page.put("start", isChanged ? now : now + STEP_MILLIS);
+        }
       }
     }
     look(shown);
-    page.put("end", millis);
-    page.put("start", start(journal, first, originMillis));
+    page.put("end", time.millis()).set("real", time.real());
     finish(shown);
     return page;
   }
 
-  /// When the nodes of the beginning are all there; before that the page would be empty.
-  private static long start(Journal journal, long first, long originMillis) {
-    long start = Playback.start(journal);
-    return start > first ? journal.entry(start - 1).wallMillis() - originMillis + STEP_MILLIS : 0;
+  private void note(Queue<Bookmark> marks, long position) {
+    while (!marks.isEmpty() && marks.element().position() <= position) {
+      bookmarks.addArray().add(time.millis()).add(marks.remove().text());
+    }
   }
 
   private void take(JournalEntry entry) {
     switch (entry.event()) {
-      case JournalEvent.FrameEvent frame -> frames.take(frame, entry.atNanos() / TICK_NANOS);
+      case JournalEvent.FrameEvent frame -> frames.take(frame, time.ticks(entry.atNanos()));
       case JournalEvent.OperationsApplied applied -> {
         var mark =
             operations
                 .addArray()
-                .add(millis)
-                .add(entry.atNanos() / TICK_NANOS)
+                .add(time.millis())
+                .add(time.ticks(entry.atNanos()))
                 .add(number(applied.node()));
         if (applied.note() == null) {
           mark.add(applied.increments() - applied.decrements());
@@ -155,10 +183,9 @@ final class Play {
           mark.add(applied.note().words());
         }
       }
-      case JournalEvent.ClusterEvent _,
-          JournalEvent.NodeEvent _,
-          JournalEvent.OperationEvent _,
-          JournalEvent.LinkEvent _,
+      case JournalEvent.ClusterEvent _, JournalEvent.NodeEvent _, JournalEvent.LinkEvent _ ->
+          isRelinked = true;
+      case JournalEvent.OperationEvent _,
           JournalEvent.GossipEvent _,
           JournalEvent.DiscoveryEvent _ -> {}
     }
@@ -166,14 +193,14 @@ final class Play {
 
   /// Writes down what differs from the last look.
   private void look(ClusterSnapshot shown) {
-    tick(shown.atNanos() / TICK_NANOS);
+    tick(time.ticks(shown.atNanos()));
     for (var node : shown.nodes().values()) {
       var before = seen.put(node.name(), node);
       var isGone = shown.isGone(node);
       var hasComeOrGone = isGone ? left.add(node.name()) : left.remove(node.name());
       if (before == null || hasComeOrGone || !isSame(before, node)) {
         state(node.name())
-            .add(millis)
+            .add(time.millis())
             .add(shown.title(node.name()))
             .add(node.hasSpoken() ? NodeNames.number(node.shownValue()) : "?")
             .add(node.isTraced() ? "" : NodeNames.number(node.shownVersion()))
@@ -187,7 +214,7 @@ final class Play {
       if (!shown.nodes().containsKey(gone)) {
         seen.remove(gone);
         state(gone)
-            .add(millis)
+            .add(time.millis())
             .add(shown.title(gone))
             .add("")
             .add("")
@@ -198,7 +225,10 @@ final class Play {
       }
     }
     frames.look(shown);
-    lookAtLinks(shown);
+    if (isRelinked || shown.hasMetForeign()) {
+      lookAtLinks(shown);
+      isRelinked = false;
+    }
     lookAtSides(shown);
     judge(shown);
   }
@@ -206,9 +236,14 @@ final class Play {
   /// Each side by its number, its letter and its nodes; none while all are one.
   private void lookAtSides(ClusterSnapshot shown) {
     var now = shown.sides().size() > 1 ? shown.sides() : List.<Group>of();
+    if (!now.isEmpty() && now.equals(apart) && time.millis() - sidedMillis > partedMillis) {
+      partedMillis = time.millis() - sidedMillis;
+      parted = shown;
+    }
     if (!now.equals(apart)) {
       apart = now;
-      var row = sides.addArray().add(millis).addArray();
+      sidedMillis = time.millis();
+      var row = sides.addArray().add(time.millis()).addArray();
       for (var side : now) {
         var members = row.addArray().add(side.index()).add(side.letter()).addArray();
         NodeNames.sorted(side.members()).forEach(node -> members.add(number(node)));
@@ -221,7 +256,7 @@ final class Play {
   private void tick(long ticks) {
     int last = clock.size() - 2;
     if (last >= 2) {
-      long sinceMillis = millis - clock.get(last - 2).asLong();
+      long sinceMillis = time.millis() - clock.get(last - 2).asLong();
       double pace = (double) (ticks - clock.get(last - 1).asLong()) / Math.max(1, sinceMillis);
       double even =
           clock.get(last - 1).asLong()
@@ -231,7 +266,7 @@ final class Play {
         clock.remove(last);
       }
     }
-    clock.add(millis).add(ticks);
+    clock.add(time.millis()).add(ticks);
   }
 
   private static boolean isSame(NodeSnapshot one, NodeSnapshot other) {
@@ -288,7 +323,7 @@ final class Play {
       if (!way.equals(ways.getOrDefault(pair, Ways.NONE))) {
         links
             .computeIfAbsent(pair, _ -> JsonNodeFactory.instance.arrayNode())
-            .add(millis)
+            .add(time.millis())
             .add(way.bits())
             .add(way.delay());
       }
@@ -303,18 +338,24 @@ final class Play {
       judged = now;
       verdicts
           .addArray()
-          .add(millis)
+          .add(time.millis())
           .add(now.tone().name().toLowerCase(Locale.ROOT))
           .add(now.words())
           .add(now.detail());
     }
   }
 
-  private void finish(ClusterSnapshot last) {
+  private void finish(ClusterSnapshot end) {
+    // Cards don't travel here: a crowd sits so that its longest partition can be seen.
+    var seated =
+        CrowdLayout.isSeated(end) && parted.nodes().keySet().containsAll(end.nodes().keySet())
+            ? parted
+            : end;
+
     var positions = new HashMap<String, double[]>();
     session.layout().forEach((node, at) -> positions.put(node, new double[] {at.x(), at.y()}));
     var text = TextSize.of(LabViewModel.Level.EXPLORE, false, 1);
-    var plan = CrowdLayout.plan(WIDTH, HEIGHT, states.keySet(), last, positions, text).onPixels();
+    var plan = CrowdLayout.plan(WIDTH, HEIGHT, states.keySet(), seated, positions, text).onPixels();
     page.put("card", plan.metrics().size().name().toLowerCase(Locale.ROOT));
     page.put("em", plan.metrics().em());
     var cards = page.putArray("nodes");

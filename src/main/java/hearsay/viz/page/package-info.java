@@ -1,5 +1,5 @@
 /// A recorded session as one page for any browser: no server, no network, no program of ours. What
-/// happened is written down as data here, and `page.js` beside the texts plays it.
+/// happened is written down as data here, and `page.js` and the scripts beside it play it.
 ///
 /// Start reading in [hearsay.viz.page.PageExport].
 @NullMarked

@@ -2,16 +2,20 @@ package hearsay.viz.picture;
 
 import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
+import hearsay.journal.trace.QuickRun;
+import hearsay.lab.Playback;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleConsumer;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import javafx.scene.Scene;
 import javafx.scene.image.Image;
 import javafx.scene.image.PixelFormat;
 
-/// A stretch of a session as a film, at the speed it happened, unless that takes too long.
+/// A stretch of a session as a film, at the speed it happened, unless that takes too long or is a
+/// [QuickRun].
 final class Film {
   /// Who is sent a GIF looks at it so long at most.
   static final long MAX_MILLIS = 20_000;
@@ -28,9 +32,14 @@ final class Film {
   /// From so many pictures the colours are chosen.
   private static final int SAMPLES = 5;
 
+  /// So many changes fit in a film at the timeline's pace, with the cuts and landings between them.
+  private static final int UNHURRIED = 9;
+
   private final Session session;
   private final PictureExport.View view;
   private final PictureExport.Options options;
+  private final long from;
+  private final List<Long> changes;
   private final long millis;
   private final int frames;
 
@@ -38,7 +47,14 @@ final class Film {
     this.session = session;
     this.view = view;
     this.options = options;
-    millis = Math.max(1, duration(session.journal(), options.from(), options.to()));
+    // Its first picture is what a preview shows.
+    var start = Playback.start(session.journal());
+    from = start < options.to() ? Math.max(options.from(), start) : options.from();
+    changes = QuickRun.changes(session.journal(), from, options.to());
+    millis =
+        changes.isEmpty()
+            ? Math.max(1, duration(session.journal(), from, options.to()))
+            : MAX_MILLIS;
     frames = 1 + (int) (Math.min(millis, MAX_MILLIS) / (10 * FRAME_CENTIS));
   }
 
@@ -79,8 +95,10 @@ final class Film {
 
   private void filmGraph(FilmFile file, DoubleConsumer progress) throws IOException {
     var set = Toolkit.get(() -> new GraphSet(session, options));
-    var speed = Math.max(1, (double) millis / MAX_MILLIS);
-    var first = Toolkit.get(() -> set.at(options.from()).snapshot(null));
+    var speed = changes.isEmpty() ? Math.max(1, (double) millis / MAX_MILLIS) : Playback.ONE_BY_ONE;
+    // Of more changes than can be shown the first are the telling ones, and keep their time.
+    var haste = changes.size() == QuickRun.MAX_CHANGES ? 1 : 1 + changes.size() / UNHURRIED;
+    var first = Toolkit.get(() -> set.at(from).snapshot(null));
     add(file, first, FRAME_CENTIS);
     Toolkit.get(
         () -> {
@@ -90,7 +108,7 @@ final class Film {
     for (var frame = 1; frame < frames && set.position() < options.to(); frame++) {
       add(
           file,
-          Toolkit.get(() -> set.after(FRAME_CENTIS * 10_000_000L).snapshot(null)),
+          Toolkit.get(() -> set.after(haste * FRAME_CENTIS * 10_000_000L).snapshot(null)),
           FRAME_CENTIS);
       progress.accept((double) frame / frames);
     }
@@ -99,11 +117,18 @@ final class Film {
 
   private void filmDiagram(FilmFile file, DoubleConsumer progress) throws IOException {
     var set = Toolkit.get(() -> new DiagramSet(session, options));
-    var moments = moments();
+    var moments =
+        changes.isEmpty()
+            ? moments()
+            : Stream.of(List.of(from), changes, List.of(options.to()))
+                .flatMap(List::stream)
+                .toList();
+    var centis =
+        changes.isEmpty() ? FRAME_CENTIS : (int) Math.min(100, MAX_MILLIS / 10 / moments.size());
     for (var frame = 0; frame < moments.size(); frame++) {
       var at = moments.get(frame);
       var image = Toolkit.get(() -> set.at(at).snapshot(null));
-      add(file, image, frame == moments.size() - 1 ? LAST_CENTIS : FRAME_CENTIS);
+      add(file, image, frame == moments.size() - 1 ? LAST_CENTIS : centis);
       progress.accept((double) frame / moments.size());
     }
   }
@@ -111,14 +136,14 @@ final class Film {
   /// The positions that the pictures show, evenly in time.
   private List<Long> moments() {
     var journal = session.journal();
-    var entries = journal.read(options.from(), (int) (options.to() - options.from()));
+    var entries = journal.read(from, (int) (options.to() - from));
     var moments = new ArrayList<Long>();
     var passed = 0L;
     for (var i = 0; i < entries.size(); i++) {
       var gap = i == 0 ? 0 : entries.get(i).wallMillis() - entries.get(i - 1).wallMillis();
       passed += Math.clamp(gap, 0, MAX_SILENCE_MILLIS);
       while (moments.size() < frames && passed * frames >= moments.size() * millis) {
-        moments.add(options.from() + i + 1);
+        moments.add(from + i + 1);
       }
     }
     moments.add(options.to());
@@ -134,7 +159,7 @@ final class Film {
           case DIAGRAM -> diagramAt();
         };
     for (var i = 0; i < SAMPLES; i++) {
-      var at = options.from() + (options.to() - options.from()) * i / (SAMPLES - 1);
+      var at = from + (options.to() - from) * i / (SAMPLES - 1);
       samples.add(pixels(Toolkit.get(() -> moment.apply(at).snapshot(null))));
     }
     return GifPalette.of(samples);

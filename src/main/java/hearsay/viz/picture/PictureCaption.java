@@ -1,6 +1,7 @@
 package hearsay.viz.picture;
 
 import hearsay.journal.Journal;
+import hearsay.lab.ClusterChoice;
 import hearsay.text.Language;
 import hearsay.text.Texts;
 import java.time.Instant;
@@ -31,7 +32,7 @@ final class PictureCaption extends HBox {
   PictureCaption(String title, Journal journal) {
     this.journal = journal;
     end = journal.end();
-    var name = new Label(title);
+    var name = new Label(ClusterChoice.titled(title, journal.latest().rule()));
     name.getStyleClass().add("picture-title");
     var space = new Region();
     HBox.setHgrow(space, Priority.ALWAYS);

@@ -8,6 +8,7 @@ import hearsay.crdt.Tally;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.RandomStory;
+import hearsay.journal.Story;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -22,11 +23,14 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PageExportTest {
   private static final long SLOW_MILLIS = 40;
@@ -113,6 +117,28 @@ class PageExportTest {
       assertThat(reader.says("lowest + ' ' + highest")).isEqualTo("-3 1250000000");
       assertThat(reader.says("%1$s.value.getBBox().width < %1$s.box[2]".formatted(bank)))
           .isEqualTo("true");
+    }
+  }
+
+  @ParameterizedTest(name = "{0} ns a hop")
+  @ValueSource(longs = {0, 1_200_000_000})
+  void aLinkLeadsToItsVeryMillisecondAndAQuickRunIsSlowedDown(long hopNanos) throws Exception {
+    var browser = Phone.browser();
+    assumeTrue(browser.isPresent(), "no Chromium here");
+    var story = Story.of(CounterRule.PART0).happens(new JournalEvent.PaceChanged(hopNanos, 1));
+    var journal = story.start("n1").click("n1", 1).click("n1", 1).click("n1", 1).spread(1);
+    var page = page(new Session(journal, List.of(), Map.of(), 0), "quick");
+
+    try (var reader = new Phone(browser.get(), profile, page.toUri())) {
+      reader.awaits("document.title", "quick · Part 0");
+      for (var entry : journal.read(journal.end() - 6, 6)) {
+        var seconds = (entry.wallMillis() - journal.originMillis()) / 1e3;
+        reader.says("(location.hash = %s, jump(asked()))".formatted(seconds));
+
+        assertThat(reader.says("nodes[0].value.textContent"))
+            .isEqualTo("" + journal.snapshotAt(entry.position() + 1).operations().value());
+      }
+      assertThat(reader.says("steps.at(-1) - steps.at(-2) > 500")).isEqualTo("" + (hopNanos == 0));
     }
   }
 

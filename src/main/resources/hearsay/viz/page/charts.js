@@ -1,0 +1,116 @@
+// Diagram and values, of the nodes of graph.js.
+const colour = name => getComputedStyle(document.documentElement).getPropertyValue('--' + name);
+const SEEN = Math.max(8 * longest, 10000 * pace), RIGHT = 12, TOP = 28;
+const title = node => stateOf(node, data.end).title;
+const rows = nodes.filter(node => node.box).sort((one, other) => title(one).localeCompare(title(other), 'en', { numeric: true }));
+const LEFT = Math.min(170, Math.max(60, ...rows.map(node => 12 + 8 * title(node).length)));
+
+function canvas(id, height) {
+  const element = byId(id), width = element.clientWidth, scale = window.devicePixelRatio || 1;
+  if (element.width !== Math.round(width * scale) || element.height !== Math.round(height * scale)) {
+    element.width = width * scale;
+    element.height = height * scale;
+    element.style.height = height + 'px';
+  }
+  const pen = element.getContext('2d');
+  pen.setTransform(scale, 0, 0, scale, 0, 0);
+  pen.clearRect(0, 0, width, height);
+  pen.font = '14px Inter, system-ui, sans-serif';
+  pen.textBaseline = 'middle';
+  return [pen, width];
+}
+
+const line = (pen, x1, y1, x2, y2) => { pen.beginPath(); pen.moveTo(x1, y1); pen.lineTo(x2, y2); pen.stroke(); };
+
+// A band while sides are apart, and a dotted line from a cross on while a node is down.
+function drawTroubles(pen, x, y) {
+  const place = (moment = time) => x(clusterTime(Math.min(moment, time)));
+  pen.fillStyle = pen.strokeStyle = colour('cut');
+  pen.globalAlpha = 0.1;
+  data.sides.forEach(([at, sides], row) => sides.length && pen.fillRect(place(at), 0, place(data.sides[row + 1]?.[0]) - place(at), 1e4));
+  pen.globalAlpha = 1;
+  pen.setLineDash([2, 4]);
+  nodes.forEach((node, number) => {
+    for (let at = 0; node.box && node.states[at] <= time; at += STATES) {
+      const state = stateOf(node, node.states[at]);
+      if (state.life === 'gone') pen.clearRect(place(node.states[at]) + 4, y(number) - 1, 1e4, 2);
+      if (!isDown(state)) continue;
+      line(pen, place(node.states[at]), y(number), place(node.states[at + STATES]), y(number));
+      if (!isDown(stateOf(node, node.states[at] - 1))) pen.fillText('✕', place(node.states[at]) - 6, y(number) + 1);
+    }
+  });
+}
+
+function drawDiagram(now) {
+  const gap = rows.length > 12 ? 14 : 24, [pen, width] = canvas('diagram', gap * rows.length + TOP);
+  const end = now + SEEN / 4, begin = end - SEEN;
+  const x = time => LEFT + (time - begin) / SEEN * (width - LEFT - RIGHT);
+  const y = number => TOP + rows.indexOf(nodes[number]) * gap;
+  rows.forEach((node, row) => {
+    pen.strokeStyle = colour('line');
+    line(pen, LEFT, TOP + row * gap, width - RIGHT, TOP + row * gap);
+    pen.fillStyle = colour('ink');
+    pen.fillText(fitted(title(node), text => pen.measureText(text).width <= LEFT - 8), 4, TOP + row * gap);
+  });
+  pen.save();
+  pen.beginPath();
+  pen.rect(LEFT, 0, width, 1e4);
+  pen.clip();
+  drawTroubles(pen, x, y);
+  for (let at = Math.max(0, find(data.frames, FRAME, begin - longest)); at < data.frames.length; at += FRAME) {
+    const [sent, took, outcome, from, to, kind, ink] = data.frames.slice(at, at + FRAME);
+    if (sent > end) break;
+    if ((outcome === 1 || outcome === 3 && kind !== DISC) && !ink.length || sent > now) continue;
+    const arrived = Math.min(sent + took, now), part = took > 0 ? (arrived - sent) / took : 1;
+    pen.strokeStyle = pen.fillStyle = colour(outcome === 2 ? 'cut' : outcome === 0 || isNews(ink, arrived - sent) ? 'accent' : 'link');
+    pen.setLineDash(outcome === 2 ? [5, 4] : []);
+    line(pen, x(sent), y(from), x(arrived), y(from) + (y(to) - y(from)) * part);
+    if (part === 1 && outcome === 0) { pen.beginPath(); pen.arc(x(arrived), y(to), 3.5, 0, 7); pen.fill(); }
+  }
+  pen.setLineDash([]);
+  const written = []; // up to where, by node
+  for (const [, at, number, amount] of data.operations) {
+    if (at < begin || at > now) continue;
+    pen.fillStyle = colour('accent');
+    pen.beginPath(); pen.arc(x(at), y(number), 4.5, 0, 7); pen.fill();
+    const words = typeof amount === 'string' ? amount : (amount < 0 ? '−' : '+') + Math.abs(amount);
+    if (x(at) < written[number]) continue;
+    written[number] = x(at) + pen.measureText(words).width + 3;
+    pen.fillText(words, x(at) - 9, y(number) - 13);
+  }
+  pen.strokeStyle = colour('ink');
+  line(pen, x(now), 0, x(now), 1e4);
+  pen.restore();
+}
+
+const NUMBER = 6, numbers = nodes.flatMap(node => node.states.filter((value, at) => at % STATES === NUMBER && value !== null));
+const lowest = numbers.reduce((one, other) => Math.min(one, other), 0), highest = numbers.reduce((one, other) => Math.max(one, other), 1);
+
+function drawValues(time) {
+  const height = 96, [pen, width] = canvas('values', height + 14);
+  const x = at => LEFT + (at - data.begin) / length * (width - LEFT - RIGHT);
+  const y = value => height - 14 - (value - lowest) / (highest - lowest) * (height - 28);
+  pen.fillStyle = colour('muted');
+  pen.fillText(brief(highest), 4, y(highest), LEFT - 8);
+  pen.fillText(brief(lowest), 4, y(lowest), LEFT - 8);
+  [0, 0.5, 1].map(part => [part, told(data.begin + part * length).slice(0, -1)])
+    .forEach(([part, words]) => pen.fillText(words, x(data.begin + part * length) - part * pen.measureText(words).width, height + 4));
+  pen.lineWidth = 1.5;
+  pen.strokeStyle = colour('accent');
+  pen.globalAlpha = 0.65;
+  for (const node of rows) {
+    pen.beginPath();
+    let last = null;
+    for (let at = 0; at < node.states.length; at += STATES) {
+      const value = node.states[at + NUMBER];
+      if (last !== null) pen.lineTo(x(node.states[at]), y(last));
+      if (value !== null) last === null ? pen.moveTo(x(node.states[at]), y(value)) : pen.lineTo(x(node.states[at]), y(value));
+      last = value;
+    }
+    if (last !== null) pen.lineTo(x(data.end), y(last));
+    pen.stroke();
+  }
+  pen.globalAlpha = 1;
+  pen.strokeStyle = colour('ink');
+  line(pen, x(time), 0, x(time), height - 8);
+}

@@ -1,0 +1,40 @@
+'use strict';
+// What was recorded, and its clocks. Times are milliseconds; the cluster's own clock has other ticks, and stands still in a pause.
+const data = JSON.parse(document.getElementById('data').textContent);
+const say = data.texts;
+const byId = id => document.getElementById(id);
+const svg = (name, parent, attributes) => {
+  const element = document.createElementNS('http://www.w3.org/2000/svg', name);
+  for (const key in attributes) element.setAttribute(key, attributes[key]);
+  if (parent) parent.append(element);
+  return element;
+};
+const filled = (text, ...parts) => text.replace(/\{(\d)\}/g, (_, place) => parts[place]);
+
+// Where in a list of rows, `width` long and ordered by their first, the last one at or before `time` begins; -1 if none.
+function find(list, width, time) {
+  let low = 0, high = list.length / width;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (list[middle * width] <= time) low = middle + 1; else high = middle;
+  }
+  return (low - 1) * width;
+}
+
+// What one clock says when another says `time`, by a list of pairs.
+function along(pairs, time) {
+  const at = Math.max(0, find(pairs, 2, time)), [from, begin = time, to, end] = pairs.slice(at, at + 4);
+  return to === undefined || to === from ? begin : begin + (end - begin) * Math.max(0, Math.min(1, (time - from) / (to - from)));
+}
+const clusterTime = time => along(data.clock, time), swapped = pairs => pairs.map((_, at) => pairs[at ^ 1]);
+const two = number => String(Math.floor(number)).padStart(2, '0');
+// As the window's clock has it, also in slow motion.
+const told = (time, real = along(data.real, time)) => `${Math.floor(real / 60000)}:${two(real / 1000 % 60)}.${two(real / 10 % 100)}`;
+const brief = number => Math.abs(number) < 1e5 ? String(number) : number.toExponential(1).replace('+', '');
+
+// Names that are alike often differ at their ends.
+function fitted(name, fits) {
+  let text = name;
+  for (let keep = name.length >> 1; !fits(text) && keep > 0; keep--) text = name.slice(0, keep) + '…' + name.slice(-keep);
+  return text;
+}

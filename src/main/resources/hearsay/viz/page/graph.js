@@ -1,0 +1,163 @@
+// The graph and its words, at a time of data.js.
+const graph = byId('graph'), lines = svg('g', graph), delays = svg('g', graph), flying = svg('g', graph), cards = svg('g', graph);
+const em = data.em, STATES = 8, FRAME = 7, DISC = 0, SQUARE = 1, DIAMOND = 2;
+const middle = node => node.box ? [node.box[0] + node.box[2] / 2, node.box[1] + node.box[3] / 2] : [500, 280];
+// Where the way to another node leaves the card: dots are seen from edge to edge.
+function edge(node, other) {
+  const [x, y] = middle(node), [toX, toY] = middle(other), [, , width, height] = node.box || [0, 0, 0, 0];
+  const part = Math.min(1, width / 2 / Math.max(1, Math.abs(toX - x)), height / 2 / Math.max(1, Math.abs(toY - y)));
+  return [x + (toX - x) * part, y + (toY - y) * part];
+}
+const links = data.links.map(([from, to, states]) => {
+  const [x1, y1] = middle(data.nodes[from]), [x2, y2] = middle(data.nodes[to]);
+  const line = svg('line', lines, { x1, y1, x2, y2 }), stop = svg('path', lines, { class: 'stop' });
+  const delay = svg('text', delays, { class: 'delay', x: x1 + 0.47 * (x2 - x1), y: y1 + 0.47 * (y2 - y1) + 5 });
+  return { from, to, states, line, stop, delay };
+});
+// Many links are thin, and the paler the more they are.
+if (links.length > 150) {
+  lines.classList.add('many');
+  lines.style.setProperty('--strength', Math.max(0.06, 120 / links.length));
+}
+const nodes = data.nodes.map(node => {
+  if (!node.box) return { ...node, card: svg('g', null) };
+  const [x, y, width, height] = node.box, isFull = data.card === 'full', isDot = data.card === 'dot';
+  const card = svg('g', cards, { transform: `translate(${x} ${y})` });
+  svg('rect', card, { class: 'card', width, height, rx: isDot ? width / 2 : 0.8 * em });
+  const size = isFull ? 3.4 * em : isDot ? Math.max(8, 0.4 * width) : 1.8 * em;
+  const text = (name, left, top, size) => svg('text', card, { class: name, x: left, y: top, 'font-size': size });
+  const isNamed = width >= 34, inDisc = height * (isNamed ? 0.64 : 0.5) + size * 0.35;
+  const value = text('value', width / 2, isFull ? height * 0.68 : isDot ? inDisc : height * 0.72, size);
+  const label = isDot ? text('name middle', isNamed ? width / 2 : -1e4, 0.4 * height, 0.27 * width) : text('name', 0.7 * em, 1.4 * em, em);
+  const version = text('version', isFull ? width - 2.2 * em : -1e4, 1.4 * em, em);
+  const life = text('life', width / 2, height - 0.7 * em, em), loss = text('life loss', width / 2, 0.35 * em, em);
+  const mark = svg('path', card, { class: 'mark', transform: `translate(${width - 1.8 * em} ${0.5 * em}) scale(${em / 4.4})` });
+  const room = isDot ? 0.85 * width : width - (isFull ? 5 : 2.6) * em;
+  return { ...node, card, value, label, version, mark, life, loss, isDot, room, size, whole: svg('title', card) };
+});
+
+const isDown = state => ['crashed', 'failed', 'left'].includes(state.life);
+
+function stateOf(node, time) {
+  const at = find(node.states, STATES, time);
+  if (at < 0) return { title: node.name, life: 'gone' };
+  const [, title, value, version, mark, life, , lost] = node.states.slice(at, at + STATES);
+  return { title, value, version, mark, life, lost };
+}
+
+function showNode(node, time) {
+  const state = stateOf(node, time);
+  node.card.style.display = state.life === 'gone' || !node.box ? 'none' : '';
+  if (node.shown === JSON.stringify(state) || !node.box) return state;
+  node.shown = JSON.stringify(state);
+  node.card.classList.toggle('down', isDown(state));
+  node.loss.textContent = state.lost ? `${state.lost} ${say.lost}` : '';
+  node.whole.textContent = state.title;
+  fitted(state.title, text => { node.label.textContent = text; return node.label.getComputedTextLength() <= node.room; });
+  node.value.textContent = state.value;
+  node.value.setAttribute('font-size', node.size);
+  node.value.setAttribute('font-size', node.size * Math.min(1, 0.88 * node.box[2] / node.value.getComputedTextLength()));
+  node.version.textContent = state.version && 'v' + (state.version.length > 6 ? brief(Number(state.version.replace(/\D/g, ''))) : state.version);
+  node.life.textContent = state.life === 'running' || data.card !== 'full' ? '' : say[state.life];
+  node.mark.setAttribute('d', node.isDot ? '' : state.mark || '');
+  return state;
+}
+
+// Who can't hear whom: each card wears the colour and the letter of its side.
+let shownSides;
+function showSides(time) {
+  const sides = data.sides.findLast(([at]) => at <= time);
+  if (sides === shownSides) return;
+  shownSides = sides;
+  for (const node of nodes) {
+    node.card.style.removeProperty('--side');
+    node.badge?.remove();
+  }
+  for (const [index, letter, members] of sides?.[1] ?? []) {
+    for (const node of members.map(number => nodes[number]).filter(member => member.box)) {
+      const size = node.isDot ? 0.2 * node.box[2] : 0.8 * em, corner = node.isDot ? 0.04 * node.box[2] : 0;
+      node.card.style.setProperty('--side', `var(--side-${index % 6})`);
+      node.badge = svg('g', node.card, { class: 'side', transform: `translate(${corner} ${corner})` });
+      svg('circle', node.badge, { r: size });
+      svg('text', node.badge, { y: 0.45 * size, 'font-size': 1.3 * size }).textContent = letter;
+    }
+  }
+}
+
+// What one node sends the other gets halfway, and ends in a bar.
+function stopped(node, other) {
+  const [x, y] = edge(node, other), [toX, toY] = edge(other, node), [halfX, halfY] = [(toX - x) / 2, (toY - y) / 2];
+  const bar = 11 / Math.max(1, Math.hypot(halfX, halfY));
+  return `M${x} ${y}l${halfX} ${halfY}m${halfY * bar} ${-halfX * bar}l${-2 * halfY * bar} ${2 * halfX * bar}`;
+}
+
+// 1 and 2: there is a link this way and that; 4 and 8: it is cut; 16: it has other faults.
+const isHalf = way => (way & 12) !== 0 && (way & 3) !== (way >> 2 & 3);
+function showLink(link, time, states) {
+  const at = find(link.states, 3, time), way = at < 0 ? 0 : link.states[at + 1];
+  link.isCut = (way & 12) !== 0;
+  link.isThere = way !== 0 && states[link.from].life !== 'gone' && states[link.to].life !== 'gone';
+  const isOneWay = link.isThere && isHalf(way), ends = [data.nodes[link.from], data.nodes[link.to]];
+  const isDead = isDown(states[link.from]) || isDown(states[link.to]);
+  const kind = link.isCut && !isOneWay ? 'cut' : isDead ? 'dead' : way & 16 ? 'worn' : '';
+  link.line.setAttribute('class', 'link ' + kind);
+  link.delay.setAttribute('dy', isOneWay ? -22 : 0);
+  link.delay.textContent = link.isThere && kind === 'worn' && links.length <= 30 ? link.states[at + 2] : '';
+  link.stop.setAttribute('d', isOneWay ? stopped(...way & 4 ? ends : ends.reverse()) : '');
+  link.line.style.display = link.isThere ? '' : 'none';
+}
+
+const longest = data.frames.reduce((most, value, at) => at % FRAME === 1 ? Math.max(most, value) : most, 0);
+// Ticks of the cluster's clock in a millisecond, on the whole.
+const length = Math.max(1, data.end - data.begin), pace = (data.clock[data.clock.length - 1] - data.clock[1]) / length;
+const LOST = 700 * pace, SHOWN_FRAMES = 300;
+
+// A frame becomes news and ceases to be, in turns.
+const isNews = (turns, age) => turns.filter(at => at <= age).length % 2 === 1;
+
+function showFrames(now) {
+  flying.replaceChildren();
+  let at = Math.max(0, find(data.frames, FRAME, now - longest - LOST));
+  for (; at < data.frames.length && data.frames[at] <= now; at += FRAME) {
+    const [sent, took, outcome, from, to, kind, ink] = data.frames.slice(at, at + FRAME);
+    const isLost = outcome === 2, stays = isLost ? LOST : 0;
+    if (took <= 0 && !isLost || now >= sent + took + stays || flying.childElementCount >= SHOWN_FRAMES) continue;
+    const part = Math.min(1, (now - sent) / Math.max(1, took)) * (isLost ? 0.6 : 1);
+    const [x1, y1] = edge(data.nodes[from], data.nodes[to]), [x2, y2] = edge(data.nodes[to], data.nodes[from]);
+    const lane = 5 / Math.max(1, Math.hypot(x2 - x1, y2 - y1)); // who meets another passes it
+    const transform = `translate(${x1 + (x2 - x1) * part - (y2 - y1) * lane} ${y1 + (y2 - y1) * part + (x2 - x1) * lane})`;
+    if (isLost && now >= sent + took) { svg('path', flying, { class: 'frame lost', transform, d: 'M-7-7L7 7M7-7L-7 7' }); continue; }
+    const style = { class: isNews(ink, now - sent) ? 'frame' : 'frame old', transform };
+    if (kind === DISC) svg('circle', flying, { ...style, r: 8 });
+    else if (kind === SQUARE) svg('rect', flying, { ...style, x: -7, y: -7, width: 14, height: 14 });
+    else svg('path', flying, { ...style, d: kind === DIAMOND ? 'M0-6L6 0L0 6L-6 0Z' : 'M-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0' });
+  }
+}
+
+// What somebody wrote at a moment stays long enough to be read, in milliseconds.
+const READ = 5000;
+
+// The verdict, and what the picture shows, for those who can't see it.
+function showWords(time, states) {
+  const judged = data.verdicts.findLast(([at]) => at <= time) || data.verdicts[0], verdict = byId('verdict');
+  if (verdict.judged !== judged && judged) {
+    verdict.judged = judged;
+    verdict.className = judged[1];
+    graph.classList.toggle('agreed', judged[1] === 'good');
+    verdict.firstElementChild.textContent = judged[2];
+    verdict.lastElementChild.textContent = judged[3];
+  }
+  const noted = data.bookmarks.findLast(([at]) => at <= time), note = byId('note');
+  note.hidden = !data.bookmarks.length;
+  note.textContent = noted && time - noted[0] < READ ? noted[1] : '';
+  if (isPlaying) return;
+  const described = nodes.map((node, number) => {
+    if (states[number].life === 'gone') return '';
+    const others = isCut => links.filter(link => link.isThere && link.isCut === isCut && (link.from === number || link.to === number))
+      .map(link => states[link.from === number ? link.to : link.from].title).join(', ');
+    const linked = others(false), severed = others(true);
+    return [filled(say.node, states[number].title, states[number].value), linked && filled(say.linked, linked),
+      severed && filled(say.severed, severed)].filter(Boolean).join(', ');
+  });
+  graph.setAttribute('aria-label', say.graph + ': ' + described.filter(Boolean).join('; '));
+}
