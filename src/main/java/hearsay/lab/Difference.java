@@ -52,7 +52,11 @@ public record Difference(
             settings.mistake() == Mistake.NONE
                 ? ClusterChoice.name(settings.rule())
                 : TEXTS.say("difference.wrong", MistakeWords.name(settings.mistake()));
-        case LOG -> TEXTS.say(settings.isLogged() ? "difference.log" : "difference.no_log");
+        // A mistake that the other side can't have is what makes the difference.
+        case LOG ->
+            settings.mistake().suits(settings.rule(), !settings.isLogged())
+                ? TEXTS.say(settings.isLogged() ? "difference.log" : "difference.no_log")
+                : RULE.words(settings);
         case TOPOLOGY -> ClusterChoice.name(settings.topology());
         case FANOUT -> TEXTS.say("difference.fanout", settings.gossip().fanout());
       };

@@ -2,6 +2,7 @@ package hearsay.viz.shell;
 
 import hearsay.lab.LabViewModel;
 import hearsay.lab.Twin;
+import hearsay.node.Mistake;
 import hearsay.text.Texts;
 import hearsay.viz.control.FormParts;
 import hearsay.viz.control.Presence;
@@ -9,6 +10,7 @@ import hearsay.viz.control.Said;
 import hearsay.viz.graph.GraphView;
 import java.util.Map;
 import javafx.beans.binding.Bindings;
+import javafx.css.PseudoClass;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
@@ -23,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class TwinFrame extends HBox {
 
   private static final Texts TEXTS = Texts.of(TwinFrame.class);
+
+  private static final PseudoClass BROKEN = PseudoClass.getPseudoClass("broken");
 
   private final Twin twin;
   private final ClusterMenus menus;
@@ -146,6 +150,10 @@ final class TwinFrame extends HBox {
     head.getStyleClass().add("twin-head");
     var column = new VBox(head, side);
     column.setId("twin");
+    model
+        .setupProperty()
+        .subscribe(
+            setup -> column.pseudoClassStateChanged(BROKEN, setup.mistake() != Mistake.NONE));
     column.getStyleClass().add("twin");
     VBox.setVgrow(side, Priority.ALWAYS);
     Presence.bind(column, twin.seenProperty());
