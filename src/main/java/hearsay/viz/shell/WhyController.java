@@ -25,6 +25,9 @@ public final class WhyController {
   /// Narrower, buttons beside the lines would leave them room for a word or two.
   private static final int MIN_BESIDE_EM = 28;
 
+  /// What the button that heals takes besides.
+  private static final int HEAL_EM = 12;
+
   private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
 
   private final LabViewModel viewModel;
@@ -52,8 +55,12 @@ public final class WhyController {
         .bind(Bindings.createBooleanBinding(() -> asked.get() && !isBusy.get(), asked, isBusy));
     Presence.keepVisible(whyArea.getChildren());
     var em = viewModel.appearance().textSize();
-    Runnable fit = () -> arrange(whyArea.getWidth() < MIN_BESIDE_EM * em.get());
-    Stream.of(em, whyArea.widthProperty()).forEach(cause -> cause.subscribe(fit));
+    Runnable fit =
+        () ->
+            arrange(
+                whyArea.getWidth() < (MIN_BESIDE_EM + (heal.isVisible() ? HEAL_EM : 0)) * em.get());
+    Stream.of(em, whyArea.widthProperty(), heal.visibleProperty())
+        .forEach(cause -> cause.subscribe(fit));
     judgement
         .whyProperty()
         .addListener(
