@@ -163,10 +163,13 @@ public record VerdictText(Shape shape, Tone tone, String words, String detail, L
     return new VerdictText(shape, tone, said, detail, heal);
   }
 
-  /// The same, with foreign nodes by their names where a link to one is to be healed.
+  /// The same, with foreign nodes by their names where a link to one is to be healed. Nodes that
+  /// pass nothing on are cut off without any sides.
   VerdictText naming(ClusterSnapshot snapshot) {
     if (heal.isEmpty()) {
-      return this;
+      return shape == Shape.SLASHES && snapshot.environment().mistake() == Mistake.SILENCE
+          ? new VerdictText(shape, tone, TEXTS.say("verdict.silent"), detail, heal)
+          : this;
     }
     var named = new Verdict.CutOff(heal.stream().map(snapshot::titled).toList(), List.of());
     return new VerdictText(shape, tone, named.words(), detail, heal);

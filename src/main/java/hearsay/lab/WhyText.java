@@ -87,7 +87,7 @@ public record WhyText(List<String> lines) {
     if (verdict instanceof Verdict.Stuck && !lacks.isEmpty()) {
       lines.addFirst(TEXTS.say("why.stuck"));
     } else if (snapshot.rule() == CounterRule.PART0 && !lacks.isEmpty()) {
-      lines.add(
+      lines.addAll(
           verdict instanceof Verdict.AgreeButWrong ? 0 : lines.size(), part0(verdict, snapshot));
     }
     if (verdict instanceof Verdict.CutOff cut) {
@@ -110,14 +110,16 @@ public record WhyText(List<String> lines) {
       causes.add(amnesia(snapshot));
     }
     if (mistake != Mistake.NONE && !snapshot.environment().isLogged() && !alive.containsAll(lost)) {
-      causes.add(TEXTS.say("why.crash"));
+      // These two may have dropped it before.
+      var isSure = mistake != Mistake.SUMS && mistake != Mistake.CLOCK;
+      causes.add(TEXTS.say(isSure ? "why.crash" : "why.crash.perhaps"));
     }
     return causes;
   }
 
   private static Optional<String> remedy(Verdict.CutOff cut, ClusterSnapshot snapshot) {
+    var mistake = snapshot.environment().mistake();
     if (!cut.heal().isEmpty()) {
-      var mistake = snapshot.environment().mistake();
       var isEnough = snapshot.rule() == CounterRule.PN && !mistake.isAboutMeeting();
       return Optional.of(
           TEXTS.say(
@@ -132,7 +134,9 @@ public record WhyText(List<String> lines) {
             .toList();
     return down.isEmpty()
         ? Optional.empty()
-        : Optional.of(TEXTS.say("why.down", NodeNames.list(down)));
+        : Optional.of(
+            TEXTS.say(
+                mistake == Mistake.SILENCE ? "why.down.silent" : "why.down", NodeNames.list(down)));
   }
 
   /// "n2 lacks +1 of n1, counted at 0:12; last heard from a holder 14 s ago".
@@ -142,10 +146,8 @@ public record WhyText(List<String> lines) {
     var heard = lack.lastHeardNanos();
     var isOne = lack.operations().increments() + lack.operations().decrements() == 1;
     var isUnheld = lack.nodes().size() == snapshot.running().size();
-    var isLost =
-        isUnheld
-            && snapshot.node(lack.of()).stream()
-                .anyMatch(of -> of.lost().covers(lack.operations()));
+    var lost = snapshot.node(lack.of()).map(NodeSnapshot::lost).orElse(Tally.ZERO);
+    var isLost = isUnheld && lost.covers(lack.operations());
     var what =
         isLost
             ? TEXTS.say("why.lost", NodeNames.signed(lack.operations()), NodeNames.plain(lack.of()))
@@ -153,7 +155,8 @@ public record WhyText(List<String> lines) {
     var words =
         since == null ? what : TEXTS.say("why.since", what, times.textOf(since), isOne ? 1 : 2);
     if (isUnheld) {
-      return isLost ? words : TEXTS.say("why.unheld", words);
+      var key = lost.equals(Tally.ZERO) ? "why.unheld" : "why.unheld.lost";
+      return isLost ? words : TEXTS.say(key, words, NodeNames.signed(lost));
     }
     return heard == null
         ? TEXTS.say("why.unheard", words)
@@ -161,7 +164,7 @@ public record WhyText(List<String> lines) {
   }
 
   /// The rule is not to blame for what went down with its holders, be they back by now or not.
-  private static String part0(Verdict verdict, ClusterSnapshot snapshot) {
+  private static List<String> part0(Verdict verdict, ClusterSnapshot snapshot) {
     var lineages = snapshot.operations().lineages();
     var crashed =
         snapshot.nodes().values().stream()
@@ -172,10 +175,13 @@ public record WhyText(List<String> lines) {
         snapshot.running().stream()
             .map(node -> lineages.heardOfBy(node.name()))
             .reduce(OperationSet.EMPTY, OperationSet::union);
-    return verdict instanceof Verdict.AgreeButWrong
-            && crashed.containsAll(lineages.lost().intersection(heardOf))
-        ? TEXTS.say("why.gone")
-        : TEXTS.say("why.part0");
+    if (verdict instanceof Verdict.AgreeButWrong
+        && crashed.containsAll(lineages.lost().intersection(heardOf))) {
+      return List.of(TEXTS.say("why.gone"));
+    }
+    return heardOf.containsAll(lineages.lost()) || snapshot.environment().isLogged()
+        ? List.of(TEXTS.say("why.part0"))
+        : List.of(TEXTS.say("why.part0"), TEXTS.say("why.crash.perhaps"));
   }
 
   /// With a log a node forgets only if that is set back and does not show it.

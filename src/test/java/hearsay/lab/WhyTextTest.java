@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterRule;
 import hearsay.crdt.PnCounter;
+import hearsay.crdt.Tally;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
@@ -13,6 +14,7 @@ import hearsay.journal.event.MistakeWords;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.node.Mistake;
+import hearsay.protocol.Message;
 import hearsay.protocol.PeerAddress;
 import java.util.List;
 import java.util.Set;
@@ -101,7 +103,7 @@ class WhyTextTest {
 
     assertThat(why().lines())
         .containsExactly(
-            "Running nodes agree; who held what they lack is gone.",
+            "Running nodes agree; who held what they lack crashed or was removed.",
             "Lost: +1 of n2, counted at 0:00");
   }
 
@@ -110,7 +112,8 @@ class WhyTextTest {
     var story = Story.of(CounterRule.PART0, "n1", "n2").click("n2", 1).crash("n2").start("n2");
     story.click("n1", 1).tell("n1", "n2").entries().forEach(entry -> journal.append(entry.event()));
 
-    assertThat(why().lines()).startsWith("Running nodes agree; who held what they lack is gone.");
+    assertThat(why().lines())
+        .startsWith("Running nodes agree; who held what they lack crashed or was removed.");
   }
 
   @Test
@@ -243,5 +246,57 @@ class WhyTextTest {
     var story = Story.logged(CounterRule.PN, "n1", "n2").click("n2", 1).crash("n2");
 
     assertThat(lines(story)).singleElement().asString().endsWith("no running node holds it");
+  }
+
+  @Test
+  void nobodyLacksWhatAdditionMadeUp() {
+    var story = Story.mistaken(Mistake.ADDITION, "n1", "n2").click("n1", 1);
+
+    var twice = PnCounter.of(story.node("n1").actor(), new Tally(2, 0));
+    story.deliver(story.send("n1", "n2", new Message.State(twice)));
+
+    assertThat(story.verdict()).isInstanceOf(Verdict.CountedTooOften.class);
+    assertThat(lines(story)).noneMatch(line -> line.contains(" lack"));
+  }
+
+  @Test
+  void aClickIsNotDatedByAForgottenOneOfTheSameNumber() {
+    var story = Story.of(CounterRule.PN, "n1", "n2").happens(new JournalEvent.AmnesiaChanged(true));
+
+    story.click("n1", 1).crash("n1").recover("n1", PnCounter.empty()).click("n1", 1);
+
+    assertThat(lines(story).getFirst()).startsWith("n2 lacks +1 of n1;");
+  }
+
+  @Test
+  void part0IsNotBlamedAloneWhereACrashHadItsPart() {
+    var story =
+        Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1).click("n2", 2).tell("n2", "n1");
+    assertThat(lines(story)).noneMatch(line -> line.contains("went down"));
+
+    story.click("n1", 3).tell("n1", "n2").click("n1", 3).crash("n1").start("n1").tell("n2", "n1");
+
+    assertThat(lines(story))
+        .anyMatch(line -> line.startsWith("Part 0"))
+        .anyMatch(line -> line.contains("went down"));
+  }
+
+  @Test
+  void nodesThatPassNothingOnAreNotSaidToHaveSides() {
+    var story =
+        Story.of(CounterRule.PN)
+            .happens(
+                new JournalEvent.ClusterStarted(
+                    CounterRule.PN, "mesh", 0, 1, true, Mistake.SILENCE));
+    story
+        .start("n1")
+        .start("n2")
+        .start("n3")
+        .happens(new JournalEvent.TopologyChanged("mesh", Story.mesh("n1", "n2", "n3")));
+
+    story.click("n1", 1).tell("n1", "n2").crash("n1");
+
+    assertThat(VerdictPanel.judge(story.snapshot()).words()).endsWith("who would tell it is down");
+    assertThat(lines(story).getLast()).startsWith("Down: n1. Only who counted it");
   }
 }

@@ -7,6 +7,7 @@ import hearsay.journal.event.Acknowledgement;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
+import hearsay.node.Mistake;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,12 +35,26 @@ final class PnHoldings implements Lacks.Holdings {
     var operations = snapshot.operations();
     this.sought = sought;
     this.total = PnOperations.join(snapshot.running());
-    this.wanted = sought == Lacks.Sought.HELD ? total : PnOperations.of(operations.acknowledged());
+    this.wanted =
+        sought == Lacks.Sought.HELD
+            ? made(total, snapshot)
+            : PnOperations.of(operations.acknowledged());
     for (var acknowledgement : operations.recent()) {
       recent
           .computeIfAbsent(acknowledgement.actor(), any -> new ArrayList<>())
           .add(acknowledgement);
     }
+  }
+
+  /// Nobody lacks what a merge by addition made up.
+  private static PnCounter made(PnCounter total, ClusterSnapshot snapshot) {
+    if (snapshot.environment().mistake() != Mistake.ADDITION) {
+      return total;
+    }
+    var made = new HashMap<>(snapshot.operations().acknowledged());
+    made.replaceAll(
+        (actor, all) -> PnOperations.minus(all, PnOperations.minus(all, total.tally(actor))));
+    return PnOperations.of(made);
   }
 
   @Override
@@ -85,13 +100,14 @@ final class PnHoldings implements Lacks.Holdings {
     return first;
   }
 
+  /// Who has forgotten counts to the same totals again, and then they don't tell which is meant.
   private @Nullable Long since(ActorId actor, Tally known) {
-    for (var acknowledgement : recent.getOrDefault(actor, List.of())) {
-      if (acknowledgement.isFirstBeyond(known)) {
-        return acknowledgement.atNanos();
-      }
-    }
-    return null;
+    var found =
+        recent.getOrDefault(actor, List.of()).stream()
+            .filter(it -> it.isFirstBeyond(known))
+            .limit(2)
+            .toList();
+    return found.size() == 1 ? found.getFirst().atNanos() : null;
   }
 
   @Override

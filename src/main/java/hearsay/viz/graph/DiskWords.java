@@ -37,7 +37,7 @@ final class DiskWords {
             PnOperations.byNode(PnOperations.missing(PnCounter.empty(), counter))
                 .getOrDefault(node.actor().name(), Tally.ZERO);
         yield own.equals(Tally.ZERO)
-            ? TEXTS.say("disk.heard")
+            ? TEXTS.say(node.lost().equals(Tally.ZERO) ? "disk.heard" : "disk.late")
             : environment.mistake() == Mistake.HASTE && !node.isWritten()
                 ? TEXTS.say("disk.late")
                 : TEXTS.say("disk.own", NodeNames.signed(own));
