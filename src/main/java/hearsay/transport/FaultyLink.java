@@ -179,10 +179,10 @@ final class FaultyLink {
     handingOver = null;
   }
 
-  /// Whether another thread is handing a frame over now. While the clock is paused, once false
-  /// means false until it goes on.
+  /// Whether another thread is handing a frame over now, or has let one pass and is about to. While
+  /// the clock is paused, once false means false until it goes on.
   synchronized boolean isHandingOver() {
-    return handingOver != null && handingOver != Thread.currentThread();
+    return handingOver == null ? !arrived.isEmpty() : handingOver != Thread.currentThread();
   }
 
   /// Changes what is wrong with the link. Frames on their way keep their fate, unless the link is

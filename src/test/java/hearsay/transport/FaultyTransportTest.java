@@ -14,8 +14,11 @@ import hearsay.transport.Recorder.Held;
 import hearsay.transport.Recorder.Lost;
 import hearsay.transport.Recorder.Opened;
 import hearsay.transport.Recorder.Unsent;
+import java.util.ArrayList;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -130,6 +133,26 @@ class FaultyTransportTest extends WatchedFaults {
     assertThat(handled).containsExactly(message(1), message(3));
     assertThat(recorder.all(Lost.class))
         .containsExactly(new Lost(new FrameId(1, 2), LossReason.SEVERED));
+  }
+
+  @Test
+  void aFrameThatHasPassedButIsNotHandedOverYetIsWaitedFor() {
+    var wire = new PlayedTransport(PEER);
+    var transport = new AtomicReference<FaultyTransport>();
+    var isQuiet = new ArrayList<Boolean>();
+    // The hop is asked for before a frame passes, and for its copy right after.
+    LongSupplier hop =
+        () -> {
+          isQuiet.add(transport.get().awaitHandedOver(0));
+          return 0;
+        };
+    transport.set(new FaultyTransport(wire, clock, hop, recorder, 42));
+    transport.get().start(recorder.node());
+    transport.get().setIncomingFaults(PEER, new LinkFaults(false, 0, 0, 0, 1, 0));
+
+    wire.read(1);
+
+    assertThat(isQuiet).containsExactly(true, false);
   }
 
   @Test
