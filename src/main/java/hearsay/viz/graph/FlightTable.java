@@ -1,6 +1,8 @@
 package hearsay.viz.graph;
 
 import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Flight;
@@ -8,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.IntToDoubleFunction;
 
@@ -85,18 +88,36 @@ public final class FlightTable {
   }
 
   /// The flights of a snapshot, on the ways between the cards of a plan.
+  public static FlightTable of(ClusterSnapshot snapshot, CardPlan plan) {
+    return sampled(snapshot, plan, FlightSample.of(snapshot, false), Map.of());
+  }
+
+  /// The same with those that are otherwise too short to be seen. They take as long as they really
+  /// took: in real time a frame is due as soon as it is sent.
   ///
-  /// @param isSlowMotion whether those are among them that are otherwise too short to be seen
-  public static FlightTable of(ClusterSnapshot snapshot, CardPlan plan, boolean isSlowMotion) {
-    var sample = FlightSample.of(snapshot, isSlowMotion);
-    var dots = dots(sample.news(), true, plan);
-    dots.addAll(dots(sample.old(), false, plan));
+  /// @param ahead what happened next
+  static FlightTable inSlowMotion(
+      ClusterSnapshot snapshot, CardPlan plan, List<JournalEntry> ahead) {
+    var arrivals = new HashMap<FrameKey, Long>();
+    for (var entry : ahead) {
+      if (entry.event() instanceof JournalEvent.FrameDelivered delivered) {
+        arrivals.put(delivered.frame(), entry.atNanos());
+      }
+    }
+    return sampled(snapshot, plan, FlightSample.of(snapshot, true), arrivals);
+  }
+
+  private static FlightTable sampled(
+      ClusterSnapshot snapshot, CardPlan plan, FlightSample sample, Map<FrameKey, Long> arrivals) {
+    var dots = dots(sample.news(), true, plan, arrivals);
+    dots.addAll(dots(sample.old(), false, plan, arrivals));
     var shown = dots.size() + sample.omitted() > MAX_SINGLE ? merged(dots) : dots;
     shown.sort(FlightTable::topFirst);
     return new FlightTable(shown, snapshot.operations().acknowledged().isEmpty(), sample.omitted());
   }
 
-  private static List<Dot> dots(List<Flight> flights, boolean areNews, CardPlan plan) {
+  private static List<Dot> dots(
+      List<Flight> flights, boolean areNews, CardPlan plan, Map<FrameKey, Long> arrivals) {
     var dots = new ArrayList<Dot>();
     for (var flight : flights) {
       var from = plan.find(flight.link().from());
@@ -111,7 +132,7 @@ public final class FlightTable {
                 flight.isForeign(),
                 Segment.between(from, to),
                 flight.sentAtNanos(),
-                flight.dueNanos(),
+                arrivals.get(flight.frame()) instanceof Long arrival ? arrival : flight.dueNanos(),
                 flight.frame(),
                 flight.position()));
       }

@@ -177,7 +177,7 @@ public final class GraphView extends Region {
     if (isStale) {
       plan();
     } else if (before.flights() != next.flights()) {
-      flights = FlightTable.of(next, plan, ways.isSlowMotion());
+      flights = ways.flights(next, plan);
       notes.count(links.frame(), ways.shown(), flights);
     }
     if ((isServerChanged || areLinksDue) && !isStale) {
@@ -242,7 +242,7 @@ public final class GraphView extends Region {
     painter = new GraphPainter(palette(), plan, isMotionReduced);
     serverPainter =
         new ServerPainter(palette(), painter.dotRadius(), textSize().smallest(), isMotionReduced);
-    flights = FlightTable.of(snapshot, plan, ways.isSlowMotion());
+    flights = ways.flights(snapshot, plan);
     links.plan(snapshot, plan);
     planLinks();
     var label = GroupWords.room(groups, textSize().smallest());

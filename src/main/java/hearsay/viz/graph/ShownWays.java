@@ -2,6 +2,7 @@ package hearsay.viz.graph;
 
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.lab.LabViewModel;
 import hearsay.lab.Playback;
 import hearsay.lab.ShownMoment;
@@ -17,6 +18,9 @@ final class ShownWays {
 
   private static final int CALM_LINES = 400;
 
+  /// Within so many entries a frame has arrived that nothing holds up.
+  private static final int AHEAD = 1_000;
+
   private final LabViewModel model;
   private final OpeningLinks opening = new OpeningLinks();
   private NewsWays ways = NewsWays.NONE;
@@ -29,9 +33,17 @@ final class ShownWays {
 
   /// Whether microseconds may take seconds: then each frame is a dot, and what would pass for one
   /// while it fades is left out.
-  boolean isSlowMotion() {
+  private boolean isSlowMotion() {
     var timeline = model.timeline();
     return !timeline.isLive() && timeline.speedProperty().get() == Playback.ONE_BY_ONE;
+  }
+
+  /// The dots on these ways.
+  FlightTable flights(ClusterSnapshot snapshot, CardPlan plan) {
+    return isSlowMotion()
+        ? FlightTable.inSlowMotion(
+            snapshot, plan, model.timeline().journal().read(snapshot.position(), AHEAD))
+        : FlightTable.of(snapshot, plan);
   }
 
   /// Whether they are to be drawn anew.

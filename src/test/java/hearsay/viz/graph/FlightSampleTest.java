@@ -29,7 +29,7 @@ class FlightSampleTest {
     tellAll(60);
 
     var sample = FlightSample.of(world.snapshot(), false);
-    var table = FlightTable.of(world.snapshot(), world.plan(), false);
+    var table = FlightTable.of(world.snapshot(), world.plan());
 
     assertThat(sample.news()).hasSize(59);
     assertThat(sample.old()).hasSizeBetween(FlightSample.MAX_OLD / 3, FlightSample.MAX_OLD);

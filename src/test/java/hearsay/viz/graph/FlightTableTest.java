@@ -2,7 +2,10 @@ package hearsay.viz.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.crdt.CounterRule;
+import hearsay.journal.Story;
 import hearsay.journal.event.Link;
+import java.util.List;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +16,7 @@ class FlightTableTest {
   void dotIsWhereItsFrameIsByClusterTime() {
     world.send("n1", "n2", GraphWorld.HOP_NANOS);
 
-    var flights = FlightTable.of(world.snapshot(), world.plan(), false);
+    var flights = FlightTable.of(world.snapshot(), world.plan());
 
     var way = Segment.between(world.plan().boxes().get("n1"), world.plan().boxes().get("n2"));
     var half = flights.fraction(0, GraphWorld.HOP_NANOS / 2);
@@ -28,15 +31,15 @@ class FlightTableTest {
     var rate = world.snapshot().clockRate();
     world.send("n1", "n2", (long) (FlightTable.SHORTEST_SHOWN_NANOS * rate) - 1);
 
-    assertThat(FlightTable.of(world.snapshot(), world.plan(), false).size()).isZero();
-    assertThat(FlightTable.of(world.snapshot(), world.plan(), true).size()).isOne();
+    assertThat(FlightTable.of(world.snapshot(), world.plan()).size()).isZero();
+    assertThat(FlightTable.inSlowMotion(world.snapshot(), world.plan(), List.of()).size()).isOne();
   }
 
   @Test
   void upToThreeHundredFramesAreDotsOfTheirOwn() {
     sendMany(FlightTable.MAX_SINGLE);
 
-    assertThat(FlightTable.of(world.snapshot(), world.plan(), false).size())
+    assertThat(FlightTable.of(world.snapshot(), world.plan()).size())
         .isEqualTo(FlightTable.MAX_SINGLE);
   }
 
@@ -44,7 +47,7 @@ class FlightTableTest {
   void moreFramesMergeByLinkAndNoneIsForgotten() {
     sendMany(FlightTable.MAX_SINGLE + 1);
 
-    var flights = FlightTable.of(world.snapshot(), world.plan(), false);
+    var flights = FlightTable.of(world.snapshot(), world.plan());
 
     assertThat(flights.size()).isEqualTo(2);
     assertThat(flights.count(0) + flights.count(1)).isEqualTo(FlightTable.MAX_SINGLE + 1);
@@ -58,7 +61,7 @@ class FlightTableTest {
     world.nowNanos = GraphWorld.HOP_NANOS / 2;
     sendMany(FlightTable.MAX_SINGLE);
 
-    var flights = FlightTable.of(world.snapshot(), world.plan(), false);
+    var flights = FlightTable.of(world.snapshot(), world.plan());
 
     var forward = flights.link(0).from().equals("n1") ? 0 : 1;
     assertThat(flights.fraction(forward, world.nowNanos)).isCloseTo(0.5, Offset.offset(1e-6));
@@ -67,7 +70,7 @@ class FlightTableTest {
   @Test
   void dotIsHitNearWhereItIsAndWhereItJustWas() {
     var frame = world.send("n1", "n2", GraphWorld.HOP_NANOS);
-    var flights = FlightTable.of(world.snapshot(), world.plan(), false);
+    var flights = FlightTable.of(world.snapshot(), world.plan());
     var way = Segment.between(world.plan().boxes().get("n1"), world.plan().boxes().get("n2"));
 
     var half = GraphWorld.HOP_NANOS / 2;
@@ -83,7 +86,7 @@ class FlightTableTest {
   void dotThatTeachesNothingDoesNotHideTheNewsThatPassesIt() {
     var news = world.click("n1").send("n1", "n2", GraphWorld.HOP_NANOS);
     var stale = world.send("n2", "n1", GraphWorld.HOP_NANOS);
-    var flights = FlightTable.of(world.snapshot(), world.plan(), false);
+    var flights = FlightTable.of(world.snapshot(), world.plan());
     var passing = GraphWorld.HOP_NANOS * 52 / 100;
     var onStale = flights.place(1, passing);
 
@@ -101,5 +104,17 @@ class FlightTableTest {
     for (var i = 0; i < count; i++) {
       world.send(i % 2 == 0 ? "n1" : "n2", i % 2 == 0 ? "n2" : "n1", GraphWorld.HOP_NANOS);
     }
+  }
+
+  @Test
+  void inSlowMotionAFrameThatWasDueAtOnceFliesUntilItReallyArrived() {
+    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var frame = story.send("n1", "n2");
+    var then = story.snapshot();
+    var arrival = story.deliver(frame).entries().getLast();
+
+    var flights = FlightTable.inSlowMotion(then, world.plan(), List.of(arrival));
+
+    assertThat(flights.fraction(0, (then.atNanos() + arrival.atNanos()) / 2)).isEqualTo(0.5);
   }
 }

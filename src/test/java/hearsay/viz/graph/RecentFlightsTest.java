@@ -55,7 +55,7 @@ class RecentFlightsTest {
   private Optional<PointedDot> clickAt(long clusterNanos, boolean isJump) {
     var snapshot = world.snapshot();
     var now = new ShownMoment(snapshot, snapshot, List.of(), isJump, true, clusterNanos, 0);
-    recent.show(FlightTable.of(snapshot, world.plan(), false), now);
+    recent.show(FlightTable.of(snapshot, world.plan()), now);
     var links = DrawnLinks.of(snapshot, world.plan(), List.of(), LinkFrames.Interest.NONE);
     return recent.near(mouse, links, painter, now, true);
   }

@@ -52,15 +52,15 @@ class ShownWaysTest {
   void aHuntMarksLossesOnlyOnceSomebodyHasCounted() {
     var lost = List.of(new Mark(Mark.Kind.LOST, new Link("n1", "n2"), DotKind.DIGEST, 1, "", 0, 0));
     var ways = new ShownWays(lab.model());
-    assertThat(ways.told(lost, FlightTable.of(now(), plan(), false))).isEqualTo(lost);
+    assertThat(ways.told(lost, FlightTable.of(now(), plan()))).isEqualTo(lost);
 
     var hunt = LessonLibrary.open().find("dead-link", 1).orElseThrow().lesson().orElseThrow();
     lab.model().lessons().start(hunt);
     lab.until(this::isAsking);
-    assertThat(ways.told(lost, FlightTable.of(now(), plan(), false))).isEmpty();
+    assertThat(ways.told(lost, FlightTable.of(now(), plan()))).isEmpty();
 
     lab.model().operations().operate("n1", 1);
-    lab.until(() -> ways.told(lost, FlightTable.of(now(), plan(), false)).equals(lost));
+    lab.until(() -> ways.told(lost, FlightTable.of(now(), plan())).equals(lost));
   }
 
   @Test
