@@ -103,12 +103,7 @@ final class ExportCommand implements Callable<Integer> {
       write(session, target);
     } else {
       PageExport.write(
-          session,
-          bareName(),
-          or(from, journal, journal.begin()),
-          or(to, journal, journal.end()),
-          target,
-          part -> {});
+          session, bareName(), first(journal), or(to, journal, journal.end()), target, part -> {});
     }
     if (!WholeFile.isStream(target)) { // which may be standard output by another name
       spec.commandLine().getOut().println(target.toAbsolutePath());
@@ -147,7 +142,12 @@ final class ExportCommand implements Callable<Integer> {
     return new ParameterException(spec.commandLine(), problem);
   }
 
-  /// The position of a moment, if one was given.
+  /// The position of a moment, if one was given. What happened at the very time of `--from` is part
+  /// of the stretch.
+  private long first(Journal journal) {
+    return or(from == null ? null : from.justBefore(), journal, journal.begin());
+  }
+
   private static long or(@Nullable PointInTime given, Journal journal, long usual) {
     return given == null ? usual : given.in(journal);
   }
@@ -173,7 +173,7 @@ final class ExportCommand implements Callable<Integer> {
 
   private void write(Session session, @Nullable Path target) throws IOException {
     var journal = session.journal();
-    var first = or(from, journal, journal.begin());
+    var first = first(journal);
     var end = format.text().isOfMoment() && at != null ? at : to;
     var last = or(end, journal, Math.max(first, journal.end()));
     if (Math.min(first, last) < journal.begin() || last > journal.end()) {
@@ -194,7 +194,7 @@ final class ExportCommand implements Callable<Integer> {
   private void draw(Session session, Path target) throws IOException {
     Display.beHeadless();
     var journal = session.journal();
-    var first = or(from, journal, journal.begin());
+    var first = first(journal);
     var last = or(to, journal, Math.max(first, journal.end()));
     var options =
         new PictureExport.Options(

@@ -71,6 +71,11 @@ public record PointInTime(Unit unit, long count) {
     return journal.begin() == 0 && exact.in(journal) == position ? exact : of(journal, position);
   }
 
+  /// The moment before all that happened at this time; a count of events stays what it is.
+  public PointInTime justBefore() {
+    return unit == Unit.MILLIS && count > 0 ? new PointInTime(unit, count - 1) : this;
+  }
+
   /// Its real time since the epoch; 0 if it counts events.
   public long wallMillisIn(Journal journal) {
     return unit == Unit.MILLIS ? journal.originMillis() + count : 0;
