@@ -1,11 +1,13 @@
 package hearsay.viz.picture;
 
+import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
+import hearsay.lab.VerdictPanel;
 import hearsay.lab.VerdictText;
-import hearsay.node.Mistake;
 import hearsay.viz.spacetime.DiagramPicture;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Scene;
-import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -13,20 +15,20 @@ import org.jspecify.annotations.Nullable;
 final class DiagramSet {
   private final DiagramPicture picture;
   private final Scene scene;
+  private final Journal journal;
+  private final ObjectProperty<VerdictText> verdict = new SimpleObjectProperty<>();
   private final @Nullable PictureCaption caption;
 
   DiagramSet(Session session, PictureExport.Options options) {
+    journal = session.journal();
     var all = new VBox();
     caption = GraphSet.captioned(all, session, options);
     if (caption != null) {
       all.getChildren().add(DiagramPicture.legend());
-      var mistake = session.journal().snapshotAt(options.at()).environment().mistake();
-      if (mistake != Mistake.NONE) {
-        var broken = new Label(VerdictText.broken(mistake));
-        broken.getStyleClass().add("picture-detail");
-        broken.setMaxWidth(Double.MAX_VALUE);
-        all.getChildren().add(broken);
-      }
+      all.getChildren()
+          .addAll(
+              GraphSet.words("picture-verdict", verdict.map(VerdictText::words)),
+              GraphSet.words("picture-detail", verdict.map(VerdictText::detail)));
     }
     // Style sheets bring the fonts in which the diagram writes, and say what room it has.
     scene = GraphSet.scene(all, options);
@@ -54,6 +56,7 @@ final class DiagramSet {
     picture.show(position);
     if (caption != null) {
       caption.show(position, 0);
+      verdict.set(VerdictPanel.judge(journal.snapshotAt(position)));
     }
     return GraphSet.settled(scene);
   }

@@ -73,7 +73,7 @@ final class GraphSet {
         words("picture-detail", model.judgement().verdictProperty().map(VerdictText::detail)));
   }
 
-  private static Label words(String styleClass, ObservableValue<String> text) {
+  static Label words(String styleClass, ObservableValue<String> text) {
     var words = new Label();
     words.textProperty().bind(text);
     words.getStyleClass().add(styleClass);
