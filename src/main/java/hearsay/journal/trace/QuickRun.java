@@ -3,6 +3,7 @@ package hearsay.journal.trace;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import java.util.ArrayList;
 import java.util.List;
 
 /// A few clicks on a few nodes whose frames take next to no time, as in a counterexample. At the
@@ -15,31 +16,50 @@ public final class QuickRun {
   private static final int MAX_NODES = 5;
   private static final int MAX_OPERATIONS = 10;
 
+  /// Links that are cut or healed together follow each other sooner.
+  private static final long CUT_MILLIS = 100;
+
   private QuickRun() {}
 
-  /// The positions right after the first [#MAX_CHANGES] changes of what a node holds; none unless
-  /// this is such a run.
+  /// The positions right after the first [#MAX_CHANGES] changes of what a node holds, or of links;
+  /// none unless this is such a run.
   ///
   /// @param from the first position, @param to the one behind the last
   public static List<Long> changes(Journal journal, long from, long to) {
     var last = journal.snapshotAt(to);
-    if (last.hopNanos() > MAX_HOP_NANOS
-        || last.nodes().size() > MAX_NODES
-        || last.hasMetForeign()) {
+    if (last.nodes().size() > MAX_NODES || last.hasMetForeign() || last.isTraced()) {
       return List.of();
     }
-    var all =
-        JournalPages.forward(journal, from, to)
-            .filter(entry -> StepSize.STATE.isAt(entry.event()) || isPacing(entry))
-            .toList();
-    var operations = all.stream().filter(entry -> StepSize.OPERATION.isAt(entry.event())).count();
-    return operations > MAX_OPERATIONS || all.stream().anyMatch(QuickRun::isPacing)
+    var changes = new ArrayList<JournalEntry>();
+    var hopNanos = journal.snapshotAt(from).hopNanos();
+    var operations = 0;
+    for (var entries = JournalPages.forward(journal, from, to).iterator(); entries.hasNext(); ) {
+      var entry = entries.next();
+      var event = entry.event();
+      if (event instanceof JournalEvent.PaceChanged pace) {
+        hopNanos = pace.hopNanos();
+      } else if (StepSize.STATE.isAt(event) || event instanceof JournalEvent.LinkFaultsChanged) {
+        if (StepSize.OPERATION.isAt(event) && ++operations > MAX_OPERATIONS) {
+          return List.of();
+        }
+        if (operations > 0 && hopNanos > MAX_HOP_NANOS) {
+          return List.of();
+        }
+        if (!changes.isEmpty() && areOneCut(changes.getLast(), entry)) {
+          changes.removeLast();
+        }
+        changes.add(entry);
+      }
+    }
+    return operations == 0
         ? List.of()
-        : all.stream().limit(MAX_CHANGES).map(entry -> entry.position() + 1).toList();
+        : changes.stream().limit(MAX_CHANGES).map(entry -> entry.position() + 1).toList();
   }
 
-  /// Who changes the pace has chosen how it is to be seen.
-  private static boolean isPacing(JournalEntry entry) {
-    return entry.event() instanceof JournalEvent.PaceChanged;
+  private static boolean areOneCut(JournalEntry one, JournalEntry next) {
+    return one.event() instanceof JournalEvent.LinkFaultsChanged first
+        && next.event() instanceof JournalEvent.LinkFaultsChanged second
+        && first.faults().equals(second.faults())
+        && next.wallMillis() - one.wallMillis() < CUT_MILLIS;
   }
 }

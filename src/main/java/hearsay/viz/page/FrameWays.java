@@ -29,7 +29,9 @@ final class FrameWays {
   private static final int LOST = 2;
   private static final int UNKNOWN = 3;
 
-  private record Way(int from, int to, int kind, long sent, long end, int outcome) {}
+  /// @param sentMillis by the page's clock, which goes on in a pause
+  private record Way(
+      int from, int to, int kind, long sent, long end, int outcome, long sentMillis) {}
 
   private final ToIntFunction<String> number;
   private final PageClock time;
@@ -56,7 +58,8 @@ final class FrameWays {
                   DotKind.of(message.kind()).ordinal(),
                   ticks,
                   ticks,
-                  UNKNOWN));
+                  UNKNOWN,
+                  time.millis()));
       case JournalEvent.FrameDelivered delivered ->
           end(
               delivered.frame(),
@@ -90,7 +93,10 @@ final class FrameWays {
 
   private void end(FrameKey frame, long ticks, int outcome) {
     ways.computeIfPresent(
-        frame, (_, way) -> new Way(way.from(), way.to(), way.kind(), way.sent(), ticks, outcome));
+        frame,
+        (_, way) ->
+            new Way(
+                way.from(), way.to(), way.kind(), way.sent(), ticks, outcome, way.sentMillis()));
   }
 
   /// In order of their sending.
@@ -106,6 +112,7 @@ final class FrameWays {
         var unseen = way.outcome() == TAUGHT ? List.of(way.sent()) : List.<Long>of();
         var ink = list.addArray();
         turns.getOrDefault(entry.getKey(), unseen).forEach(at -> ink.add(at - way.sent()));
+        list.add(way.sentMillis());
       }
     }
     return list;

@@ -17,7 +17,7 @@ final class PageClock {
   /// So many times slower: a hop on loopback takes most of a second.
   private static final long SLOWER = 4_000;
 
-  private static final long RESTS_FASTER = 4;
+  private static final long RESTS_FASTER = 10;
 
   /// A change is seen at least so long before the next, and no wait in slow motion is longer.
   private static final long CHANGE_MILLIS = 800;
@@ -30,7 +30,9 @@ final class PageClock {
   private final ArrayNode real = JsonNodeFactory.instance.arrayNode();
   private long millis;
   private long slowedMillis;
-  private long nanos;
+  private long nanos = Long.MAX_VALUE;
+  private long realMillis;
+  private long pausedMillis;
 
   /// @param originMillis since the epoch, @param beginMillis since then
   /// @param changes of a quick run; none for any other
@@ -38,10 +40,14 @@ final class PageClock {
     this.originMillis = originMillis;
     this.changes = changes;
     millis = beginMillis;
+    realMillis = beginMillis;
     slowedMillis = beginMillis - SLOW_MILLIS;
+    if (isSlowed()) {
+      real.add(millis).add(realMillis);
+    }
   }
 
-  boolean isSlowed() {
+  private boolean isSlowed() {
     return !changes.isEmpty();
   }
 
@@ -55,9 +61,13 @@ final class PageClock {
     if (!isSlowed()) {
       return Math.max(millis, next.wallMillis() - originMillis);
     }
-    var gap = before.position() == 0 ? 0 : Math.max(0, next.atNanos() - before.atNanos());
-    var isSlow = millis < slowedMillis + SLOW_MILLIS || isRepairing(before);
-    var later = millis + (isSlow ? slowed(gap) : Math.ceilDiv(gap, RESTS_FASTER * MILLI));
+    var realGap = Math.max(0, next.wallMillis() - originMillis - realMillis);
+    // Cluster time is finer, but may stand still.
+    var gap = before.isPaused() ? realGap * MILLI : Math.max(0, next.atNanos() - before.atNanos());
+    var isSlow =
+        before.position() > 0 && (millis < slowedMillis + SLOW_MILLIS || isRepairing(before));
+    var rest = Math.ceilDiv(realGap, RESTS_FASTER);
+    var later = millis + (isSlow ? Math.max(Math.min(1, rest), slowed(gap)) : rest);
     return isChange(next) ? Math.max(later, slowedMillis + CHANGE_MILLIS) : later;
   }
 
@@ -77,9 +87,12 @@ final class PageClock {
   }
 
   /// @param atMillis as [#millisOf] said
-  void reach(JournalEntry entry, long atMillis) {
-    if (isSlowed() && (atMillis > millis || real.isEmpty())) {
-      real.add(atMillis).add(entry.wallMillis() - originMillis);
+  void reach(JournalEntry entry, long atMillis, ClusterSnapshot before) {
+    realMillis = Math.max(realMillis, entry.wallMillis() - originMillis);
+    pausedMillis +=
+        before.isPaused() && entry.atNanos() == before.atNanos() ? atMillis - millis : 0;
+    if (isSlowed() && atMillis > millis) {
+      real.add(atMillis).add(realMillis);
     }
     millis = atMillis;
     nanos = entry.atNanos();
@@ -89,8 +102,8 @@ final class PageClock {
   /// A time of the cluster's clock as frames fly by it; in slow motion, one not before the entry
   /// reached.
   long ticks(long clusterNanos) {
-    var ahead = real.isEmpty() ? 0 : slowed(Math.max(0, clusterNanos - nanos));
-    return (isSlowed() ? (millis + ahead) * MILLI : clusterNanos) / TICK_NANOS;
+    var ahead = clusterNanos > nanos ? slowed(clusterNanos - nanos) : 0;
+    return (isSlowed() ? (millis - pausedMillis + ahead) * MILLI : clusterNanos) / TICK_NANOS;
   }
 
   /// Pairs of the page's time and the window's; none where they are the same.

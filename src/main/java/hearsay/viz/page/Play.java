@@ -80,6 +80,10 @@ final class Play {
   private final ArrayNode bookmarks = page.putArray("bookmarks");
   private final ArrayNode silences = page.putArray("silences");
   private final ArrayNode sides = page.putArray("sides");
+
+  /// When nodes were cut off from each other and joined again, in turns: sides outlast the heal.
+  private final ArrayNode cuts = page.putArray("cuts");
+
   private List<Group> apart = List.of();
   private @Nullable VerdictText judged;
   private final Journal journal;
@@ -143,7 +147,7 @@ final class Play {
           lookedMillis = now;
           isChanged = false;
         }
-        time.reach(entry, now);
+        time.reach(entry, now, shown);
         shown = shown.with(entry);
         take(entry);
         note(marks, shown.position());
@@ -235,6 +239,9 @@ final class Play {
 
   /// Each side by its number, its letter and its nodes; none while all are one.
   private void lookAtSides(ClusterSnapshot shown) {
+    if ((shown.groups().size() > 1) != (cuts.size() % 2 == 1)) {
+      cuts.add(time.millis());
+    }
     var now = shown.sides().size() > 1 ? shown.sides() : List.<Group>of();
     if (!now.isEmpty() && now.equals(apart) && time.millis() - sidedMillis > partedMillis) {
       partedMillis = time.millis() - sidedMillis;

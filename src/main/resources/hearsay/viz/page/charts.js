@@ -22,12 +22,12 @@ function canvas(id, height) {
 
 const line = (pen, x1, y1, x2, y2) => { pen.beginPath(); pen.moveTo(x1, y1); pen.lineTo(x2, y2); pen.stroke(); };
 
-// A band while sides are apart, and a dotted line from a cross on while a node is down.
+// A band while nodes are cut off, and a dotted line from a cross on while a node is down.
 function drawTroubles(pen, x, y) {
   const place = (moment = time) => x(clusterTime(Math.min(moment, time)));
   pen.fillStyle = pen.strokeStyle = colour('cut');
   pen.globalAlpha = 0.1;
-  data.sides.forEach(([at, sides], row) => sides.length && pen.fillRect(place(at), 0, place(data.sides[row + 1]?.[0]) - place(at), 1e4));
+  data.cuts.forEach((at, turn) => turn % 2 || pen.fillRect(place(at), 0, place(data.cuts[turn + 1]) - place(at), 1e4));
   pen.globalAlpha = 1;
   pen.setLineDash([2, 4]);
   nodes.forEach((node, number) => {
@@ -60,7 +60,9 @@ function drawDiagram(now) {
   for (let at = Math.max(0, find(data.frames, FRAME, begin - longest)); at < data.frames.length; at += FRAME) {
     const [sent, took, outcome, from, to, kind, ink] = data.frames.slice(at, at + FRAME);
     if (sent > end) break;
-    if ((outcome === 1 || outcome === 3 && kind !== DISC) && !ink.length || sent > now) continue;
+    // In slow motion a push that teaches nothing may be just what there is to see.
+    const isPush = kind === DISC && (outcome === 3 || data.real.length && took > 100 * pace);
+    if (outcome !== 0 && outcome !== 2 && !ink.length && !isPush || sent > now) continue;
     const arrived = Math.min(sent + took, now), part = took > 0 ? (arrived - sent) / took : 1;
     pen.strokeStyle = pen.fillStyle = colour(outcome === 2 ? 'cut' : outcome === 0 || isNews(ink, arrived - sent) ? 'accent' : 'link');
     pen.setLineDash(outcome === 2 ? [5, 4] : []);
@@ -69,8 +71,8 @@ function drawDiagram(now) {
   }
   pen.setLineDash([]);
   const written = []; // up to where, by node
-  for (const [, at, number, amount] of data.operations) {
-    if (at < begin || at > now) continue;
+  for (const [made, at, number, amount] of data.operations) {
+    if (at < begin || made > time) continue;
     pen.fillStyle = colour('accent');
     pen.beginPath(); pen.arc(x(at), y(number), 4.5, 0, 7); pen.fill();
     const words = typeof amount === 'string' ? amount : (amount < 0 ? '−' : '+') + Math.abs(amount);

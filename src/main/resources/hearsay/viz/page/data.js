@@ -29,7 +29,7 @@ function along(pairs, time) {
 const clusterTime = time => along(data.clock, time), swapped = pairs => pairs.map((_, at) => pairs[at ^ 1]);
 const two = number => String(Math.floor(number)).padStart(2, '0');
 // As the window's clock has it, also in slow motion.
-const told = (time, real = along(data.real, time)) => `${Math.floor(real / 60000)}:${two(real / 1000 % 60)}.${two(real / 10 % 100)}`;
+const told = (time, real = along(data.real, time) + 1e-3) => `${Math.floor(real / 60000)}:${two(real / 1000 % 60)}.${two(real / 10 % 100)}`;
 const brief = number => Math.abs(number) < 1e5 ? String(number) : number.toExponential(1).replace('+', '');
 
 // Names that are alike often differ at their ends.

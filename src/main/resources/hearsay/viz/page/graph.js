@@ -1,6 +1,6 @@
 // The graph and its words, at a time of data.js.
 const graph = byId('graph'), lines = svg('g', graph), delays = svg('g', graph), flying = svg('g', graph), cards = svg('g', graph);
-const em = data.em, STATES = 8, FRAME = 7, DISC = 0, SQUARE = 1, DIAMOND = 2;
+const em = data.em, STATES = 8, FRAME = 8, DISC = 0, SQUARE = 1, DIAMOND = 2;
 const middle = node => node.box ? [node.box[0] + node.box[2] / 2, node.box[1] + node.box[3] / 2] : [500, 280];
 // Where the way to another node leaves the card: dots are seen from edge to edge.
 function edge(node, other) {
@@ -115,13 +115,13 @@ const LOST = 700 * pace, SHOWN_FRAMES = 300;
 // A frame becomes news and ceases to be, in turns.
 const isNews = (turns, age) => turns.filter(at => at <= age).length % 2 === 1;
 
-function showFrames(now) {
+function showFrames(now, time) {
   flying.replaceChildren();
   let at = Math.max(0, find(data.frames, FRAME, now - longest - LOST));
   for (; at < data.frames.length && data.frames[at] <= now; at += FRAME) {
-    const [sent, took, outcome, from, to, kind, ink] = data.frames.slice(at, at + FRAME);
+    const [sent, took, outcome, from, to, kind, ink, left] = data.frames.slice(at, at + FRAME);
     const isLost = outcome === 2, stays = isLost ? LOST : 0;
-    if (took <= 0 && !isLost || now >= sent + took + stays || flying.childElementCount >= SHOWN_FRAMES) continue;
+    if (left > time || took <= 0 && !isLost || now >= sent + took + stays || flying.childElementCount >= SHOWN_FRAMES) continue;
     const part = Math.min(1, (now - sent) / Math.max(1, took)) * (isLost ? 0.6 : 1);
     const [x1, y1] = edge(data.nodes[from], data.nodes[to]), [x2, y2] = edge(data.nodes[to], data.nodes[from]);
     const lane = 5 / Math.max(1, Math.hypot(x2 - x1, y2 - y1)); // who meets another passes it

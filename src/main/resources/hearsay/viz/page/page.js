@@ -6,7 +6,7 @@ function show(moment) {
   const now = clusterTime(time), states = nodes.map(node => showNode(node, time));
   links.forEach(link => showLink(link, time, states));
   showSides(time);
-  showFrames(now);
+  showFrames(now, time);
   showWords(time, states);
   drawDiagram(now);
   drawValues(time);

@@ -142,6 +142,38 @@ class PageExportTest {
     }
   }
 
+  @Test
+  void whatIsSentInAPauseIsNotSeenBeforeItsClick() throws Exception {
+    var browser = Phone.browser();
+    assumeTrue(browser.isPresent(), "no Chromium here");
+    var story = Story.of(CounterRule.PN, "n1", "n2").happens(new JournalEvent.Paused());
+    int paused = story.entries().size() - 1;
+    var frame = story.click("n1", 1).send("n1", "n2");
+    story.happens(new JournalEvent.Resumed()).deliver(frame);
+    var entries =
+        story.entries().stream()
+            .map(
+                it ->
+                    new JournalEntry(
+                        it.position(),
+                        ended(it) == null ? 0 : 1_000_000,
+                        it.position() * 1_000,
+                        it.event()))
+            .toList();
+    var journal = Journal.recorded(ClusterSnapshot.EMPTY, entries);
+    var page = page(new Session(journal, List.of(), Map.of(), 0), "pause");
+    var seen =
+        "(location.hash = %d.5, jump(asked()), [nodes.some(it => it.value.textContent > 0),"
+            + " flying.childElementCount])";
+
+    try (var reader = new Phone(browser.get(), profile, page.toUri())) {
+      reader.awaits("document.title", "pause");
+
+      assertThat(reader.says(seen.formatted(paused))).isEqualTo("false,0");
+      assertThat(reader.says(seen.formatted(paused + 3))).isEqualTo("true,1");
+    }
+  }
+
   private static long cutOneWay(ClusterSnapshot then) {
     return then.links().values().stream()
         .filter(link -> link.faults().isSevered())
