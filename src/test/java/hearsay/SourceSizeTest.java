@@ -35,7 +35,7 @@ class SourceSizeTest {
   void noFileIsLongerThanItsLimit() throws IOException {
     var tooLong = new ArrayList<String>();
 
-    for (var file : sources()) {
+    for (var file : sources(Path.of("src"))) {
       var lines = Files.readAllLines(file).size();
       if (lines > MAX_FILE_LINES) {
         tooLong.add(file + " has " + lines + " lines");
@@ -49,7 +49,7 @@ class SourceSizeTest {
   void noMethodIsLongerThanItsLimit() throws IOException {
     var tooLong = new ArrayList<String>();
 
-    for (var file : sources()) {
+    for (var file : sources(SOURCES)) {
       methods(Files.readString(file)).stream()
           .filter(method -> method.lines() > MAX_METHOD_LINES)
           .map(method -> file + ": " + method.header() + " has " + method.lines() + " lines")
@@ -102,8 +102,8 @@ class SourceSizeTest {
             new Method("Inner", 3));
   }
 
-  private static List<Path> sources() throws IOException {
-    try (var files = Files.walk(SOURCES)) {
+  private static List<Path> sources(Path root) throws IOException {
+    try (var files = Files.walk(root)) {
       return files.filter(file -> file.toString().endsWith(".java")).sorted().toList();
     }
   }

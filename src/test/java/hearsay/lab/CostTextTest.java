@@ -91,4 +91,28 @@ class CostTextTest {
     var journal = story.spread(1_000);
     return CostText.of(LatestNews.before(journal, journal.end()).found(), journal.latest()).words();
   }
+
+  @Test
+  void whatReachedNobodyIsNotSaidToHaveReachedAll() {
+    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+
+    story.lose(story.send("n1", "n2")).remove("n2");
+
+    assertThat(CostText.of(StoryTextTest.news(story), story.snapshot()).words()).isEmpty();
+  }
+
+  @Test
+  void whatIsRepeatedLaterCostsNothing() {
+    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
+    var cost = CostText.of(StoryTextTest.news(story), story.snapshot()).words();
+    for (int i = 0; i < 15; i++) {
+      story.happens(new JournalEvent.Paused()).happens(new JournalEvent.Resumed());
+    }
+
+    story.tell("n1", "n2");
+
+    assertThat(CostText.of(StoryTextTest.news(story), story.snapshot()).words())
+        .isEqualTo(cost)
+        .contains("1 frame,");
+  }
 }

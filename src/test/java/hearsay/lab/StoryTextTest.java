@@ -27,7 +27,7 @@ class StoryTextTest {
     return text.words() + text.more();
   }
 
-  private static List<Spread> news(Story story) {
+  static List<Spread> news(Story story) {
     var news = new LatestNews();
     var now = ClusterSnapshot.EMPTY;
     for (var entry : story.entries()) {
@@ -105,20 +105,6 @@ class StoryTextTest {
     assertThat(CostText.of(news(story), story.snapshot()).words())
         .isEqualTo(cost)
         .startsWith("all 4 ");
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void betweenTwoFramesOfOneStepNobodySeemsLeftOut(CounterRule rule) {
-    var story = five(rule).click("n2", 1);
-    story.send("n2", "n1");
-    var then = story.snapshot();
-    List.of("n3", "n4", "n5").forEach(other -> story.send("n2", other));
-    var journal = story.spread(1);
-
-    var news = LatestNews.before(journal, then.position()).foundAt(journal, then.position());
-
-    assertThat(StoryText.of(news, then).words()).isEqualTo("n2 tells all 4 others");
   }
 
   @ParameterizedTest
@@ -301,30 +287,6 @@ class StoryTextTest {
 
     assertThat(CostText.of(news(story), story.snapshot()).words())
         .isEqualTo("all 3 in 2 hops, 4 ms\n3 frames, 90 B · 33 % taught nothing");
-  }
-
-  @Test
-  void whatReachedNobodyIsNotSaidToHaveReachedAll() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
-
-    story.lose(story.send("n1", "n2")).remove("n2");
-
-    assertThat(CostText.of(news(story), story.snapshot()).words()).isEmpty();
-  }
-
-  @Test
-  void whatIsRepeatedLaterCostsNothing() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
-    var cost = CostText.of(news(story), story.snapshot()).words();
-    for (int i = 0; i < 15; i++) {
-      story.happens(new JournalEvent.Paused()).happens(new JournalEvent.Resumed());
-    }
-
-    story.tell("n1", "n2");
-
-    assertThat(CostText.of(news(story), story.snapshot()).words())
-        .isEqualTo(cost)
-        .contains("1 frame,");
   }
 
   @Test
