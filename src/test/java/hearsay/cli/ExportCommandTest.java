@@ -226,4 +226,19 @@ class ExportCommandTest {
     assertThat(run(line.split(" "))).isEqualTo(2);
     assertThat(err.toString()).doesNotContain("did you mean");
   }
+
+  @Test
+  void whatHappenedAtTheVeryTimeOfFromIsPartOfTheStretch() throws IOException {
+    var trace =
+        Files.writeString(
+            directory.resolve("till.log"),
+"""
+{"time":0,"node":"till","event":"opened"}
+{"time":5,"node":"till","event":"paid"}
+""");
+
+    run("export", trace.toString(), "--as", "jsonl", "--from", "5", "--out", "-");
+
+    assertThat(out.toString()).contains("paid").doesNotContain("opened");
+  }
 }

@@ -299,4 +299,21 @@ class WhyTextTest {
     assertThat(VerdictPanel.judge(story.snapshot()).words()).endsWith("who would tell it is down");
     assertThat(lines(story).getLast()).startsWith("Down: n1. Only who counted it");
   }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SUMS", "CLOCK"})
+  void whereTheMergeLosesTooACrashIsOnlyAPossibleCause(Mistake mistake) {
+    var story = Story.mistaken(mistake, "n1", "n2").click("n1", 1).crash("n1");
+
+    assertThat(lines(story).getLast()).contains("if it alone held clicks");
+  }
+
+  @Test
+  void whatIsPartlyInALogIsSaidToBePartlyLost() {
+    var story = Story.logged(CounterRule.PN, "n1", "n2").click("n1", 1).crash("n1");
+
+    story.start("n1").click("n1", 2).crash("n1");
+
+    assertThat(lines(story).getFirst()).startsWith("n2 lacks +3").endsWith("+1 of it is lost");
+  }
 }

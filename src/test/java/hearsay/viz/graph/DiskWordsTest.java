@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.crdt.ActorId;
 import hearsay.crdt.CounterRule;
+import hearsay.crdt.PnCounter;
 import hearsay.crdt.Tally;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
@@ -59,5 +60,15 @@ class DiskWordsTest {
         .crash("n1");
 
     assertThat(DiskWords.of(story.node("n1"), LOGGED)).startsWith("its log keeps").endsWith("+2");
+  }
+
+  @Test
+  void whatIsLostIsNotSaidToBeInTheLogPerhaps() {
+    var story = Story.logged(CounterRule.PN, "n1").click("n1", 1).crash("n1");
+
+    story.recover("n1", PnCounter.empty()).crash("n1");
+
+    assertThat(DiskWords.of(story.node("n1"), story.snapshot().environment()))
+        .isEqualTo("its log lacks its last clicks");
   }
 }
