@@ -784,7 +784,9 @@
             <!-- On Linux our own launcher takes the place of jpackage's, which knows one set of options for all
                  commands and does not start where a locale is missing. Then the image runs twice, as a server and
                  as the window, and keeps the classes it loaded, ready to use: it starts in about half the time.
-                 Which methods ran often it does not keep: Java would compile them all before the window is shown.
+                 Of the window it also keeps which methods ran very often, from a run that only counted them (tier 2):
+                 Java then compiles those early and without measuring what they do, until they have run much more
+                 often. After a run as usual it would optimize them all before the window is shown.
                  Elsewhere the image is as jpackage makes it. -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
@@ -850,11 +852,12 @@
                         train() {
                           cache=$1; options=$2; shift 2;
                           lib/runtime/bin/java $options -Xlog:disable -XX:AOTCacheOutput=lib/app/$cache.aot
-                            -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining
                             --enable-native-access=javafx.graphics -m hearsay/hearsay.cli.Main train $@;
                         };
-                        train server '';
-                        train window '@lib/app/window.options ${hearsay.windowClass}' --window"/>
+                        train server '-XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining';
+                        train window '@lib/app/window.options ${hearsay.windowClass} -XX:TieredStopAtLevel=2
+                          -XX:Tier3InvocationThreshold=5000 -XX:Tier3MinInvocationThreshold=2500
+                          -XX:Tier3CompileThreshold=50000' --window"/>
                     </exec>
                   </target>
                 </configuration>
