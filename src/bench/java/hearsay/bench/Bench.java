@@ -41,6 +41,7 @@ final class Bench {
     benchmarks.put("graph", new Graph());
     benchmarks.put("diagram", new Diagram());
     benchmarks.put("window", new Window(venue));
+    benchmarks.put("package", new PackagedWindow(venue));
     benchmarks.put("close", new Closing());
     benchmarks.put("crowd", new Crowd(venue));
     probes = new ArrayList<>(Window.probes());

@@ -33,7 +33,8 @@ final class BenchCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description =
           "Only these: visible, succession, burst, rate, wire, tls, repair, journal, seek, durable,"
-              + " restart, recover, discovery, start, graph, diagram, window, close, crowd.")
+              + " restart, recover, discovery, start, graph, diagram, window, package, close,"
+              + " crowd.")
   private Set<String> only = Set.of();
 
   @Option(names = "--json", description = "One JSON object instead of the table.")
@@ -44,13 +45,14 @@ final class BenchCommand implements Callable<Integer> {
       description = "In a small size, to see that everything runs. The figures mean nothing.")
   private boolean isQuick;
 
-  @Option(names = "--screen", description = "For window: on the display instead of without one.")
+  @Option(names = "--screen", description = "For window and package: on the display.")
   private boolean isOnScreen;
 
   @Option(
       names = "--launcher",
       paramLabel = "FILE",
-      description = "For restart: the packaged program, as target/dist/hearsay/bin/hearsay.")
+      description =
+          "For restart and package: the packaged program, as target/dist/hearsay/bin/hearsay.")
   private @Nullable Path launcher;
 
   private BenchCommand() {}

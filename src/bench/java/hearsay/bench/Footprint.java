@@ -3,6 +3,7 @@ package hearsay.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,13 +14,12 @@ import org.jspecify.annotations.Nullable;
 ///   where the system does not tell
 record Footprint(double heapMebibytes, @Nullable Double residentMebibytes) {
   private static final double MEBIBYTE = 1 << 20;
-  private static final Path STATUS = Path.of("/proc/self/status");
   private static final String RESIDENT = "VmRSS:";
 
   /// The system is asked first: a collection takes some memory itself, and gives it back only
   /// later.
   static Footprint now() {
-    var resident = askSystem();
+    var resident = askSystem("self");
     // Asked for, not relied on: a collector may decline, and the figure is then too high.
     System.gc();
     var runtime = Runtime.getRuntime();
@@ -31,8 +31,14 @@ record Footprint(double heapMebibytes, @Nullable Double residentMebibytes) {
     marks.mark("resident", residentMebibytes == null ? Double.NaN : residentMebibytes);
   }
 
-  private static @Nullable Double askSystem() {
-    try (var lines = Files.isReadable(STATUS) ? Files.lines(STATUS) : Stream.<String>empty()) {
+  /// In mebibytes; not a number where the system does not tell.
+  static double residentOf(Process other) {
+    return Objects.requireNonNullElse(askSystem(Long.toString(other.pid())), Double.NaN);
+  }
+
+  private static @Nullable Double askSystem(String process) {
+    var status = Path.of("/proc", process, "status");
+    try (var lines = Files.isReadable(status) ? Files.lines(status) : Stream.<String>empty()) {
       return lines
           .filter(line -> line.startsWith(RESIDENT))
           .map(line -> Double.parseDouble(line.replaceAll("\\D", "")) * 1024 / MEBIBYTE)

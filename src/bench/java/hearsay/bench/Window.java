@@ -8,6 +8,12 @@ import java.util.List;
 /// the software renderer, so that every machine can be asked.
 record Window(Venue venue) implements Benchmark {
   static final int FEW = 5;
+
+  static final Budget SHOWN = new Budget.AtMost(900);
+  static final Budget RESIDENT = new Budget.AtMost(250);
+  static final Budget IDLE = new Budget.AtMost(50);
+  static final Budget CLICKED = new Budget.AtMost(300);
+
   private static final List<Integer> MANY = List.of(60, 150, 1_000);
 
   /// What the toolkit takes for the dots of one click among few, and for a dot for each of very
@@ -29,27 +35,19 @@ record Window(Venue venue) implements Benchmark {
     var bare = ProbeRun.of(FEW_DOTS.name(), effort, venue.windowOptions());
     var figures = new ArrayList<Figure>();
     figures.add(
-        Figure.of(
-                "window shown",
-                Journalling.ON,
-                Unit.MILLIS,
-                new Budget.AtMost(900),
-                few.millisTo("shown"))
+        Figure.of("window shown", Journalling.ON, Unit.MILLIS, SHOWN, few.millisTo("shown"))
             .beside(bare.millisTo("shown"))
             .noting("from the start of a process that has no cache of its classes"));
     figures.add(
         Footprint.resident(
-            "window shown, resident",
-            Journalling.ON,
-            new Budget.AtMost(250),
-            few.value("resident")));
-    figures.add(cpu("Explore, nothing happens", 50, few.value("idle-cpu")));
+            "window shown, resident", Journalling.ON, RESIDENT, few.value("resident")));
+    figures.add(cpu("Explore, nothing happens", IDLE, few.value("idle-cpu")));
     figures.add(
-        cpu("Explore, a click a second", 300, few.value("clicked-cpu"))
+        cpu("Explore, a click a second", CLICKED, few.value("clicked-cpu"))
             .beside(bare.value("moving-cpu"))
             .noting("the first ten; floor: four dots move in an empty window"));
     figures.add(
-        cpu("Explore, a click a second, later", 300, few.value("later-cpu"))
+        cpu("Explore, a click a second, later", CLICKED, few.value("later-cpu"))
             .beside(bare.value("moving-cpu"))
             .noting("after thirty, when most of what they need is compiled"));
     // In a small size all of them are the same few nodes.
@@ -79,8 +77,7 @@ record Window(Venue venue) implements Benchmark {
     return figures;
   }
 
-  private static Figure cpu(String name, int budget, double measured) {
-    return Figure.of(
-        name, Journalling.ON, Unit.CPU_MILLIS_PER_SECOND, new Budget.AtMost(budget), measured);
+  static Figure cpu(String name, Budget budget, double measured) {
+    return Figure.of(name, Journalling.ON, Unit.CPU_MILLIS_PER_SECOND, budget, measured);
   }
 }

@@ -102,17 +102,23 @@ record WindowProbe(int nodes) implements Probe {
   /// Marks what one second of the play costs, and how many pictures it has.
   static void watch(String name, Pictures pictures, Marks marks, Play play)
       throws InterruptedException {
-    var cpuBefore = cpu();
     var picturesBefore = pictures.count();
     var began = System.nanoTime();
-    play.run();
+    marks.mark(name + "-cpu", cpuDuring(ProcessHandle.current(), play));
     var seconds = (System.nanoTime() - began) / 1e9;
-    marks.mark(name + "-cpu", cpu().minus(cpuBefore).toMillis() / seconds);
     marks.mark(name + "-pictures", (pictures.count() - picturesBefore) / seconds);
   }
 
-  private static Duration cpu() {
-    return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
+  /// In milliseconds of processor time a second.
+  static double cpuDuring(ProcessHandle process, Play play) throws InterruptedException {
+    var before = cpu(process);
+    var began = System.nanoTime();
+    play.run();
+    return cpu(process).minus(before).toMillis() / ((System.nanoTime() - began) / 1e9);
+  }
+
+  private static Duration cpu(ProcessHandle process) {
+    return process.info().totalCpuDuration().orElseThrow();
   }
 
   static void rest(Duration duration) throws InterruptedException {
