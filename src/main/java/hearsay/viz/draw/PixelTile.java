@@ -77,7 +77,8 @@ final class PixelTile {
   ///
   /// @return whether that is something else than before
   boolean show(PixelSurface surface) {
-    var isOther = false;
+    var firstOther = height;
+    var lastOther = -1;
     for (var row = 0; row < height; row++) {
       var from = (top + row) * surface.width() + left;
       var to = row * width;
@@ -91,11 +92,15 @@ final class PixelTile {
         }
         System.arraycopy(surface.pixels(), from, shown, to, width);
         inked[row] = inked(to);
-        isOther = true;
+        firstOther = Math.min(firstOther, row);
+        lastOther = row;
       }
     }
+    var isOther = lastOther >= 0;
     if (isOther && buffer != null) {
-      buffer.updateBuffer(any -> null);
+      // The toolkit copies what it is told has changed.
+      var rows = new Rectangle2D(0, firstOther, width, lastOther + 1 - firstOther);
+      buffer.updateBuffer(any -> rows);
       crop();
     }
     return isOther;

@@ -1,5 +1,6 @@
 package hearsay.viz.graph;
 
+import java.util.List;
 import javafx.scene.control.Label;
 
 /// The counter's value, as large as its digits allow.
@@ -18,12 +19,20 @@ final class ValueLabel extends Label {
     if (value.equals(getText())) {
       return;
     }
+    var before = styleClass(getText());
     setText(value);
-    getStyleClass().removeAll(CLASSES);
-    var length = value.length();
-    if (length > 1) {
-      getStyleClass()
-          .add(CLASSES[length <= 3 ? length - 2 : Math.min(length / 2, CLASSES.length - 1)]);
+    // Another class has the toolkit look for all styles anew.
+    if (!styleClass(value).equals(before)) {
+      getStyleClass().removeAll(before);
+      getStyleClass().addAll(styleClass(value));
     }
+  }
+
+  /// None for a single digit.
+  private static List<String> styleClass(String value) {
+    var length = value.length();
+    return length <= 1
+        ? List.of()
+        : List.of(CLASSES[length <= 3 ? length - 2 : Math.min(length / 2, CLASSES.length - 1)]);
   }
 }
