@@ -1,5 +1,7 @@
 package hearsay.discovery;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import hearsay.discovery.DiscoveryClient.Errand;
 import hearsay.discovery.DiscoveryClient.Listener;
 import hearsay.http.Answer;
@@ -9,10 +11,12 @@ import hearsay.http.MalformedJsonException;
 import hearsay.protocol.PeerAddress;
 import hearsay.text.Printable;
 import java.net.URI;
-import java.security.SecureRandom;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +35,9 @@ final class Conversation {
   private static final Duration LONGEST_LIMIT = Duration.ofSeconds(2);
   private static final Pattern ETAG = Pattern.compile("(W/)?\"[!#-~]{0,100}\"");
 
+  /// Of this process.
+  private static final UUID SECRET = UUID.randomUUID();
+
   private final String server;
   private final SharedConnections connections;
   private final PeerAddress self;
@@ -43,13 +50,26 @@ final class Conversation {
 
   /// By which the server knows that this node itself says goodbye. Our own, so that it is known
   /// even if the answer to a registration never came.
-  private final String token = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+  private final String token;
 
   Conversation(URI server, SharedConnections connections, PeerAddress self, Listener listener) {
     this.server = server.toString().replaceFirst("/+$", "");
     this.connections = connections;
     this.self = self;
     this.listener = listener;
+    token = token(this.server, self);
+  }
+
+  /// The same for a node that this process starts again: the server may still list it, and keeps
+  /// the token that it got first. No server can tell from it what another one was given.
+  private static String token(String server, PeerAddress self) {
+    try {
+      var digest = MessageDigest.getInstance("SHA-256");
+      var hash = digest.digest((SECRET + " " + server + " " + self).getBytes(UTF_8));
+      return HexFormat.of().formatHex(hash, 0, Long.BYTES);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has SHA-256", e);
+    }
   }
 
   /// The server's, as far as it is known.

@@ -84,6 +84,24 @@ class DiscoveryClientTest {
   }
 
   @Test
+  void nodeThatIsStartedAgainWhileItIsStillListedCanLeave() throws IOException {
+    var before = new RecordingListener();
+    var after = new RecordingListener();
+    var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    try (var server = DiscoveryServer.start(loopback, Duration.ofMinutes(10))) {
+      var crashed = client(server.url(), 1, before);
+      patiently().until(() -> !before.details(Errand.PEERS).isEmpty());
+      crashed.abandon();
+      var restarted = client(server.url(), 1, after);
+      patiently().until(() -> !after.details(Errand.PEERS).isEmpty());
+
+      restarted.close();
+
+      patiently().until(() -> server.registrations() == 0);
+    }
+  }
+
+  @Test
   void serverThatComesLateIsFound() throws IOException {
     int port;
     try (var first = server(0)) {
