@@ -37,7 +37,7 @@ final class CardMenu {
     var menu = new ContextMenu();
     switch (lifecycle) {
       case RUNNING -> {
-        menu.getItems().add(crash(model, node));
+        menu.getItems().add(crash(model, node, menu));
         if (model.engine().can(Ability.GOSSIP)) {
           menu.getItems().add(item(TEXTS.say("menu.round"), () -> model.nodes().runRound(node)));
         }
@@ -61,7 +61,7 @@ final class CardMenu {
             links(model, snapshot, node),
             traceLast(model, snapshot, node),
             new SeparatorMenuItem(),
-            remove(model, node));
+            remove(model, node, menu));
     return menu;
   }
 
@@ -152,35 +152,69 @@ final class CardMenu {
     return item;
   }
 
-  private static MenuItem crash(LabViewModel model, String node) {
-    var held = model.nodes().heldOnlyBy(node);
-    var isLogged = model.nodes().isKeptByLog(node);
-    return afterNaming(
-        TEXTS.say("menu.crash", node),
-        isLogged ? TEXTS.say("menu.crash.sure") : TEXTS.say("menu.crash.anyway"),
-        held.isEmpty() ? "" : held + " · " + model.nodes().fateWords(node),
-        () -> model.nodes().crash(node));
-  }
-
-  private static MenuItem remove(LabViewModel model, String node) {
-    return afterNaming(
-        TEXTS.say("menu.remove", node),
-        TEXTS.say("menu.remove.anyway"),
-        model.nodes().heldOnlyBy(node),
-        () -> model.nodes().remove(node));
-  }
-
-  /// An item that acts at once if nothing can be lost by it, else one that opens, names the loss,
-  /// and asks.
-  private static MenuItem afterNaming(
-      String text, String confirmation, String held, Runnable action) {
-    if (held.isEmpty()) {
-      return item(text, action);
+  private static MenuItem crash(LabViewModel model, String node, ContextMenu menu) {
+    var nodes = model.nodes();
+    var text = TEXTS.say("menu.crash", node);
+    if (nodes.heldOnlyBy(node).isEmpty()) {
+      return item(text, () -> nodes.crash(node));
     }
-    var loss = new MenuItem(held);
-    loss.setDisable(true);
-    loss.getStyleClass().add("loss");
-    return new Menu(text + "…", null, loss, item(confirmation, action));
+    var asking = new Asking(text, () -> nodes.crash(node));
+    whileShown(
+        menu,
+        model,
+        () -> {
+          var held = nodes.heldOnlyBy(node);
+          var isSafe = held.isEmpty() || nodes.isKeptByLog(node);
+          asking.say(
+              held.isEmpty() ? TEXTS.say("menu.heard", node) : held + " · " + nodes.fateWords(node),
+              isSafe ? TEXTS.say("menu.crash.sure") : TEXTS.say("menu.crash.anyway"));
+        });
+    return asking;
+  }
+
+  private static MenuItem remove(LabViewModel model, String node, ContextMenu menu) {
+    var nodes = model.nodes();
+    var text = TEXTS.say("menu.remove", node);
+    if (nodes.heldOnlyBy(node).isEmpty()) {
+      return item(text, () -> nodes.remove(node));
+    }
+    var asking = new Asking(text, () -> nodes.remove(node));
+    whileShown(
+        menu,
+        model,
+        () -> {
+          var held = nodes.heldOnlyBy(node);
+          asking.say(
+              held.isEmpty() ? TEXTS.say("menu.heard", node) : held,
+              held.isEmpty() ? text : TEXTS.say("menu.remove.anyway"));
+        });
+    return asking;
+  }
+
+  /// Now, and with each change of the cluster until the menu closes: news flies on behind it.
+  private static void whileShown(ContextMenu menu, LabViewModel model, Runnable say) {
+    say.run();
+    model.snapshotProperty().when(menu.showingProperty()).subscribe((_, _) -> say.run());
+  }
+
+  /// An item by which something can be lost: it opens, names the loss, and asks. It stays one when
+  /// there is no loss any more, as the mouse may be in it.
+  private static final class Asking extends Menu {
+    private final MenuItem loss = new MenuItem();
+    private final MenuItem confirmation;
+
+    Asking(String text, Runnable action) {
+      super(text + "…");
+      confirmation = item("", action);
+      loss.setDisable(true);
+      loss.getStyleClass().add("loss");
+      getItems().addAll(loss, confirmation);
+    }
+
+    void say(String lossWords, String confirmationWords) {
+      loss.setText(lossWords);
+      confirmation.setText(confirmationWords);
+    }
   }
 
   private static Menu links(LabViewModel model, ClusterSnapshot snapshot, String node) {

@@ -18,6 +18,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.input.PickResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.testfx.robot.Motion;
 
 /// The mouse in the picture itself: on links, across them, on + and on cards.
 class GestureTest {
@@ -89,6 +90,23 @@ class GestureTest {
     openMenu("n3");
     lab.robot().clickOn("Restart n3");
     lab.until(() -> lifecycle("n3") == Lifecycle.RUNNING);
+  }
+
+  @Test
+  void anOpenMenuStopsWarningOfALossOnceOthersHaveHeard() {
+    lab.run(() -> lab.viewModel().links().isolate("n3"));
+    lab.until(() -> lab.severed().size() == 8);
+    lab.click("#plus-n3");
+    lab.until(() -> lab.shownValues().contains("1"));
+    openMenu("n3");
+    lab.robot().clickOn("Crash n3…");
+    lab.until(() -> LabOnScreen.item("Crash it all the same").isPresent());
+
+    lab.run(() -> lab.viewModel().links().healAll());
+
+    lab.until(() -> LabOnScreen.item("Nothing is held by n3 alone any more").isPresent());
+    lab.robot().clickOn("Crash it", Motion.HORIZONTAL_FIRST);
+    lab.until(() -> lifecycle("n3") == Lifecycle.CRASHED);
   }
 
   private Lifecycle lifecycle(String node) {
