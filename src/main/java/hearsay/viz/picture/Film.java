@@ -4,6 +4,9 @@ import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
 import hearsay.journal.trace.QuickRun;
 import hearsay.lab.Playback;
+import hearsay.viz.draw.Argb;
+import hearsay.viz.draw.PixelSurface;
+import hearsay.viz.graph.Palette;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +34,9 @@ final class Film {
 
   /// From so many pictures the colours are chosen.
   private static final int SAMPLES = 5;
+
+  /// As many strengths of a colour as a GIF's palette tells apart.
+  private static final int FADE_STEPS = 32;
 
   /// So many changes fit in a film at the timeline's pace, with the cuts and landings between them.
   private static final int UNHURRIED = 9;
@@ -162,7 +168,21 @@ final class Film {
       var at = from + (options.to() - from) * i / (SAMPLES - 1);
       samples.add(pixels(Toolkit.get(() -> moment.apply(at).snapshot(null))));
     }
+    samples.add(fades(Palette.of(options.isDark())));
     return GifPalette.of(samples);
+  }
+
+  /// What flashes and fades is seldom in a sample, and never in all its strengths.
+  private static int[] fades(Palette palette) {
+    var colours = List.of(palette.good(), palette.accent(), palette.cut(), palette.ink());
+    var surface = new PixelSurface(FADE_STEPS, colours.size(), 1);
+    surface.fill(0, 0, FADE_STEPS, colours.size(), palette.background());
+    for (var row = 0; row < colours.size(); row++) {
+      for (var step = 0; step < FADE_STEPS; step++) {
+        surface.fill(step, row, 1, 1, Argb.faded(colours.get(row), (step + 1.0) / FADE_STEPS));
+      }
+    }
+    return surface.pixels();
   }
 
   private LongFunction<Scene> graphAt() throws IOException {

@@ -6,16 +6,23 @@ import hearsay.crdt.CounterRule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.file.Session;
+import hearsay.viz.draw.Argb;
+import hearsay.viz.graph.Palette;
 import hearsay.viz.picture.PictureExport.Format;
 import hearsay.viz.picture.PictureExport.Options;
 import hearsay.viz.picture.PictureExport.View;
+import java.awt.image.IndexColorModel;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import javafx.geometry.Point3D;
+import javafx.scene.paint.Color;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FilmTest {
   @ParameterizedTest
@@ -31,5 +38,31 @@ class FilmTest {
     var reader = ImageIO.getImageReadersByFormatName("gif").next();
     reader.setInput(ImageIO.createImageInputStream(new ByteArrayInputStream(film)));
     assertThat(reader.getNumImages(true)).isGreaterThan(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void gifHasColoursForAFlashThatFades(boolean isDark) throws IOException {
+    var session = RecordedStory.session(2);
+    var options = new Options(300, 200, isDark, 0, 0, session.journal().end());
+
+    var film = Film.of(session, Format.GIF, View.GRAPH, options, _ -> {});
+
+    var colours = (IndexColorModel) ImageIO.read(new ByteArrayInputStream(film)).getColorModel();
+    var palette = Palette.of(isDark);
+    for (var strength = 0.2; strength < 1; strength += 0.2) {
+      var wanted =
+          Argb.color(palette.background()).interpolate(Argb.color(palette.good()), strength);
+      var nearest =
+          IntStream.range(0, colours.getMapSize())
+              .mapToDouble(i -> distance(Argb.color(colours.getRGB(i)), wanted))
+              .min();
+      assertThat(nearest.orElseThrow()).as("at a strength of %.1f", strength).isLessThan(0.05);
+    }
+  }
+
+  private static double distance(Color one, Color other) {
+    return new Point3D(one.getRed(), one.getGreen(), one.getBlue())
+        .distance(other.getRed(), other.getGreen(), other.getBlue());
   }
 }
