@@ -140,15 +140,13 @@ final class FileMenu {
       ask(
           owner,
           "window.png",
-          file -> {
-            var target = Sessions.named(file, ".png");
-            sessions.export(
-                target,
-                progress -> {
-                  WholeFile.write(target, out -> out.write(PngWriter.bytes(seen)));
-                  return "";
-                });
-          });
+          file ->
+              sessions.export(
+                  file,
+                  progress -> {
+                    WholeFile.write(file, out -> out.write(PngWriter.bytes(seen)));
+                    return "";
+                  }));
     }
   }
 
@@ -172,8 +170,7 @@ final class FileMenu {
     ask(
         owner,
         "session" + PageExport.EXTENSION,
-        file -> {
-          var target = Sessions.named(file, PageExport.EXTENSION);
+        target -> {
           var title = target.getFileName().toString().replace(PageExport.EXTENSION, "");
           sessions.export(
               target,
@@ -221,8 +218,8 @@ final class FileMenu {
   private void save(@Nullable Window owner, String title, Consumer<Path> then) {
     var dialog = dialog(title);
     dialog.getExtensionFilters().setAll(sessionFiles());
-    dialog.setInitialFileName("session" + SessionFile.EXTENSION);
-    chosen(dialog.showSaveDialog(owner)).ifPresent(file -> sessions.save(file, then));
+    whereTo(dialog, "session" + SessionFile.EXTENSION, owner)
+        .ifPresent(file -> sessions.save(file, then));
   }
 
   /// Puts the command that opens the moment shown on the clipboard. A link leads into a file: what
@@ -240,8 +237,7 @@ final class FileMenu {
     }
     var dialog = dialog(TEXTS.say("save_lesson.title"));
     dialog.getExtensionFilters().setAll(lessonFiles());
-    dialog.setInitialFileName("my-lesson" + LessonFile.EXTENSION);
-    chosen(dialog.showSaveDialog(owner)).ifPresent(sessions::saveAsLesson);
+    whereTo(dialog, "my-lesson" + LessonFile.EXTENSION, owner).ifPresent(sessions::saveAsLesson);
   }
 
   /// What a class voted in the lesson that is played.
@@ -262,10 +258,14 @@ final class FileMenu {
   }
 
   /// Asks where to write a file, and lets it be written there.
+  ///
+  /// @param name that is proposed; the file gets its ending
   void ask(@Nullable Window owner, String name, Consumer<Path> write) {
-    var dialog = dialog(TEXTS.say("export"));
-    dialog.setInitialFileName(name);
-    chosen(dialog.showSaveDialog(owner)).ifPresent(write);
+    whereTo(dialog(TEXTS.say("export")), name, owner).ifPresent(write);
+  }
+
+  private Optional<Path> whereTo(FileChooser dialog, String name, @Nullable Window owner) {
+    return SaveDialog.show(dialog, name, owner).flatMap(file -> chosen(file.toFile()));
   }
 
   private static ExtensionFilter sessionFiles() {

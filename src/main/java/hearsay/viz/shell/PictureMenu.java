@@ -131,15 +131,12 @@ record PictureMenu(
             stretch.to(),
             stretch.look(),
             title);
-    var ending = "." + format.name().toLowerCase(Locale.ROOT);
     files.ask(
         owner,
-        view.name().toLowerCase(Locale.ROOT) + ending,
-        file -> {
-          var target = Sessions.named(file, ending);
-          sessions.export(
-              target,
-              progress -> PictureExport.write(session, format, view, options, target, progress));
-        });
+        (view.name() + "." + format.name()).toLowerCase(Locale.ROOT),
+        file ->
+            sessions.export(
+                file,
+                progress -> PictureExport.write(session, format, view, options, file, progress)));
   }
 }

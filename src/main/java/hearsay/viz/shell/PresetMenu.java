@@ -71,12 +71,8 @@ record PresetMenu(LabViewModel lab, Stage stage) {
 
   private void save() {
     lab.start().presets().makeRoom();
-    var dialog = dialog("preset.save");
-    dialog.setInitialFileName("my-class" + WindowPreset.EXTENSION);
-    var chosen = dialog.showSaveDialog(stage);
-    if (chosen != null) {
-      lab.start().presets().save(chosen.toPath());
-    }
+    SaveDialog.show(dialog("preset.save"), "my-class" + WindowPreset.EXTENSION, stage)
+        .ifPresent(lab.start().presets()::save);
   }
 
   private void open() {
