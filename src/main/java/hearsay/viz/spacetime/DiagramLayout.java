@@ -8,7 +8,9 @@ import hearsay.viz.spacetime.DiagramFrame.GapShape;
 import hearsay.viz.spacetime.DiagramFrame.MarkShape;
 import hearsay.viz.spacetime.DiagramFrame.Rail;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Makes one picture of what is in the index and what somebody wants to see of it. A scratch pad:
@@ -222,12 +224,20 @@ final class DiagramLayout {
     return shapes;
   }
 
+  /// Of notes that stand in one place, the last that the moment shown has come to.
   private List<Flag> flags() {
-    return wishes.bookmarks().stream()
+    var byPlace = new TreeMap<Double, Flag>();
+    wishes.bookmarks().stream()
         .filter(mark -> mark.position() >= index.begin() && mark.position() <= index.end())
-        .map(this::flag)
-        .filter(flag -> isSeen(flag.x()))
-        .toList();
+        .sorted(Comparator.comparingLong(Bookmark::position))
+        .forEach(
+            mark -> {
+              var flag = flag(mark);
+              if (mark.position() <= wishes.position() || !byPlace.containsKey(flag.x())) {
+                byPlace.put(flag.x(), flag);
+              }
+            });
+    return byPlace.values().stream().filter(flag -> isSeen(flag.x())).toList();
   }
 
   private Flag flag(Bookmark mark) {

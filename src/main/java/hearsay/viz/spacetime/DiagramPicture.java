@@ -57,6 +57,8 @@ public final class DiagramPicture {
     this.width = width;
     this.height = height;
     index = DiagramReader.all(journal, to);
+    // What still flies at its end would else pass for news, in a picture of an earlier moment.
+    index.judge(journal.snapshotAt(index.end()));
     var first = index.at(look.axis(), look.frames(), from);
     var last = index.at(look.axis(), look.frames(), to - 1);
     viewport = new Viewport(look.axis(), 0, 1, false).fitted(first, last);
