@@ -1,5 +1,7 @@
 package hearsay.viz.chart;
 
+import java.util.Set;
+
 /// Which moment is shown, and how.
 ///
 /// @param originMillis real time that the window calls 0:00, milliseconds since the epoch
@@ -7,6 +9,7 @@ package hearsay.viz.chart;
 /// @param cursorMillis real time of the moment shown
 /// @param isLive whether that is now
 /// @param node the selected node, or empty
+/// @param gone foreign nodes that have left, whose last values still stand in the journal
 /// @param mouseX where the mouse is, NaN if it is elsewhere
 /// @param mouseY likewise
 /// @param em the size of text in pixels
@@ -16,6 +19,7 @@ record ChartMoment(
     double cursorMillis,
     boolean isLive,
     String node,
+    Set<String> gone,
     double mouseX,
     double mouseY,
     boolean isDark,

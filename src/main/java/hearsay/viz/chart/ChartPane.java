@@ -1,6 +1,7 @@
 package hearsay.viz.chart;
 
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.trace.StepSize;
 import hearsay.lab.Appearance;
 import hearsay.lab.Insight;
@@ -14,6 +15,7 @@ import hearsay.viz.control.Said;
 import hearsay.viz.control.TimeScaleEvent;
 import hearsay.viz.draw.PixelLayer;
 import hearsay.viz.draw.TextSize;
+import java.util.stream.Collectors;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Cursor;
 import javafx.scene.input.KeyEvent;
@@ -144,12 +146,17 @@ final class ChartPane extends Pane {
     double moment = now.wallNanos() / 1e6;
     double end = Math.max((double) series.endMillis(), now.isLive() ? moment : 0);
     var text = TextSize.of(appearance);
+    var shown = now.snapshot();
     return new ChartMoment(
         timeline.originMillis(),
         end,
         moment,
         now.isLive(),
         selectedNode(),
+        shown.nodes().values().stream()
+            .filter(shown::isGone)
+            .map(NodeSnapshot::name)
+            .collect(Collectors.toSet()),
         mouseX,
         mouseY,
         appearance.darkProperty().get(),
@@ -178,6 +185,7 @@ final class ChartPane extends Pane {
         now.cursorMillis(),
         old.isLive(),
         old.node(),
+        old.gone(),
         old.mouseX(),
         old.mouseY(),
         old.isDark(),

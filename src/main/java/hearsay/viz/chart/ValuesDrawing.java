@@ -30,7 +30,9 @@ final class ValuesDrawing implements Drawing {
   @Override
   public String spoken(Series series, ChartMoment moment, ClusterSnapshot shown) {
     var nodes =
-        shown.nodes().values().stream().filter(node -> !node.isDown() && node.hasSpoken()).toList();
+        shown.nodes().values().stream()
+            .filter(node -> !node.isDown() && node.hasSpoken() && !shown.isGone(node))
+            .toList();
     if (nodes.isEmpty()) {
       return TEXTS.say("values.none");
     }
@@ -248,7 +250,7 @@ final class ValuesDrawing implements Drawing {
       var last = new ArrayList<Double>();
       for (int i = 0; i < nodes.size(); i++) {
         double value = lines.get(i).applyAsDouble(series.bucketAt(moment.cursorMillis()));
-        if (!Double.isNaN(value)) {
+        if (!Double.isNaN(value) && !moment.gone().contains(nodes.get(i))) {
           running.add(nodes.get(i));
           last.add(value);
         }
