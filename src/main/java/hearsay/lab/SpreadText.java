@@ -275,7 +275,8 @@ final class SpreadText {
   private String again() {
     var again = new HashMap<>(spread.cost().again());
     again.keySet().retainAll(heard);
-    if (again.isEmpty()) {
+    // A wrong merge takes for news what it has heard, and is not counted here then.
+    if (again.isEmpty() || now.environment().mistake().isAboutMerging()) {
       return "";
     }
     var times = again.values().stream().distinct().toList();

@@ -138,6 +138,13 @@ class StoryTextTest {
   }
 
   @Test
+  void underAWrongMergeNobodyIsSaidToHaveHeardItJustTwice() {
+    var story = Story.mistaken(Mistake.ADDITION, "n1", "n2").click("n1", 1);
+
+    assertThat(told(story.tell("n1", "n2").tell("n1", "n2"))).isEqualTo("n1 told n2");
+  }
+
+  @Test
   void aLongWayIsToldByItsHops() {
     var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4").click("n1", 1);
     story.tell("n1", "n2").tell("n2", "n3").tell("n3", "n4");
