@@ -3,7 +3,10 @@ package hearsay.viz.graph;
 import hearsay.text.Texts;
 import hearsay.viz.draw.Argb;
 import hearsay.viz.draw.Surface;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -62,6 +65,11 @@ public final class LinkPainter {
   }
 
   public void paint(Surface surface, LinkFrame frame) {
+    paint(surface, frame, List.of());
+  }
+
+  /// @param cards lie above, and would cover figures
+  void paint(Surface surface, LinkFrame frame, Collection<Box> cards) {
     var drawn = frame.lines().size() - frame.walled().size();
     var strength = Math.clamp(FAINT_IN_ALL / Math.max(1, drawn), 0.06, 0.3);
     var length = frame.shown().mapToDouble(line -> line.segment().length()).average().orElse(SHORT);
@@ -93,14 +101,40 @@ public final class LinkPainter {
         .filter(line -> line.isStrong() && !(areCutsMany && line.isCut()))
         .forEach(line -> surface.named(() -> name(line), () -> line(surface, line, tree, frame)));
     // Above all lines: another one would strike a figure through.
-    frame.lines().stream()
-        .filter(line -> line.wear().ways() == LinkWear.Ways.BOTH && line.isStrong())
-        .filter(line -> !line.isCut() && !line.isDown() && !line.isOpening())
-        .forEach(
-            line ->
-                new LinkStrokes(surface, line.wear(), thickness)
-                    .tellDelay(line.segment(), palette));
+    tellDelays(surface, frame, cards);
     frame.walls().forEach(wall -> wall(surface, wall));
+  }
+
+  /// A figure that has no free place is left out, unless no other link has told the same.
+  private void tellDelays(Surface surface, LinkFrame frame, Collection<Box> cards) {
+    var taken = new ArrayList<>(cards);
+    var told = new HashSet<String>();
+    var crowded = new ArrayList<LinkLine>();
+    for (var line : frame.lines()) {
+      if (line.wear().ways() == LinkWear.Ways.BOTH
+          && line.isStrong()
+          && !(line.isCut() || line.isDown() || line.isOpening())) {
+        var strokes = new LinkStrokes(surface, line.wear(), thickness);
+        var free =
+            strokes
+                .places(line.segment())
+                .filter(place -> taken.stream().noneMatch(place::overlaps))
+                .findFirst();
+        if (free.isPresent()) {
+          strokes.tellDelay(free.get(), palette);
+          taken.add(free.get());
+          told.add(line.wear().delay());
+        } else {
+          crowded.add(line);
+        }
+      }
+    }
+    crowded.sort(Comparator.comparingDouble(line -> -line.segment().length()));
+    for (var line : crowded) {
+      if (told.add(line.wear().delay())) {
+        new LinkStrokes(surface, line.wear(), thickness).tellDelay(line.segment(), palette);
+      }
+    }
   }
 
   /// A ring around the disc of the node at which a tree begins.

@@ -1,6 +1,7 @@
 package hearsay.viz.graph;
 
 import hearsay.viz.draw.Surface;
+import java.util.stream.Stream;
 
 /// The line of an open link, which wears its faults: gaps for what is lost, long dashes and a
 /// figure for delay, two lines for what comes twice.
@@ -14,6 +15,9 @@ record LinkStrokes(Surface surface, LinkWear wear, double thickness) {
   private static final double PERIOD = 30;
 
   private static final double DELAYED_PERIOD = 90;
+
+  /// The size of the figure of a delay, in thicknesses.
+  private static final double FIGURE = 4.6;
 
   /// @param factor how much thicker than a healthy one
   void draw(Segment way, double factor, int color) {
@@ -39,18 +43,32 @@ record LinkStrokes(Surface surface, LinkWear wear, double thickness) {
 
   /// The figure stands on the link, near one end: in the middle others cross.
   void tellDelay(Segment way, Palette palette) {
-    var size = 4.6 * thickness;
+    places(way).findFirst().ifPresent(place -> tellDelay(place, palette));
+  }
+
+  /// Where the figure may stand, the best place first; nowhere if there is none to tell.
+  Stream<Box> places(Segment way) {
+    var size = FIGURE * thickness;
     var width = 0.7 * size * wear.delay().length();
     if (wear.delay().isEmpty() || way.length() < 2 * size) {
-      return;
+      return Stream.empty();
     }
     // It would hide a link that is hardly longer, and stands above that one.
-    var on = way.at(Math.clamp(0.6 * width / way.length(), 0.2, 0.5));
     var isHidden =
         Math.abs(way.end().x() - way.start().x()) < width + 2 * size
             && Math.abs(way.end().y() - way.start().y()) < 2 * size;
-    var at = isHidden ? new Point(on.x(), Math.min(way.start().y(), way.end().y()) - size) : on;
-    surface.box(at.x(), at.y(), width / 2, 0.65 * size, 4, 0, palette.background());
+    var above = Math.min(way.start().y(), way.end().y()) - size;
+    var near = Math.clamp(0.6 * width / way.length(), 0.2, 0.5);
+    return Stream.of(near, 1 - near, 0.5)
+        .map(way::at)
+        .map(on -> Box.around(isHidden ? new Point(on.x(), above) : on, width, 1.3 * size));
+  }
+
+  /// In one of its [#places].
+  void tellDelay(Box place, Palette palette) {
+    var size = FIGURE * thickness;
+    var at = place.center();
+    surface.box(at.x(), at.y(), place.width() / 2, place.height() / 2, 4, 0, palette.background());
     surface.text(
         wear.delay(),
         at.x(),

@@ -101,7 +101,7 @@ final class ShownWays {
 
   /// The links, and among many where their tree begins.
   void paintLinks(Surface surface, LinkFrame frame, LinkPainter painter, CardPlan plan) {
-    painter.paint(surface, frame);
+    painter.paint(surface, frame, plan.boxes().values());
     var root = plan.boxes().get(ways.origin());
     if (root != null
         && frame.isThinned()

@@ -135,6 +135,25 @@ class LinkFramesTest {
   }
 
   @Test
+  void ofDelaysThatWouldLieUnderCardsOneIsTold() {
+    var world = GraphWorld.mesh(3).openAll();
+    var slow = new LinkFaults(false, 10_000_000, 0, 0, 0, 0);
+    for (var link : List.of(new Link("n1", "n2"), new Link("n1", "n3"), new Link("n2", "n3"))) {
+      world.fault(link.from(), link.to(), slow);
+      world.fault(link.to(), link.from(), slow);
+    }
+    var roomy = new SvgSurface(1_000, 800, "");
+    var covered = new SvgSurface(1_000, 800, "");
+    var painter = new LinkPainter(Palette.of(false), 16);
+
+    painter.paint(roomy, frame(world, ""), List.of());
+    painter.paint(covered, frame(world, ""), List.of(new Box(0, 0, 5_000, 5_000)));
+
+    assertThat(roomy.file().split("300 ms", -1)).hasSize(4);
+    assertThat(covered.file()).containsOnlyOnce("+300 ms");
+  }
+
+  @Test
   void linkWearsTheWorseOfItsDirections() {
     var world = GraphWorld.mesh(2);
     world.fault("n1", "n2", new LinkFaults(false, 10_000_000, 0, 0.2, 0, 0));
