@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
@@ -30,6 +31,9 @@ final class GraphNotes extends Pane {
 
   private static final double NOTE_EMS = 1.5;
 
+  /// What reaches below this part of the height stands at the lower edge.
+  private static final double LOW = 0.8;
+
   private final Label thinned = new Label();
 
   /// Else the hint stands beside the number of links.
@@ -40,14 +44,23 @@ final class GraphNotes extends Pane {
   private List<Group> groups = List.of();
 
   private final Legend legend = new Legend();
+  private final ObservableValue<Boolean> isLegendCovered;
   private final LightLegend lights = new LightLegend();
 
   /// Where the names of sides stand.
   private List<Box> titles = List.of();
 
-  /// @param isCovered whether something stands where the links are counted
+  /// @param isCovered whether something stands along the lower edge
   GraphNotes(ObservableValue<Boolean> isCovered) {
     isCovered.subscribe(is -> thinned.setOpacity(is ? 0 : 1));
+    var isLow =
+        legend
+            .layoutYProperty()
+            .add(legend.heightProperty())
+            .greaterThan(heightProperty().multiply(LOW));
+    isLegendCovered =
+        Bindings.createBooleanBinding(() -> isCovered.getValue() && isLow.get(), isCovered, isLow);
+    isLegendCovered.subscribe(is -> legend.setOpacity(is ? 0 : 1));
     setMouseTransparent(true);
     setManaged(false);
     thinned.setId("links-shown");

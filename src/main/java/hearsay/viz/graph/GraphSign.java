@@ -1,5 +1,6 @@
 package hearsay.viz.graph;
 
+import hearsay.crdt.CounterRule;
 import hearsay.crdt.StateHash;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.Link;
@@ -32,6 +33,11 @@ public enum GraphSign {
 
   /// Where on its way the sample dot is, in percent.
   private static final long DOT_AT = 62;
+
+  /// Whether the graph ever shows it: Part 0 has no frames that repair.
+  public boolean isUsedUnder(CounterRule rule) {
+    return this != REPAIR || rule == CounterRule.PN;
+  }
 
   /// In words for everybody.
   public String meaning() {

@@ -1,5 +1,6 @@
 package hearsay.viz.shell;
 
+import hearsay.crdt.CounterRule;
 import hearsay.lab.KeyChoice;
 import hearsay.lab.KeyCommand;
 import hearsay.text.Texts;
@@ -40,6 +41,7 @@ public final class HelpController {
 
   private final Panels panels;
   private final ObservableValue<Boolean> dark;
+  private final ObservableValue<CounterRule> rule;
 
   @FXML private StackPane root;
   @FXML private Label title;
@@ -51,7 +53,9 @@ public final class HelpController {
   @FXML private HBox keys;
   @FXML private ScrollPane sheet;
 
-  HelpController(Panels panels, ObservableValue<Boolean> dark) {
+  /// @param rule of the cluster that is shown
+  HelpController(Panels panels, ObservableValue<Boolean> dark, ObservableValue<CounterRule> rule) {
+    this.rule = rule;
     this.panels = panels;
     this.dark = dark;
   }
@@ -125,6 +129,7 @@ public final class HelpController {
         .getChildren()
         .setAll(
             Arrays.stream(GraphSign.values())
+                .filter(sign -> sign.isUsedUnder(rule.getValue()))
                 .map(sign -> explained(sign, text, dark.getValue(), scale))
                 .toList());
     content.applyCss();

@@ -9,6 +9,7 @@ import hearsay.viz.graph.GraphView;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import javafx.event.Event;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -82,7 +83,10 @@ final class LabKeys {
 
   private void pressed(Scene scene, KeyEvent event) {
     var code = reader.read(event);
-    if (panels.unblank() || isMenuOpen() || panels.keyChange().take(code)) {
+    if (panels.unblank()
+        || isMenuOpen()
+        || isSwallowedByPartitions(code)
+        || panels.keyChange().take(code)) {
       isTaken = true;
       event.consume();
       return;
@@ -110,6 +114,13 @@ final class LabKeys {
   /// A menu has heard the key already, and while it is open nobody else does.
   private static boolean isMenuOpen() {
     return Window.getWindows().stream().anyMatch(ContextMenu.class::isInstance);
+  }
+
+  /// The menu of partitions lies in the window: only the keys that work it get through.
+  private boolean isSwallowedByPartitions(KeyCode code) {
+    return panels.partitionShownProperty().get()
+        && !code.isArrowKey()
+        && !Set.of(KeyCode.TAB, KeyCode.ENTER, KeyCode.ESCAPE).contains(code);
   }
 
   /// Letters belong to a text that is being written.
@@ -278,7 +289,9 @@ final class LabKeys {
   }
 
   private Optional<Runnable> enter(Scene scene) {
-    if (timeline.isLive() && !viewModel.operations().armed().isEmpty()) {
+    if (timeline.isLive()
+        && !viewModel.operations().armed().isEmpty()
+        && !panels.partitionShownProperty().get()) {
       return Optional.of(viewModel.operations()::fireArmed);
     }
     return switch (scene.getFocusOwner()) {

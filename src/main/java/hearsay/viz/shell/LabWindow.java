@@ -6,6 +6,7 @@ import hearsay.journal.event.MistakeWords;
 import hearsay.lab.DiscoveryControl;
 import hearsay.lab.LabSettings;
 import hearsay.lab.LabViewModel;
+import hearsay.lab.ShownSetup;
 import hearsay.node.Mistake;
 import hearsay.text.Texts;
 import hearsay.viz.control.Said;
@@ -63,7 +64,10 @@ public final class LabWindow {
     pen.over(scene);
     files.acceptDrops(scene, panels.dropHoveredProperty());
     FocusHome.keep(scene, graph);
-    MenuPlaces.keepWithin(stage);
+    var secondClick = new SecondClick(System::nanoTime);
+    secondClick.keepFrom(scene.lookup("#room"));
+    secondClick.after(scene.lookup(".partition-panel"));
+    MenuPlaces.keepWithin(stage, menu -> secondClick.after(menu.getScene().getRoot()));
     scene.addEventFilter(InputEvent.ANY, event -> clock.touched());
     var root = (Region) scene.getRoot();
     viewModel.partitions().seenAt(graph::places);
@@ -162,7 +166,11 @@ public final class LabWindow {
                         viewModel.engine().offers(Ability.FAULTS),
                         panels),
             HelpController.class,
-                () -> new HelpController(panels, viewModel.appearance().darkProperty()));
+                () ->
+                    new HelpController(
+                        panels,
+                        viewModel.appearance().darkProperty(),
+                        viewModel.setupProperty().map(ShownSetup::rule)));
     return load("lab.fxml", controllers);
   }
 

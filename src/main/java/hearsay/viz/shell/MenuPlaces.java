@@ -1,5 +1,6 @@
 package hearsay.viz.shell;
 
+import java.util.function.Consumer;
 import javafx.application.ConditionalFeature;
 import javafx.application.Platform;
 import javafx.collections.ListChangeListener;
@@ -13,12 +14,15 @@ final class MenuPlaces {
   private MenuPlaces() {}
 
   /// For as long as the window is shown.
-  static void keepWithin(Stage stage) {
+  ///
+  /// @param onOpened is told of each of its menus, too
+  static void keepWithin(Stage stage, Consumer<ContextMenu> onOpened) {
     ListChangeListener<Window> opened =
         change -> {
           while (change.next()) {
             for (var window : change.getAddedSubList()) {
               if (window instanceof ContextMenu menu && isOf(stage, menu)) {
+                onOpened.accept(menu);
                 fillBehind(menu, stage);
                 Platform.runLater(() -> moveIn(menu, stage)); // it has its size and place then
               }

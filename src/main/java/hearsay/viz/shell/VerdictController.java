@@ -130,9 +130,10 @@ public final class VerdictController {
     var isBusy = isBusy(viewModel).or(isArmed);
     why.disableProperty().bind(isBusy); // its answer would stand in the same place
     var isSaying = Bindings.createBooleanBinding(() -> current.get().isShown(), current);
-    Presence.bind(caption, isSaying.and(isBusy.not()));
-    var isWarning = Bindings.isNotEmpty(viewModel.notices().shown());
     var isAsked = viewModel.judgement().whyAskedProperty();
+    // A long one would stick out on both sides of the answer.
+    Presence.bind(caption, isSaying.and(isBusy.or(isAsked).not()));
+    var isWarning = Bindings.isNotEmpty(viewModel.notices().shown());
     // Of a notice and the answer to "Why?", the later one has the place.
     viewModel
         .notices()
