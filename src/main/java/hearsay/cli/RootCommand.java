@@ -60,7 +60,7 @@ public final class RootCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  /// Declared only for the help text; [LanguageArgument] parses this option earlier.
+  /// The `--lang` option, declared here only to appear in the help. [LanguageArgument] parses it.
   @Option(names = LanguageArgument.NAME, paramLabel = "LANGUAGE")
   private @Nullable String language;
 

@@ -27,8 +27,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
-/// `hearsay train`: the training run that fills the packaged program's class cache at build time.
-/// Caching the window's classes is optional, as they add to a server's start-up time and memory.
+/// `hearsay train`: exercises the program at build time to fill the JVM's class cache. Caching the
+/// UI classes is optional, because it increases the start-up time and memory use of servers.
 @Command(name = "train", hidden = true)
 final class TrainCommand implements Callable<Integer> {
   private static final String HOST = "127.0.0.1";

@@ -41,7 +41,7 @@ public final class Cluster implements Engine {
   /// Above this many nodes, only a sample of the discovery heartbeats is journalled.
   private static final int LARGE_CLUSTER_NODES = 100;
 
-  /// Executor that delays journal compaction, so that the thread filling the journal is not slowed.
+  /// Executor that compacts the journal later, so that the thread appending events is not slowed.
   private static final Executor JOURNAL_COMPACTOR =
       CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
 
@@ -256,7 +256,7 @@ public final class Cluster implements Engine {
     commands.run(() -> membership.remove(nodes.stream().map(members::get).toList()));
   }
 
-  /// Disconnects and removes an external node, without banning the node from rejoining.
+  /// Disconnects and removes an external node. The node may join again.
   public void removeExternalNode(String node) {
     commands.run(() -> links.removeExternal(node));
   }
@@ -320,8 +320,8 @@ public final class Cluster implements Engine {
         });
   }
 
-  /// Deregisters the nodes and stops the embedded discovery server, so that a replacement cluster
-  /// can use the server's port and does not discover the old nodes. If file descriptors are scarce,
+  /// Deregisters the nodes and stops the embedded discovery server. A replacement cluster can then
+  /// use the server's port and will not discover the old nodes. If few file descriptors remain,
   /// this method also freezes the cluster clock and closes all connections.
   @Override
   public void retire() {

@@ -5,7 +5,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.io.IOException;
 
-/// Factory for running clusters, either built-in or from a third-party engine.
+/// A factory that starts clusters of the built-in engine or of a third-party engine.
 @FunctionalInterface
 public interface ClusterFactory {
   Engine start(ClusterSettings settings) throws IOException;
@@ -20,8 +20,8 @@ public interface ClusterFactory {
   }
 
   /// Returns a factory that forks a cluster from an earlier snapshot. Nodes get new replica IDs,
-  /// because an external node could otherwise mistake new updates for ones it has already seen.
-  /// Clusters with the versioned counter or an injected bug keep their replica IDs.
+  /// unless the cluster uses the versioned counter or has an injected bug. With the old IDs, an
+  /// external node could mistake new updates for ones it has already seen.
   static ClusterFactory branching(ClusterSnapshot snapshot) {
     return settings -> Cluster.fork(ForkPoint.withNewIncarnations(snapshot), settings);
   }

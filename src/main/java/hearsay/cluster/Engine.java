@@ -15,12 +15,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/// A running cluster as the UI and lessons see it, independent of the node implementation.
+/// The interface through which the UI and lessons control a cluster of any node implementation.
 ///
-/// Commands may be called from any thread and block until done. Every engine records its activity
-/// with the same journal events. Naming an unknown node or link throws [IllegalArgumentException]
-/// with a user-facing message. Adding or restarting a node after [#close] throws
-/// [IllegalStateException].
+/// Commands may be called from any thread and block until done. All engines record the same types
+/// of journal events. Passing an unknown node or link throws [IllegalArgumentException] with a
+/// user-facing message. Adding or restarting a node after [#close] throws [IllegalStateException].
 public interface Engine extends AutoCloseable {
   Capabilities capabilities();
 

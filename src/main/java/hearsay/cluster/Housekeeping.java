@@ -37,7 +37,7 @@ final class Housekeeping {
     LockSupport.unpark(thread);
   }
 
-  /// Runs the task and logs any exception, so that one failure does not end all maintenance.
+  /// Runs the task and logs any exception, so that a failure does not prevent later runs.
   private static void perform(Runnable task) {
     try {
       task.run();

@@ -8,10 +8,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// A time step shared by several clusters, so that their propagation speeds can be compared. The
-/// step ends as soon as a message changes a replica in any cluster. Thread-safe.
+/// Runs several paused clusters for the same length of time, so that their propagation speeds can
+/// be compared. This time step ends once a message changes a replica in any cluster. Thread-safe.
 public final class Lockstep {
-  /// Fraction of the message delay added to a step, so that simultaneous messages all arrive.
+  /// Extra time at the end of a step, as a fraction of the message delay. The extra time lets
+  /// messages that were sent together arrive in the same step.
   private static final double GRACE_HOPS = 0.125;
 
   private final List<Engine> clusters;
@@ -27,8 +28,8 @@ public final class Lockstep {
     this.clusters = List.copyOf(clusters);
   }
 
-  /// Returns whether any cluster has an update to spread. The result is cached, because one cluster
-  /// may converge before another begins its step.
+  /// Returns whether any cluster has an update to spread. The first result is cached so that all
+  /// clusters get the same answer, even if one converges before another begins its step.
   synchronized boolean shouldRun() {
     if (shouldRun == null) {
       shouldRun = canPropagate();
@@ -40,7 +41,6 @@ public final class Lockstep {
     return clusters.stream().anyMatch(cluster -> cluster.asCluster().time().canPropagate());
   }
 
-  /// Returns the condition that ends the shared time step for one cluster.
   BooleanSupplier stopCondition(ClusterClock clock, BooleanSupplier isOverAlone) {
     var beganNanos = clock.nowNanos();
     var isOver = new AtomicBoolean();

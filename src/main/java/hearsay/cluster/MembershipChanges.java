@@ -62,8 +62,8 @@ final class MembershipChanges {
     prepared.values().forEach(node -> startAmong(prepared, node));
   }
 
-  /// Starts the nodes of a forked cluster. A node that is down in the snapshot is started and
-  /// immediately crashed, which gives the node a port and a log for a later restart.
+  /// Starts the nodes of a forked cluster. A node that is down in the snapshot is started and then
+  /// crashed immediately, so that it has the port and write-ahead log needed for a later restart.
   void startFork(ForkPoint fork, TimeControl time) throws IOException {
     var prepared = members.prepare(fork);
     journalStart();
@@ -117,7 +117,6 @@ final class MembershipChanges {
             .toList());
   }
 
-  /// Registers the running nodes with the discovery server.
   void openDiscovery(Discovery.Endpoint found, boolean isStopped) {
     discovery.open(found);
     if (isStopped) {
@@ -146,10 +145,10 @@ final class MembershipChanges {
     journal.append(new JournalEvent.TopologyChanged(topology.text(), next));
   }
 
-  /// Adds nodes, then rebuilds the topology once, because each rebuild visits every link.
+  /// Adds nodes. The topology is rebuilt only once at the end, because a rebuild visits every link.
   ///
-  /// @throws IOException if the open-file limit is too low (no node is added), or a node cannot be
-  ///   started (earlier nodes remain and are linked)
+  /// @throws IOException if the open-file limit is too low, in which case no node is added; or if a
+  ///   node cannot be started, in which case the nodes already added are kept and linked
   List<String> add(int count) throws IOException {
     if (members.size() + count > ClusterSettings.MAX_NODES) {
       throw CommandRefusal.because("refused.nodes", ClusterSettings.MAX_NODES);
@@ -188,7 +187,6 @@ final class MembershipChanges {
     }
   }
 
-  /// Stops a node's discovery heartbeats and then crashes the node.
   void crash(Member member) {
     discovery.crash(member.name());
     members.crash(member);

@@ -48,7 +48,7 @@ public final class OpenFiles {
             .sum();
   }
 
-  /// Parses the soft limit from `/proc/self/limits`; [Long#MAX_VALUE] if there is none.
+  /// Parses the soft open-file limit in `/proc/self/limits`. Returns [Long#MAX_VALUE] for no limit.
   static long allowed(String limits) {
     return limits
         .lines()
@@ -78,15 +78,14 @@ public final class OpenFiles {
     check(RESERVED_FILES + files, allowed());
   }
 
-  /// Checks that two clusters running together would stay within the file descriptor limit.
   public static void checkTogether(ClusterSettings one, ClusterSettings other) throws IOException {
     checkAvailable(
         needed(one, one.nodes(), one.topology()) + needed(other, other.nodes(), other.topology()));
   }
 
-  /// Checks the combined file needs of several clusters before their size or topology changes.
+  /// Checks that the clusters together will have enough file descriptors after a planned change.
   ///
-  /// @param nodes how many nodes each cluster will have
+  /// @param nodes the number of nodes that each cluster will have
   /// @param topology the topology that each cluster will have
   public static void checkTogether(
       List<Cluster> clusters, int nodes, Function<Cluster, Topology> topology) throws IOException {

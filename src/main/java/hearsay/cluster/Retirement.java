@@ -55,7 +55,7 @@ final class Retirement {
     discovery.reactivate(members.all().stream().filter(Member::isRunning).toList());
   }
 
-  /// Disconnects a link between two local nodes and returns whether either end was still open.
+  /// Disconnects a link between local nodes. Returns whether either node still had a socket open.
   private boolean disconnect(Link link) {
     var from = members.find(link.from());
     var to = members.find(link.to());

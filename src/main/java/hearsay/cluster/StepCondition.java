@@ -10,7 +10,7 @@ import hearsay.journal.event.Link;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/// Decides when a time step ends: once a message changes a replica, or no update can spread.
+/// The condition that ends a time step: a message has changed a replica, or no update can spread.
 record StepCondition(ClusterClock clock, Members members, FrameMatcher matcher) {
   /// Maximum length of a step in cluster time: two anti-entropy rounds at the longest back-off.
   static final long LIMIT_NANOS = 4_000_000_000L;
@@ -18,9 +18,10 @@ record StepCondition(ClusterClock clock, Members members, FrameMatcher matcher) 
   /// Maximum wait for a node that is handling a delivered message on another thread.
   private static final long IDLE_LIMIT_NANOS = 100_000_000L;
 
-  /// Returns the stop condition for a step that starts now, evaluated after each clock task.
+  /// Returns the stop condition for a step that starts now. The clock tests it after each task.
   ///
-  /// @param canPropagate evaluated every time, because links may be cut during the step
+  /// @param canPropagate tests whether an update can still spread; called repeatedly, because links
+  ///   may be cut during the step
   BooleanSupplier untilStateChange(BooleanSupplier canPropagate) {
     var changesBefore = matcher.stateChanges();
     var endNanos = clock.nowNanos() + LIMIT_NANOS;

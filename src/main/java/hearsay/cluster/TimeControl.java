@@ -11,9 +11,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Commands that pause, step and slow the cluster clock and journal each change. Thread-safe.
+/// Commands that pause, step and slow the cluster clock. Each change is journalled. Thread-safe.
 public final class TimeControl {
-  /// Maximum wait for nodes to handle delivered messages, which normally takes microseconds.
+  /// Maximum wait for nodes to handle delivered messages. Handling normally takes microseconds.
   static final long HANDLED_LIMIT_NANOS = 100_000_000L;
 
   private final CommandLock commands;
@@ -40,7 +40,7 @@ public final class TimeControl {
     this.passable = passable;
   }
 
-  /// Sets the real-time message delay (0 to 5 s), rescaling timers and messages in flight.
+  /// Sets the message delay (0 to 5 s of real time). Pending timers and deliveries are rescaled.
   public void setHopNanos(long hopNanos) {
     commands.run(
         () -> {
@@ -71,13 +71,13 @@ public final class TimeControl {
 
   /// Runs the clock until a message changes a replica or no update can spread, then pauses.
   ///
-  /// @return false, without running, if no update can spread
+  /// @return false if the clock was not started because no update can spread
   public boolean step() {
     return commands.call(
         () -> runIf(canPropagate(), () -> stepCondition.untilStateChange(this::canPropagate)));
   }
 
-  /// Steps for the same length of time as the other clusters of the [Lockstep].
+  /// Runs the clock for the same length of time as in the other clusters that share the [Lockstep].
   ///
   /// @return false if no update can spread in any of the clusters
   public boolean step(Lockstep together) {
@@ -104,7 +104,8 @@ public final class TimeControl {
     return stepCondition.hasUpdatesToSend(passable.get()) || isUpdateInFlight();
   }
 
-  /// Returns whether a message in flight would change its receiver, even if its sender has crashed.
+  /// Returns whether any message in flight would change its receiver's state. Messages from crashed
+  /// nodes are included.
   private boolean isUpdateInFlight() {
     var now = journal.latest();
     return now.flights().values().stream()

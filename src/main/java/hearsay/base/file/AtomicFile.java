@@ -32,16 +32,16 @@ public final class AtomicFile {
 
   private static final int BUFFER_BYTES = 1 << 16;
 
-  /// The prefix of temporary files, used because the target's name may be too long to extend.
+  /// The name prefix of temporary files. Adding a suffix to the target's name instead could exceed
+  /// the maximum length of a file name.
   private static final String TEMPORARY_PREFIX = ".hearsay-";
 
   /// Maximum depth of symbolic links, the same as on Linux.
   private static final int MAX_LINKS = 40;
 
-  /// The location of links to open file descriptors, such as the target of `/dev/stdout`.
+  /// The directory that contains links to open file descriptors. `/dev/stdout` points into it.
   private static final Path OPEN_FILES = Path.of("/proc");
 
-  /// Temporary files that have not been renamed yet.
   private static final Set<Path> UNFINISHED = ConcurrentHashMap.newKeySet();
 
   private AtomicFile() {}
@@ -50,10 +50,11 @@ public final class AtomicFile {
     void writeTo(OutputStream out) throws IOException;
   }
 
-  /// Writes a temporary file in the same directory, syncs it and renames it to `file`.
+  /// Writes `content` to a temporary file beside `file`, syncs it and renames it to `file`.
   ///
-  /// @throws IOException with a user-facing message. The file is then unchanged, unless it had to
-  ///   be overwritten in place; in that case the message names a complete copy of the new content
+  /// @throws IOException with a user-facing message if writing fails. Normally `file` is unchanged.
+  ///   If `file` was being overwritten in place, the message gives the path of a complete copy of
+  ///   the new content
   public static void write(Path file, Content content) throws IOException {
     checkDestination(file);
     try {
@@ -96,7 +97,7 @@ public final class AtomicFile {
     return target.startsWith(OPEN_FILES) || (Files.exists(target) && !Files.isRegularFile(target));
   }
 
-  /// Resolves all symbolic links. The result need not exist.
+  /// Resolves all symbolic links. The returned path may refer to a file that does not exist.
   private static Path target(Path file) throws IOException {
     var target = file.toAbsolutePath();
     for (int links = 0; links <= MAX_LINKS; links++) {
@@ -133,8 +134,9 @@ public final class AtomicFile {
     }
   }
 
-  /// Copies `fresh` over the target in place, for when renaming would change the owner or mode.
-  /// Once the target is truncated, `fresh` is the only complete copy, so it is kept on failure.
+  /// Overwrites `target` in place with the content of `fresh`. This method is used when a rename
+  /// would change the target's owner or mode. If copying fails after `target` is truncated, `fresh`
+  /// is kept because it is the only complete copy.
   static void overwrite(Path fresh, Path target) throws IOException {
     try (var in = Files.newInputStream(fresh)) {
       var channel = FileChannel.open(target, StandardOpenOption.WRITE);

@@ -10,16 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// The content of a small text file that a user wrote, decoded by [TextLines].
+/// The content of a small user-written text file, as decoded by [TextLines].
 ///
-/// @param text every line ends with LF
-/// @param guessedLines numbers of the lines whose encoding was guessed, counted from 1
+/// @param text the decoded text, in which every line ends with LF
+/// @param guessedLines the 1-based numbers of the lines whose encoding was guessed
 public record TextFile(String text, List<Long> guessedLines) {
   private static final Texts TEXTS = Texts.of(TextFile.class);
 
-  /// Matches any character other than ASCII and the common letters and punctuation that
-  /// Windows-1250, 1252 and 1254 encode alike. Turkish ı, ş and ğ, for example, would be read as ý,
-  /// þ and ð.
+  /// Matches a character that a wrongly guessed encoding may have garbled. For example, Turkish ı,
+  /// ş and ğ would be read as ý, þ and ð. The pattern excludes ASCII, as well as the common letters
+  /// and punctuation that have the same codes in Windows-1250, 1252 and 1254.
   private static final Pattern AMBIGUOUS =
       Pattern.compile("[^\\p{ASCII}äöüÄÖÜßçÇéÉáíóúâîôë„“”‚‘’«»–—…•·€°§±×µ\\xA0]");
 
@@ -42,8 +42,8 @@ public record TextFile(String text, List<Long> guessedLines) {
 
   /// Reads a whole file.
   ///
-  /// @throws IOException if it is unreadable, too large or not text; [AtomicFile#reason] gives the
-  ///   cause for users, without the file name
+  /// @throws IOException if the file is unreadable, too large or not text. [AtomicFile#reason]
+  ///   converts the exception to a user-facing message that omits the file name
   public static TextFile read(Path file, int maxBytes) throws IOException {
     if (Files.isDirectory(file)) {
       throw new IOException(TEXTS.get("directory"));
@@ -53,7 +53,7 @@ public record TextFile(String text, List<Long> guessedLines) {
     }
   }
 
-  /// Reads a stream as [#read(Path, int)] reads a file, and leaves it open.
+  /// Like [#read(Path, int)], but reads from a stream. The stream is not closed.
   public static TextFile read(InputStream in, int maxBytes) throws IOException {
     var bytes = in.readNBytes(maxBytes + 1);
     if (bytes.length > maxBytes) {

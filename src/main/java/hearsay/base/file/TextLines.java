@@ -30,15 +30,13 @@ public final class TextLines {
 
   public enum Flaw {
     NONE,
-    /// The line is not valid UTF-8, so its non-ASCII characters are a guess.
+    /// Marks a line that is not valid UTF-8. Its non-ASCII characters may be decoded wrongly.
     GUESSED_ENCODING,
     /// A line that exceeds the length limit and is returned with empty text.
     TOO_LONG
   }
 
-  /// One line, without its line end.
-  ///
-  /// @param number counted from 1
+  /// A line of text without its terminator. Line numbers start at 1.
   public record Line(long number, String text, Flaw flaw) {}
 
   private final Reader in;
@@ -54,9 +52,10 @@ public final class TextLines {
   private boolean isAfterCarriageReturn;
   private boolean isInLongLine;
 
-  /// Reads the first bytes to detect the encoding.
+  /// Creates a reader and detects the encoding from the first bytes of the stream.
   ///
-  /// @param maxLength the longest line, in bytes (in chars for UTF-16 and UTF-32)
+  /// @param maxLength the maximum line length, in chars for UTF-16 and UTF-32 and otherwise in
+  ///   bytes
   public TextLines(InputStream bytes, int maxLength) throws IOException {
     var stream = new PushbackInputStream(bytes, SIGNATURE_BYTES);
     var signature = stream.readNBytes(SIGNATURE_BYTES);
@@ -81,8 +80,8 @@ public final class TextLines {
     return signature.matches("feff.*|(00(?!00)..){2}") ? UTF_16BE : ISO_8859_1;
   }
 
-  /// Returns the next line, or null at the end. A line that is too long is reported as soon as it
-  /// passes the limit, and the following call skips the rest of it.
+  /// Returns the next line, or null at the end of the input. An overlong line is reported as soon
+  /// as the length limit is exceeded. The next call skips the rest of that line.
   public @Nullable Line next() throws IOException {
     var line = new StringBuilder();
     while (position < limit || fill()) {

@@ -6,10 +6,9 @@ import java.util.ResourceBundle;
 /// A language-independent reason for an event, or a short description of the event. Unlike a
 /// [Phrase], a detail can be stored in a recording. Creating and comparing details needs no I/O.
 public sealed interface Detail {
-  /// The absence of a detail.
   Detail NONE = new Literal("");
 
-  /// A key of `details.properties` and its arguments.
+  /// A translatable detail, consisting of a key in `details.properties` and message arguments.
   record Keyed(String key, List<Detail> arguments) implements Detail {
     public Keyed {
       arguments = List.copyOf(arguments);

@@ -12,8 +12,8 @@ public final class Language {
   public static final List<Locale> ALL =
       Stream.of("en", "de", "tr").map(Locale::forLanguageTag).toList();
 
-  /// A pseudo-locale with lengthened, accented and bracketed English, which reveals untranslated or
-  /// clipped text.
+  /// A pseudo-locale for finding untranslated or clipped text. It displays English text that is
+  /// lengthened, accented and enclosed in brackets.
   public static final Locale PSEUDO = Locale.forLanguageTag("en-XA");
 
   private static final ScopedValue<Boolean> IN_ENGLISH = ScopedValue.newInstance();
@@ -31,13 +31,12 @@ public final class Language {
     set(ofSystem());
   }
 
-  /// Sets the language from the command line, overriding the saved preference.
+  /// Sets the language that was given on the command line, overriding the saved preference.
   public static void override(Locale language) {
     isOverridden = true;
     set(language);
   }
 
-  /// Whether the language was set on the command line.
   public static boolean isOverridden() {
     return isOverridden;
   }
@@ -51,8 +50,8 @@ public final class Language {
     return IN_ENGLISH.isBound() ? Locale.ENGLISH : current;
   }
 
-  /// Runs an action with English as this thread's language, for exports and stored text. The result
-  /// must not contain text that is formatted lazily.
+  /// Runs an action with this thread's language set to English, as exports and stored text require.
+  /// The action's result must not contain text that is formatted after this method returns.
   public static <T, X extends Throwable> T inEnglish(ScopedValue.CallableOp<T, X> action) throws X {
     return ScopedValue.where(IN_ENGLISH, true).call(action);
   }

@@ -6,10 +6,10 @@ import java.util.ResourceBundle;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Converts between details and the frozen English sentences of `legacy-details.properties`, which
-/// recordings up to version 4 and the JSON Lines export contain.
+/// Converts between details and the fixed English sentences in `legacy-details.properties`. These
+/// sentences appear in JSON Lines exports and in recordings of format version 4 or earlier.
 public final class LegacyDetails {
-  /// Maximum length of a sentence to parse, which bounds the cost of regex matching.
+  /// Maximum length of a sentence to parse. The limit bounds the cost of regex matching.
   private static final int MAX_CHARS = 1_000;
 
   private static final int MAX_DEPTH = 5;
@@ -18,8 +18,8 @@ public final class LegacyDetails {
   private static final ResourceBundle TABLE =
       ResourceBundle.getBundle("hearsay.base.text.legacy-details");
 
-  /// The sentence templates in matching order, longest first. Templates that start with a
-  /// placeholder come last, because their text can also occur inside another template's argument.
+  /// The sentence templates in the order they are tried, longest first. Templates that start with a
+  /// placeholder come last, because they could also match text in another template's argument.
   private static final List<Template> TEMPLATES =
       TABLE.keySet().stream()
           .sorted()
@@ -45,7 +45,7 @@ public final class LegacyDetails {
 
   private LegacyDetails() {}
 
-  /// Returns the detail that a sentence stands for, or a literal if the table does not list it.
+  /// Converts a legacy sentence to a detail. An unknown sentence becomes a literal detail.
   public static Detail parse(String sentence) {
     return parse(sentence, MAX_DEPTH);
   }
@@ -68,7 +68,7 @@ public final class LegacyDetails {
     return Detail.literal(sentence);
   }
 
-  /// Returns the legacy sentence for a detail, or its current English text if it has none.
+  /// Returns the detail's legacy sentence if one exists, and otherwise its current English text.
   public static String format(Detail detail) {
     if (!(detail instanceof Detail.Keyed(var key, var arguments)) || !TABLE.containsKey(key)) {
       return detail.toString();

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /// Spelling suggestions for mistyped words.
 public final class NearestWord {
-  /// Maximum word length, which bounds the quadratic cost of a comparison.
+  /// Maximum word length. The length is limited because comparing two words takes quadratic time.
   private static final int MAX_CHARACTERS = 40;
 
   private NearestWord() {}

@@ -2,10 +2,10 @@ package hearsay.base.text;
 
 import java.util.List;
 
-/// A text as data: a bundle key and its arguments. Code stores and compares phrases, and translates
-/// them only for display.
+/// A translatable message, consisting of a resource bundle key and arguments. Phrases are stored
+/// and compared in this form, and are translated only for display.
 ///
-/// @param arguments immutable values for `{0}`, `{1}` and so on; they may be phrases themselves
+/// @param arguments immutable values for `{0}`, `{1}` and so on; an argument may itself be a phrase
 public record Phrase(Texts bundle, String key, List<Object> arguments) {
   public Phrase {
     arguments = List.copyOf(arguments);

@@ -43,7 +43,7 @@ public final class Printable {
                 match.group().chars().mapToObj("\\\\u%04x"::formatted).reduce("", String::concat));
   }
 
-  /// Checks for printable ASCII without a regex, which is too slow for large discovery lists.
+  /// Returns whether the text is printable ASCII. A regex would be too slow for long peer lists.
   private static boolean isVisibleAscii(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) < ' ' || text.charAt(i) > '~') {

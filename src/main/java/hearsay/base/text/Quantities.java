@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Parses whole numbers, durations and switches in their common spellings. The result does not
-/// depend on the user's language, so a file means the same on every machine.
+/// Parses whole numbers, durations and boolean values in common formats. Parsing does not depend on
+/// the user's language, so a file is interpreted identically on every machine.
 public final class Quantities {
   private static final Texts TEXTS = Texts.of(Quantities.class);
 
@@ -40,11 +40,11 @@ public final class Quantities {
     }
   }
 
-  /// Parses `200ms`, `1.5 s`, `0,5 seconds` or `1m30s`. Units must go from large to small.
+  /// Parses a duration such as `200ms`, `1.5 s`, `0,5 seconds` or `1m30s` (largest unit first).
   ///
-  /// @return empty if the text is not a duration with a unit, or overflows a `long` of nanoseconds
-  /// @throws IllegalArgumentException if it is ambiguous, as `1,500 ms` is; the message is for
-  ///   users
+  /// @return empty if the text is not a duration with a unit, or if the nanoseconds overflow a
+  ///   `long`
+  /// @throws IllegalArgumentException with a user-facing message for ambiguous text like `1,500 ms`
   public static Optional<Duration> duration(String text) {
     var plain = normalize(text);
     var part = DURATION_PART.matcher(plain);
@@ -70,7 +70,7 @@ public final class Quantities {
         : Optional.of(Duration.ofNanos(nanos.longValue()));
   }
 
-  /// Parses `yes`/`no`, `on`/`off` or `true`/`false`, ignoring case; other text gives empty.
+  /// Parses `yes`/`no`, `on`/`off` or `true`/`false`, ignoring case. Returns empty for other text.
   public static Optional<Boolean> flag(String text) {
     return switch (normalize(text)) {
       case "yes", "on", "true" -> Optional.of(true);

@@ -3,12 +3,12 @@ package hearsay.base.text;
 import java.util.regex.Pattern;
 
 /// Shell quoting for untrusted arguments. Control characters are also escaped, because a terminal
-/// treats them as keystrokes when pasted: Ctrl+C would abort the quoted string.
+/// treats pasted control characters as keystrokes. For example, Ctrl+C would cancel the input line.
 public final class ShellWord {
   private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_+=:,./-]+");
   private static final Pattern KEY = Pattern.compile("[\\p{Cntrl}&&[^\n]]");
 
-  /// What PowerShell expands inside double quotes, but not inside single quotes.
+  /// Matches text that PowerShell expands inside double quotes but not inside single quotes.
   private static final Pattern POWERSHELL_EXPANSION =
       Pattern.compile("`|\\$(?=[\\p{L}\\p{Nd}_({?^$:])");
 
@@ -17,8 +17,8 @@ public final class ShellWord {
 
   private ShellWord() {}
 
-  /// Quotes a word if necessary, for a POSIX shell or for Windows. Characters that cannot be quoted
-  /// for both `cmd.exe` and PowerShell are replaced.
+  /// Quotes a word, if necessary, for a POSIX or Windows shell. On Windows, a character is replaced
+  /// if no way of quoting it works in both `cmd.exe` and PowerShell.
   public static String quoted(String word, boolean isWindows) {
     if (PLAIN.matcher(word).matches()) {
       return word;

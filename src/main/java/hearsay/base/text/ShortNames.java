@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Abbreviates names that appear together so that no two look the same.
+/// Abbreviates a set of names so that all abbreviations are distinct.
 public final class ShortNames {
   private static final String GAP = "…";
 
@@ -22,11 +22,12 @@ public final class ShortNames {
 
   private ShortNames() {}
 
-  /// Maps each name to a distinct label. Where the preferred abbreviation is ambiguous, labels keep
-  /// the part in which the names differ ("wareho…east"); as a last resort they are numbered.
+  /// Maps each name to a distinct label. If several names have the same preferred abbreviation,
+  /// their labels show the part that differs ("wareho…east"). As a last resort, labels are
+  /// numbered.
   ///
-  /// @param width in characters, at least 2; names that fit stay whole
-  /// @param preferred abbreviates one name that is longer than `width`
+  /// @param width the maximum label length in characters, at least 2; names that fit are unchanged
+  /// @param preferred the function that abbreviates a name longer than `width`
   public static Map<String, String> of(
       Collection<String> names, int width, UnaryOperator<String> preferred) {
     var labels = new HashMap<String, String>();
@@ -79,7 +80,8 @@ public final class ShortNames {
         .orElseGet(() -> numbered(group, width, taken));
   }
 
-  /// Returns functions that abbreviate the names by their differing parts, most readable first.
+  /// Returns abbreviation functions that keep the part in which the names differ. The function with
+  /// the most readable results comes first.
   private static Stream<UnaryOperator<String>> differingParts(List<String> sorted, int width) {
     var first = sorted.getFirst();
     var common = 0;
@@ -115,7 +117,7 @@ public final class ShortNames {
         .toList();
   }
 
-  /// At most `length` leading chars, without splitting a surrogate pair.
+  /// Returns at most `length` leading chars, without splitting a surrogate pair.
   private static String head(String text, int length) {
     var end = Math.clamp(length, 0, text.length());
     return text.substring(

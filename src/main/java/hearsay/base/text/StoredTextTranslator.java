@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// A translator for English text stored in recordings and other files. Text that matches none of a
 /// bundle's English templates is left unchanged. Thread-safe.
 public final class StoredTextTranslator {
-  /// Maximum number of cached translations, because the texts may come from untrusted files.
+  /// Maximum number of cached translations. The limit keeps untrusted files from exhausting memory.
   private static final int MAX_CACHED = 4_096;
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d}");

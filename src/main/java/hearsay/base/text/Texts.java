@@ -8,13 +8,13 @@ import java.util.ResourceBundle;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// The localized texts of a package, from `texts.properties` and its translations. Each text is a
-/// whole sentence with numbered placeholders, so that translators can reorder it. Thread-safe.
+/// whole sentence with numbered placeholders, so translators can change the word order.
+/// Thread-safe.
 public final class Texts {
-  /// The bundle and cached message formats of one language.
   private record Localized(
       Locale language, ResourceBundle texts, Map<String, MessageFormat> formats) {}
 
-  /// The single instance for each bundle, so that phrases from the same bundle can be equal.
+  /// The only instance for each bundle. Phrases are equal only if they share this instance.
   private static final Map<String, Texts> INSTANCES = new ConcurrentHashMap<>();
 
   private final String bundle;
@@ -33,7 +33,7 @@ public final class Texts {
     return named(bundleName(owner, name));
   }
 
-  /// Finds the bundle in the owner's package or the nearest enclosing package that has it.
+  /// Returns the full name of a bundle, searching the package of `owner` and then its parents.
   public static String bundleName(Class<?> owner, String name) {
     var scope = owner.getName();
     for (int end = scope.lastIndexOf('.'); end > 0; end = scope.lastIndexOf('.', end - 1)) {
@@ -50,7 +50,7 @@ public final class Texts {
     return INSTANCES.computeIfAbsent(bundle, Texts::new);
   }
 
-  /// Returns the key and its arguments, to be translated when displayed.
+  /// Creates a phrase, which is not translated until it is displayed.
   public Phrase phrase(String key, Object... arguments) {
     return new Phrase(this, key, List.of(arguments));
   }

@@ -34,7 +34,6 @@ import picocli.CommandLine.Spec;
       LessonGradeCommand.class
     })
 public final class LessonCommand {
-  /// `hearsay lesson list`: lists the built-in lessons.
   @Command(name = "list")
   static final class ListCommand implements Callable<Integer> {
     private static final long ANY_SEED = 1;
@@ -88,7 +87,6 @@ public final class LessonCommand {
     }
   }
 
-  /// `hearsay lesson check`: validates lesson files.
   @Command(name = "check")
   static final class CheckCommand implements Callable<Integer> {
     @Spec private CommandSpec spec;

@@ -6,7 +6,7 @@ import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// Converter for durations from 1 ms to one hour, in any format of [Quantities#duration].
+/// Converter for durations from 1 ms to one hour, in any format that [Quantities#duration] accepts.
 public final class DurationConverter implements ITypeConverter<Duration> {
   private static final Duration LONGEST = Duration.ofHours(1);
 

@@ -9,12 +9,13 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// Converter for the HTTP or HTTPS URL of a discovery server, which must have no path.
+/// Converter for the HTTP or HTTPS URL of a discovery server. The URL must not have a path.
 public final class HttpUrlConverter implements ITypeConverter<URI> {
   private static final Pattern SERVER =
       Pattern.compile("(?<scheme>(?i:https?))://(?<host>\\[.+\\]|[^:/]+)(:(?<port>\\d+))?/?");
 
-  /// Validates the host with [PeerAddress], since [URI] rejects underscores in container names.
+  /// Parses the URL. The host name is validated by [PeerAddress], because container host names may
+  /// contain underscores, which [URI] rejects.
   @Override
   public URI convert(String text) {
     var parts = SERVER.matcher(text);

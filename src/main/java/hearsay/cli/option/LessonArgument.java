@@ -30,12 +30,12 @@ public final class LessonArgument {
   /// Reads the lesson variant that the seed selects.
   ///
   /// @throws ParameterException if there is no such lesson
-  /// @throws IOException with the first fatal problem if the lesson is invalid
+  /// @throws IOException if the lesson is invalid; the message describes the first fatal problem
   public Lesson read(long seed) throws IOException {
     return read(spec, lesson, seed);
   }
 
-  /// Reads the lesson that the window opens with. A null `typedSeed` selects a random variant.
+  /// Reads the lesson to show at start-up. If `typedSeed` is null, a random variant is chosen.
   public static LabOptions.FirstLesson open(
       CommandSpec spec, String lesson, @Nullable String typedSeed) throws IOException {
     long seed = typedSeed == null ? System.nanoTime() : StudentSeed.of(typedSeed);

@@ -29,7 +29,7 @@ public record ListenAddress(String host, int port) {
     return new ListenAddress(address.host(), isAnyPort ? 0 : address.port());
   }
 
-  /// Avoids the record's generated `toString`, which is slow when picocli calls it at start-up.
+  /// Returns `host:port`. The record's default `toString` would slow picocli's start-up.
   @Override
   public String toString() {
     return host + ":" + port;
@@ -43,7 +43,7 @@ public record ListenAddress(String host, int port) {
     }
   }
 
-  /// Returns this machine's host name for a wildcard address, and otherwise an empty set.
+  /// Returns this machine's host name if this is a wildcard address, and otherwise an empty set.
   public Set<String> alsoKnownAs() {
     try {
       return isWildcard() ? Set.of(InetAddress.getLocalHost().getHostName()) : Set.of();

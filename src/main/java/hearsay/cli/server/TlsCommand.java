@@ -27,7 +27,7 @@ public final class TlsCommand {
   static final class New implements Callable<Integer> {
     private static final int MAX_DAYS = 10_000;
 
-    /// Characters of host names that some file systems do not allow.
+    /// Matches characters that may occur in a host name but are not portable in file names.
     private static final String UNSAFE_CHARS = "[*:]";
 
     @Spec private CommandSpec spec;

@@ -5,8 +5,8 @@ import hearsay.base.text.Texts;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Localised command-line messages, with unformatted numbers and ASCII apostrophes so that users
-/// can paste them into a shell.
+/// Localised command-line messages. The messages use unformatted numbers and ASCII apostrophes, so
+/// that users can paste parts of a message into a shell.
 public final class CommandTexts {
   private static final Texts TEXTS = Texts.of(CommandTexts.class);
 

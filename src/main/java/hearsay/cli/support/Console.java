@@ -7,14 +7,14 @@ import java.io.PrintStream;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/// Setup of the standard streams. Logging and server output never block on a slow reader. Printing
-/// a command's result may block, so that no result is dropped.
+/// Configures the standard streams. Logging and server output never block, even if the stream is
+/// read slowly. A command's result must not be dropped, so printing the result may block.
 public final class Console {
   private static final Set<String> SERVERS = Set.of("node", "discovery", "join");
 
   private Console() {}
 
-  /// Must be called before anything is printed or logged.
+  /// Installs the non-blocking streams. Must be called before anything is printed or logged.
   public static void install(String... args) {
     System.setErr(nonBlocking(System.err));
     if (isServer(args)) {
@@ -30,8 +30,8 @@ public final class Console {
     return args.length > command && SERVERS.contains(args[command]);
   }
 
-  /// Suppresses one thread's error output during shutdown, when JavaFX stops its renderer and then
-  /// reports that it cannot draw.
+  /// Suppresses the error output of the selected thread during shutdown. Otherwise JavaFX would
+  /// print drawing errors after stopping its own renderer.
   public static void muteDuringShutdown(BooleanSupplier isThatThread) {
     var original = System.err;
     var filter =

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 public final class Display {
   private Display() {}
 
-  /// Returns whether a display is configured, though it may not work. True on Windows and macOS.
+  /// Returns whether a display is configured, without testing it. Always true on Windows and macOS.
   public static boolean isConfigured() {
     return isConfigured(System.getenv(), System.getProperty("os.name"));
   }
@@ -21,15 +21,16 @@ public final class Display {
         || !environment.getOrDefault("WAYLAND_DISPLAY", "").isEmpty();
   }
 
-  /// Selects software rendering on Linux without a GPU, where JavaFX would load and then reject 50
-  /// MB of emulated OpenGL. Respects `-Dprism.order`. Must be called before JavaFX is loaded.
+  /// Selects software rendering on Linux machines that have no GPU, unless `-Dprism.order` is set.
+  /// Otherwise JavaFX would load 50 MB of OpenGL emulation libraries and then not use them. This
+  /// method must be called before JavaFX is loaded.
   public static void chooseRenderer() {
     if (System.getProperty("os.name").equals("Linux") && !hasGraphicsCard(Path.of("/dev"))) {
       System.getProperties().putIfAbsent("prism.order", "sw");
     }
   }
 
-  /// Looks for the device files of the kernel's DRM drivers, Nvidia and WSL.
+  /// Returns whether `devices` contains a GPU device file of a Linux DRM, Nvidia or WSL driver.
   static boolean hasGraphicsCard(Path devices) {
     return Stream.of("dri", "nvidiactl", "dxg").map(devices::resolve).anyMatch(Files::exists);
   }

@@ -7,9 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// A check for paths that the locale's charset cannot represent. Under cron, systemd or a container
-/// the charset may be ASCII, so a node would miss its data in `übung` and use the directory
-/// `??bung`.
+/// Detects paths that the locale's charset cannot represent. Under cron, systemd or in a container,
+/// the charset may be ASCII. A node with the data directory `übung` would then use `??bung`.
 public final class Encoding {
   private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
   private static final Path DIRECTORY = Path.of("/proc/self/cwd");

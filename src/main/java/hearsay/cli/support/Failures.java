@@ -34,7 +34,8 @@ public final class Failures {
     return ExitCode.USAGE;
   }
 
-  /// Rewrites option names in an error as the user typed them. Picocli reports the longest alias.
+  /// Replaces option names in an error message with the aliases that the user typed. Picocli itself
+  /// always reports the longest alias.
   private static String withTypedNames(String reason, CommandLine command, String[] args) {
     var result = reason;
     for (var arg : args) {
@@ -47,7 +48,6 @@ public final class Failures {
     return result;
   }
 
-  /// Suggests the closest match for a mistyped command or option.
   private static Optional<String> suggestion(CommandLine command, String[] args) {
     var options = command.getCommandSpec().optionsMap().keySet();
     var commands =

@@ -21,8 +21,8 @@ public final class LogConfiguration extends ContextAwareBase implements Configur
   private static final String LEVEL = "HEARSAY_LOG";
   private static final String FILE = "logback.configurationFile";
 
-  /// Terminal control characters, which are logged as question marks because log messages include
-  /// text from peers; see [hearsay.base.text.Printable].
+  /// Matches terminal control characters. They are replaced with question marks, because log
+  /// messages can include untrusted text from peers; see [hearsay.base.text.Printable].
   private static final String CONTROL =
       "\\p{Cc}\\p{Zl}\\p{Zp}\\p{Cs}\\u202A-\\u202E\\u2066-\\u2069";
 
@@ -31,7 +31,7 @@ public final class LogConfiguration extends ContextAwareBase implements Configur
           + ("%replace(%msg){'[" + CONTROL + "]','?'}%n")
           + ("%replace(%ex){'[" + CONTROL + "&&[^\\r\\n\\t]]','?'}");
 
-  /// A layout that parses the pattern on first use, because most processes log nothing.
+  /// A layout that parses its log pattern lazily, because most processes never log anything.
   private static final class LazyLayout extends LayoutBase<ILoggingEvent> {
     private @Nullable PatternLayout layout;
 

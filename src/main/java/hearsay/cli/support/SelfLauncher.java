@@ -4,13 +4,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Command line for starting another Hearsay process with the same launcher, or with the same JVM
-/// and module path or class path.
+/// Builds the command line that starts another Hearsay process. The command uses either this
+/// process's launcher, or this process's JVM together with its module path or class path.
 public final class SelfLauncher {
   /// The system property in which the packaged launcher passes its own path.
   private static final String LAUNCHER = "hearsay.launcher";
 
-  /// The main class's name, as a string because a class literal would create a package cycle.
+  /// The name of the main class. A class literal would create a cyclic package dependency.
   private static final String MAIN_CLASS = "hearsay.cli.Main";
 
   private SelfLauncher() {}

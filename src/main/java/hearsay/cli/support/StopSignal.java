@@ -3,12 +3,12 @@ package hearsay.cli.support;
 import hearsay.engine.server.ShutdownHooks;
 import java.util.function.IntSupplier;
 
-/// Handling of SIGTERM and Ctrl-C for commands. A command that ends without a signal must run the
-/// `Runnable` that each method returns, to remove the shutdown hook.
+/// Installs shutdown hooks that handle SIGTERM and Ctrl-C. Each method returns a `Runnable` that
+/// removes the hook. A command must run that `Runnable` if it ends without receiving a signal.
 public final class StopSignal {
   private StopSignal() {}
 
-  /// On shutdown, runs `end` and uses its result as the exit code instead of SIGTERM's 143.
+  /// Runs `end` on shutdown and exits with the code it returns. By default, SIGTERM exits with 143.
   public static Runnable exitWith(IntSupplier end) {
     return ShutdownHooks.add(
         () -> {

@@ -52,7 +52,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The default mode of `hearsay simulate`, which runs fault schedules and reports violations.
+/// Options for the default mode of `hearsay simulate`, which checks invariants under faults.
 final class CampaignOptions {
   private static final long DEFAULT_SCHEDULES = 1_000;
 
@@ -85,7 +85,7 @@ final class CampaignOptions {
   @Option(names = "--json")
   private boolean isJson;
 
-  /// Handles `--least`, an alias of `--minimal` that is declared separately to hide it in the help.
+  /// Handles `--least`, an alias of `--minimal`. A separate declaration keeps it out of the help.
   @Option(names = "--least", hidden = true)
   void setLeast(boolean value) {
     isMinimal |= value;
@@ -94,7 +94,7 @@ final class CampaignOptions {
   /// Runs the simulation and returns the exit code.
   ///
   /// @param nodes the range of initial cluster sizes, or null for the default
-  /// @param seed the seed of the first schedule, or null for 1
+  /// @param seed the seed of the first fault schedule, or null to start at seed 1
   int run(@Nullable NumberRange nodes, @Nullable Long seed)
       throws IOException, InterruptedException {
     boolean isRandom = schedules != null || seed != null || nodes != null;
@@ -149,7 +149,7 @@ final class CampaignOptions {
     return missed.isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
   }
 
-  /// Prints the summary unless `--json` is set, and returns it as JSON for later output.
+  /// Returns the summary as JSON. Unless `--json` is set, also prints the summary as text.
   private ObjectNode summarize(
       CampaignResult result, List<CoveragePoint> missed, @Nullable NumberRange nodes) {
     if (!isJson) {
@@ -189,7 +189,6 @@ final class CampaignOptions {
     return save != null || isOpened || isReal;
   }
 
-  /// Searches exhaustively for a minimal counterexample and shows it.
   private int showMinimal() throws IOException, InterruptedException {
     var found =
         (bug == InjectedBug.NONE ? Counterexample.ofVersioned() : Counterexample.find(bug))
@@ -200,7 +199,6 @@ final class CampaignOptions {
     return show(found.schedule(), Optional.empty(), json.put("words", found.violation().text()));
   }
 
-  /// Returns the stream for human-readable output, which is standard error with `--json`.
   private PrintWriter textOut() {
     return isJson ? spec.commandLine().getErr() : spec.commandLine().getOut();
   }
@@ -224,7 +222,7 @@ final class CampaignOptions {
     }
   }
 
-  /// Prints the violation and how to reproduce it, and returns the shrunk schedule.
+  /// Prints an invariant violation and how to reproduce it. Returns the minimised fault schedule.
   private Schedule reportAndShrink(
       SimulationBatch.Failure failure,
       Schedule.Constraints constraints,
@@ -268,7 +266,6 @@ final class CampaignOptions {
     textOut().printf(Locale.ROOT, "%8.3f s  %s%n", atNanos / 1e9, what);
   }
 
-  /// Returns the command line that reproduces the schedule of this seed.
   private String command(long seed, @Nullable NumberRange nodes) {
     return spec.qualifiedName()
         + " --seed "
@@ -278,7 +275,7 @@ final class CampaignOptions {
         + (bug == InjectedBug.NONE ? "" : " --bug " + EnumConverters.keyword(bug));
   }
 
-  /// Handles `--real`, `--json`, `--save` and finally `--open`, which blocks.
+  /// Handles `--real`, `--json`, `--save` and `--open`. `--open` is handled last because it blocks.
   private int show(Schedule schedule, Optional<SimulationBatch.Failure> failure, ObjectNode json)
       throws IOException, InterruptedException {
     var session = isRunWanted() ? session(schedule) : null;
@@ -330,7 +327,6 @@ final class CampaignOptions {
                 + " disk faults, so different updates may be rejected or lost in a crash.");
   }
 
-  /// Returns bookmarks for the invariant violation, if any, and for the end of the recording.
   private static List<Bookmark> bookmarks(
       Optional<Violation> violation, CounterRule rule, long end) {
     if (violation.isEmpty()) {

@@ -69,7 +69,8 @@ record CampaignResult(long first, long count, long next, double seconds, Report 
     return report.versionedRuns() > 0 ? Stream.of(speed, held, excused) : Stream.of(speed, held);
   }
 
-  /// Summarises the coverage targets reached. Constrained schedules are allowed to miss targets.
+  /// Summarises the coverage targets reached. Missing a target is acceptable if command-line
+  /// options restricted the fault schedules, in which case `isUnconstrained` is false.
   String coverageText(boolean isUnconstrained) {
     var rarest =
         report.coverage().entrySet().stream()

@@ -26,7 +26,7 @@ final class CampaignRun {
   private final ProgressLine progress;
   private final long beganNanos = System.nanoTime();
 
-  /// The indexes of the running schedules. Guarded by `this`, as is [#next].
+  /// The indexes of the fault schedules being run. This field and [#next] are guarded by `this`.
   private final NavigableSet<Long> running = new TreeSet<>();
 
   private long next;

@@ -91,7 +91,8 @@ public final class CheckNodeCommand implements Callable<Integer> {
     }
   }
 
-  /// Runs the `--restart` command, discarding its output so that the node cannot keep a pipe open.
+  /// Runs the `--restart` command. Its output is discarded, because the restarted node would
+  /// inherit an output pipe and keep it open.
   private void restart() throws IOException, InterruptedException {
     int code =
         new ProcessBuilder("sh", "-c", restart)

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 /// `hearsay maelstrom`: runs one node under Jepsen's Maelstrom test harness.
 @Command(name = "maelstrom")
 public final class MaelstromCommand implements Callable<Integer> {
-  /// The input line limit, several times the size of the largest message when encoded as text.
+  /// Maximum length of an input line, several times the length of the largest encoded message.
   private static final int MAX_LINE_CHARS = 16 << 20;
 
   @Spec private CommandSpec spec;

@@ -57,12 +57,11 @@ public final class SimulateCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  /// A simulation seed with an optional commit, as in `25` or `25@354cb4f1e2d0` from a failure
-  /// report.
+  /// A seed as printed in a failure report, with an optional Git commit: `25` or `25@354cb4f1e2d0`.
   record ReportedSeed(long number, String commit) {
     private static final Pattern PATTERN = Pattern.compile("(-?[0-9]{1,19})(?:@(\\S+))?");
 
-    /// Returns whether the seed is from another build, where it may produce a different schedule.
+    /// Returns whether another build reported the seed. A seed's fault schedule can vary by build.
     boolean isFromOtherBuild(String ownCommit) {
       return !ownCommit.startsWith(commit) && !commit.startsWith(ownCommit);
     }

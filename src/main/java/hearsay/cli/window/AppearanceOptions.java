@@ -30,7 +30,7 @@ final class AppearanceOptions {
         isProjector, areKeysShown, preset == null ? null : WindowPreset.read(find(spec, preset)));
   }
 
-  /// Resolves a preset as a file path first, then as the name of a saved preset.
+  /// Finds a preset file, trying `wanted` first as a path and then as the name of a saved preset.
   private static Path find(CommandSpec spec, String wanted) {
     for (var here : List.of(wanted, wanted + WindowPreset.EXTENSION)) {
       if (Files.isRegularFile(Path.of(here))) {

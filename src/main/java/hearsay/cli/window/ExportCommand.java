@@ -150,7 +150,7 @@ public final class ExportCommand implements Callable<Integer> {
     }
   }
 
-  /// Returns the first journal position to export, including events at exactly the `--from` time.
+  /// Returns the first journal position to export. The `--from` time is inclusive.
   private long first(Journal journal) {
     return positionOr(from == null ? null : from.justBefore(), journal, journal.begin());
   }
@@ -224,7 +224,7 @@ public final class ExportCommand implements Callable<Integer> {
     spec.commandLine().getErr().println(spec.qualifiedName() + ": " + text);
   }
 
-  /// The output formats of `hearsay export`. Does not load JavaFX, so text exports need no display.
+  /// The output formats. This enum does not load JavaFX, so text can be exported without a display.
   enum ExportFormat {
     PNG,
     SVG,

@@ -102,7 +102,7 @@ public final class LabArguments {
   /// The default node count for an external engine, kept low because its processes start slowly.
   private static final int EXTERNAL_NODES = 3;
 
-  /// The fewest nodes with which the kiosk demo can show replicas diverging during a partition.
+  /// Minimum number of nodes that the kiosk demo needs to show divergence during a partition.
   private static final int MIN_KIOSK_NODES = 3;
 
   private Consumer<LabWindow> speechSetup(CommandSpec spec) {
@@ -180,7 +180,6 @@ public final class LabArguments {
     return new LabLauncher(options, command.getOut(), command.getErr());
   }
 
-  /// Opens the window for a classroom, which has its own certificates and discovery server.
   private int openClass(CommandSpec spec, int size) throws IOException, InterruptedException {
     Usage.checkRange(spec, "--class", 1, Classroom.MAX_SIZE, size);
     if (discovery != null || discoveryPort != null || tls != null || session != null) {

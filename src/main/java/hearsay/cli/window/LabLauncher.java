@@ -16,8 +16,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Launcher for the window, which falls back to the headless tour if there is no display. The
-/// launcher does not use picocli, so that Hearsay starts quickly without arguments.
+/// Opens the window, or runs the headless tour if there is no display. This class does not use
+/// picocli, so that start-up is fast when there are no arguments to parse.
 public record LabLauncher(LabOptions options, PrintWriter out, PrintWriter err) {
   private static final Path TOUR_DIRECTORY = Path.of("hearsay-tour");
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/// Options for the time, selection and note with which a recording opens.
+/// Options that set the initial playback time, selection and note when a recording is opened.
 final class MomentOptions {
   @Option(names = "--at", paramLabel = "TIME", converter = PointInTimeConverter.class)
   private @Nullable PointInTime at;

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
-/// Speech output through an external command, because JavaFX supports no screen reader on Linux.
-/// While a line is being spoken, only the newest waiting line is kept.
+/// Speaks text through an external command, because JavaFX does not support screen readers on
+/// Linux. If several lines arrive while one is being spoken, all but the newest are discarded.
 final class SpeechOutput implements Consumer<String> {
   private static final long TIMEOUT_SECONDS = 60;
 
@@ -27,7 +27,6 @@ final class SpeechOutput implements Consumer<String> {
   private final PrintWriter err;
   private final SerialExecutor speaker = new SerialExecutor("hearsay-voice");
 
-  /// The line waiting to be spoken, or an empty string.
   private final AtomicReference<String> next = new AtomicReference<>("");
 
   private final AtomicBoolean hasFailed = new AtomicBoolean();
@@ -39,8 +38,8 @@ final class SpeechOutput implements Consumer<String> {
 
   /// Returns a thread-safe consumer of lines to speak.
   ///
-  /// @param command receives each line as its last argument; `-` prints the lines instead, for a
-  ///   terminal screen reader or braille display
+  /// @param command the speech command, which receives each line as its last argument; or `-` to
+  ///   print the lines for a terminal screen reader or braille display
   /// @throws ParameterException if the command is not installed
   static Consumer<String> of(CommandLine line, String command) {
     if (command.equals("-")) {

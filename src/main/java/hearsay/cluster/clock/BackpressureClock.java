@@ -4,16 +4,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/// Real-time clock that stalls when the process is overloaded. The clock advances by at most
-/// [#MAX_AHEAD_NANOS] until all earlier input has been handled. Stalling keeps failure detectors
-/// from suspecting healthy nodes, whose replies can take seconds when a thousand nodes share a
-/// process. Thread-safe.
+/// A real-time clock that stalls when the process is overloaded. While earlier input is unhandled,
+/// the clock advances by at most [#MAX_AHEAD_NANOS]. When a thousand nodes share a process, replies
+/// can take seconds. Without stalling, failure detectors would suspect healthy nodes. Thread-safe.
 final class BackpressureClock {
   static final long MAX_AHEAD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /// How far cluster time may advance past unhandled input while the process is overloaded. The
-  /// allowed advance doubles each time the backlog clears without a stall. A larger value would let
-  /// a busy node's batching delay expire after every message, which would increase traffic.
+  /// How far cluster time may advance while an overloaded process has unhandled input. The limit
+  /// doubles each time the process catches up without stalling the clock. With a larger value, a
+  /// busy node's batching timer would expire after every message, which would increase traffic.
   static final long BUSY_AHEAD_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   /// Maximum time that the clock stalls, so that a hung node cannot stop the other nodes forever.
@@ -40,8 +39,8 @@ final class BackpressureClock {
     }
   }
 
-  /// Creates a clock. `afterBacklog` must run its task, on any thread, once pending input is
-  /// handled.
+  /// Creates a clock. The `afterBacklog` callback is given a task, which it must run after all
+  /// pending input has been handled. The task may run on any thread.
   BackpressureClock(LongSupplier realNanos, Consumer<Runnable> afterBacklog) {
     this.realNanos = realNanos;
     this.afterBacklog = afterBacklog;
@@ -67,8 +66,8 @@ final class BackpressureClock {
 
   /// Starts a check for unhandled input, unless the last check is recent.
   ///
-  /// @param rate cluster seconds per second of this clock, greater than 0
-  /// @param onCaughtUp runs when the backlog clears, if the clock stalled
+  /// @param rate the speed of cluster time relative to this clock, greater than 0
+  /// @param onCaughtUp called once the input has been handled, but only if the clock stalled
   void probe(double rate, Runnable onCaughtUp) {
     if (last.isExpired(realNanos.getAsLong())) {
       var next = begin(rate);

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Pausable clock and scheduler for all nodes and links of a cluster. Cluster time is
-/// [BackpressureClock] time scaled by [Pace#rate], so a change of speed also affects pending tasks.
-/// One thread runs all tasks in time order, so messages can be delivered exactly one at a time.
-/// Thread-safe.
+/// Pausable clock and scheduler for all nodes and links of a cluster. Cluster time is the time of a
+/// [BackpressureClock] scaled by [Pace#rate]. Tasks are scheduled in cluster time, so a change of
+/// speed also affects pending tasks. One thread runs all tasks in order of due time, which allows
+/// messages to be delivered one at a time. Thread-safe.
 public final class ClusterClock implements Clock, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterClock.class);
 
-  /// Maximum wait for a running task, which normally takes microseconds.
+  /// Maximum time to wait for a running task to finish. A task normally takes microseconds.
   private static final long TASK_LIMIT_NANOS = 1_000_000_000L;
 
   private final BackpressureClock realTime;
@@ -44,11 +44,10 @@ public final class ClusterClock implements Clock, AutoCloseable {
 
   private record PendingProbe(long sinceNanos, Runnable onCaughtUp) {}
 
-  /// A pending [#resumeUntil] request.
   private record Run(BooleanSupplier isOver, Runnable onPaused) {}
 
-  /// Starts the clock. `afterBacklog` must run its task, on any thread, once pending input is
-  /// handled.
+  /// Creates and starts a clock. The `afterBacklog` callback is given a task, which it must run
+  /// after all pending input has been handled. The task may run on any thread.
   public ClusterClock(Pace pace, Consumer<Runnable> afterBacklog) {
     this.pace = pace;
     this.afterBacklog = afterBacklog;
@@ -98,7 +97,7 @@ public final class ClusterClock implements Clock, AutoCloseable {
     return isHolding;
   }
 
-  /// Whether [#pause] was called and [#resume] was not.
+  /// Returns whether the clock has been paused by [#pause] and not yet resumed by [#resume].
   public boolean isStopped() {
     return isPaused;
   }
@@ -122,9 +121,10 @@ public final class ClusterClock implements Clock, AutoCloseable {
     return wasRunning.get();
   }
 
-  /// Resumes the clock and cancels any pending [#resumeUntil].
+  /// Resumes the clock and cancels any pending [#resumeUntil] request.
   ///
-  /// @param onResumed runs under the lock before time advances, if the clock was paused
+  /// @param onResumed called if the clock was paused, with the clock's lock held, before time
+  ///   advances
   public void resume(Runnable onResumed) {
     change(
         () -> {
@@ -137,8 +137,9 @@ public final class ClusterClock implements Clock, AutoCloseable {
         });
   }
 
-  /// Resumes the clock until `isOver` returns true after a task. `isOver` and `onPaused` run on the
-  /// clock thread. `onPaused` is skipped if another call pauses or resumes the clock first.
+  /// Runs the clock until `isOver` returns true, then pauses it and calls `onPaused`. `isOver` is
+  /// tested after each task. Both callbacks run on the clock thread. `onPaused` is not called if
+  /// another caller pauses or resumes the clock first.
   public void resumeUntil(BooleanSupplier isOver, Runnable onPaused) {
     change(
         () -> {
@@ -148,14 +149,14 @@ public final class ClusterClock implements Clock, AutoCloseable {
         });
   }
 
-  /// Re-evaluates the condition of [#resumeUntil], which a command may have made true.
+  /// Tests the condition passed to [#resumeUntil] again, in case a command has made it true.
   public void recheckStopCondition() {
     if (run != null) {
       var _ = at(nowNanos(), TimerKind.NODE, () -> {});
     }
   }
 
-  /// Stops time until [#unfreeze] without marking the clock as paused. Calls may be nested.
+  /// Stops time without marking the clock as paused. [#unfreeze] undoes this call. Calls may nest.
   public void freeze() {
     change(() -> freezes++);
     awaitTask();
@@ -187,7 +188,6 @@ public final class ClusterClock implements Clock, AutoCloseable {
     }
   }
 
-  /// Wakes the clock thread after a backpressure stall.
   private void wake() {
     change(() -> {});
   }
@@ -224,7 +224,7 @@ public final class ClusterClock implements Clock, AutoCloseable {
     }
   }
 
-  /// Runs a task and logs any failure, because all nodes depend on the clock thread surviving.
+  /// Runs a task and logs any failure. An uncaught exception would stop the clock for all nodes.
   private void perform(TaskQueue.Task task) {
     try {
       task.action().run();
@@ -234,8 +234,8 @@ public final class ClusterClock implements Clock, AutoCloseable {
     }
   }
 
-  /// Defers the backpressure check until all overdue tasks have run, so that simultaneous messages
-  /// reach a node close enough together in cluster time to be forwarded as one batch.
+  /// Defers the backpressure check until all overdue tasks have run. Messages that are due together
+  /// then reach a node at nearly the same cluster time, so the node can forward them as one batch.
   private void afterDueTasks(Runnable onCaughtUp) {
     pendingProbe = new PendingProbe(nowNanos(), onCaughtUp);
   }
@@ -249,7 +249,6 @@ public final class ClusterClock implements Clock, AutoCloseable {
     }
   }
 
-  /// Evaluates the stop condition, treating an exception as true.
   private static boolean isOver(Run run) {
     try {
       return run.isOver().getAsBoolean();
@@ -307,7 +306,8 @@ public final class ClusterClock implements Clock, AutoCloseable {
     return true;
   }
 
-  /// Returns the real time to sleep until cluster time `atNanos`, at least 1 µs to avoid spinning.
+  /// Returns the real time remaining until cluster time `atNanos`. The result is at least 1 µs, to
+  /// avoid busy waiting.
   private long realNanosUntil(long atNanos) {
     if (realTime.isStalled()) {
       return BackpressureClock.MAX_AHEAD_NANOS;

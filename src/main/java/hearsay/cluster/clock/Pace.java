@@ -3,10 +3,10 @@ package hearsay.cluster.clock;
 import static hearsay.base.contract.Contract.require;
 
 /// The speed of a cluster, derived from its message delay. A long message delay slows the cluster
-/// clock, so node timers need no adjustment. In real time, the anti-entropy interval is 200 ms or
-/// five message delays, whichever is longer.
+/// clock, and therefore slows all node timers equally. In real time, the anti-entropy interval is
+/// 200 ms or five times the message delay, whichever is longer.
 ///
-/// @param hopNanos added real-time delay per hop, 0 to [#MAX_HOP_NANOS]
+/// @param hopNanos the real-time delay added to each message, from 0 to [#MAX_HOP_NANOS]
 public record Pace(long hopNanos) {
   public static final long MAX_HOP_NANOS = 5_000_000_000L;
 
@@ -19,7 +19,7 @@ public record Pace(long hopNanos) {
     require(hopNanos >= 0 && hopNanos <= MAX_HOP_NANOS, "the message delay must be 0 to 5 s");
   }
 
-  /// Cluster seconds that pass in one real second, above 0 and at most 1.
+  /// Returns the number of cluster seconds per real second, greater than 0 and at most 1.
   public double rate() {
     return (double) ROUND_NANOS / Math.max(ROUND_NANOS, HOPS_PER_ROUND * hopNanos);
   }

@@ -7,11 +7,11 @@ import java.util.List;
 
 /// Policy that selects the local nodes to link with a discovered external node.
 final class ExternalLinkPolicy {
-  /// Maximum number of local nodes, and of external nodes, for which every pair is linked.
+  /// Every local node is linked to every external node if neither group is larger than this limit.
   static final int MAX_FULLY_LINKED = 10;
 
-  /// Number of local neighbours per external node in a large cluster, enough to survive two
-  /// crashes.
+  /// Number of local neighbours per external node in a large cluster. The external node stays
+  /// connected even if two of them crash.
   static final int LINKS_PER_NODE = 3;
 
   private ExternalLinkPolicy() {}

@@ -30,7 +30,7 @@ public record FaultsPreview(String caption, List<String> lines) {
     lines = List.copyOf(lines);
   }
 
-  /// Describes the effect of the wanted faults, ignoring links that the cluster does not have.
+  /// Describes the effect of the requested faults, ignoring links that the cluster does not have.
   public static FaultsPreview of(ClusterSnapshot now, Map<Link, LinkFaults> wanted) {
     // Cuts come first, as when the change is applied, because the order determines group letters.
     var changes =
@@ -137,7 +137,6 @@ public record FaultsPreview(String caption, List<String> lines) {
         : TEXTS.get("preview.various");
   }
 
-  /// Describes new cuts and the highest new probability of each random fault.
   private static List<String> effects(List<Change> changes) {
     var effects = new ArrayList<String>();
     if (changes.stream().anyMatch(it -> it.after().isSevered() && !it.before().isSevered())) {
@@ -160,7 +159,6 @@ public record FaultsPreview(String caption, List<String> lines) {
         .ifPresent(strongest -> effects.add(TEXTS.get(key, FaultText.share(strongest))));
   }
 
-  /// Adds a line stating how many in-flight messages would be lost on the newly cut links.
   private static void addLost(ClusterSnapshot now, List<Change> changes, List<String> lines) {
     var cut =
         changes.stream()

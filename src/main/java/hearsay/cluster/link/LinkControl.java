@@ -37,15 +37,15 @@ import java.util.stream.Stream;
 /// Manages the links and link faults of an in-process cluster. Changing a link requires the
 /// `CommandLock`; [#links], [#faults] and [#passable] are thread-safe.
 ///
-/// A link to an external node is cut only at the local node. The journal shows a link as cut only
-/// while its sockets are closed, so no message appears to cross a cut link.
+/// When a link to an external node is cut, only the local node enforces the cut. The journal shows
+/// a link as cut only while its sockets are closed, so no message appears to cross a cut link.
 public final class LinkControl implements LinkTable {
   private final Members members;
   private final ExternalNodes externalNodes;
   private final Journal journal;
   private final Map<Link, LinkFaults> faulty = new ConcurrentHashMap<>();
 
-  /// Saved faults of links that a topology change removed, kept until the user next edits a fault.
+  /// The faults of links removed by a topology change, kept until the user edits any fault.
   private final Map<Link, LinkFaults> dormant = new ConcurrentHashMap<>();
 
   private volatile Set<Link> links = Set.of();
@@ -173,7 +173,7 @@ public final class LinkControl implements LinkTable {
     }
   }
 
-  /// Notifies both ends of each uncut link of this node that the link is open.
+  /// Notifies the given node and its neighbours that the links between them are open, unless cut.
   public void announceLinks(String node) {
     for (var neighbour : neighbours(node)) {
       notifyOpened(new Link(neighbour, node));
@@ -284,8 +284,8 @@ public final class LinkControl implements LinkTable {
         : 0;
   }
 
-  /// Sets link faults, cutting links before healing any. Each link is healed at the receiver first,
-  /// because the sender may transmit as soon as it is notified.
+  /// Sets link faults. All cuts are applied before any link is healed. A link is healed at the
+  /// receiver first, because the sender may transmit as soon as its own end is healed.
   @Override
   public void apply(Map<Link, LinkFaults> target) {
 
@@ -313,7 +313,8 @@ public final class LinkControl implements LinkTable {
     setIncoming(link, LinkFaults.SEVERED);
   }
 
-  /// Waits for a cut link's sockets to close. [#sever] does not wait, so links close in parallel.
+  /// Waits for a cut link's sockets to close. Waiting is separate from [#sever] so that several
+  /// links can close in parallel.
   private void awaitSevered(Link link) {
     atNearEnd(link, (from, to) -> from.transport().awaitBlocked(to));
   }
@@ -336,7 +337,6 @@ public final class LinkControl implements LinkTable {
     members.find(node).ifPresent(member -> member.offer(event));
   }
 
-  /// Runs the action on the link's source node if the source is local and running.
   private void atNearEnd(Link link, BiConsumer<Member, PeerAddress> action) {
     var near = members.find(link.from());
     var far = addressOf(link.to());

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 public final class LinkEditor {
   /// The result of an undo or redo.
   ///
-  /// @param isTooLate whether it failed because the message or its link no longer exists
+  /// @param isTooLate whether the attempt failed because the affected message or its link is gone
   public record UndoResult(String caption, boolean isTooLate) {}
 
   private static final Texts TEXTS = Texts.of(LinkEditor.class);
@@ -43,8 +43,8 @@ public final class LinkEditor {
     this.links = links;
   }
 
-  /// Sets the faults of directed links as one undoable step, unless nothing changes. The sockets of
-  /// cut links are closed on return, and healed links reconnect immediately.
+  /// Sets the faults of directed links and records one undo step if anything changed. The sockets
+  /// of cut links are closed before this method returns. Healed links reconnect immediately.
   public void setFaults(Map<Link, LinkFaults> faults, String caption) {
     commands.run(() -> set(faults, caption));
   }
@@ -136,8 +136,9 @@ public final class LinkEditor {
     return frame.isPresent();
   }
 
-  /// Runs an action and adds an empty undo step if the action recorded no step. Empty steps keep
-  /// the undo histories of two compared clusters aligned. No other link edit may run concurrently.
+  /// Runs an action and adds an empty undo step if the action recorded none. Two clusters that are
+  /// being compared thus keep the same number of undo steps. No other link edit may run
+  /// concurrently.
   public <T> T asOneStep(String caption, Supplier<T> action) {
     var before = history.added();
     try {

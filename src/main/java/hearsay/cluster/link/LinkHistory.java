@@ -23,7 +23,8 @@ final class LinkHistory {
     }
   }
 
-  /// Copies the history to a forked cluster, where message drops and duplications cannot be undone.
+  /// Copies the history to a forked cluster. In the copy, steps that dropped or duplicated a
+  /// message cannot be undone.
   synchronized void copyTo(LinkHistory successor) {
     synchronized (successor) {
       done.stream().map(LinkHistory::inherited).forEach(successor.done::add);

@@ -21,6 +21,6 @@ sealed interface LinkStep {
 
   record FrameDuplicated(String caption, FrameHandle copy) implements LinkStep {}
 
-  /// A step that cannot be undone because its message belonged to a previous cluster.
+  /// A step that cannot be undone because it affected a message in a previous cluster.
   record Expired(String caption) implements LinkStep {}
 }

@@ -47,8 +47,8 @@ public interface LinkTable {
     }
   }
 
-  /// Creates and returns the links that match `kind` and that external nodes might open later, so
-  /// that they can be cut in advance.
+  /// Adds the links that external nodes might open later, so that those links can be cut in
+  /// advance. Only links that match `kind` are added and returned.
   default Set<Link> addPotentialLinks(Predicate<Link> kind) {
     return Set.of();
   }

@@ -20,8 +20,9 @@ import java.util.stream.Collectors;
 public final class Partitions {
   private static final Texts TEXTS = Texts.of(Partitions.class);
 
-  /// Minimum number of cluster nodes per isolated node for a split to move isolated nodes to the
-  /// other half. Topologies such as a star isolate too many nodes to move.
+  /// Limits how many nodes change sides when a cluster is split in half. Nodes with no neighbour in
+  /// their own half are moved only if at most one in this many nodes is affected. A star topology,
+  /// for example, exceeds the limit.
   private static final int NODES_PER_STRANDED = 50;
 
   private Partitions() {}
@@ -47,9 +48,9 @@ public final class Partitions {
         links.stream().filter(rule).collect(Collectors.toUnmodifiableSet()), caption, rule);
   }
 
-  /// Separates the nodes on the left of the screen from those on the right. With an odd count, the
-  /// left side (labelled A) is larger. A line topology drawn in several rows is cut only in its
-  /// middle.
+  /// Separates the nodes on the left of the screen from those on the right. If the number of nodes
+  /// is odd, the left side (labelled A) is larger. A line topology is cut only at its middle link,
+  /// even if it is drawn in several rows.
   public static Cut halves(List<String> leftToRight, Collection<Link> links) {
     var seen = halved(leftToRight, links);
     var along = isChain(links) ? halved(NodeNames.sorted(leftToRight), links) : seen;
@@ -69,7 +70,7 @@ public final class Partitions {
   }
 
   /// Returns the nodes on the left side of a partition. A node whose neighbours are all on the
-  /// opposite side joins them, because the node would otherwise be isolated.
+  /// opposite side is moved to that side, because it would otherwise be isolated.
   private static Set<String> left(List<String> leftToRight, Collection<Link> links) {
     var left = Set.copyOf(leftToRight.subList(0, Math.ceilDiv(leftToRight.size(), 2)));
     var stranded = new HashSet<>(leftToRight);

@@ -20,8 +20,9 @@ import java.net.URI;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A minimal external node like one that a student would write: a versioned counter over plain
-/// sockets. The node requests every peer's state whenever it receives the peer list. Thread-safe.
+/// A minimal external node that resembles a student's implementation. It replicates a versioned
+/// counter over plain sockets. Whenever it receives the peer list, it requests every peer's state.
+/// Thread-safe.
 public final class DemoNode implements AutoCloseable {
   private static final int CONNECT_MILLIS = 2_000;
   private static final int BUFFER_BYTES = 1_024;
@@ -90,7 +91,6 @@ public final class DemoNode implements AutoCloseable {
     return state;
   }
 
-  /// Sends one message on a new connection.
   private void send(PeerAddress peer, Message message) {
     try (var connection = new Socket()) {
       connection.connect(new InetSocketAddress(peer.host(), peer.port()), CONNECT_MILLIS);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// The [DemoNode] nodes started for a cluster, which run until it closes. Thread-safe.
+/// The [DemoNode] instances of a cluster. They run until the cluster is closed. Thread-safe.
 public final class DemoNodes implements AutoCloseable {
   /// Maximum wait for the discovery server, which starts in the background.
   private static final long LIMIT_NANOS = 5_000_000_000L;

@@ -37,10 +37,12 @@ public final class Discovery {
   /// Lifetime of a registration, doubled from the default to reduce heartbeat load.
   private static final Duration TTL = DiscoveryServer.DEFAULT_TTL.multipliedBy(2);
 
-  /// Registration lifetime per node, which limits a cluster to about 50 heartbeats per second.
+  /// Multiplied by the number of nodes, gives the registration lifetime in a large cluster. Scaling
+  /// the lifetime limits the whole cluster to about 50 heartbeats per second.
   private static final Duration TTL_PER_NODE = Duration.ofMillis(60);
 
-  /// Number of ports to try before using an ephemeral port, which may be taken before a restart.
+  /// Number of ports to try before falling back to an ephemeral port. An ephemeral port is the last
+  /// resort, because another socket may take it while the server is stopped.
   private static final int MAX_PORT_TRIES = 20;
 
   private final DiscoveryChoice choice;
@@ -132,7 +134,6 @@ public final class Discovery {
             new PeerAddress(listenConfig.host(), port));
   }
 
-  /// Starts the server on the preferred port, or on another one if that port is in use.
   private DiscoveryServer listen(int port) throws IOException {
     for (int next = port, tries = 0; tries < MAX_PORT_TRIES; tries++) {
       try {

@@ -31,13 +31,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A snapshot from which a new cluster can start, validated because it may come from a file.
+/// A snapshot from which a new cluster can start. It is validated because it may come from a file.
 ///
-/// @param nodes the local nodes in numeric order; a crashed node has only its logged state
+/// @param nodes the local nodes, sorted by number; a crashed node has only the state saved in its
+///   log
 public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSnapshot> nodes) {
   private static final Texts TEXTS = Texts.of(ForkPoint.class);
 
-  /// Pattern for node names that are safe as directory names and whose number fits in an int.
+  /// Matches node names that are safe as directory names and whose number fits in an int.
   private static final Pattern NAME = Pattern.compile("n[1-9][0-9]{0,8}");
 
   public ForkPoint {
@@ -89,7 +90,7 @@ public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSn
     }
   }
 
-  /// Returns the fork's settings, taking from `base` whatever the snapshot does not determine.
+  /// Returns the forked cluster's settings. Values that the snapshot lacks come from `base`.
   public ClusterSettings settings(ClusterSettings base) {
     var bug = snapshot.environment().bug();
     return new ClusterSettings(
@@ -164,7 +165,7 @@ public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSn
         .filter(link -> names.contains(link.link().from()) && names.contains(link.link().to()));
   }
 
-  /// Returns the highest node number in use, including removed nodes that made updates.
+  /// Returns the highest node number among current nodes and removed nodes that made updates.
   int lastNumber() {
     return Stream.concat(
             nodes.stream().map(NodeSnapshot::name),

@@ -252,8 +252,7 @@ public final class Members {
     return NodeRunner.start(settings, peers, transport, clock, journaler, seed, initial.log());
   }
 
-  /// Sorts the nodes by number, because the order determines the topology and the next node to
-  /// remove.
+  /// Sorts the nodes by number. The order determines the topology and which node is removed next.
   public void sort() {
     synchronized (members) {
       NodeNames.sorted(names()).forEach(name -> members.put(name, members.remove(name)));
@@ -303,7 +302,7 @@ public final class Members {
             .allMatch(member -> member.runner().awaitHandled(deadline - System.nanoTime()));
   }
 
-  /// Stops all nodes abruptly and deletes their logs, in parallel because deletion blocks.
+  /// Stops all nodes abruptly and deletes their logs. Deletions block, so they run in parallel.
   public void closeAll() {
     waiting.forEach(Prepared::abandon);
     waiting.clear();

@@ -33,7 +33,6 @@ public final class NodeRecovery {
     this.logs = settings.isLogged() ? new LogDirectory(rule) : null;
   }
 
-  /// A node's initial replica ID and state, plus the open log of a durable node.
   record InitialState(ActorId actor, RecoveredState recovered, @Nullable WriteAheadLog log) {
     void abandon() {
       if (log != null) {

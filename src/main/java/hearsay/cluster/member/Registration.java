@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// A running node's discovery registration, which journals requests and forwards the peer list.
-/// Callbacks run on the discovery client's thread.
+/// Keeps a running node registered with the discovery server, journals the requests and forwards
+/// the peer list. Callbacks run on the discovery client's thread.
 ///
 /// To avoid flooding the journal, a large cluster records only one in [#SAMPLE_INTERVAL] discovery
-/// requests, plus each request whose outcome differs from the previous outcome.
+/// requests. A request is always recorded if its outcome differs from the previous outcome.
 final class Registration {
   static final int SAMPLE_INTERVAL = 10;
 
@@ -31,7 +31,6 @@ final class Registration {
   private final DiscoveryClient client;
   private volatile boolean isClosed;
 
-  /// Consecutive requests of one kind with the same outcome.
   private record Streak(boolean isOk, int length) {}
 
   Registration(

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// The frames in flight on one connection and the state of its two ends. Thread-safe.
+/// Tracks a connection's frames in flight and whether each end of it is open. Thread-safe.
 final class ConnectionTracker {
   private final Link link;
   private final Set<FrameKey> open = new LinkedHashSet<>();
@@ -26,7 +26,7 @@ final class ConnectionTracker {
     this.link = link;
   }
 
-  /// Creates a tracker for an already closed connection, whose frames the user may still resend.
+  /// Creates a tracker for a closed connection. The user can still resend that connection's frames.
   static ConnectionTracker ofClosed(Link link) {
     var ledger = new ConnectionTracker(link);
     ledger.hasDiallerEnded = true;
@@ -61,7 +61,8 @@ final class ConnectionTracker {
     endedAtRealNanos = realNanos;
   }
 
-  /// Records that the receiver closed after reading `frames` frames, and returns the unread ones.
+  /// Records that the receiver closed the connection after reading the given number of frames.
+  /// Returns the unread frames.
   synchronized List<FrameKey> listenerEnded(long frames) {
     hasListenerEnded = true;
     readFrames = Math.min(readFrames, frames);

@@ -21,21 +21,21 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Thread-safe registry of external nodes and their links to local nodes. An external node is added
-/// when it connects or the discovery server lists it, and removed after it has been unlisted and
-/// disconnected for a while.
+/// when it connects or the discovery server lists it. The node is removed once it has been neither
+/// listed nor connected for some time.
 ///
 /// Joins and departures are journalled under the registry's lock to keep them in order. To avoid
-/// deadlock, the registry never calls nodes or transports, and queues new links for
-/// [#takeNewLinks].
+/// deadlock, the registry never calls nodes or transports. Instead, it queues new links until
+/// [#takeNewLinks] is called.
 public final class ExternalNodes {
-  /// Maximum number of external nodes shown, so that forged senders cannot fill memory or the
-  /// journal. External nodes beyond this limit can still exchange messages with local nodes.
+  /// Maximum number of external nodes shown. The limit keeps forged sender addresses from filling
+  /// memory or the journal. Nodes beyond the limit can still exchange messages with local nodes.
   static final int MAX = 512;
 
-  /// Maximum number of directed links to external nodes that a partition cuts in advance.
+  /// Maximum number of not yet opened directed links to external nodes that a partition can cut.
   private static final int MAX_POTENTIAL_LINKS = 8_192;
 
-  /// Real time before an absent external node is removed, long enough for the node to reconnect.
+  /// Real time that an absent external node is given to reconnect before it is removed.
   static final long ABSENCE_NANOS = 5_000_000_000L;
 
   /// Extra real time that an external node gets to rejoin after the cluster is forked.
@@ -49,7 +49,6 @@ public final class ExternalNodes {
   private Runnable onNewLink = () -> {};
   private boolean hasWarnedOfLimit;
 
-  /// A new link between a local and an external node.
   public record NewLink(String local, PeerAddress external) {}
 
   /// An external node that has left, with its former local neighbours.
@@ -74,7 +73,8 @@ public final class ExternalNodes {
     this.empty = empty;
   }
 
-  /// Sets the new-link callback, which runs under this object's lock and must only wake a thread.
+  /// Sets the callback for new links. It runs under this object's lock, so it must do nothing
+  /// except wake another thread.
   public synchronized void onNewLink(Runnable action) {
     onNewLink = action;
   }
@@ -182,8 +182,9 @@ public final class ExternalNodes {
     }
   }
 
-  /// Creates and returns every link that matches `kind` between a local and a discovered external
-  /// node. A partition must also cut unused links, because external nodes can dial any local node.
+  /// Creates and returns the links between local and discovered external nodes that match the link
+  /// filter `kind`. Unused links are included, because an external node could otherwise bypass a
+  /// partition by connecting to a different local node.
   public synchronized Set<Link> addPotentialLinks(List<String> localNodes, Predicate<Link> kind) {
     var found = new LinkedHashSet<Link>();
     for (var external : listed()) {
@@ -198,8 +199,8 @@ public final class ExternalNodes {
     return found;
   }
 
-  /// Returns the links created since the last call, deferring those to nodes that have yet to
-  /// rejoin.
+  /// Returns the links created since the last call. A link to a node that has not yet rejoined
+  /// after a fork is kept for a later call.
   public synchronized List<NewLink> takeNewLinks() {
     var taken = newLinks.stream().filter(newLink -> !isExpected(newLink)).toList();
     taken.forEach(newLinks::remove);
@@ -248,7 +249,7 @@ public final class ExternalNodes {
   }
 
   /// Removes and returns the external nodes that have left. Call this method periodically. A node
-  /// behind a cut link is kept unless the discovery server has stopped listing it.
+  /// whose link is cut is kept unless the discovery server has stopped listing the node.
   public synchronized List<Departure> removeDeparted(long realNanos, Predicate<Link> isCut) {
     var gone = new ArrayList<Departure>();
     present.forEach(

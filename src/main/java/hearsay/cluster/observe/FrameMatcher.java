@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// frame from an external node counts as sent when it is read. Whether a frame reaches an external
 /// node is unknown.
 public final class FrameMatcher {
-  /// Real time after which the frames on a closed, never accepted connection count as lost.
+  /// Real time until frames count as lost if their connection closed before being accepted.
   static final long ABANDONED_AFTER_NANOS = 3_000_000_000L;
 
   private final Journal journal;
@@ -36,8 +36,9 @@ public final class FrameMatcher {
     this.journal = journal;
   }
 
-  /// Records that one end has opened a connection. A local sender always reports first, so a
-  /// receiver's report of an unknown local connection is stale and is ignored.
+  /// Records that one end has opened a connection. A local sender always reports before the
+  /// receiver. If a receiver reports an unknown local connection, the report is therefore stale and
+  /// is ignored.
   ///
   /// @param provenPeer the authenticated peer name, or null without TLS
   void opened(
@@ -57,8 +58,8 @@ public final class FrameMatcher {
     }
   }
 
-  /// Journals a resent frame as a zero-byte `FrameSent` event, the only event that stores a
-  /// message's content. The frame's original connection may already be closed.
+  /// Journals a resent frame as a `FrameSent` event with a size of zero bytes. No other event type
+  /// stores a message's content. The frame's original connection may already be closed.
   void sentAgain(FrameId id, Link link, Message message) {
     journal.append(new JournalEvent.FrameSent(key(id), link, message, 0));
     connections.compute(
@@ -129,7 +130,7 @@ public final class FrameMatcher {
     finish(connection, tracker, reason);
   }
 
-  /// Closes the connections of a stopped node and journals the frames in flight to it as lost.
+  /// Closes a stopped node's connections. Frames in flight to that node are journalled as lost.
   public void nodeDown(String node) {
     connections.forEach(
         (connection, tracker) -> {
@@ -143,7 +144,7 @@ public final class FrameMatcher {
         });
   }
 
-  /// Journals the frames on closed, never accepted connections as lost. Call periodically.
+  /// Journals frames as lost if their connection closed before being accepted. Call periodically.
   public void settleAbandoned(long realNanos) {
     connections.forEach(
         (connection, tracker) -> {

@@ -19,7 +19,7 @@ public final class NodeAddresses {
     return local.containsKey(address);
   }
 
-  /// Returns whether the address belongs to a local node, allowing for loopback aliases.
+  /// Returns whether the address is a local node's address or a loopback alias of one.
   boolean isLocalOrAlias(PeerAddress address) {
     return isLocal(address)
         || (Loopback.isLoopback(address)

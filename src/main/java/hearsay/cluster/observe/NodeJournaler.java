@@ -30,7 +30,7 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
 
   private volatile @Nullable Detail failure;
 
-  /// Log records written since the node started. Confined to the log writer's thread.
+  /// Number of log records written since the node started. Confined to the log writer's thread.
   private long logRecords;
 
   public NodeJournaler(
@@ -155,7 +155,7 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
     }
   }
 
-  /// Returns whether another process opened the connection, as shown by a negative number.
+  /// Returns whether another process opened the connection. Such connections have negative IDs.
   private static boolean isExternal(long connection) {
     return connection < 0;
   }

@@ -43,7 +43,7 @@ final class NodeProcess {
 
   private static final Duration CALL_LIMIT = Duration.ofSeconds(30);
 
-  /// Large enough for the longest [ReportFeed] response.
+  /// Maximum size of an HTTP response, large enough for the longest [ReportFeed] response.
   private static final int MAX_RESPONSE_BYTES = 8 << 20;
 
   private final Process process;
@@ -83,7 +83,7 @@ final class NodeProcess {
     }
   }
 
-  /// Kills a process that does not start in time, which unblocks the thread reading its output.
+  /// Kills the process if it does not start in time, to unblock the thread that reads its output.
   private static void killAfterTimeout(Process process) {
     try {
       Thread.sleep(START_LIMIT);
@@ -124,7 +124,6 @@ final class NodeProcess {
     }
   }
 
-  /// Kills the process forcibly and waits for it to exit.
   void kill() {
     process.destroyForcibly().onExit().join();
   }

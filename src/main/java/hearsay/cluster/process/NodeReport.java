@@ -5,26 +5,26 @@ import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.engine.protocol.PeerAddress;
 
-/// An event reported by a third-party node's process. Replica IDs contain listening addresses.
+/// An event reported by a third-party node. Its replica IDs identify nodes by listening address.
 public sealed interface NodeReport {
-  /// The node sent a message.
+  /// A report that the node sent a message.
   ///
-  /// @param message a number that is unique within the sending process
+  /// @param message the message number, which is unique within the sending process
   /// @param kind the equivalent Hearsay message kind
   /// @param entries the counter entries in the message, possibly none
   record Sent(long message, PeerAddress to, MessageKind kind, int bytes, PnCounter entries)
       implements NodeReport {}
 
-  /// The node received a message, identified by the number that its sender assigned.
+  /// A report that the node received a message. `message` is the number that the sender assigned.
   record Received(long message, PeerAddress from, MessageKind kind, int bytes, PnCounter entries)
       implements NodeReport {}
 
   /// A report that the node applied local operations, issued before the operations are replicated.
   record Applied(long increments, long decrements, PnCounter state) implements NodeReport {}
 
-  /// A new state became visible to the node's clients.
+  /// A report that a new state became visible to the node's clients.
   record Visible(PnCounter state) implements NodeReport {}
 
-  /// The node's failure detector changed a peer's status.
+  /// A report that the node's failure detector changed a peer's status.
   record PeerChanged(PeerAddress peer, PeerState state) implements NodeReport {}
 }

@@ -156,7 +156,6 @@ final class ProcessCluster implements Engine {
     return () -> NodeProcess.start(home.launcher(), arguments, caller);
   }
 
-  /// Registers a started process, journals its reports and watches for its exit.
   private void register(String name, NodeProcess process) {
     journaler.started(name, process);
     var reader = new ReportReader(name, process, journaler);
@@ -166,7 +165,6 @@ final class ProcessCluster implements Engine {
     var _ = process.process().onExit().thenRun(() -> ended(name, process));
   }
 
-  /// Journals an unexpected process exit as a node failure.
   private void ended(String name, NodeProcess process) {
     if (running.remove(name, process)) {
       var code = process.process().exitValue();
@@ -328,8 +326,9 @@ final class ProcessCluster implements Engine {
     }
   }
 
-  /// Asks a node to join the cluster in the background, preferably through a reachable peer. An
-  /// isolated node waits for a link to heal, because two separately founded clusters never merge.
+  /// Asynchronously asks a node to join the cluster, preferably through a reachable peer. An
+  /// isolated node waits for a link to heal. If it started its own cluster, the two would never
+  /// merge.
   private void joinOthers(String node, NodeProcess process) {
     var contact =
         names.stream()

@@ -22,10 +22,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// Converts the reports of node processes into journal events. Each process reports in order, and
-/// send and receive reports are paired by message number. Thread-safe.
+/// Converts the reports of node processes into journal events. The reports of each process arrive
+/// in order. A send is matched to its receipt by message number. Thread-safe.
 ///
-/// A message with new updates counts as in flight until the receiver's clients can read them.
+/// A message with new updates counts as in flight until the receiver's clients can see the updates.
 final class ProcessJournaler {
   /// Real time after which an unreceived message counts as lost.
   private static final long LOST_AFTER_NANOS = 5_000_000_000L;
@@ -210,7 +210,7 @@ final class ProcessJournaler {
     instance.visible = after;
   }
 
-  /// Updates a node's client-visible state and journals the delivery of messages merged into it.
+  /// Updates a node's client-visible state. Messages merged into it are journalled as delivered.
   private void makeVisible(String node, Instance instance, PnCounter state) {
     for (var each = instance.waiting.iterator(); each.hasNext(); ) {
       var receipt = each.next();
@@ -239,7 +239,6 @@ final class ProcessJournaler {
     return names.getOrDefault(address, address.toString());
   }
 
-  /// Replaces the addresses in a state's replica IDs with node names.
   private PnCounter withNodeNames(PnCounter state) {
     var entries = new TreeMap<ActorId, Tally>();
     state.forEach((actor, tally) -> entries.put(withNodeNames(actor), tally));

@@ -32,7 +32,7 @@ public final class ReportFeed {
     notifyAll();
   }
 
-  /// Number of the last report.
+  /// Returns the sequence number of the latest report.
   public synchronized long last() {
     return last;
   }

@@ -15,7 +15,6 @@ final class ReportReader {
   private final NodeProcess process;
   private final ProcessJournaler journaler;
 
-  /// Number of the last report that is in the journal.
   private long lastRead;
 
   ReportReader(String node, NodeProcess process, ProcessJournaler journaler) {
@@ -58,7 +57,7 @@ final class ReportReader {
     notifyAll();
   }
 
-  /// Waits until the numbered report is in the journal or the process has exited.
+  /// Waits until the report with the given number is journalled or the node's process has exited.
   synchronized void await(long number) throws InterruptedException {
     while (lastRead < number) {
       wait();

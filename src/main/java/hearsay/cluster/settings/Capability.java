@@ -3,16 +3,16 @@ package hearsay.cluster.settings;
 /// An optional engine feature. Every engine can start, update, crash and remove nodes, and cut and
 /// heal links.
 public enum Capability {
-  /// Pausing, stepping and slowing time.
+  /// Support for pausing, stepping and slowing the cluster clock.
   TIME,
-  /// Topologies other than a full mesh.
+  /// Support for topologies other than a full mesh.
   TOPOLOGY,
   /// Support for injected bugs and for counter types other than the PN-counter.
   RULES,
-  /// One-way cuts, and delayed, lost or duplicated messages.
+  /// Support for cutting one direction of a link and for delaying, losing or duplicating messages.
   FAULTS,
   /// Adjustable gossip settings and manual anti-entropy rounds.
   GOSSIP,
-  /// Finding peers through a discovery server.
+  /// Support for finding peers through a discovery server.
   DISCOVERY
 }

@@ -9,11 +9,11 @@ import hearsay.journal.event.Topology;
 
 /// The initial configuration of a cluster.
 ///
-/// @param nodes 1 to [#MAX_NODES]
-/// @param hopNanos added real-time delay per hop, 0 to 5 s
-/// @param seed determines the topology, the faults and the nodes' random choices
+/// @param nodes the number of nodes, from 1 to [#MAX_NODES]
+/// @param hopNanos the real-time delay added to each message, from 0 to 5 s
+/// @param seed the random seed for the topology, the faults and the nodes' own choices
 /// @param isLogged whether each node keeps a write-ahead log in a temporary directory
-/// @param bug the injected bug, which must satisfy [InjectedBug#appliesTo]
+/// @param bug the injected bug, which must apply to these settings; see [InjectedBug#appliesTo]
 public record ClusterSettings(
     int nodes,
     CounterRule rule,
@@ -80,8 +80,8 @@ public record ClusterSettings(
         nodes, rule, topology, hopNanos, seed, isLogged, discovery, listenConfig, other, bug);
   }
 
-  /// Returns a copy with the bug injected, changing the counter type and logging if the bug needs
-  /// it.
+  /// Returns a copy with the given bug injected. The counter type and the write-ahead log setting
+  /// are changed if the bug requires different values.
   public ClusterSettings withBug(InjectedBug other) {
     boolean needsLog = other.appliesTo(CounterRule.PN, isLogged) ? isLogged : !isLogged;
     return new ClusterSettings(

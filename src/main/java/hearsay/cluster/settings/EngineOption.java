@@ -27,7 +27,8 @@ public record EngineOption(
     return TRANSLATOR.translate(label);
   }
 
-  /// Returns a copy set to `value`. An unsupported value throws [IllegalArgumentException].
+  /// Returns a copy with `value` selected, or throws [IllegalArgumentException] if it is
+  /// unsupported.
   public EngineOption with(String value) {
     return new EngineOption(key, label, values, fastest, value);
   }

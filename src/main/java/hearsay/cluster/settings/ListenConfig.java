@@ -8,9 +8,11 @@ import org.jspecify.annotations.Nullable;
 
 /// The host and identity of a cluster's nodes.
 ///
-/// @param host the local name or address used by the nodes and embedded discovery; not a wildcard
+/// @param host the local host name or address of the nodes and the embedded discovery server; must
+///   not be a wildcard address
 /// @param identity the TLS credentials, or null for plain TCP
-/// @param name the first replica's name and the prefix of other names; empty to use node names
+/// @param name the name of the first replica, also used as a prefix for the other replicas' names;
+///   if empty, replicas are named after their nodes
 public record ListenConfig(String host, @Nullable Identity identity, String name) {
   public static final ListenConfig LOOPBACK = new ListenConfig(ClusterSettings.LOOPBACK, null);
 

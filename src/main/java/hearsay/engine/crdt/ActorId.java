@@ -7,20 +7,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// A replica ID: one incarnation of one node, which owns one counter entry. IDs are ordered by
-/// name, then by unsigned incarnation. Names are compared by code point (UTF-8 byte order), so that
-/// implementations in any language agree.
+/// A replica ID, which identifies one incarnation of a node. Each ID has its own counter entry. IDs
+/// are ordered by name, then by unsigned incarnation number. Names are compared by code point
+/// (UTF-8 byte order), so that implementations in all programming languages sort IDs identically.
 public final class ActorId implements Comparable<ActorId> {
   public static final int MAX_NAME_BYTES = 255;
 
-  /// Characters compared per step, to skip long common prefixes quickly.
+  /// Number of characters compared at a time when skipping the common prefix of two names.
   private static final int STRIDE = 16;
 
   private final String name;
   private final long incarnation;
 
-  /// The first eight bytes of the name as an order-preserving number, which decides most
-  /// comparisons.
+  /// The name's first eight bytes, as a number that sorts like the name. Most comparisons need only
+  /// this field.
   private final long prefix;
 
   /// Creates a replica ID.
@@ -44,9 +44,10 @@ public final class ActorId implements Comparable<ActorId> {
     return incarnation;
   }
 
-  /// Returns this ID's index in a sorted array, at or after `from`, or the complement of its
-  /// insertion point. Uses exponential search, which is fastest when the match is near `from`
-  /// (Bentley, Yao: An almost optimal algorithm for unbounded searching, 1976).
+  /// Searches a sorted array for this ID, starting at index `from`. Returns the ID's index, or the
+  /// bitwise complement of the insertion point if the ID is absent. The method uses exponential
+  /// search, which is fastest when the match is near `from` (Bentley, Yao: An almost optimal
+  /// algorithm for unbounded searching, 1976).
   public int search(ActorId[] ascending, int from) {
     return search(ascending, from, ascending.length);
   }

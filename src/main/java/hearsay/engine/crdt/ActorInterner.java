@@ -14,7 +14,7 @@ public final class ActorInterner {
   /// The cache capacity: a power of two, several times the size of the largest cluster.
   private static final int SLOTS = 1 << 13;
 
-  /// Slots searched before an entry is evicted.
+  /// Number of cache slots to search before evicting an entry.
   private static final int PROBES = 8;
 
   private static final @Nullable Entry[] ENTRIES = new Entry[SLOTS];
@@ -24,8 +24,8 @@ public final class ActorInterner {
 
   private ActorInterner() {}
 
-  /// Returns the replica ID whose name is the 1 to 255 bytes from `from` to `to` (exclusive), or
-  /// null if the bytes are not valid UTF-8.
+  /// Returns the replica ID with the given UTF-8 name, or null if the name is not valid UTF-8. The
+  /// name occupies the indexes [from, to) of `bytes` and must be 1 to 255 bytes long.
   public static @Nullable ActorId decode(byte[] bytes, int from, int to, long incarnation) {
     int hash = Long.hashCode(incarnation);
     for (int i = from; i < to; i++) {

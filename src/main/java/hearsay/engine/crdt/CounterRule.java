@@ -3,10 +3,10 @@ package hearsay.engine.crdt;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The counter type of a cluster. Nodes ignore messages that belong to the other type.
+/// The counter type of a cluster. A node ignores messages meant for a different counter type.
 public enum CounterRule {
-  /// Positive-negative counter: one entry per replica, merged by pointwise maximum, so no operation
-  /// is lost.
+  /// The positive-negative counter, which keeps one entry per replica. Merging takes the maximum of
+  /// each total, so no operation is lost.
   PN,
   /// Versioned counter: the highest version wins, so concurrent operations can be lost.
   PART0;

@@ -6,11 +6,11 @@ import java.math.BigInteger;
 public sealed interface CounterState permits PnCounter, VersionedCounter {
   BigInteger value();
 
-  /// Returns the number of operations included (PN-counter) or the unsigned version (versioned
-  /// counter).
+  /// Returns the number of operations that a PN-counter includes, or the unsigned version number of
+  /// a versioned counter.
   BigInteger version();
 
-  /// A 128-bit fingerprint of the whole state, the same on every node and platform.
+  /// Returns a 128-bit fingerprint of the state. The result is the same on every node and platform.
   StateHash hash();
 
   CounterRule rule();

@@ -35,7 +35,8 @@ public final class PnCounter implements CounterState {
   private @Nullable BigInteger version;
   private @Nullable StateHash hash;
 
-  /// Takes ownership of the arguments. `actors` must be strictly ascending, with no zero entries.
+  /// Creates a counter without copying the arguments, which the caller must no longer modify.
+  /// `actors` must be strictly ascending, and each entry must have a non-zero total.
   PnCounter(ActorId[] actors, Totals totals) {
     this.actors = actors;
     this.totals = totals;
@@ -69,7 +70,7 @@ public final class PnCounter implements CounterState {
     return index < 0 ? Tally.ZERO : tallyAt(index);
   }
 
-  /// Returns this state with non-negative amounts added to the replica's totals.
+  /// Returns a copy with the given non-negative amounts added to the totals of `actor`.
   ///
   /// @throws CounterLimitException if a total would exceed [Tally#MAX]
   public PnCounter plus(ActorId actor, long moreIncrements, long moreDecrements) {
@@ -83,8 +84,8 @@ public final class PnCounter implements CounterState {
                 sumWithinLimit(actor, "decrements", now.decrements(), moreDecrements))));
   }
 
-  /// Returns the pointwise maximum of both states. Returns `this` if it already includes all
-  /// updates of `other`, or else `other` if it includes all updates of `this`.
+  /// Returns the pointwise maximum of both states. If one state already includes all updates of the
+  /// other, that instance is returned. If the states are equal, `this` is returned.
   public PnCounter merge(PnCounter other) {
     if (covers(other)) {
       return this;
@@ -120,8 +121,9 @@ public final class PnCounter implements CounterState {
     return both;
   }
 
-  /// Returns the entries that are missing or lower in `known`, so that `known.merge(delta)` equals
-  /// `known.merge(this)`. Returns `this` if every entry belongs in the delta.
+  /// Returns a delta with the entries that `known` lacks or has lower totals for.
+  /// `known.merge(delta)` equals `known.merge(this)`. If the delta would contain every entry,
+  /// `this` is returned.
   public PnCounter deltaSince(PnCounter known) {
     if (known.isEmpty()) {
       return this;
@@ -309,7 +311,6 @@ public final class PnCounter implements CounterState {
     return totals.width();
   }
 
-  /// Copies the entries in [from, to) to `actorsOut` and `totalsOut`, starting at index `target`.
   @SuppressWarnings("ReferenceEquality") // a shared array needs no copy
   void copyTo(int from, int to, ActorId[] actorsOut, Totals totalsOut, int target) {
     if (actorsOut != actors) {

@@ -4,7 +4,7 @@ import static hearsay.base.contract.Contract.require;
 
 import java.util.Arrays;
 
-/// A builder that takes the entries of a [PnCounter] sorted by replica ID. Not thread-safe.
+/// A builder for a [PnCounter]. Entries must be added in order of replica ID. Not thread-safe.
 public final class PnCounterBuilder {
   private ActorId[] actors;
   private Totals totals;
@@ -34,7 +34,7 @@ public final class PnCounterBuilder {
     return this;
   }
 
-  /// Adds the entries of `state` from index `from` up to, not including, `to`.
+  /// Adds the entries of `state` between the indexes `from` (inclusive) and `to` (exclusive).
   PnCounterBuilder addAll(PnCounter state, int from, int to) {
     if (from < to) {
       require(

@@ -2,7 +2,7 @@ package hearsay.engine.crdt;
 
 import static hearsay.base.contract.Contract.require;
 
-/// One replica's total increments and decrements, each of which only grows, from 0 to [#MAX].
+/// One replica's total increments and decrements. Each total is in 0..[#MAX] and never decreases.
 public record Tally(long increments, long decrements) {
   /// The maximum total. The sum of two totals still fits in an unsigned 64-bit number.
   public static final long MAX = 1L << 62;
@@ -22,7 +22,7 @@ public record Tally(long increments, long decrements) {
         Math.max(increments, other.increments), Math.max(decrements, other.decrements));
   }
 
-  /// Whether this tally is at least the other in both totals.
+  /// Returns whether each total is greater than or equal to the corresponding total of `other`.
   public boolean covers(Tally other) {
     return increments >= other.increments && decrements >= other.decrements;
   }

@@ -9,7 +9,7 @@ final class Totals {
   /// Alternating increments and decrements, little-endian.
   private final byte[] bytes;
 
-  /// Bytes of each total, 1 to 8.
+  /// Number of bytes used to store each total, from 1 to 8.
   private final int width;
 
   Totals(int size, int width) {
@@ -42,7 +42,6 @@ final class Totals {
     return total;
   }
 
-  /// Whether both arrays contain the same totals, regardless of width.
   boolean contentEquals(Totals other) {
     if (width < other.width) {
       int size = bytes.length / (2 * width);
@@ -60,7 +59,8 @@ final class Totals {
     }
   }
 
-  /// Copies entries [from, to) of `source`, whose `width` must not exceed this array's, to `index`.
+  /// Copies the entries [from, to) of `source` into this array, starting at `index`. `source` must
+  /// not use more bytes per total than this array.
   Totals setAll(int index, Totals source, int from, int to) {
     if (source.width == width) {
       int pair = 2 * width;

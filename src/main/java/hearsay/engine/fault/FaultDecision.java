@@ -5,10 +5,11 @@ import static hearsay.base.contract.Contract.require;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.SplittableRandom;
 
-/// The loss, delay, duplication and reordering drawn for one message on a faulty link.
+/// The randomly chosen loss, delay, duplication and reordering of one message on a faulty link.
 ///
-/// @param delayNanos delay in addition to the normal latency
-/// @param isDuplicated never true for a lost message, which would lower the effective loss rate
+/// @param delayNanos the delay in addition to the normal latency
+/// @param isDuplicated whether the message arrives twice; always false for a lost message, because
+///   delivering a copy would lower the effective loss rate
 /// @param isReordered whether later messages may overtake this one
 /// @param reorderFraction extra delay if reordered, as a fraction (0 to 1) of the transit time
 public record FaultDecision(
@@ -25,8 +26,8 @@ public record FaultDecision(
     require(reorderFraction >= 0 && reorderFraction <= 1, "the reorder fraction must be in 0..1");
   }
 
-  /// Returns the deterministic decision for a link's `ordinal`-th message. Every random value is
-  /// drawn even if unused, so that changing one fault does not affect the others.
+  /// Returns the deterministic decision for message number `ordinal` on a link. Random values are
+  /// drawn even for disabled faults, so that changing one fault setting does not affect the rest.
   public static FaultDecision of(LinkFaults faults, long linkSeed, long ordinal) {
     if (faults.equals(LinkFaults.NONE)) {
       return NONE;
@@ -41,12 +42,12 @@ public record FaultDecision(
         isLost, delayNanos, isDuplicated, duplicateDelayNanos, isReordered, random.nextDouble());
   }
 
-  /// The seed of one directed link, from the seed of the whole run.
+  /// Derives the seed of one directed link from the seed of the whole run.
   public static long linkSeed(long seed, PeerAddress from, PeerAddress to) {
     return linkSeed(seed, from.toString(), to.toString());
   }
 
-  /// The seed of the link between two named nodes, for clusters whose ports differ between runs.
+  /// Derives a link's seed from node names, for use when the nodes' ports differ between runs.
   public static long linkSeed(long seed, String from, String to) {
     return mixed(mixed(seed ^ from.hashCode()) + to.hashCode());
   }

@@ -31,9 +31,9 @@ public final class DiscoveryClient implements AutoCloseable {
     thread = Thread.ofVirtual().name("hearsay-discovery-" + self).unstarted(this::run);
   }
 
-  /// Starts the client in the background. All errors, even an invalid URI, go to the listener.
+  /// Starts the client in the background. The listener receives all errors, even an invalid URI.
   ///
-  /// @param identity the TLS identity, or null for plain HTTP only
+  /// @param identity the TLS identity, or null to use only plain HTTP
   public static DiscoveryClient start(
       URI server, @Nullable Identity identity, PeerAddress self, Listener listener) {
     var client = new DiscoveryClient(server, SharedConnections.of(identity), self, listener);
@@ -55,7 +55,7 @@ public final class DiscoveryClient implements AutoCloseable {
     }
   }
 
-  /// Stops without deregistering, so the registration expires. Idempotent.
+  /// Stops the client without deregistering the node. The registration later expires. Idempotent.
   public void abandon() {
     end(State.ABANDONED);
   }

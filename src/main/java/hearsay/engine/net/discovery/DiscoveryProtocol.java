@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class DiscoveryProtocol {
   private static final Logger LOG = LoggerFactory.getLogger(DiscoveryProtocol.class);
 
-  /// Twice the size of the longest peer list that a server can return.
+  /// Maximum response size, twice the size of the longest peer list that a server can return.
   private static final int MAX_LIST_BYTES = 4 << 20;
 
   private static final Duration MIN_TIMEOUT = Duration.ofMillis(500);
@@ -48,7 +48,8 @@ final class DiscoveryProtocol {
   private String currentTag = "";
   private Detail lastList = Detail.NONE;
 
-  /// The deregistration token, generated locally because the server's response may be lost.
+  /// The secret needed to deregister. The client generates it, because a token issued by the server
+  /// could be lost with the response.
   private final String token;
 
   DiscoveryProtocol(
@@ -60,8 +61,9 @@ final class DiscoveryProtocol {
     token = token(this.server, self);
   }
 
-  /// Derives a deregistration token that is secret per server and stable across node restarts in
-  /// this process, because a server keeps the first token that it receives for an address.
+  /// Derives a secret deregistration token that differs for each server. A node that restarts
+  /// within this process gets the same token, because a server keeps only the first token for each
+  /// address.
   private static String token(String server, PeerAddress self) {
     try {
       var digest = MessageDigest.getInstance("SHA-256");
@@ -102,8 +104,8 @@ final class DiscoveryProtocol {
     }
   }
 
-  /// Deregisters the node, retrying once because the cancellation of an earlier request may close
-  /// the shared HTTP connection.
+  /// Deregisters the node, retrying once on failure. The first attempt can fail if cancelling an
+  /// earlier request closed the shared HTTP connection.
   private CallResult deregister(Duration timeout) throws InterruptedException {
     var call = postWithToken("/deregister");
     var beganNanos = System.nanoTime();
@@ -208,7 +210,7 @@ final class DiscoveryProtocol {
     return Call.post(URI.create(server + path), body).withTimeout(requestTimeout());
   }
 
-  /// Keeps the timeout near the heartbeat interval, so a hung request does not delay recovery.
+  /// Returns a timeout close to the heartbeat interval, so that a hung request is retried promptly.
   private Duration requestTimeout() {
     var nanos = schedule.interval().toNanos();
     return Duration.ofNanos(Math.clamp(nanos, MIN_TIMEOUT.toNanos(), MAX_TIMEOUT.toNanos()));
