@@ -37,7 +37,6 @@ final class ActorNumbers {
     return seek(actor) ? ascending[cursor] : -1;
   }
 
-  /// Returns the number assigned to the replica ID, assigning the next free number if needed.
   int of(ActorId actor) {
     if (!seek(actor)) {
       if (size == byNumber.length) {

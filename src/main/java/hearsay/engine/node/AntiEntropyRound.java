@@ -8,20 +8,21 @@ import java.util.random.RandomGenerator;
 /// Rounds are one sync interval apart, with jitter to desynchronize nodes. The interval backs off
 /// exponentially while replicas agree, and is reset when they may have diverged.
 final class AntiEntropyRound {
-  /// Maximum sync intervals between rounds, a trade-off of idle traffic against failure detection.
+  /// The maximum time between rounds, in sync intervals. A higher value reduces idle traffic but
+  /// delays failure detection.
   static final int MAX_BACKOFF = 10;
 
-  /// Rounds between probes of a peer that is considered gone.
+  /// The number of rounds between probes of a peer that is considered gone.
   static final int PROBE_EVERY_ROUNDS = 5;
 
-  /// Rounds between contacts with a peer outside the `PeerView`. Such contacts cost two connections
-  /// each, and are needed only if a partition has split the gossip overlay.
+  /// The number of rounds between contacts with a peer outside the `PeerView`. Each contact opens
+  /// two connections, and is needed only if a partition has left groups that no view connects.
   static final int OUTSIDE_VIEW_EVERY_ROUNDS = 10;
 
   /// Maximum random deviation of the interval between rounds, as a fraction of that interval.
   private static final double JITTER = 0.1;
 
-  /// Divides the sync interval to give the maximum delay of the first round with new peers.
+  /// The first round with new peers starts within the sync interval divided by this value.
   private static final int START_DIVISOR = 4;
 
   private final long syncIntervalNanos;
@@ -55,7 +56,6 @@ final class AntiEntropyRound {
     return rounds % OUTSIDE_VIEW_EVERY_ROUNDS == 0;
   }
 
-  /// Starts an anti-entropy round and schedules the next round.
   void begin(long nowNanos) {
     rounds++;
     backoff = mayHaveDiverged ? 1 : Math.min(2 * backoff, MAX_BACKOFF);
@@ -63,7 +63,6 @@ final class AntiEntropyRound {
     nextNanos = nowNanos + jittered(backoff * syncIntervalNanos);
   }
 
-  /// Resets the backoff because replicas may have diverged.
   void resetBackoff(long nowNanos) {
     mayHaveDiverged = true;
     if (backoff == 1) {
@@ -73,7 +72,7 @@ final class AntiEntropyRound {
     bringForward(nowNanos + jittered(syncIntervalNanos));
   }
 
-  /// Schedules an early round for new peers, at a random time so that nodes do not synchronize.
+  /// Schedules an early round for new peers. The delay is random, to spread out the nodes' rounds.
   void scheduleSoon(long nowNanos) {
     mayHaveDiverged = true;
     backoff = 1;

@@ -33,7 +33,7 @@ final class AntiEntropyTargets {
     return targets;
   }
 
-  /// Samples configured and discovered peers first, since self-announced peers contact this node
+  /// Samples peers, preferring configured and discovered ones. Other peers contact this node
   /// anyway.
   private List<Peer> sampleKnownFirst(int count, Predicate<Peer> matches) {
     var targets = peers.sample(count, matches.and(Peer::isKnown));
@@ -43,7 +43,8 @@ final class AntiEntropyTargets {
     return targets;
   }
 
-  /// In some rounds, adds failed peers and non-neighbours to `targets`, to recover from partitions.
+  /// In some rounds, adds failed peers and peers outside the `PeerView` to `targets`. Contacting
+  /// these peers lets the cluster recover from a partition.
   void addOccasional(List<Peer> targets) {
     if (round.isContactingOutsideView()) {
       var members = view.members();

@@ -47,7 +47,7 @@ final class AntiEntropyThrottle {
     return isWithin(lastChangeNanos, flowingNanos, nowNanos);
   }
 
-  /// Gives a newly reachable peer the next state exchange, since it may hold many new updates.
+  /// Moves a newly reachable peer to the front of the queue, since it may hold many new updates.
   void prioritize(Peer peer) {
     waiting.remove(peer);
     waiting.addFirst(peer);
@@ -75,13 +75,14 @@ final class AntiEntropyThrottle {
     return next;
   }
 
-  /// Records that the peer started a state exchange, so its stale digests start no second exchange.
+  /// Records that the peer started a state exchange. This prevents an outdated digest from that
+  /// peer from triggering a second exchange.
   void exchanged(Peer peer, long nowNanos) {
     exchanges.put(peer, nowNanos);
   }
 
-  /// Whether this node may answer a mismatching digest with a digest, asking the peer for its
-  /// state. Digest replies are rate-limited so that two nodes cannot trade digests forever.
+  /// Returns whether this node may reply to a mismatching digest with its own digest, which prompts
+  /// the peer to send its state. The replies are rate-limited to prevent an endless exchange.
   boolean mayReplyWithDigest(Peer peer, long nowNanos) {
     boolean mayAsk = !isPausing(peer, nowNanos);
     if (mayAsk) {

@@ -43,8 +43,8 @@ final class Broadcast {
     }
   }
 
-  /// Records that the peer was the first to push these replicas' updates. Must not be called for
-  /// anti-entropy messages, whose sender may not be pushing deltas to this node.
+  /// Records that these replicas' updates arrived first from `peer`. Must not be called for an
+  /// anti-entropy message, because its sender does not necessarily push deltas to this node.
   void onFirstDelivery(List<ActorId> actors, Peer peer, long nowNanos) {
     actors.forEach(actor -> tree.onFirstDelivery(actor, peer, nowNanos));
   }
@@ -69,7 +69,7 @@ final class Broadcast {
   /// Asks a peer that sent duplicate updates to stop pushing them. This node keeps pushing updates
   /// to the peer, which may have no other source. Only peers in the peer table are asked to stop.
   ///
-  /// @param own this node's replica ID; receiving its updates is always redundant
+  /// @param own this node's replica ID; received updates with this ID are always duplicates
   void onDuplicates(List<ActorId> actors, ActorId own, Peer peer, long nowNanos) {
     if (peers.find(peer.address()) != peer) {
       return;

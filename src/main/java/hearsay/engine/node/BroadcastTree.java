@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 /// no link is pruned. During such a burst, flooding would mostly send duplicates, and pruning would
 /// shape the trees by momentary queue lengths.
 public final class BroadcastTree {
-  /// The number of broadcast trees at which all trees are discarded, to be rebuilt on demand.
+  /// The maximum number of trees. At this limit, all trees are discarded and rebuilt on demand.
   static final int MAX_ACTORS = 4_096;
 
-  /// Maximum number of peers that grafts can link to one tree: twice the usual neighbour count in a
-  /// large cluster. Peers beyond this limit get their updates through anti-entropy.
+  /// The number of links in a tree at which further grafts are refused. It is twice a node's usual
+  /// number of neighbours in a large cluster. Refused peers get updates through anti-entropy.
   public static final int MAX_EAGER = 4 * PeerSample.SIZE;
 
   /// Time allowed for a prune message to reach a peer and for the peer's earlier deltas to arrive.
@@ -64,7 +64,7 @@ public final class BroadcastTree {
     this.fanout = fanout;
   }
 
-  /// Creates the broadcast trees of new replica IDs in bulk, because a message may list hundreds.
+  /// Creates the trees of all new replica IDs at once, because a message may list hundreds of IDs.
   void begin(List<ActorId> actors, long nowNanos) {
     var fresh = new ArrayList<ActorId>();
     for (var actor : actors) {
@@ -141,7 +141,6 @@ public final class BroadcastTree {
     pruneRecipients.add(peer);
   }
 
-  /// Returns the peer's bit in [#prunesInFlight], or 0 if it has none.
   private long bitOf(Peer peer) {
     return bit(pruneRecipients.indexOf(peer));
   }

@@ -90,8 +90,9 @@ final class BuggyReplication implements Replication {
     };
   }
 
-  /// Merges a received state and forwards the result if the state contained new updates. Forwarding
-  /// every change would make nodes with the `ADDITION` bug gossip until a total reached its limit.
+  /// Merges a received state, and forwards the result only if that state contained new updates.
+  /// With the `ADDITION` bug, even a duplicate changes the local state. If every change were
+  /// forwarded, nodes would keep sending until a total reached its limit.
   private ReceiveResult merge(PnCounter sent, Peer from, long nowNanos) {
     var before = state();
     var theirs = BuggyState.of(sent);

@@ -15,7 +15,6 @@ public record BuggyState(PnCounter counter, long writtenNanos) {
 
   private static final PnCounter ANY_TIME = PnCounter.of(CLOCK, new Tally(Tally.MAX, Tally.MAX));
 
-  /// Splits received entries into the counter and its timestamp.
   public static BuggyState of(PnCounter sent) {
     return new BuggyState(sent.deltaSince(ANY_TIME), sent.tally(CLOCK).increments());
   }
@@ -43,8 +42,8 @@ public record BuggyState(PnCounter counter, long writtenNanos) {
     return new BuggyState(merged, Math.max(writtenNanos, other.writtenNanos));
   }
 
-  /// Returns `theirs` if `order` is positive and the local counter if it is negative. The hash
-  /// breaks a tie, so that all nodes pick the same counter.
+  /// Returns `theirs` if `order` is positive, or the local counter if `order` is negative. If
+  /// `order` is 0, returns the counter with the greater hash, so that all nodes pick the same one.
   private PnCounter later(PnCounter theirs, int order) {
     if (order == 0 && !theirs.equals(counter)) {
       return theirs.hash().toString().compareTo(counter.hash().toString()) > 0 ? theirs : counter;
@@ -67,7 +66,6 @@ public record BuggyState(PnCounter counter, long writtenNanos) {
     return sum.build();
   }
 
-  /// Adds two totals, saturating at [Tally#MAX].
   private static long sum(long left, long right) {
     return left > Tally.MAX - right ? Tally.MAX : left + right;
   }

@@ -12,10 +12,11 @@ import java.util.function.BiConsumer;
 /// Adaptive per-peer batching of outgoing deltas. An isolated update is sent immediately. A stream
 /// of updates is batched in a time window that doubles whenever it collects several updates.
 ///
-/// A client that waits for each update to propagate gains nothing from batching. A single update is
-/// delayed only occasionally, to test whether more updates follow.
+/// Batching would only slow down a client that waits for each update to propagate before making the
+/// next. When updates arrive one at a time, only an occasional update is therefore delayed, to test
+/// whether more updates follow.
 ///
-/// A batch stores only replica IDs, whose totals are read when the delta is sent.
+/// A batch stores only replica IDs. Their counter entries are read when the delta is sent.
 final class Coalescer {
   /// Minimum gap between unbatched deltas, roughly the time that an update takes to reach all
   /// nodes.
@@ -32,15 +33,15 @@ final class Coalescer {
   /// message size.
   static final int MAX_WAITING_ACTORS = 1_000;
 
-  /// Number of replica IDs in `numbers` at which all batches are sent. Every flush scans `numbers`,
-  /// which can be cleared only when no peer has a pending update.
+  /// The size of `numbers` at which all batches are sent early. Every flush scans `numbers`, so it
+  /// must stay small, but it can be cleared only when no batch is pending.
   static final int MAX_NUMBERED_ACTORS = 2 * MAX_WAITING_ACTORS;
 
-  /// Initial number of updates sent singly before one is delayed to test whether batching helps.
-  /// The gap between such probes grows by a factor of [#PROBE_GAP_GROWTH] after each failed probe.
+  /// The initial number of updates that are sent unbatched before one is delayed to test whether
+  /// batching helps. The number is multiplied by [#PROBE_GAP_GROWTH] whenever no batch forms.
   static final int FIRST_PROBE_GAP = 4;
 
-  /// Maximum number of updates sent singly before one is delayed to test whether batching helps.
+  /// The maximum number of unbatched updates between two tests of whether batching helps.
   static final int MAX_PROBE_GAP = 1_024;
 
   private static final int PROBE_GAP_GROWTH = 4;
@@ -57,13 +58,12 @@ final class Coalescer {
     /// The replica IDs with pending updates, as numbered by `ActorNumbers`.
     BitSet waiting = NONE;
 
-    /// Whether more than one update is pending.
     boolean isBatch;
 
     /// Whether the first pending update had to wait for the end of the batching window.
     boolean isDelayed;
 
-    /// Updates left to send singly before one is delayed to test whether batching helps.
+    /// The number of updates to send unbatched before the next test of whether batching helps.
     int untilProbe = FIRST_PROBE_GAP;
 
     /// The value to which [#untilProbe] is reset when delaying an update fails to form a batch.
@@ -78,8 +78,8 @@ final class Coalescer {
       return sentNanos + windowNanos;
     }
 
-    /// Whether this batch may be sent early, along with another peer's batch. Sending batches
-    /// together stops peers from forwarding each other updates that this node is about to send.
+    /// Returns whether this batch may be sent early, together with another peer's batch. Otherwise,
+    /// the peer that is served first would forward updates that this node is about to send anyway.
     boolean isNearlyDue(long nowNanos) {
       return nowNanos - sentNanos >= windowNanos / 2;
     }
@@ -90,7 +90,6 @@ final class Coalescer {
           || waiting.cardinality() >= MAX_WAITING_ACTORS;
     }
 
-    /// Starts a batching window when the first update is queued.
     void begin(long nowNanos) {
       long idleNanos = nowNanos - sentNanos;
       if (idleNanos >= MAX_WINDOW_NANOS) {
@@ -152,7 +151,6 @@ final class Coalescer {
     return lane != null && !lane.waiting.isEmpty();
   }
 
-  /// Cancels a pending update that the peer already has.
   void drop(Peer peer, ActorId actor) {
     var lane = lanes.get(peer);
     int number = lane == null || lane.waiting.isEmpty() ? -1 : numbers.find(actor);

@@ -13,8 +13,8 @@ import hearsay.engine.protocol.PeerAddress;
 /// consequences. The order of observations is a linear extension of happens-before (Lamport 1978,
 /// "Time, Clocks, and the Ordering of Events in a Distributed System").
 public sealed interface Effect {
-  /// A log write, to be answered with [Event.Persisted] or [Event.PersistFailed]. At most one write
-  /// is pending, and other effects do not wait for it.
+  /// Writes a record to the log. The runtime must respond with [Event.Persisted] or
+  /// [Event.PersistFailed]. At most one write is pending, and other effects do not wait for it.
   ///
   /// @param state the node's new entry (PN-counter) or the whole new state (versioned counter)
   record Persist(ActorId actor, CounterState state) implements Effect {}

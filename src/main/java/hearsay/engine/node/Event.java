@@ -9,8 +9,9 @@ import java.util.List;
 
 /// An input to [NodeCore#step].
 public sealed interface Event {
-  /// Local updates: a batch for the PN-counter, or exactly one for the versioned counter, where
-  /// order matters. Not allowed while [NodeCore#isPersisting] is true.
+  /// A request to apply local operations. The PN-counter accepts a batch. The versioned counter
+  /// accepts exactly one operation, because its operations are order-dependent. This event is not
+  /// allowed while [NodeCore#isPersisting] is true.
   record Operate(long increments, long decrements) implements Event {
     public Operate {
       require(increments >= 0 && decrements >= 0, "operation counts must not be negative");
@@ -21,7 +22,7 @@ public sealed interface Event {
     }
   }
 
-  /// A message arrived; `sender` is the listen address that it claims to come from.
+  /// A message arrived. `sender` is the sender's listening address, as stated by the sender.
   record FrameReceived(PeerAddress sender, Message message) implements Event {}
 
   /// Peers were added by command-line options or by the cluster topology.
@@ -58,8 +59,8 @@ public sealed interface Event {
   /// An outgoing connection opened, which proves that the peer's address is not spoofed.
   record ConnectionOpened(PeerAddress peer) implements Event {}
 
-  /// A connection ended unexpectedly. A configured or discovered peer is redialled. A
-  /// self-announced peer must reconnect itself, since another program may now own its address.
+  /// A connection ended unexpectedly. The node reconnects only to a configured or discovered peer.
+  /// It waits for any other peer to reconnect, since another program may now own that address.
   record ConnectionLost(PeerAddress peer) implements Event {}
 
   /// A link was healed or reconnected after a failure, which triggers anti-entropy. This event
@@ -72,13 +73,13 @@ public sealed interface Event {
   /// The last [Effect.Persist] is on disk.
   record Persisted() implements Event {}
 
-  /// The last [Effect.Persist] failed, but may have reached the disk if `isUnknown` is true.
+  /// The last [Effect.Persist] failed. If `isUnknown` is true, the record may still be on disk.
   record PersistFailed(Detail reason, boolean isUnknown) implements Event {
     public PersistFailed(String message, boolean isUnknown) {
       this(Detail.literal(message), isUnknown);
     }
   }
 
-  /// Time has passed; sent when [NodeCore#nextWakeNanos] is due.
+  /// The time returned by [NodeCore#nextWakeNanos] has been reached.
   record Tick() implements Event {}
 }

@@ -11,14 +11,15 @@ import org.jspecify.annotations.Nullable;
 
 /// The node's current replica ID, and the rule for replacing it.
 ///
-/// Only a node itself updates its counter entry. If a peer holds a higher total for this node, this
-/// node was rolled back or started from a copied log, and merging would hide its recent updates. A
-/// rolled-back node takes a new replica ID and reapplies the updates that no peer is known to have.
-/// The entry of the old replica ID stays in the counter.
+/// Each counter entry is updated only by the node that owns it. If a peer holds a higher total for
+/// this node's entry, this node was rolled back or started from a copied log. Merging the higher
+/// total would hide this node's recent updates. The node therefore takes a new replica ID and
+/// reapplies the updates that no peer is known to have. The old entry stays in the counter.
 ///
-/// A higher total for a replica ID created since start-up must be forged, so no updates are
-/// reapplied. For a replica ID recovered from the log, a forged total looks like a rollback, so
-/// acknowledged updates are reapplied at the one-time risk of counting some twice.
+/// A replica ID that was created since start-up cannot have been rolled back. A higher total for
+/// such an ID must be forged, so no updates are reapplied. If the ID was recovered from the log, a
+/// forgery cannot be told from a rollback. The node then reapplies its acknowledged updates, which
+/// may count some of them twice. This can happen only once.
 final class Incarnation {
   static final Detail PAUSE_REASON = Detail.of("renewal.paused");
 
@@ -34,8 +35,8 @@ final class Incarnation {
   private final RandomGenerator random;
   private ActorId actor;
 
-  /// This node's highest totals recovered from the log or seen at a peer; null for a new replica
-  /// ID.
+  /// The highest totals of this node's entry that were recovered from the log or received from a
+  /// peer. Null if the replica ID is new.
   private @Nullable Tally confirmed;
 
   private long pauseNanos;
@@ -53,7 +54,8 @@ final class Incarnation {
     return actor;
   }
 
-  /// Whether a peer holds higher totals for this node than the node does; false under `AMNESIA`.
+  /// Returns whether a peer's copy of this node's entry has a higher total than the local copy.
+  /// Always returns false with the `AMNESIA` bug.
   boolean isContradicted(Tally own, Tally theirs) {
     return switch (persistence) {
       case NONE, LOG -> !own.covers(theirs);
@@ -68,7 +70,6 @@ final class Incarnation {
     }
   }
 
-  /// Whether it is too soon to change the replica ID again.
   boolean isPausing(long nowNanos) {
     return renewedNanos != Peer.NEVER && nowNanos - renewedNanos < pauseNanos;
   }

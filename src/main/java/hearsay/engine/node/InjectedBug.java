@@ -5,17 +5,18 @@ import hearsay.engine.crdt.CounterRule;
 /// A deliberate PN-counter bug that a user can enable to see why an invariant matters.
 public enum InjectedBug {
   NONE,
-  /// Merge adds the states, so an update that is received twice is counted twice.
+  /// Merging adds the two states, so an update that is received twice is counted twice.
   ADDITION,
-  /// Merge keeps the state with more operations, so concurrent updates are lost.
+  /// Merging keeps only the state that has more operations, so concurrent updates are lost.
   SUMS,
-  /// Merge keeps the state with the later timestamp (last writer wins).
+  /// Merging keeps only the state that has the later timestamp (last writer wins).
   CLOCK,
   /// Nodes send only their own entry, so updates travel just one hop.
   SILENCE,
   /// Operations are acknowledged before they are durable, so a crash can lose them.
   HASTE,
-  /// A restarted node reuses its replica ID with no state, so its old totals hide new updates.
+  /// A restarted node loses its state but reuses its replica ID. Its new updates are hidden by the
+  /// higher totals that its peers still hold for that ID.
   AMNESIA;
 
   /// Whether this injected bug has a visible effect with the given counter type and log setting.
@@ -29,7 +30,6 @@ public enum InjectedBug {
     };
   }
 
-  /// Whether the bug replaces the merge function.
   public boolean affectsMerge() {
     return this == ADDITION || this == SUMS || this == CLOCK;
   }

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// with a log makes an operation durable before applying, sending or acknowledging it, so no peer
 /// sees an operation that a crash could undo.
 ///
-/// A message received during a log write can make the record stale, by replacing a versioned
-/// counter's state or changing the node's replica ID. A stale record is superseded by recomputing
-/// the operation's result and writing a new record.
+/// While a log record is being written, an incoming message can replace a versioned counter's state
+/// or change the node's replica ID. The record is then stale, so the node recomputes the
+/// operation's result and writes a new record.
 final class LocalOperations {
   /// Maximum log writes per batch, so that incoming messages cannot force rewrites forever.
   static final int MAX_TRIES = 8;
@@ -26,7 +26,6 @@ final class LocalOperations {
 
   /// A log write in progress; `tries` includes this attempt.
   private record PendingWrite(Event.Operate operation, CounterState result, int tries) {
-    /// Whether an earlier attempt left a stale record on disk.
     boolean hasStaleRecord() {
       return tries > 1;
     }

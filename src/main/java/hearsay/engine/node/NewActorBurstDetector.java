@@ -6,7 +6,8 @@ package hearsay.engine.node;
 final class NewActorBurstDetector {
   static final long ACTOR_NANOS = 250_000_000L;
 
-  /// Maximum time that a burst outlasts its last new replica ID, so in-flight messages can arrive.
+  /// The maximum time for which a burst is still reported after the last new replica ID was seen.
+  /// This period gives messages in flight time to arrive.
   static final long COOLDOWN_NANOS = 5_000_000_000L;
 
   private static final long THRESHOLD_NANOS = NodeSettings.MAX_FLOODS * ACTOR_NANOS;

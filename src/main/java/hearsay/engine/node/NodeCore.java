@@ -165,7 +165,7 @@ public final class NodeCore {
     return replication.receive(admitSender(frame.sender(), nowNanos), frame.message(), nowNanos);
   }
 
-  /// Probes an unknown sender after its first message, and adds it as a peer after its second.
+  /// Probes an unknown sender on its first message, and adds it as a peer on its second message.
   private Peer admitSender(PeerAddress address, long nowNanos) {
     var sender = unconfirmed.find(address);
     if (sender == null) {
@@ -247,7 +247,7 @@ public final class NodeCore {
     }
   }
 
-  /// Replaces an alias with the peer's real address, without blocking messages from the alias.
+  /// Replaces an alias with the peer's real address. Messages from the alias are still accepted.
   private void rename(PeerAddress alias, PeerAddress name, long nowNanos) {
     unconfirmed.remove(alias);
     var peer = peers.find(alias);
@@ -341,7 +341,6 @@ public final class NodeCore {
     }
   }
 
-  /// Runs one anti-entropy round, after handling the timeouts of earlier rounds.
   private void startRound(long nowNanos) {
     for (var peer : detector.overdue(nowNanos)) {
       recordFailure(peer, Detail.of("peer.silent"), nowNanos);

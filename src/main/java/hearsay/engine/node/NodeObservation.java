@@ -24,8 +24,8 @@ public sealed interface NodeObservation {
   record OperationsInDoubt(long increments, long decrements, Detail reason)
       implements NodeObservation {}
 
-  /// The result published once for each [Event.FrameReceived]. `after` is the same object as
-  /// `before` unless `reception` is [Reception#TAUGHT].
+  /// The node handled an [Event.FrameReceived]. This is published exactly once per frame. `after`
+  /// is the same object as `before` unless `reception` is [Reception#TAUGHT].
   record FrameHandled(
       PeerAddress from,
       MessageKind kind,
@@ -35,7 +35,7 @@ public sealed interface NodeObservation {
       CounterState after)
       implements NodeObservation {}
 
-  /// A peer was added, or the failure detector changed its state.
+  /// A peer was added, or the failure detector changed a peer's state.
   record PeerChanged(PeerAddress peer, PeerState state, Detail reason) implements NodeObservation {}
 
   record PeerRemoved(PeerAddress peer) implements NodeObservation {}
@@ -50,7 +50,7 @@ public sealed interface NodeObservation {
   /// The next anti-entropy round was brought forward.
   record RoundRescheduled(long nextRoundAtNanos) implements NodeObservation {}
 
-  /// A peer was added to (`isEager`) or removed from the broadcast trees of the given replicas.
+  /// A peer joined or left the given replicas' broadcast trees. `isEager` is true if it joined.
   record TreeChanged(PeerAddress peer, List<ActorId> actors, boolean isEager)
       implements NodeObservation {
     public TreeChanged {

@@ -29,7 +29,7 @@ public record NodeSettings(
   public static final int DEFAULT_FANOUT = 3;
   public static final int DEFAULT_MAX_SYNC_PEERS = 2;
 
-  /// A node with at most this many reachable peers gossips with all of them.
+  /// The maximum number of reachable peers for which a node gossips with every peer.
   public static final int FEW_PEERS = 16;
 
   /// Number of replica IDs that can appear at once before new broadcast trees are limited to
@@ -45,7 +45,6 @@ public record NodeSettings(
         bug == InjectedBug.NONE || rule == CounterRule.PN, "injected bugs require the PN-counter");
   }
 
-  /// Creates settings without an injected bug.
   public NodeSettings(
       ActorId actor,
       PeerAddress address,
@@ -58,7 +57,6 @@ public record NodeSettings(
         actor, address, rule, syncIntervalNanos, fanout, maxSyncPeers, recovered, InjectedBug.NONE);
   }
 
-  /// Returns the default settings.
   public static NodeSettings of(ActorId actor, PeerAddress address, CounterRule rule) {
     return new NodeSettings(
         actor,

@@ -7,11 +7,11 @@ import hearsay.engine.protocol.Message;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Anti-entropy over a link that works in only one direction. A digest exchange needs replies, but
-/// a silent peer may still be receiving, so it is also sent the full state.
+/// Anti-entropy over a link that works in only one direction. A digest exchange cannot complete if
+/// the peer does not reply. Such a peer may still receive messages, so it is sent the full state.
 ///
 /// The state is sent at most once per round. An unchanged state is resent with exponential backoff,
-/// because most silent peers are simply down.
+/// because most unresponsive peers are simply down.
 final class OneWayRepair {
   static final int FIRST_PAUSE_INTERVALS = 5;
 
@@ -23,7 +23,6 @@ final class OneWayRepair {
   private final Outbox outbox;
   private final long syncIntervalNanos;
 
-  /// The last state sent to each unresponsive peer in the peer table.
   private final Map<Peer, SentState> lastSent = new HashMap<>();
 
   OneWayRepair(Outbox outbox, long syncIntervalNanos) {
@@ -31,7 +30,6 @@ final class OneWayRepair {
     this.syncIntervalNanos = syncIntervalNanos;
   }
 
-  /// Sends the full state to a reachable but unresponsive peer, with exponential backoff.
   void sendIfSilent(Peer peer, PnCounter state, long nowNanos) {
     if (peer.isActive()) {
       lastSent.remove(peer);

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A buffer that orders the effects of one step: persist, publish, then send and reply.
+/// A buffer that orders the effects of one step: log writes, observations, then sends and replies.
 final class Outbox {
   private @Nullable Effect persist;
   private List<Effect> publications = new ArrayList<>();

@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// A partial view: all reachable peers if there are few, otherwise a small, stable random sample.
-/// Broadcasts and anti-entropy rounds thus reuse a few connections. With eight random neighbours
-/// per node, the overlay is almost certainly connected and only a few hops wide (Leitão, Pereira,
-/// Rodrigues: HyParView, a Membership Protocol for Reliable Gossip-Based Broadcast, 2007, section
-/// 4).
+/// A selection of peers to gossip with. It contains all reachable peers if there are few, and a
+/// small random sample otherwise. The sample rarely changes, so connections are reused. With eight
+/// random neighbours per node, every node can almost certainly reach every other in a few hops
+/// (Leitão, Pereira, Rodrigues: HyParView, a Membership Protocol for Reliable Gossip-Based
+/// Broadcast, 2007, section 4).
 ///
-/// Peers are preferred by [Peer#rank], because anyone can add addresses to a discovery list. Within
-/// a rank, reservoir sampling keeps the choice uniform (Vitter: Random Sampling with a Reservoir,
-/// 1985, algorithm R).
+/// A discovery list may contain fake addresses, so peers with a better [Peer#rank] are chosen
+/// first. Among peers of equal rank, reservoir sampling keeps the choice uniform (Vitter: Random
+/// Sampling with a Reservoir, 1985, algorithm R).
 ///
-/// Views are not symmetric. A node also answers the nodes that sampled it, so it communicates with
-/// about twice [#SIZE] peers.
+/// Sampling is not mutual. A node also answers the nodes that sampled it, so it communicates with
+/// about 2 × [#SIZE] peers.
 final class PeerSample {
   /// The number of sampled peers: enough to tolerate failures, while keeping a node well below its
   /// limit of 32 outgoing connections.
@@ -57,7 +57,8 @@ final class PeerSample {
     return isComplete() ? members() : randomLinks(fanout);
   }
 
-  /// Returns up to `count` random peers, the same ones for as long as they remain reachable.
+  /// Returns up to `count` random peers. Later calls return the same peers while they are
+  /// reachable.
   List<Peer> randomLinks(int count) {
     fill();
     return sample.stream().sorted(Comparator.comparingInt(Peer::rank)).limit(count).toList();

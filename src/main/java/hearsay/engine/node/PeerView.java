@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// The peers with which a node gossips. Configured and discovered peers form one [PeerSample], and
-/// self-announced peers form another, so that unknown senders cannot displace cluster members.
+/// The peers with which a node gossips. Configured and discovered peers form one [PeerSample].
+/// *Self-announced* peers, which are known only because they sent messages, form another. This
+/// separation prevents unknown senders from displacing cluster members.
 final class PeerView {
   private final PeerSample known;
   private final PeerSample claimed;
@@ -34,7 +35,7 @@ final class PeerView {
     return joined(known.randomLinks(fanout), claimed.randomLinks(fanout));
   }
 
-  /// Whether this view includes every reachable peer of the same kind (known or self-announced).
+  /// Returns whether the sample responsible for `peer` includes all of its reachable candidates.
   boolean isComplete(Peer peer) {
     return sampleOf(peer).isComplete();
   }

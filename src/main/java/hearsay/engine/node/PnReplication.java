@@ -208,8 +208,9 @@ final class PnReplication implements Replication {
     return isEqual;
   }
 
-  /// Answers a self-announced peer with a digest instead of the state, because its address may be
-  /// spoofed. An unconfirmed sender is skipped, since it was sent a digest on first contact.
+  /// Replies to a self-announced peer with a digest instead of the state, because the peer's
+  /// address may be spoofed. A sender that is not yet a peer gets no reply, since it was already
+  /// sent a digest when its first message arrived.
   private ReceiveResult replyWithDigest(StateDigest theirs, Peer from, long nowNanos) {
     if (from.isReachable) {
       boolean mayAsk = throttle.mayReplyWithDigest(from, nowNanos);
@@ -219,8 +220,8 @@ final class PnReplication implements Replication {
     return differed(theirs, from, nowNanos);
   }
 
-  /// Leaves a digest mismatch to the next anti-entropy round. The round backoff is reset unless
-  /// deltas are probably in flight or the difference cannot be repaired.
+  /// Defers the repair of a digest mismatch to the next anti-entropy round. The interval between
+  /// rounds is reset, unless deltas are probably in flight or the difference cannot be repaired.
   private ReceiveResult differed(StateDigest theirs, Peer from, long nowNanos) {
     if (!throttle.isFlowing(nowNanos) && !isBackingOff(theirs, from, nowNanos)) {
       round.resetBackoff(nowNanos);
@@ -237,8 +238,8 @@ final class PnReplication implements Replication {
     return exchange(reply, theirs.entries(), from, nowNanos);
   }
 
-  /// Merges a peer's state message and replies with the local changes since the last state that
-  /// both nodes had in common, if there is one.
+  /// Merges a peer's state message. If an earlier state is known that both nodes had in common,
+  /// replies with the local changes made since that state.
   private ReceiveResult onState(PnCounter theirs, Peer from, long nowNanos) {
     var delta = lastSynced.takeDelta(from, state);
     if (delta == null) {
@@ -280,7 +281,6 @@ final class PnReplication implements Replication {
     return learned.result();
   }
 
-  /// Merges and forwards a peer's entries, subject to [ActorLimit] and [Incarnation].
   private Learned merge(PnCounter sent, Peer from, long nowNanos) {
     var own = state.tally(actor());
     var theirs = sent.tally(actor());

@@ -12,7 +12,7 @@ import hearsay.engine.crdt.VersionedCounter;
 /// @param writtenNanos time of the last update, used only by [InjectedBug#CLOCK]
 public record RecoveredState(CounterState state, Kind kind, boolean isActorNew, long writtenNanos) {
   public enum Kind {
-    /// Operations are kept in memory only, and each restart creates a new incarnation.
+    /// Operations are kept in memory only, and the node takes a new replica ID on each restart.
     NONE,
     /// Operations are applied and acknowledged once they are in the write-ahead log.
     LOG,
@@ -29,7 +29,6 @@ public record RecoveredState(CounterState state, Kind kind, boolean isActorNew, 
     this(state, kind, false);
   }
 
-  /// Returns an empty initial state for a node with a new replica ID and no log.
   public static RecoveredState none(CounterRule rule) {
     return new RecoveredState(empty(rule), Kind.NONE, true);
   }

@@ -9,7 +9,8 @@ import java.util.Map;
 /// [ActorLimit] with different replica IDs never converge, so exchanging full states after every
 /// digest would be wasted. The backoff is reset when either node's state changes.
 final class UnrepairableDiffs {
-  /// Initial backoff in sync intervals (5 s by default), long because a state can take megabytes.
+  /// The initial backoff in sync intervals (5 s by default). It is long because each exchange can
+  /// transfer megabytes.
   static final int FIRST_PAUSE_INTERVALS = 25;
 
   /// Maximum backoff as a multiple of the initial one: 80 seconds by default.
@@ -21,7 +22,6 @@ final class UnrepairableDiffs {
 
   private final long firstPauseNanos;
 
-  /// The last state exchange with each peer in the peer table.
   private final Map<Peer, Exchange> last = new HashMap<>();
 
   UnrepairableDiffs(long syncIntervalNanos) {

@@ -12,8 +12,8 @@ import hearsay.engine.node.peer.ReceiveResult;
 import hearsay.engine.protocol.Message;
 
 /// Replication of the versioned counter, in which the highest version wins. The protocol is
-/// deliberately flawed, for teaching: one of two concurrent operations is lost, and a concurrent
-/// increment and decrement leave replicas with equal versions but different values.
+/// deliberately flawed, for teaching. When two operations are concurrent, one is lost. If one is an
+/// increment and the other a decrement, replicas end up with equal versions but different values.
 final class VersionedReplication implements Replication {
   private final PeerTable peers;
   private final AntiEntropyRound round;

@@ -29,7 +29,7 @@ final class DiscoveryRoutes {
   private final Registry registry;
   private final LongSupplier nanoClock;
 
-  /// Part of every ETag, because list versions start again after a server restart.
+  /// An ID that is included in every ETag, because a restarted server reuses list version numbers.
   private final String instanceId;
 
   DiscoveryRoutes(Registry registry, LongSupplier nanoClock, String instanceId) {
@@ -83,7 +83,7 @@ final class DiscoveryRoutes {
     return Response.ok(leaseJson());
   }
 
-  /// Returns the TTL and the peer list's ETag, which lets clients skip fetching an unchanged list.
+  /// Returns the TTL and the peer list's ETag. The ETag tells clients whether the list has changed.
   private ObjectNode leaseJson() {
     return Json.object()
         .put("ttlMillis", registry.ttl().toMillis())

@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 public final class DiscoveryServer implements AutoCloseable {
   public static final Duration DEFAULT_TTL = Duration.ofSeconds(5);
 
-  /// With a shorter TTL, a brief thread stall would expire live nodes.
+  /// The minimum TTL. With a shorter TTL, a live node could expire during a brief thread stall.
   public static final Duration MIN_TTL = Duration.ofMillis(100);
 
   public static final Duration MAX_TTL = Duration.ofDays(1);
@@ -75,7 +75,7 @@ public final class DiscoveryServer implements AutoCloseable {
     return HexFormat.of().toHexDigits(new SecureRandom().nextLong());
   }
 
-  /// Returns the URL of the bound address, or of loopback if bound to all interfaces.
+  /// Returns the server's URL. The host is a loopback address if all interfaces are bound.
   public URI url() {
     return http.url();
   }

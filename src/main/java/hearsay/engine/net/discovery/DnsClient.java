@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Peer discovery that polls DNS until closed. A failed lookup keeps the previous peer list.
+/// A client that discovers peers by polling DNS. If a lookup fails, the previous peer list is kept.
 public final class DnsClient implements AutoCloseable {
   /// The polling interval while no peer has been found.
   static final Duration ALONE_INTERVAL = Duration.ofSeconds(1);
@@ -86,7 +86,8 @@ public final class DnsClient implements AutoCloseable {
 
   /// Callbacks that run on the client's thread and must not block or throw.
   public interface Listener {
-    /// Receives the peers, excluding the local node, when they change or DNS lookups recover.
+    /// Called when the peer list changes or a lookup succeeds after a failure. The list excludes
+    /// the local node.
     void peers(List<PeerAddress> peers);
 
     /// Called when a lookup fails, unless the previous one failed for the same reason.

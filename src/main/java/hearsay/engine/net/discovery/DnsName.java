@@ -4,8 +4,8 @@ import static hearsay.base.contract.Contract.require;
 
 import hearsay.engine.protocol.PeerAddress;
 
-/// A DNS name that resolves to peers: either a host whose addresses all use `port`, or, if `port`
-/// is 0, a service whose SRV records give each peer's host and port.
+/// A DNS name that resolves to peers. If `port` is 0, the name's SRV records give each peer's host
+/// and port. Otherwise, each IP address of the name is a peer that listens on `port`.
 public record DnsName(String name, int port) {
   public DnsName {
     require(PeerAddress.isHost(name), "the DNS name must be a valid host name");

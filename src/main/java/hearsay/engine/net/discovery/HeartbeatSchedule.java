@@ -5,10 +5,11 @@ import static hearsay.base.contract.Contract.require;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/// Timing of heartbeats and retries, with jitter to spread out nodes that started together.
+/// The timing of heartbeats and retries. Delays are randomised so that nodes that started together
+/// do not send at the same time.
 ///
-/// @param interval the longest delay between attempts; a restarted server therefore relearns all
-///   nodes within two intervals
+/// @param interval the longest delay between requests. After a server restart, every node registers
+///   again within two intervals.
 record HeartbeatSchedule(Duration interval) {
   /// Heartbeats per TTL, chosen so that a registration survives two lost heartbeats in a row.
   private static final int BEATS_PER_TTL = 3;
@@ -20,7 +21,6 @@ record HeartbeatSchedule(Duration interval) {
   private static final long FIRST_RETRY_MILLIS = 100;
   private static final long MAX_RETRY_MILLIS = 2_000;
 
-  /// Derives a bounded heartbeat interval from the TTL that the discovery server reports.
   static HeartbeatSchedule ofTtl(long ttlMillis) {
     var millis =
         Math.clamp(ttlMillis / BEATS_PER_TTL, MIN_INTERVAL.toMillis(), MAX_INTERVAL.toMillis());

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// Cache of parsed peer lists, shared so that a process parses each list only once. Thread-safe.
 final class ListingCache {
-  /// Number of list versions kept, because some clients lag behind while the membership changes.
+  /// The number of list versions to cache, since clients may be reading different versions.
   private static final int CAPACITY = 8;
 
   private final Map<Key, PeerListing> listings =

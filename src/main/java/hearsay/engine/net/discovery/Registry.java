@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 /// are evicted to make room, so a flood of registrations cannot lock out or displace live nodes.
 /// All time arguments must come from a monotonic clock. Thread-safe.
 final class Registry {
-  /// Maximum number of registered nodes, at which the peer list takes about 600 KB.
+  /// The maximum number of registered nodes. A peer list of this length takes about 600 KB.
   static final int CAPACITY = 10_000;
 
   /// One registered node.
@@ -39,8 +39,9 @@ final class Registry {
 
   /// A snapshot of the registry.
   ///
-  /// @param version changes when a node joins or leaves, but not on a heartbeat
-  /// @param registrations oldest first, so that fake entries cannot push established nodes down
+  /// @param version a number that changes when a node joins or leaves, but not on a heartbeat
+  /// @param registrations the entries, oldest first, so that established nodes precede any fake
+  ///   entries that are added later
   record Listing(long version, List<Registration> registrations) {
     Listing {
       registrations = List.copyOf(registrations);

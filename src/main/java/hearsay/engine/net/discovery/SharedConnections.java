@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class SharedConnections {
   private static final int MAX_CONCURRENT_CALLS = 32;
 
-  /// A separate limit for expensive peer list requests, so that they never delay heartbeats.
+  /// The maximum number of concurrent peer list requests. These requests are expensive and have
+  /// their own limit so that they never delay heartbeats.
   private static final int MAX_CONCURRENT_LISTS = 4;
 
   private static final Map<Optional<Identity>, SharedConnections> SHARED =

@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The host names that a service accepts, as a defence against cross-origin requests and DNS
-/// rebinding. The port in `Host` is ignored because tunnels and containers remap it. IP literals
-/// cannot be rebound and are always accepted.
+/// rebinding. The port in the `Host` header is ignored because tunnels and containers remap ports.
+/// IP addresses are always accepted, because DNS rebinding requires a host name.
 ///
-/// @param names in lower case, without a trailing dot
+/// @param names the accepted host names, in lower case and without a trailing dot
 record AllowList(Set<String> names, LocalHostNames ownNames) {
   private static final Pattern AUTHORITY =
       Pattern.compile("(?<host>\\[[^\\]]{1,64}\\]|[^:\\[\\]/@?#\\s]{1,255})(:(?<port>\\d{1,5}))?");

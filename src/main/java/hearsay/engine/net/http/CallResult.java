@@ -24,6 +24,6 @@ public sealed interface CallResult {
     }
   }
 
-  /// An HTTP call that got no complete response, with a user-facing reason that includes the URL.
+  /// The result of a call that got no complete response. The user-facing `reason` includes the URL.
   record Failed(String reason) implements CallResult {}
 }

@@ -22,9 +22,9 @@ import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 
-/// Jetty connector that admits a new client at the connection limit by closing the connection that
-/// has waited longest for its client. Jetty's own limit stops accepting instead, so slow clients
-/// could lock out all others. Thread-safe.
+/// A Jetty connector that evicts slow clients. When a client connects at the connection limit, the
+/// connection that has waited longest for its client is closed. Jetty's built-in limit would stop
+/// accepting connections instead, which lets slow clients lock out all others. Thread-safe.
 final class EvictingConnector extends ServerConnector {
   /// The total time that a client has to read a response and send its next request. The timeout
   /// exceeds the 30 s for which the JDK's HTTP client keeps an idle connection.
@@ -58,7 +58,7 @@ final class EvictingConnector extends ServerConnector {
     EVICTED
   }
 
-  /// An immutable snapshot of a client connection's state, which can be sorted safely.
+  /// A snapshot of a connection's state. Unlike the live state, it cannot change during a sort.
   private record WaitingClient(
       ClientEndPoint endPoint, ClientPhase phase, long waitedNanos, long incompleteBytes) {
     /// Closes the connection unless its `ClientPhase` has changed since this snapshot.
@@ -186,7 +186,6 @@ final class EvictingConnector extends ServerConnector {
     }
   }
 
-  /// The socket of one client, with the phase of its current request.
   final class ClientEndPoint extends SocketChannelEndPoint {
     private final AtomicReference<ClientPhase> phase = new AtomicReference<>(ClientPhase.REQUEST);
     private volatile long waitingSinceNanos = System.nanoTime();
@@ -197,8 +196,8 @@ final class EvictingConnector extends ServerConnector {
       super(channel, selector, key, EvictingConnector.this.getScheduler());
     }
 
-    /// Protects the connection from eviction while a handler runs. Returns false if already
-    /// evicted.
+    /// Protects the connection from eviction while a handler runs. Returns false if the connection
+    /// has already been evicted.
     boolean tryStartHandler() {
       return phase.compareAndSet(ClientPhase.REQUEST, ClientPhase.HANDLER);
     }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class HttpCaller {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
-  /// The first TLS handshake can take seconds on a busy machine.
+  /// The TLS connect timeout. The first handshake can take seconds on a busy machine.
   private static final Duration TLS_CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
   private static final Pattern SERVER =
@@ -70,7 +70,7 @@ public final class HttpCaller {
     this.resolver = resolver;
   }
 
-  /// Returns the HTTP client, rebuilt after each certificate reload to use the new SSL context.
+  /// Returns the HTTP client. A new client is built whenever the certificates have been reloaded.
   @SuppressWarnings("ReferenceEquality") // each reload creates a new context
   private synchronized HttpClient client() {
     var current = identity == null ? null : identity.context();
@@ -105,7 +105,6 @@ public final class HttpCaller {
     }
   }
 
-  /// Tries each address of the host until one accepts the connection.
   private CallResult execute(Call call) throws IOException, InterruptedException {
     IOException unreached = null;
     for (var target : targets(call.target())) {
@@ -179,7 +178,8 @@ public final class HttpCaller {
     };
   }
 
-  /// Returns the exception's message, or "connection refused", for which the JDK sets no message.
+  /// Returns the exception's message. The JDK sets no message for a refused connection, so the
+  /// default is "connection refused".
   private static String refusal(ConnectException e) {
     return Objects.requireNonNullElse(e.getMessage(), "connection refused")
         .toLowerCase(Locale.ROOT);

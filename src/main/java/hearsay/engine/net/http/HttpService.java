@@ -29,10 +29,11 @@ public final class HttpService implements AutoCloseable {
   private static final int BACKLOG = 1_024;
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /// Leaves room for about 8 KB of cookies, which browsers send to every port of a host.
+  /// The header size limit. It allows for about 8 KB of cookies, because browsers send a host's
+  /// cookies to every port of that host.
   private static final int MAX_HEADER_BYTES = 16 * 1024;
 
-  /// The input buffer size, kept small because each stalled client can hold a buffer of headers.
+  /// The input buffer size. It is small because each stalled client can keep one buffer in use.
   private static final int INPUT_BUFFER_BYTES = 512;
 
   private static final int RESPONSE_HEADER_BYTES = 1_024;
@@ -95,7 +96,8 @@ public final class HttpService implements AutoCloseable {
     return new HttpConnectionFactory(config);
   }
 
-  /// Creates a TLS layer that lets plain HTTP through, so that such clients get a readable error.
+  /// Creates a TLS layer that also accepts plain HTTP, so that non-TLS clients get a readable
+  /// error.
   private static ConnectionFactory tls(Identity identity) {
     var engines =
         new SslContextFactory.Server() {
@@ -133,7 +135,7 @@ public final class HttpService implements AutoCloseable {
     return (host.contains(":") ? "[" + host + "]:" : host + ":") + port;
   }
 
-  /// Returns the URL of the bound address, or of loopback if bound to all interfaces.
+  /// Returns the server's URL. The host is a loopback address if all interfaces are bound.
   public URI url() {
     return url;
   }

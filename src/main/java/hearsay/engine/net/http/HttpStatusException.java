@@ -4,9 +4,8 @@ import static hearsay.base.contract.Contract.require;
 
 import org.jspecify.annotations.Nullable;
 
-/// An expected HTTP error, without a stack trace, that a handler throws to reject a request. The
-/// response body is `{"error":"…","field":"…"}`, where the optional `field` names the invalid
-/// input.
+/// Thrown by a handler to reject a request. The exception has no stack trace. The response body is
+/// `{"error":"…","field":"…"}`, where the optional `field` names the invalid input.
 public final class HttpStatusException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

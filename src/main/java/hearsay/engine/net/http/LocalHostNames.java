@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The host names of this machine's addresses, taken from reverse DNS and the hosts file, which a
-/// DNS rebinding attacker does not control. Thread-safe.
+/// The host names of this machine's addresses. The names come from reverse DNS and the hosts file,
+/// because a DNS rebinding attacker controls neither source. Thread-safe.
 final class LocalHostNames {
   private static final Path HOSTS_FILE =
       System.getProperty("os.name").startsWith("Windows")
@@ -35,7 +35,6 @@ final class LocalHostNames {
     this.hostsFile = hostsFile;
   }
 
-  /// Returns the lower-case host names of a local address.
   Set<String> of(InetAddress address) {
     return names.computeIfAbsent(address, this::find);
   }

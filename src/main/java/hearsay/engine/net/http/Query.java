@@ -30,7 +30,6 @@ final class Query {
     return parameters;
   }
 
-  /// Returns the decoded path without a trailing slash, or an empty string for null.
   static String path(@Nullable String raw) {
     var path = raw == null ? "" : decoded(raw.replace("+", "%2B"));
     return path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// Fixed-window rate limiter per client address. Thread-safe.
+/// A rate limiter that counts each client address's requests in fixed time windows. Thread-safe.
 public final class RateLimiter {
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -32,7 +32,6 @@ public final class RateLimiter {
     };
   }
 
-  /// Counts a request and returns whether it is within the limit.
   synchronized boolean tryAcquire(InetAddress from, long nowNanos) {
     if (requests.isEmpty() || nowNanos - windowStartNanos >= SECOND_NANOS) {
       requests.clear();

@@ -29,7 +29,6 @@ public final class Request {
     return remoteAddress;
   }
 
-  /// Returns the decoded value of a query parameter.
   public Optional<String> parameter(String name) {
     return Optional.ofNullable(query.get(name));
   }

@@ -21,7 +21,7 @@ final class RouteTable {
     }
   }
 
-  /// Returns the handler, with built-in support for `HEAD` and `OPTIONS`, or throws a 404 error.
+  /// Returns the matching handler, or throws a 404 error. `HEAD` and `OPTIONS` need no route.
   Route.Handler find(String method, String path) {
     if (method.equals("OPTIONS") && path.equals("*")) {
       return request -> Response.empty(204);

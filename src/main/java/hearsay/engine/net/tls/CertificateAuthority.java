@@ -35,7 +35,7 @@ public final class CertificateAuthority {
   private static final byte[] ECDSA_WITH_SHA256 =
       Der.sequence(Der.identifier("1.2.840.10045.4.3.2"));
 
-  /// Identifies P-256, the JDK's only curve with a 256-bit order.
+  /// The bit length of the P-256 curve's order. No other curve in the JDK has this length.
   private static final int CURVE_BITS = 256;
 
   private static final String SUBJECT_KEY = "2.5.29.14";
@@ -44,7 +44,7 @@ public final class CertificateAuthority {
   private static final String BASIC_CONSTRAINTS = "2.5.29.19";
   private static final String AUTHORITY_KEY = "2.5.29.35";
 
-  /// Certificates are backdated to tolerate clock skew between machines.
+  /// How far certificates are backdated, to tolerate clock skew between machines.
   private static final Duration BACKDATING = Duration.ofHours(1);
 
   /// Loopback names that are added to every certificate but accepted only on local connections.
@@ -90,7 +90,6 @@ public final class CertificateAuthority {
     return new CertificateAuthority(signed(body, pair.getPrivate()), pair.getPrivate());
   }
 
-  /// Loads a CA that was saved with [#write].
   public static CertificateAuthority read(Path directory) throws IOException {
     var certificateFile = directory.resolve("ca.crt");
     var keyFile = directory.resolve("ca.key");
@@ -108,7 +107,8 @@ public final class CertificateAuthority {
     return certificate;
   }
 
-  /// Issues a key and certificate for loopback and the given names, `*.` wildcards or IP addresses.
+  /// Issues a key and a certificate that is valid for loopback and for `hosts`. Each host is a DNS
+  /// name, a `*.` wildcard or an IP address.
   public Issued issue(List<String> hosts, Duration lifetime) {
     var now = Instant.now();
     return issue(hosts, now.minus(BACKDATING), now.plus(lifetime));

@@ -32,11 +32,11 @@ record Credentials(SSLContext context, PeerNames names) {
   private static final PSSParameterSpec DEFAULT_PSS =
       new PSSParameterSpec("SHA-256", "MGF1", MGF1ParameterSpec.SHA256, 32, 1);
 
-  /// Disables session tickets by exceeding their seven-day limit (RFC 8446, section 4.6.1). Resumed
-  /// sessions skip the certificate check, and an unread ticket turns a socket close into a reset.
+  /// A session timeout that disables session tickets, because it exceeds their seven-day limit (RFC
+  /// 8446, section 4.6.1). A ticket would let a client resume a session without a certificate
+  /// check. Also, closing a socket that holds an unread ticket causes a TCP reset.
   private static final int NO_TICKETS_SECONDS = 8 * 24 * 60 * 60;
 
-  /// The raw content of the [TlsFiles].
   @SuppressWarnings("ArrayRecordComponent") // compared by fingerprint
   record Content(byte[] certificate, byte[] key, byte[] authority) {
     static Content read(TlsFiles files) throws IOException {

@@ -18,7 +18,7 @@ final class Der {
   private static final DateTimeFormatter GENERALIZED =
       DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'").withZone(ZoneOffset.UTC);
 
-  /// Dates from 2050 on require four-digit years (RFC 5280, section 4.1.2.5).
+  /// The first instant that must be encoded with a four-digit year (RFC 5280, section 4.1.2.5).
   private static final Instant UTC_TIME_LIMIT = Instant.parse("2050-01-01T00:00:00Z");
 
   private Der() {}
@@ -90,7 +90,6 @@ final class Der {
     return value(0x03, new byte[] {(byte) unusedBits}, bytes);
   }
 
-  /// Encodes an object identifier given in dotted notation.
   static byte[] identifier(String text) {
     var numbers = text.split("\\.", -1);
     var bytes = new ByteArrayOutputStream();
@@ -113,7 +112,6 @@ final class Der {
     return value(isNear ? 0x17 : 0x18, text.getBytes(StandardCharsets.US_ASCII));
   }
 
-  /// Encodes a distinguished name that contains only a common name.
   static byte[] name(String text) {
     var common = value(0x0c, text.getBytes(StandardCharsets.UTF_8));
     return sequence(value(SET, sequence(identifier("2.5.4.3"), common)));

@@ -63,7 +63,7 @@ public final class Identity {
     return new Identity(own, authority);
   }
 
-  /// Loads an identity. Unreadable or mismatched files cause an error with a user-facing message.
+  /// Loads an identity. Fails with a user-facing message if the files are unreadable or mismatched.
   public static Identity open(TlsFiles files) throws IOException {
     return new Identity(files, System::nanoTime);
   }

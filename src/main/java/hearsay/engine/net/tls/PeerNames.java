@@ -100,7 +100,6 @@ public record PeerNames(
     }
   }
 
-  /// Returns a host name in lower case and without a trailing dot.
   public static String normalize(String host) {
     var lower = host.toLowerCase(Locale.ROOT);
     return lower.endsWith(".") ? lower.substring(0, lower.length() - 1) : lower;

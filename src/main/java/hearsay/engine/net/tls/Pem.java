@@ -60,7 +60,6 @@ final class Pem {
     }
   }
 
-  /// Parses all certificates in a file, and fails if there are none.
   static List<X509Certificate> certificates(Path file, byte[] bytes) throws IOException {
     try {
       var found = new ArrayList<X509Certificate>();

@@ -7,9 +7,9 @@ import java.security.cert.CertificateException;
 import java.util.Objects;
 import javax.net.ssl.SSLException;
 
-/// The cause of a rejected TLS connection, with a user-facing text that describes the peer.
+/// The reason why a TLS connection was rejected. `text` is a user-facing message about the peer.
 public record TlsRejection(Reason reason, String text) {
-  /// Appears in the message of an [SSLException] if the peer sent a TLS alert.
+  /// The text that appears in the message of an [SSLException] if the peer sent a TLS alert.
   private static final String ALERT = "Received fatal alert: ";
 
   public enum Reason {
@@ -51,7 +51,6 @@ public record TlsRejection(Reason reason, String text) {
     return LegacyDetails.parse(text);
   }
 
-  /// Classifies a failed handshake or a later TLS alert.
   public static TlsRejection of(SSLException failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof UntrustedCertificateException untrusted) {

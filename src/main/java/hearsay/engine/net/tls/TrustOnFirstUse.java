@@ -12,8 +12,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Trust on first use for a TLS client without a certificate: pins the key of the first server it
-/// reaches. Callers must verify [#serverKey] before they use any response. Thread-safe.
+/// A trust policy for a TLS client that has no certificate. The client trusts only the key of the
+/// first server that it connects to. Callers must verify [#serverKey] before they use any response.
+/// Thread-safe.
 public final class TrustOnFirstUse {
   private final PinningTrustManager trust = new PinningTrustManager();
   private final Identity identity;

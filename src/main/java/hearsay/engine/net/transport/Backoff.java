@@ -4,11 +4,11 @@ import static hearsay.base.contract.Contract.require;
 
 import java.util.random.RandomGenerator;
 
-/// Exponential backoff for failed dials, with jitter so that nodes do not retry in lockstep.
+/// Exponential backoff for failed connection attempts. Jitter stops nodes from retrying together.
 final class Backoff {
   static final long FIRST_MILLIS = 50;
 
-  /// Bounds the delay before a recovered peer can be dialled again.
+  /// The maximum backoff, which limits the wait before reconnecting to a peer that has recovered.
   static final long MAX_MILLIS = 2_000;
 
   private Backoff() {}

@@ -1,6 +1,6 @@
 package hearsay.engine.net.transport;
 
-/// Monotonic time source and scheduler for nodes and links, which may be paused or slowed down.
+/// A monotonic time source and scheduler for nodes and links. A clock may be paused or slowed down.
 public interface Clock {
   /// Returns the current time, measured from an arbitrary origin.
   long nowNanos();
@@ -19,7 +19,8 @@ public interface Clock {
     void cancel();
   }
 
-  /// Distinguishes message deliveries from node timers when the user steps the clock manually.
+  /// The kind of a scheduled task. It is used to tell message deliveries from node timers when the
+  /// user steps the clock manually.
   enum TimerKind {
     DELIVERY,
     NODE

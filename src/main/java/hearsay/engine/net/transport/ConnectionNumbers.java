@@ -20,18 +20,19 @@ import org.jspecify.annotations.Nullable;
 final class ConnectionNumbers {
   static final ConnectionNumbers SHARED = new ConnectionNumbers();
 
-  /// The maximum number of registered connections, far above what one process's accept backlogs
-  /// hold. Connections to other processes stay registered until they are evicted, oldest first.
+  /// The maximum number of registered connections. Far fewer connections can be waiting to be
+  /// accepted in one process. Connections to other processes are never looked up, so they stay
+  /// registered until this limit evicts them, oldest first.
   static final int MAX_ENTRIES = 65_536;
 
-  /// The maximum number of connections remembered as closed before they were registered. A
-  /// connection attempt finishes long before this limit is reached.
+  /// The maximum number of entries in `earlyEnds`, which records connections that closed before
+  /// they were registered. A connection attempt finishes long before its entry could be evicted.
   static final int MAX_EARLY_ENDS = 1_024;
 
   private final LinkedHashMap<Ports, Entry> entries = new LinkedHashMap<>();
   private final LinkedHashSet<Ports> earlyEnds = new LinkedHashSet<>();
 
-  /// Dials in progress, by destination port.
+  /// The connection attempts in progress, by destination port.
   private final Map<Integer, Set<Entry>> dials = new HashMap<>();
 
   private long lastDialled;
@@ -126,8 +127,8 @@ final class ConnectionNumbers {
         || Objects.equals(dialler.getAddress(), listener.getAddress());
   }
 
-  /// Fails pending connection attempts to a closed listening port. Unregisters the port's unread
-  /// connections and returns their numbers.
+  /// Fails the pending connection attempts to a listening port that has closed. Also unregisters
+  /// the port's connections from which no frame was read, and returns their connection numbers.
   synchronized List<Long> abandonPort(int listenerPort) {
     dials.getOrDefault(listenerPort, Set.of()).forEach(dial -> dial.isGivenUp = true);
     var orphans =

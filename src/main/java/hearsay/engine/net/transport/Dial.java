@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 final class Dial implements Runnable {
   static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
-  /// The connect timeout while other attempts are queued, short so that fake addresses cannot
-  /// starve real peers.
+  /// The connect timeout that applies while other attempts are queued. It is short so that attempts
+  /// to reach fake addresses cannot hold up attempts to reach real peers.
   static final int CONGESTED_TIMEOUT_MILLIS = 300;
 
-  /// The maximum number of IP addresses tried per host.
   static final int MAX_ADDRESSES = 4;
 
-  /// Kept small to detect a stalled peer before the kernel buffers megabytes of stale state.
+  /// The size of the socket's send buffer. It is small so that a stalled peer is detected before
+  /// the kernel has buffered megabytes of outdated messages.
   static final int SEND_BUFFER_BYTES = 64 * 1024;
 
   private final PeerAddress peer;
@@ -36,7 +36,7 @@ final class Dial implements Runnable {
   private volatile boolean isCancelled;
   private volatile @Nullable SocketChannel opened;
 
-  /// Whether the link owns the connection. Accessed only by this connection attempt's thread.
+  /// Whether the `PeerLink` owns the connection. Accessed only by this connection attempt's thread.
   private boolean isHandedOver;
 
   Dial(PeerAddress peer, PeerLink link, OutgoingLinks links) {
@@ -101,8 +101,8 @@ final class Dial implements Runnable {
     }
   }
 
-  /// Records that the link now owns the connection and must release its slot in the connection
-  /// pool.
+  /// Records that the `PeerLink` now owns the connection and is responsible for freeing its slot in
+  /// the connection pool.
   void handedOver() {
     isHandedOver = true;
   }

@@ -4,8 +4,8 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import java.util.concurrent.Semaphore;
 
-/// Concurrency limit for the dials of one [DialPriority]. With one lane per priority, unresponsive
-/// addresses delay only dials of the same priority.
+/// A limit on the concurrent connection attempts of one [DialPriority]. Each priority has its own
+/// limit, so unresponsive addresses delay only attempts of the same priority.
 final class DialLane {
   /// The maximum number of queued connection attempts, reached only in a flood of fake addresses.
   static final int MAX_WAITING = 256;
@@ -24,7 +24,7 @@ final class DialLane {
     return permits.hasQueuedThreads();
   }
 
-  /// Runs the dial once a permit is free. Returns false if the queue is full or the wait times out.
+  /// Runs the attempt when the limit allows. Returns false on a full queue or a timeout.
   boolean run(Runnable dial) {
     if (!tryAcquire()) {
       return false;

@@ -16,7 +16,7 @@ final class DialPacer {
 
   private DialPacer() {}
 
-  /// Runs a connection attempt once a permit is free. Each link has at most one waiting attempt.
+  /// Runs the attempt when the limit allows. Each link has at most one waiting attempt.
   void run(Runnable dial) {
     permits.acquireUninterruptibly();
     try {

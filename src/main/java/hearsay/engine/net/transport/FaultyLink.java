@@ -16,13 +16,14 @@ import org.jspecify.annotations.Nullable;
 /// Thread-safe. Frames are delivered by one thread at a time without holding this link's lock, so
 /// that cutting the link never waits for the receiving node.
 final class FaultyLink {
-  /// How far along the link a lost frame disappears, as a fraction of its transit time.
+  /// The fraction of its transit time after which a lost frame is dropped.
   private static final double LOSS_AT = 0.6;
 
   /// A reordered frame is delayed by up to its transit time or this value, whichever is larger.
   private static final long MIN_REORDER_NANOS = 2_000_000L;
 
-  /// Divides the base latency to give the visible gap between a frame and a user-made duplicate.
+  /// A duplicate that the user creates trails its original by the base latency divided by this
+  /// value, so that both frames are visible.
   private static final long COPY_DELAY_DIVISOR = 4;
 
   private final PeerAddress peer;
@@ -30,7 +31,7 @@ final class FaultyLink {
   private final long seed;
   private final LinkedHashMap<FrameId, HeldFrame> held = new LinkedHashMap<>();
 
-  /// Frames that are due, in delivery order, which use [HeldFrames] capacity until delivered.
+  /// The due frames, in delivery order. They count toward the [HeldFrames] limit until delivered.
   private final ArrayDeque<Arrived> arrived = new ArrayDeque<>();
 
   private @Nullable Thread deliveringThread;
@@ -46,7 +47,6 @@ final class FaultyLink {
     this.seed = seed;
   }
 
-  /// Applies the link's faults to a frame that was just read from the socket.
   void arrived(FrameId id, Frame frame) {
     decide(id, frame);
     deliverDue();
@@ -241,7 +241,6 @@ final class FaultyLink {
     }
   }
 
-  /// Returns whether the link has no frames or faults and can be discarded.
   synchronized boolean isIdle() {
     return held.isEmpty()
         && arrived.isEmpty()

@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
 /// Delaying frames never blocks socket reads, and the number of delayed frames is bounded. A frame
 /// with no delay is delivered on the thread that read it, unless the cluster clock is paused.
 public final class FaultyTransport implements Transport {
-  /// Maximum number of incoming links tracked, which exceeds a node's limit of 4,096 peers.
+  /// The maximum number of incoming links to track. It is above a node's limit of 4,096 peers.
   static final int MAX_LINKS = 8_192;
 
   private static final long DELIVERY_POLL_NANOS = 20_000;
@@ -34,13 +34,14 @@ public final class FaultyTransport implements Transport {
   private final Function<PeerAddress, String> names;
   private final ConcurrentHashMap<PeerAddress, FaultyLink> links = new ConcurrentHashMap<>();
 
-  /// Serialises fault changes, so that this layer and the sockets agree on which links are cut.
+  /// The lock for changing faults. It keeps this transport and the wrapped transport in agreement
+  /// about which links are cut.
   private final Object faultsLock = new Object();
 
   private final Set<PeerAddress> severedIncoming = new HashSet<>();
   private final Set<PeerAddress> severedOutgoing = new HashSet<>();
 
-  /// Wraps a transport and seeds each link's faults from the addresses of its two nodes.
+  /// Wraps a transport. Each link's random seed is derived from the addresses of its two nodes.
   public FaultyTransport(
       Transport inner, Clock clock, LongSupplier hopNanos, TransportObserver observer, long seed) {
     this(inner, clock, hopNanos, observer, seed, PeerAddress::toString);
@@ -48,10 +49,10 @@ public final class FaultyTransport implements Transport {
 
   /// Wraps a transport.
   ///
-  /// @param hopNanos supplies the base latency in clock time, read for each frame
-  /// @param seed determines which faults hit the n-th frame of each link
-  /// @param names maps addresses to node names, which seed the links because ports vary between
-  ///   runs
+  /// @param hopNanos supplies the base latency, as measured by the clock; called for each frame
+  /// @param seed the random seed that determines which frames are affected by faults
+  /// @param names maps addresses to node names. Each link's random seed is derived from node names,
+  ///   because addresses vary between runs.
   public FaultyTransport(
       Transport inner,
       Clock clock,
@@ -75,15 +76,15 @@ public final class FaultyTransport implements Transport {
     }
   }
 
-  /// Cuts or heals the link to `peer`; the receiving node applies all other faults. [#awaitBlocked]
-  /// waits for a cut link's socket to close. Healing a link calls [Receiver#linkOpened].
+  /// Cuts or heals the link to `peer`. Other faults are ignored here because the receiving node
+  /// applies them. After cutting a link, call [#awaitBlocked] to wait for its socket to close.
+  /// Healing a link calls [Receiver#linkOpened].
   public void setOutgoingFaults(PeerAddress peer, LinkFaults faults) {
     synchronized (faultsLock) {
       change(peer, Direction.OUTGOING, severedOutgoing, faults.isSevered());
     }
   }
 
-  /// Returns the frame with this ID if it is in flight to this node.
   public Optional<HeldFrame> held(FrameId id) {
     return links.values().stream().flatMap(link -> link.held(id).stream()).findAny();
   }
@@ -185,7 +186,7 @@ public final class FaultyTransport implements Transport {
     links.values().forEach(link -> link.loseAll(LossReason.NODE_DOWN));
   }
 
-  /// Returns or creates the link from this peer; empty if [#MAX_LINKS] are in use.
+  /// Returns or creates the link from `peer`. Returns empty if that would exceed [#MAX_LINKS].
   private Optional<FaultyLink> link(PeerAddress peer) {
     var known = links.get(peer);
     if (known != null) {

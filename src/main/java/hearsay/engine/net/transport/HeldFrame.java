@@ -12,10 +12,10 @@ public final class HeldFrame {
   private final Frame frame;
   private final long dueNanos;
 
-  /// Counter shared by a frame and all its duplicates, which keeps their IDs unique.
+  /// The counter that gives duplicates unique IDs. A frame shares it with all its duplicates.
   private final AtomicInteger copies;
 
-  /// Fires when the frame is to be delivered or lost. Guarded by the link's lock.
+  /// The timer that delivers or drops the frame. Guarded by the link's lock.
   Clock.@Nullable Timer timer;
 
   /// The transit time that remained when the frame was dropped. Guarded by the link's lock.

@@ -7,12 +7,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The clock, receiver and frame capacity shared by all [FaultyLink]s into one node.
+/// The state that a node's incoming [FaultyLink]s share: the clock, the receiver and the limit on
+/// delayed frames.
 final class HeldFrames {
   /// The capacity for delayed frames, in slots of about 1 KB, enough for 30 s of heavy traffic.
   static final int MAX_HELD = 20_000;
 
-  /// The number of counter entries for which a delayed frame uses one extra slot of capacity.
+  /// A delayed frame uses one slot, plus one for each group of this many counter entries.
   private static final int ACTORS_PER_SLOT = 8;
 
   private final Clock clock;

@@ -30,8 +30,9 @@ final class IncomingConnection implements SelectorLoop.Handler {
   /// The reply byte that allows the connecting peer to omit its address from later frames.
   static final byte ADDRESS_ACK = 0;
 
-  /// Frames received before the sender's address is acknowledged. A client that sends only one
-  /// frame and closes would leave the acknowledgement unread, causing a TCP reset.
+  /// The number of frames to receive before acknowledging the sender's address. The first frame is
+  /// not acknowledged, because a client may send one frame and close its socket. An unread
+  /// acknowledgement would then cause a TCP reset.
   private static final int FRAMES_UNTIL_ACK = 2;
 
   /// How long a peer whose certificate has expired may keep sending before it must reconnect.
@@ -196,7 +197,6 @@ final class IncomingConnection implements SelectorLoop.Handler {
     listener.partialFrames().update(this, isInsideFrame ? decoder.bufferBytes() : 0);
   }
 
-  /// Closes this connection because the [PartialFrameBudget] is exceeded.
   void dropPartialFrame() {
     decoder = new FrameDecoder();
     isInsideFrame = false;
@@ -252,7 +252,6 @@ final class IncomingConnection implements SelectorLoop.Handler {
     listener.receiver().frameReceived(id, frame);
   }
 
-  /// Rejects a peer from another cluster and reports the reason to both ends.
   private boolean rejectIfOtherCluster() {
     var introduction = decoder.introduction();
     var cluster = introduction == null ? "" : introduction.cluster();

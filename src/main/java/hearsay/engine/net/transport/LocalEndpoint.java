@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param identity the TLS identity, or null for plaintext
 record LocalEndpoint(
     PeerAddress address, InetSocketAddress bound, String cluster, @Nullable Identity identity) {
-  /// Returns the first bytes of every outgoing connection; empty if the cluster has no name.
+  /// Returns the bytes to send first on each outgoing connection; empty if the cluster has no name.
   byte[] preamble() {
     return cluster.isEmpty() ? new byte[0] : introduction();
   }

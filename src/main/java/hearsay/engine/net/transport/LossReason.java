@@ -6,7 +6,7 @@ import hearsay.base.text.Detail;
 public enum LossReason {
   /// The link was cut before the message was sent or while it was in flight.
   SEVERED(Detail.of("cut")),
-  /// The link's configured loss rate dropped the message.
+  /// The message was dropped at random, according to the link's loss rate.
   INJECTED(Detail.of("lost")),
   /// The user dropped this particular message.
   DROPPED(Detail.of("dropped")),
@@ -30,7 +30,7 @@ public enum LossReason {
     this.detail = detail;
   }
 
-  /// Returns the reason as journals store it.
+  /// Returns this reason in the form that is stored in a journal.
   public Detail detail() {
     return detail;
   }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// An open connection to a peer, with non-blocking batched writes. Guarded by its [PeerLink]'s
 /// lock.
 final class OutgoingConnection {
-  /// The size in bytes at which a write batch stops taking queued frames.
+  /// The batch size in bytes at which no more frames are added to a single write.
   static final int BATCH_BYTES = 64 * 1024;
 
   /// How long a socket write may stall before the peer is disconnected.
@@ -60,7 +60,7 @@ final class OutgoingConnection {
 
   private ByteBuffer batch;
 
-  /// The bytes charged to [#waiting] for a partially written batch.
+  /// The number of bytes that a partially written batch uses in the [#waiting] budget.
   private long batchBytes;
 
   private long batchBegunNanos;
@@ -90,7 +90,7 @@ final class OutgoingConnection {
     key = loop.register(stream.channel(), newHandler);
   }
 
-  /// Writes queued messages until the socket is full, then requests a writability callback.
+  /// Writes queued messages. If the socket fills up, requests a callback for when it is writable.
   void flush(FrameQueue queue) throws IOException {
     do {
       if (!batch.hasRemaining()) {
@@ -187,17 +187,15 @@ final class OutgoingConnection {
     return introduction == null ? null : own.clusterMismatch(introduction.cluster());
   }
 
-  /// Returns the reason why the peer rejected this connection, or null if it did not.
   @Nullable Detail refusal() {
     return refusal;
   }
 
-  /// Returns the names in the peer's certificate, or null without TLS.
   @Nullable PeerNames authenticatedPeer() {
     return stream.peer();
   }
 
-  /// Returns whether this node's or the peer's certificate has expired, or the peer's is revoked.
+  /// Returns whether either end's certificate has expired or the peer's certificate is revoked.
   boolean isExpired() {
     var peer = stream.peer();
     var identity = own.identity();

@@ -21,10 +21,11 @@ import org.jspecify.annotations.Nullable;
 
 /// A node's outgoing [PeerLink]s and the bounded pool of connections that they share.
 final class OutgoingLinks {
-  /// The limit on open outgoing connections, at which the least recently used one is closed.
+  /// The maximum number of open connections. The least recently used one is closed to make room.
   static final int MAX_OPEN = 32;
 
-  /// The number of links created between removals of idle links, above the limit of 4,096 peers.
+  /// Idle links are removed each time this many links have been added. The value is above a node's
+  /// limit of 4,096 peers.
   static final int MAX_IDLE_LINKS = 8_192;
 
   /// The maximum number of concurrent connection attempts to unconfigured peers, per
@@ -146,8 +147,8 @@ final class OutgoingLinks {
     slots.release();
   }
 
-  /// Detects two addresses that lead to the same peer, disconnects the alias and notifies the node.
-  /// The caller must not hold a link's lock.
+  /// Checks whether another link leads to the same peer under a different address. If so,
+  /// disconnects the redundant link and notifies the node. The caller must not hold a link's lock.
   void findAliases(PeerLink link) {
     for (var other : open) {
       if (other.isAliasOf(link)) {

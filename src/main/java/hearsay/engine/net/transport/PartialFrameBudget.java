@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// Memory limit for the partially received frames of one node, which could otherwise fill the heap.
 /// Confined to the selector thread, except for [#bytes].
 final class PartialFrameBudget {
-  /// The memory limit, enough for eight maximum-size frames with buffers of twice the frame size.
+  /// The memory limit. It fits eight maximum-size frames, each in a buffer of twice its size.
   static final int MAX_BYTES = 16 * 1024 * 1024;
 
   /// Buffer sizes, ordered from the oldest partial frame to the newest.
@@ -16,8 +16,9 @@ final class PartialFrameBudget {
 
   private final AtomicInteger bytes = new AtomicInteger();
 
-  /// Records a connection's buffer size, or 0 between frames. While the budget is exceeded, closes
-  /// the connection with the largest buffer, choosing the oldest on a tie.
+  /// Records the size of a connection's buffer. `heldBytes` is 0 when no frame is partially
+  /// received. While the budget is exceeded, this method closes the connection with the largest
+  /// buffer. In a tie, it closes the connection with the oldest partial frame.
   void update(IncomingConnection connection, int heldBytes) {
     record(connection, heldBytes);
     while (bytes() > MAX_BYTES) {

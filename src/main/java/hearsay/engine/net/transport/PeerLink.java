@@ -19,8 +19,8 @@ final class PeerLink {
   /// The minimum interval between reports to the node that a link is cut or rejected.
   static final long UNREACHABLE_INTERVAL_NANOS = 200_000_000L;
 
-  /// The retry delay after a connection is rejected, which is long because an operator must fix the
-  /// cause.
+  /// The retry delay after a connection is rejected. The delay is long because a rejection persists
+  /// until an operator fixes its cause.
   static final long REFUSED_NANOS = 30_000_000_000L;
 
   private final PeerAddress peer;
@@ -30,7 +30,7 @@ final class PeerLink {
   private @Nullable OutgoingConnection closing;
   private @Nullable Dial dial;
 
-  /// Whether any received frame had this address as its sender.
+  /// Whether a frame was ever received whose sender address is this link's peer address.
   private volatile boolean hasReceived;
 
   /// The resolved address of the last connection, or null if there was none.
@@ -42,7 +42,7 @@ final class PeerLink {
   private boolean isBlocked;
   private boolean isClosed;
 
-  /// Whether [OutgoingLinks] has discarded this link, so that callers must look it up again.
+  /// Whether [OutgoingLinks] has discarded this link. If so, callers must request a new link.
   private boolean isRetired;
 
   private int failures;
@@ -71,8 +71,8 @@ final class PeerLink {
     return true;
   }
 
-  /// Sends, queues or drops the message. Returns a reason to report the peer as unreachable, or
-  /// null.
+  /// Sends, queues or drops the message. If the peer should be reported as unreachable, returns the
+  /// reason; otherwise returns null.
   private @Nullable Detail sendLocked(Message message, long use) {
     lastUse = use;
     if (connection != null && !connection.isWriting() && connection.isExpired()) {
@@ -134,7 +134,6 @@ final class PeerLink {
     }
   }
 
-  /// Adopts the new connection unless the dial was cancelled.
   void dialSucceeded(Dial attempt, OutgoingConnection opened) throws IOException {
     boolean wasUnreachable;
     synchronized (this) {
@@ -162,7 +161,8 @@ final class PeerLink {
     links.findAliases(this);
   }
 
-  /// Drops the queued messages, without a backoff, after [DialLane] rejects a connection attempt.
+  /// Drops the queued messages after [DialLane] rejects a connection attempt. No backoff is
+  /// started.
   synchronized void dialDropped(Dial attempt) {
     if (dial == attempt) {
       dial = null;
@@ -191,8 +191,8 @@ final class PeerLink {
     return reached != null;
   }
 
-  /// Closes a possibly dead connection, so that the next message redials instead of waiting for
-  /// TCP's growing retransmission timeout.
+  /// Closes a connection that may be dead. The next message then opens a new connection instead of
+  /// waiting for TCP to retransmit, which takes longer after each failure.
   synchronized void disconnect() {
     if (connection != null) {
       closeConnection(connection, Detail.of("closed.locally"), LossReason.CONNECTION_CLOSED, false);
@@ -210,7 +210,8 @@ final class PeerLink {
     return peer;
   }
 
-  /// Returns whether both links lead to one peer whose frames carry only the address of `other`.
+  /// Returns whether this link's address is an alias of the address of `other`. That is the case if
+  /// both links reached the same socket address, but frames have arrived only from `other`.
   boolean isAliasOf(PeerLink other) {
     var listener = reached;
     return !hasReceived && other.hasReceived && listener != null && listener.equals(other.reached);
@@ -265,7 +266,6 @@ final class PeerLink {
     dropQueued(reason);
   }
 
-  /// Returns whether the link has an idle or stalled connection.
   synchronized boolean isEvictable() {
     return connection != null
         && (!connection.isWriting()
@@ -287,7 +287,6 @@ final class PeerLink {
     lost.runLater(() -> links.receiver().connectionLost(peer));
   }
 
-  /// Reads from the connection to detect a rejection or the end of the stream.
   private void readReply(OutgoingConnection open, ByteBuffer buffer) {
     boolean isEnded;
     try {

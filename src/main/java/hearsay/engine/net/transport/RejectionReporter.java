@@ -4,7 +4,8 @@ import hearsay.base.text.Detail;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Rate limiter that counts every protocol violation but reports at most one per host and second.
+/// A reporter of protocol violations. Every violation is counted, but at most one per second is
+/// reported for each host.
 final class RejectionReporter {
   static final long INTERVAL_NANOS = 1_000_000_000L;
 

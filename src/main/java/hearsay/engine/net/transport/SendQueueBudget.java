@@ -16,14 +16,14 @@ final class SendQueueBudget {
 
   private final AtomicLong total = new AtomicLong();
 
-  /// Estimates the memory that a queued message uses.
   static long sizeOf(Message message) {
     return MESSAGE_BYTES + MessageWeight.sent(message);
   }
 
-  /// Whether a queue of `held` bytes may grow by `more`. No queue may exceed the remaining free
-  /// budget, so stalled peers cannot starve a healthy one (Choudhury and Hahne 1998, "Dynamic queue
-  /// length thresholds for shared-memory packet switches").
+  /// Returns whether a queue of `held` bytes may grow by `more` bytes. A queue may not be larger
+  /// than the unused part of the budget, so stalled peers always leave room for a healthy peer
+  /// (Choudhury and Hahne 1998, "Dynamic queue length thresholds for shared-memory packet
+  /// switches").
   boolean hasCapacity(long held, long more) {
     return held + more <= Math.min(MAX_PEER_BYTES, MAX_BYTES - total.get() - more);
   }

@@ -26,7 +26,7 @@ final class TcpListener {
   /// Connections that never sent a frame are evicted first, so they cannot lock peers out.
   static final int MAX_INCOMING = 1_024;
 
-  /// After this many failed binds, the OS chooses the port.
+  /// The number of ports to try before letting the OS choose one.
   private static final int MAX_PORT_TRIES = 200;
 
   private static final int BACKLOG = 1_024;
@@ -117,7 +117,7 @@ final class TcpListener {
     return observer;
   }
 
-  /// Must be called on the selector thread.
+  /// Returns the memory budget for partial frames. Must be called on the selector thread.
   PartialFrameBudget partialFrames() {
     return partialFrames;
   }

@@ -28,7 +28,7 @@ public final class TcpTransport implements Transport {
   /// How long [#close] waits for pending writes.
   static final long CLOSE_TIMEOUT_NANOS = 100_000_000L;
 
-  /// How long a disconnect is postponed while the selectors are lagging.
+  /// How long a disconnect is postponed while the selector threads are behind with their reading.
   private static final long RECHECK_MILLIS = 500;
 
   private final PeerAddress address;
@@ -119,8 +119,8 @@ public final class TcpTransport implements Transport {
     disconnect(peer, System.nanoTime());
   }
 
-  /// Disconnects a silent peer, but not while the selector threads lag, because the peer's reply
-  /// may be unread and reconnecting would add load.
+  /// Disconnects an unresponsive peer. If the selector threads are behind, the disconnect is
+  /// postponed: the peer's reply may be waiting to be read, and reconnecting would add load.
   private void disconnect(PeerAddress peer, long silentSinceNanos) {
     if (!SelectorLoops.SHARED.isLagging()) {
       outgoing.disconnect(peer);

@@ -6,9 +6,9 @@ import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.List;
 
-/// Best-effort message transport for one node. A connection is opened by the first message, stays
-/// open, and carries frames only from dialler to listener. A message that cannot be sent is dropped
-/// and reported to the [TransportObserver].
+/// Best-effort message transport for one node. The first message to a peer opens a connection,
+/// which stays open. Only the node that opened a connection sends frames on it. A message that
+/// cannot be sent is dropped and reported to the [TransportObserver].
 public interface Transport extends AutoCloseable {
   /// Returns the advertised address, which is the sender address in this node's frames.
   PeerAddress address();
@@ -22,20 +22,21 @@ public interface Transport extends AutoCloseable {
   /// Adds configured peers, which get their own queue of connection attempts. Thread-safe.
   default void configured(List<PeerAddress> peers) {}
 
-  /// Replaces the set of discovered peers. Connection attempts to discovered peers never wait
-  /// behind attempts to unverified sender addresses. Thread-safe.
+  /// Replaces the set of discovered peers. Connection attempts to these peers are queued separately
+  /// from attempts to addresses that are known only from received frames. Thread-safe.
   default void listed(List<PeerAddress> peers) {}
 
-  /// Closes a possibly dead connection to this peer, so that the next message redials. Thread-safe.
+  /// Closes a connection that may be dead, so that the next message opens a new one. Thread-safe.
   default void disconnect(PeerAddress peer) {}
 
-  /// Closes this peer's connections in one direction until [#unblock]. Outgoing messages are
-  /// reported as unsent; an incoming frame is dropped and its connection closed. Does not wait for
-  /// the socket to be released; see [#awaitBlocked].
+  /// Blocks traffic with the peer in one direction until [#unblock] is called, and closes the
+  /// affected connections. A blocked outgoing message is reported as unsent. A blocked incoming
+  /// frame is dropped and its connection is closed. This method does not wait for the socket to be
+  /// released; see [#awaitBlocked].
   void block(PeerAddress peer, Direction direction);
 
-  /// Waits until the OS has released the outgoing socket that [#block] closed. Waiting is separate
-  /// from blocking so that a caller can block many links first.
+  /// Waits until the OS has released the outgoing socket that [#block] closed. This is a separate
+  /// method so that a caller can block many links before waiting for any of them.
   default void awaitBlocked(PeerAddress peer) {}
 
   /// Allows connections with the peer in this direction again, but does not connect.
@@ -60,19 +61,20 @@ public interface Transport extends AutoCloseable {
     INCOMING
   }
 
-  /// Callbacks from the transport to its node, ordered per connection. Callbacks must return
-  /// quickly and never block, because one thread reads the sockets of many nodes.
+  /// Callbacks from the transport to its node. Each connection's callbacks run in order. They must
+  /// return quickly and never block, because one thread reads the sockets of many nodes.
   interface Receiver {
     void frameReceived(FrameId id, Frame frame);
 
-    /// Called once per failed dial, and periodically while the node sends on a blocked link. May
-    /// run on the sending thread.
+    /// Called once per failed connection attempt, and periodically while the node sends on a
+    /// blocked link. May run on the sending thread.
     void peerUnreachable(PeerAddress peer, Detail reason);
 
     /// Called when a connection opens after a failed attempt, or by `unblock` when a link heals.
     void linkOpened(PeerAddress peer);
 
-    /// Called when a dial succeeds with no preceding failure. Only socket transports call this.
+    /// Called when a connection opens at the first attempt. Only socket transports call this
+    /// method.
     default void connectionOpened(PeerAddress peer) {}
 
     /// Called when `alias` turns out to be another address of the node `name`, which may be this

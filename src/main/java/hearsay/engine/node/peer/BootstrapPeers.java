@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-/// The order in which to contact discovered peers until one answers. Anyone can register thousands
-/// of bogus addresses, which would defeat a random choice. The discovery list is sorted oldest
-/// first, so a new node works down from the top.
+/// The order in which a new node contacts discovered peers until one answers. The node follows the
+/// order of the discovery list, which puts the oldest registrations first. A random choice might
+/// rarely find a real peer, because anyone can register thousands of fake addresses.
 public final class BootstrapPeers {
-  /// Peers contacted per round, without waiting for earlier connection attempts to time out.
+  /// The number of peers to contact per round, even if earlier connection attempts are pending.
   static final int PEERS_PER_ROUND = 8;
 
   private final PeerTable peers;

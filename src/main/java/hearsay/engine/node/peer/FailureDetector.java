@@ -6,7 +6,7 @@ import java.util.List;
 ///
 /// A peer becomes `SUSPECT` when a connection attempt fails or a probe times out, and `GONE` after
 /// [#FAILURES_UNTIL_GONE] consecutive failures. Any message from a peer makes the peer `ACTIVE`
-/// again. A peer that was not probed may stay silent, because an idle cluster sends few messages.
+/// again. Silence counts as a failure only after a probe, because idle nodes send few messages.
 public final class FailureDetector {
   static final int FAILURES_UNTIL_GONE = 3;
 

@@ -5,7 +5,7 @@ import hearsay.engine.protocol.PeerAddress;
 /// A mutable entry of the [PeerTable], whose liveness fields are maintained by the
 /// [FailureDetector]. Compared by identity: a peer that is removed and added again is a new object.
 public final class Peer {
-  /// The timestamp of an event that has not occurred.
+  /// The placeholder timestamp for an event that has not occurred.
   public static final long NEVER = Long.MIN_VALUE;
 
   public static final int LAST_RANK = 2;
@@ -24,8 +24,9 @@ public final class Peer {
   /// When this node was last known to have all of the peer's updates.
   long caughtUpNanos = NEVER;
 
-  /// False from a failed connection attempt until a message arrives or the link opens. A silent
-  /// peer stays reachable and is still sent updates, because a link can fail in one direction.
+  /// Whether the peer is considered reachable. A failed connection attempt clears this flag until a
+  /// message arrives or the link opens. A peer that merely stops replying stays reachable and is
+  /// still sent updates, because its link may have failed in only one direction.
   public boolean isReachable = true;
 
   /// Whether an outgoing connection ever succeeded, which proves that the address is real.
@@ -34,7 +35,7 @@ public final class Peer {
   /// When the oldest unanswered probe was sent, or [#NEVER].
   long probedNanos = NEVER;
 
-  /// Failed connection attempts and unanswered probes since the peer's last message.
+  /// The number of failed connection attempts and unanswered probes since the peer's last message.
   int failures;
 
   long lastFailureNanos = NEVER;

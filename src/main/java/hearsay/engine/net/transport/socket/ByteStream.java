@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import org.jspecify.annotations.Nullable;
 
-/// The plaintext or TLS byte stream of a connection, which blocks only if its channel does.
+/// A connection's plaintext or TLS byte stream. Its methods block only on a blocking channel.
 public interface ByteStream {
   SocketChannel channel();
 
@@ -19,7 +19,8 @@ public interface ByteStream {
   /// Returns whether the peer has sent a TLS `close_notify`; the socket may still be open.
   boolean isEnded();
 
-  /// Writes as much as the socket accepts. The next call must start with the remaining bytes.
+  /// Writes as much as the socket accepts. Any unwritten bytes must be passed first in the next
+  /// call.
   void write(ByteBuffer bytes) throws IOException;
 
   /// Sends `close_notify` if the stream uses TLS and can do so without blocking.

@@ -23,7 +23,7 @@ public final class Handshake {
   /// Timeout for the whole handshake, long enough for a machine that is starting 1,000 nodes.
   private static final int TIMEOUT_MILLIS = 5_000;
 
-  /// The maximum input that is drained from a rejected peer.
+  /// The maximum number of bytes to read and discard from a rejected peer.
   private static final int DRAIN_BYTES = 64 * 1024;
 
   private static final int DRAIN_MILLIS = 500;

@@ -2,16 +2,17 @@ package hearsay.engine.net.transport.socket;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Round-robin allocator of listening ports below the ephemeral range (32768 and up on Linux), so
-/// that an outgoing connection cannot take a crashed node's port or connect to itself.
+/// A round-robin allocator of listening ports. The ports are below the range that the OS uses for
+/// outgoing connections (32768 and up on Linux). An outgoing connection therefore cannot take a
+/// crashed node's port or connect to itself.
 public final class PortPicker {
   public static final int FIRST_PORT = 20_000;
   static final int PORTS = 32_768 - FIRST_PORT;
 
-  /// Headroom for ports that are in use and for nodes that are added later.
+  /// The number of extra ports to allow for, since some are in use and nodes may be added later.
   private static final int SPARE_PORTS = 256;
 
-  /// Starts at an offset derived from the PID, so that processes rarely pick the same ports.
+  /// The shared allocator. Its first port depends on the PID, so that processes rarely collide.
   public static final PortPicker SHARED =
       new PortPicker((int) Math.floorMod(ProcessHandle.current().pid() * 7_919, (long) PORTS));
 

@@ -7,8 +7,8 @@ import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
 import org.jspecify.annotations.Nullable;
 
-/// Advisory, machine-wide lock on a stopped node's port, so that no other Hearsay process takes the
-/// port, blocks the node's restart and receives its messages. Thread-safe.
+/// An advisory, machine-wide lock on a stopped node's port. If another Hearsay process took the
+/// port, it would receive the node's messages and prevent the node from restarting. Thread-safe.
 ///
 /// A reservation is a loopback UDP socket, which the OS releases when the process ends. TCP
 /// connections to a reserved port are still refused. Only [PortPicker] honours reservations.

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /// Compared with a thread per connection, a shared selector halves the latency of a broadcast to
 /// nine peers in one process (measured on two cores).
 public final class SelectorLoop {
-  /// Fits a maximum-size TLS record in both encrypted and decrypted form.
+  /// The buffer size, enough to hold a maximum-size TLS record and its decrypted content together.
   public static final int BUFFER_BYTES = 64 * 1024;
 
   /// The interval between timeout checks for partial reads and writes.
@@ -42,12 +42,13 @@ public final class SelectorLoop {
   /// The start time of the current pass over the ready sockets, or 0 while the selector is idle.
   private volatile long roundBegunNanos;
 
-  /// When the selector stops counting as lagging: the end of the last slow pass plus its duration.
+  /// The time until which the selector is considered to be lagging. After a slow pass ends, this
+  /// state lasts for as long as the pass took.
   private volatile long lateUntilNanos = System.nanoTime();
 
   /// Callbacks for one socket, all invoked on the selector thread.
   public interface Handler {
-    /// Called on input or end of stream, with an empty, array-backed scratch buffer.
+    /// Called when input arrives or the stream ends. `buffer` is empty, array-backed scratch space.
     void readable(ByteBuffer buffer);
 
     void writable();
@@ -122,7 +123,6 @@ public final class SelectorLoop {
     selector.wakeup();
   }
 
-  /// Queues a task to run on the selector thread.
   public void execute(Runnable task) {
     tasks.add(task);
     selector.wakeup();

@@ -3,10 +3,12 @@ package hearsay.engine.net.transport.socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// Pool that assigns nodes to [SelectorLoop]s. The thread that reads a frame also runs the node, so
-/// a small cluster shares one loop to avoid handoffs and a large one is spread over the cores.
+/// A pool that assigns nodes to [SelectorLoop]s. The thread that reads a frame also runs the node
+/// that receives it. A small cluster shares one loop, which avoids passing work between threads. A
+/// large cluster uses several loops in order to use several cores.
 public final class SelectorLoops {
-  /// The selector thread limit, low because nodes contend for one journal and the UI needs cores.
+  /// The maximum number of selector threads. It is low because all nodes contend for one journal,
+  /// and because some cores must remain free for the UI.
   private static final int MAX_LOOPS = 4;
 
   /// The number of nodes assigned to one selector loop before another loop is used.
@@ -48,7 +50,7 @@ public final class SelectorLoops {
     nodes[loops.indexOf(loop)]--;
   }
 
-  /// Returns whether any selector is lagging, so that a peer's reply may still be unread.
+  /// Returns whether any selector is lagging. If so, a peer's reply may be waiting to be read.
   public boolean isLagging() {
     var nowNanos = System.nanoTime();
     return loops.stream().anyMatch(loop -> loop.isLagging(nowNanos));

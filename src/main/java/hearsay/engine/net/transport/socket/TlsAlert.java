@@ -11,7 +11,6 @@ public final class TlsAlert {
 
   private TlsAlert() {}
 
-  /// Returns a plaintext, fatal `unexpected_message` alert.
   public static ByteBuffer unexpected() {
     return ByteBuffer.wrap(new byte[] {ALERT, 3, 3, 0, 2, 2, 10});
   }
