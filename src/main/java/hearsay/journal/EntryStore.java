@@ -7,8 +7,8 @@ import java.util.List;
 /// Segmented storage for a journal's entries. Entries are appended at the end and evicted from the
 /// front, one segment at a time. Not thread-safe.
 final class EntryStore {
-  /// Journal entries per segment, the unit of eviction. Applying one segment to a snapshot takes
-  /// about 1 ms.
+  /// The number of journal entries per segment. Entries are evicted one segment at a time, and
+  /// applying one segment to a snapshot takes about 1 ms.
   static final int SEGMENT_SIZE = 1_024;
 
   /// A block of entries, indexed by position modulo [#SEGMENT_SIZE]. Unused slots are null.

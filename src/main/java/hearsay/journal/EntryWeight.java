@@ -7,7 +7,7 @@ import hearsay.journal.event.JournalEvent;
 
 /// An estimator of the heap memory that a journal entry retains.
 final class EntryWeight {
-  /// Size of an entry and its event, excluding counter states.
+  /// The estimated heap size of a journal entry and its event, excluding counter states.
   static final int BASE_BYTES = 250;
 
   /// The estimated heap size of one replica ID or link in a list.

@@ -13,9 +13,9 @@ import java.util.function.LongSupplier;
 
 /// The append-only event log of a cluster. Thread-safe.
 ///
-/// The journal is bounded in entries and in memory. Compaction folds the oldest entries into a base
-/// snapshot and evicts them, so every retained position can still be reconstructed. Folding has its
-/// own lock, so computing a snapshot does not block appends.
+/// Both the number of entries and their memory use are limited. Compaction applies the oldest
+/// entries to a base snapshot and then evicts them, so the state at every retained position can
+/// still be reconstructed. Snapshots are computed under a separate lock and do not block appends.
 public final class Journal {
   /// Number of leading entries that are searched for a [JournalEvent.Forked] event.
   private static final int FORK_ENTRIES = 4;
@@ -60,8 +60,8 @@ public final class Journal {
   /// Creates a journal that is compacted on the appending thread.
   ///
   /// @param clusterNanos the cluster clock, which must be thread-safe
-  /// @param capacity entries to retain within [#MAX_BYTES], rounded up to two or more segments of
-  ///   1,024
+  /// @param capacity the number of entries to retain, provided that they fit in [#MAX_BYTES]. It is
+  ///   rounded up to a multiple of 1,024, and to at least 2,048.
   public Journal(LongSupplier clusterNanos, int capacity) {
     this(clusterNanos, capacity, MAX_BYTES);
   }
@@ -161,8 +161,8 @@ public final class Journal {
     }
   }
 
-  /// Returns the entry at the given position, if retained. Prefer this method to checking [#begin],
-  /// because another thread may evict entries at any time.
+  /// Returns the entry at the given position, or empty if it is not retained. This is safer than
+  /// checking [#begin] before reading, because another thread may evict entries at any time.
   public Optional<JournalEntry> find(long position) {
     return read(position, 1).stream().filter(entry -> entry.position() == position).findAny();
   }
@@ -175,7 +175,7 @@ public final class Journal {
     return found.getFirst();
   }
 
-  /// Returns the position after the last retained entry at or before the given cluster time.
+  /// Returns the position that follows the last retained entry whose time is at most `atNanos`.
   public long positionAt(long atNanos) {
     synchronized (appendLock) {
       return store.positionAt(atNanos);

@@ -26,7 +26,6 @@ public final class JournalCursor {
     this.reader = reader;
   }
 
-  /// Returns the position of the next unread entry.
   public long position() {
     return position;
   }

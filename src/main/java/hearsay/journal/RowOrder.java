@@ -37,7 +37,7 @@ public record RowOrder(List<String> order, Set<String> pinned, Set<String> hidde
     return all;
   }
 
-  /// Returns the visible nodes from top to bottom.
+  /// Returns the visible nodes in top-to-bottom order.
   public List<String> shown(Collection<String> nodes) {
     return all(nodes).stream().filter(node -> !hidden.contains(node)).toList();
   }
@@ -75,7 +75,6 @@ public record RowOrder(List<String> order, Set<String> pinned, Set<String> hidde
     return new RowOrder(order, pinned, more);
   }
 
-  /// Hides every node that is not in the given subset.
   public RowOrder only(Collection<String> nodes, Set<String> visible) {
     var others = new TreeSet<>(nodes);
     others.removeAll(visible);

@@ -35,8 +35,8 @@ final class SnapshotHistory {
     return base;
   }
 
-  /// Applies up to one segment of entries to `reached`, or to a cached snapshot that is closer to
-  /// `position`. `position` must not precede the base snapshot.
+  /// Advances a snapshot towards `position` by at most one segment of entries. Starts from
+  /// `reached`, unless a cached snapshot is closer. `position` must not precede the base snapshot.
   ClusterSnapshot towards(long position, ClusterSnapshot reached, Source source) {
     var nearest = nearest(position);
     var start = reached.position() > nearest.position() ? reached : nearest;

@@ -69,7 +69,7 @@ final class ByteReader {
     return (int) count;
   }
 
-  /// Reads a UTF-8 name of `length` bytes, followed by an incarnation.
+  /// Reads a replica ID: a UTF-8 node name of `length` bytes, followed by an incarnation number.
   ActorId actor(int length) {
     int at = advance(length);
     var actor = ActorInterner.decode(bytes, at, at + length, u64());

@@ -42,7 +42,7 @@ final class ByteWriter {
     u32((int) value);
   }
 
-  /// Writes a 16-byte two's complement number. The value must fit.
+  /// Writes the value in two's complement. The value must fit in 16 bytes.
   void i128(BigInteger value) {
     ensureCapacity(Wire.I128_BYTES);
     var digits = value.toByteArray();

@@ -17,7 +17,6 @@ public final class Codec {
   /// Number of counter entries or replica IDs guaranteed to fit in one frame.
   public static final int MAX_ENTRIES_PER_PAGE = 2_000;
 
-  /// The estimated size of a frame without its entries, used to size the initial buffer.
   private static final int USUAL_HEAD_BYTES = 64;
 
   private static final int USUAL_ENTRY_BYTES = 16;
@@ -42,8 +41,8 @@ public final class Codec {
     return out.toByteArray();
   }
 
-  /// Returns a copy of an encoded frame without the sender address, for a receiver that already has
-  /// it.
+  /// Returns a copy of an encoded frame without the sender address. The receiver must already know
+  /// the address.
   public static byte[] withoutAddress(byte[] frame) {
     var rest = Arrays.copyOfRange(frame, frame[0] & 0xff, frame.length);
     rest[0] = 0;

@@ -15,12 +15,11 @@ public final class FrameDecoder {
 
   private final FrameHeader header = new FrameHeader();
 
-  /// A buffer that holds the first `pendingSize` bytes of a partly received frame.
   private byte[] pending = {};
 
   private int pendingSize;
 
-  /// Bytes of the partial frame required before parsing can continue.
+  /// The size in bytes that the partial frame must reach before parsing can continue.
   private int needed;
 
   private int frameBytes;
@@ -28,11 +27,11 @@ public final class FrameDecoder {
   private @Nullable Introduction introduction;
   private @Nullable MalformedFrameException failure;
 
-  /// Consumes bytes and passes each completed frame to `frames`, which must not throw. The array is
-  /// not retained.
+  /// Decodes bytes and passes each completed frame to `frames`, which must not throw. The decoder
+  /// keeps no reference to `bytes`.
   ///
-  /// @throws MalformedFrameException at the first protocol violation, after delivering the
-  ///   preceding frames, and on every later call
+  /// @throws MalformedFrameException if this call or an earlier call found a protocol violation.
+  ///   Frames that precede the violation are still delivered.
   public void feed(byte[] bytes, int offset, int length, Consumer<Frame> frames) {
     if (failure != null) {
       throw failure;
@@ -76,7 +75,7 @@ public final class FrameDecoder {
     return frameBytes;
   }
 
-  /// How much memory is held for an unfinished frame.
+  /// Returns the number of bytes allocated to buffer a partial frame.
   public int bufferBytes() {
     return pending.length;
   }
@@ -103,7 +102,7 @@ public final class FrameDecoder {
     return next;
   }
 
-  /// Decodes a complete frame, or stores it and returns null if it is an `Introduction`.
+  /// Decodes a complete frame. If it is an `Introduction`, this method stores it and returns null.
   private @Nullable Frame decode(byte[] bytes, int offset, int length) {
     if (header.isIntroduction()) {
       if (frameBytes > 0 || introduction != null) {

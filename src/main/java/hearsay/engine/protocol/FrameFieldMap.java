@@ -162,7 +162,6 @@ public final class FrameFieldMap {
     return size - in.remaining();
   }
 
-  /// Adds a field that extends from `at` to the current position.
   private void add(String name, String value, int at) {
     fields.add(new Field(name, value, at, position() - at));
   }

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// An incremental parser for a frame's sender address, message kind and body length. The parser
-/// reports the same error however the stream is fragmented.
+/// An incremental parser for a frame's sender address, message kind and body length. The error
+/// reported for invalid input does not depend on how the stream is fragmented.
 final class FrameHeader {
   /// The last sender address with its length byte, cached to avoid parsing it for every frame.
   private byte[] senderBytes = {};
@@ -17,8 +17,8 @@ final class FrameHeader {
   private boolean isIntroduction;
   private int bodyAt;
 
-  /// Parses the header at `offset`. Returns the frame's length if it is complete, or else the
-  /// number of bytes needed to continue, which exceeds `available`.
+  /// Parses the header at `offset`. If the whole frame is available, returns its length. Otherwise
+  /// returns the number of bytes needed to continue, which is greater than `available`.
   ///
   /// @throws MalformedFrameException if the available bytes violate the protocol
   int read(byte[] bytes, int offset, int available) {

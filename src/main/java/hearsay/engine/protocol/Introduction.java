@@ -6,15 +6,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /// The handshake frame that names the sender's cluster. A node with a cluster name starts each
-/// connection with this frame, and a listener sends it before rejecting a node of another cluster.
-/// An introduction is not a [Message], because only the transport handles it.
+/// connection with this frame. A node also sends it before rejecting a connection from another
+/// cluster. An introduction is not a [Message], because only the transport handles it.
 ///
-/// @param cluster a name accepted by [#isName], or empty in the reply of a node without one
+/// @param cluster a name accepted by [#isName], or empty if a replying node has no cluster name
 public record Introduction(PeerAddress sender, String cluster) {
   public static final int MAX_NAME_BYTES = 64;
 
-  /// Excludes control characters, bidirectional overrides and U+FFFD, which indicates invalid
-  /// UTF-8.
+  /// Matches text that has no control characters, no bidirectional overrides and no U+FFFD (the
+  /// replacement for invalid UTF-8).
   private static final Pattern VISIBLE = Pattern.compile("[\\P{C}&&[^\\p{Zl}\\p{Zp}\\x{FFFD}]]+");
 
   public Introduction {

@@ -58,9 +58,9 @@ public sealed interface Message {
     }
   }
 
-  /// The sender's counter entries with `after < replica ID <= upTo`, where null means unbounded.
-  /// The receiver merges the entries and replies with a [State] containing the entries in the same
-  /// range that the sender is missing.
+  /// A request for missing counter entries in the range `after < replica ID <= upTo`, where a null
+  /// bound means no limit. The request carries the sender's entries in that range. The receiver
+  /// merges them and replies with a [State] that contains the entries that the sender is missing.
   record Request(@Nullable ActorId after, @Nullable ActorId upTo, PnCounter entries)
       implements Message {
     public Request {
@@ -70,7 +70,6 @@ public sealed interface Message {
       require(isWithin(after, upTo, entries), "a page's entries must be within its bounds");
     }
 
-    /// Whether all entries lie in (after, upTo].
     static boolean isWithin(@Nullable ActorId after, @Nullable ActorId upTo, PnCounter entries) {
       return entries.isEmpty()
           || ((after == null || after.compareTo(entries.actorAt(0)) < 0)
@@ -93,9 +92,9 @@ public sealed interface Message {
 
   /// An anti-entropy message with the counter entries that the receiver is missing.
   ///
-  /// This message can also answer a [Digest] with the changes, possibly none, since the two nodes
-  /// last had equal states. The receiver may reply with its own changes. If the states still differ
-  /// after an exchange of changes, the next digest is answered with a [Request].
+  /// This message can also be the reply to a [Digest]. It then contains any entries that have
+  /// changed since the two nodes last had equal states. The receiver may reply with its own
+  /// changes. If the states still differ afterwards, the next digest is answered with a [Request].
   record State(PnCounter entries) implements Message {
     @Override
     public MessageKind kind() {

@@ -35,7 +35,6 @@ public final class MessageSplitter {
     };
   }
 
-  /// A factory for a message that holds the elements in [from, to) of a longer message.
   private interface Cut {
     Message part(int from, int to);
   }

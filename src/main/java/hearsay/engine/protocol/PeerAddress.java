@@ -5,10 +5,10 @@ import static hearsay.base.contract.Contract.require;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// A node's listen address, at most 255 bytes as text. Host names are not resolved, so two
-/// spellings of one host are different addresses.
+/// A node's listen address. Its text form takes at most 255 bytes. Host names are not resolved, so
+/// two names for the same host are different addresses.
 ///
-/// @param host a name or IPv4 address of letters, digits, `.`, `-` and `_`, or an IPv6 address
+/// @param host a host name (letters, digits, `.`, `-` and `_`), an IPv4 address, or an IPv6 address
 ///   without brackets
 public record PeerAddress(String host, int port) implements Comparable<PeerAddress> {
   public static final int MAX_BYTES = 255;
@@ -64,7 +64,7 @@ public record PeerAddress(String host, int port) implements Comparable<PeerAddre
     return byHost != 0 ? byHost : Integer.compare(port, other.port);
   }
 
-  /// `host:port`, or `[host]:port` for an IPv6 address.
+  /// Returns `host:port`, or `[host]:port` for an IPv6 address.
   @Override
   public String toString() {
     return text(host, port);

@@ -10,7 +10,7 @@ import java.math.BigInteger;
 /// A summary of a replica's state, compared during anti-entropy. Equal hashes are taken to mean
 /// equal states. `actor` is the sender's current replica ID.
 public record StateDigest(ActorId actor, BigInteger value, BigInteger version, StateHash hash) {
-  /// Value and version are signed 128-bit numbers, far wider than any sum of entries.
+  /// The value and the version are signed 128-bit numbers, so any sum of counter entries fits.
   static final int MAX_BIT_LENGTH = 127;
 
   public StateDigest {

@@ -5,10 +5,10 @@ final class Wire {
   /// The wire code of an [Introduction], distinct from all [MessageKind] codes.
   static final int INTRODUCTION = 0x20;
 
-  /// Flag bit set if a request's replica ID range has a lower bound.
+  /// The flag bit that is set if a request's replica ID range has a lower bound.
   static final int HAS_AFTER = 1;
 
-  /// Flag bit set if a request's replica ID range has an upper bound.
+  /// The flag bit that is set if a request's replica ID range has an upper bound.
   static final int HAS_UP_TO = 2;
 
   /// Body size of a versioned-counter message: u32 version and u64 counter.

@@ -14,11 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The driver that steps a [NodeCore] and executes its [Effect]s in order. Confined to the node's
-/// event loop, except for [#published].
+/// A driver that passes events to a [NodeCore] and executes the resulting [Effect]s in order. Only
+/// [#published] may be used outside the node's event loop.
 ///
-/// Publishing and sending need not wait for the log, because `NodeCore` applies an operation only
-/// after it is durable.
+/// The state can be published and sent to peers without waiting for the log, because `NodeCore`
+/// applies an operation only after the operation is durable.
 final class EffectExecutor {
   private final NodeCore core;
   private final Transport transport;
@@ -97,8 +97,8 @@ final class EffectExecutor {
     }
   }
 
-  /// Delivers an `Event.Tick` and returns true if a tick was already due at the last step. A busy
-  /// node needs this check because the `WakeTimer` is armed only when the node is idle.
+  /// Delivers an `Event.Tick` if one was already due at the last step, and returns whether it did.
+  /// A busy node needs this check because the `WakeTimer` is armed only when the node is idle.
   boolean tickIfOverdue() {
     boolean isOverdue = core.nextWakeNanos() <= nowNanos;
     if (isOverdue) {

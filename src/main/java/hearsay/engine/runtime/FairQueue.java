@@ -8,11 +8,12 @@ import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/// A fair queue with one flow per connection and one for local events. The flow that has used the
-/// least processing time goes next, so a flooding peer delays others by only about one message
-/// (Goyal, Vin and Cheng 1996, "Start-time fair queueing"). Not thread-safe.
+/// A fair queue with one flow (sub-queue) per connection and one for local events. The flow that
+/// has used the least processing time is served next (Goyal, Vin and Cheng 1996, "Start-time fair
+/// queueing"). A peer that floods the node therefore delays other peers only by about the time
+/// needed to handle one message. Not thread-safe.
 final class FairQueue {
-  /// The flow key for local events, which is never a connection number.
+  /// The key of the flow for local events. No connection has this number.
   private static final long NO_CONNECTION = 0;
 
   private static final class Flow implements Comparable<Flow> {
@@ -40,14 +41,14 @@ final class FairQueue {
   /// cannot reset its virtual time by sending expensive messages one at a time.
   private final PriorityQueue<Flow> schedule = new PriorityQueue<>();
 
-  /// The virtual time of the flow served last, at which new flows start.
+  /// The virtual time of the most recently served flow. New flows start at this time.
   private long servedNanos;
 
   FairQueue(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
   }
 
-  /// Appends an item to its flow, or a barrier to every flow.
+  /// Appends an item to its flow. A barrier is appended to every flow.
   void add(MailboxItem item) {
     switch (item) {
       case MailboxItem.Arrival arrival -> flow(arrival.id().connection()).items.add(item);

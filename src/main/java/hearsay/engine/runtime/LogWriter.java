@@ -24,10 +24,11 @@ import org.slf4j.LoggerFactory;
 /// At most one commit is pending. Updates from peers are added to the next commit, or written alone
 /// after [#REMOTE_DELAY_NANOS]. Only [#close] and [#abandon] may be called outside the event loop.
 final class LogWriter {
-  /// Delay before logging updates from peers, which are replicated and so need no prompt fsync.
+  /// The delay before updates from peers are logged. Other nodes also hold these updates, so they
+  /// need not be made durable immediately.
   static final long REMOTE_DELAY_NANOS = 1_000_000_000L;
 
-  /// Log write delay under `InjectedBug.HASTE`, long enough for a user to crash the node first.
+  /// The write delay under `InjectedBug.HASTE`. It lets a user crash the node before the write.
   static final long EARLY_ACK_DELAY_NANOS = 5_000_000_000L;
 
   /// Maximum wait for the disk at shutdown. Even a slow write normally takes under a second.
@@ -39,10 +40,9 @@ final class LogWriter {
   interface Owner {
     void commitFinished(Event answer);
 
-    /// Reports a durable record, before [#commitFinished] is called.
+    /// Reports that a record has become durable. Called before [#commitFinished].
     void logged(ActorId actor, CounterState changed);
 
-    /// Reports an unexpected exception from the log.
     void failed(Throwable cause);
 
     /// Asks the node to call [LogWriter#flush]. Runs on the clock's thread.
@@ -69,15 +69,15 @@ final class LogWriter {
   private CounterState submittedState;
   private Clock.@Nullable Timer flushTimer;
 
-  /// Whether the last write failed, so remote updates may be unlogged. Set only by the writer
-  /// thread.
+  /// Whether the last write failed, in which case updates from peers may be missing from the log.
+  /// Set only by the writer thread.
   private volatile boolean isBehind;
 
   /// Creates a writer for a log that already contains `actor` and `state`.
   ///
-  /// @param log null for a node without a log
-  /// @param clock a real-time clock, independent of the node's own
-  /// @param delayNanos the write delay for changes outside a commit
+  /// @param log the log, or null if the node has none
+  /// @param clock a real-time clock that is independent of the node's clock
+  /// @param delayNanos the delay before writing changes that are not part of a commit
   /// @param starter runs a task on a thread that may block
   LogWriter(
       @Nullable Log log,
@@ -167,7 +167,7 @@ final class LogWriter {
     }
   }
 
-  /// Runs one pending write or close, and returns whether more work may be queued.
+  /// Performs one pending write or closes the log. Returns whether more work may be queued.
   private boolean writeOne() {
     var ending = closeAction.get();
     if (ending != null) {

@@ -8,21 +8,23 @@ import java.util.function.LongSupplier;
 /// A node's multi-producer, single-consumer event queue. The mailbox preserves the order within
 /// each connection and schedules connections with a [FairQueue].
 ///
-/// Only frames are bounded, with a per-connection [SharedQuota], because anti-entropy repairs a
-/// dropped frame. Events other than frames are rare and must not be lost.
+/// A [SharedQuota] limits the frames queued for each connection. Dropping a frame is safe, because
+/// anti-entropy resends its updates. Other events have no limit: they are rare and must not be
+/// lost.
 final class Mailbox {
-  /// Maximum queued frames: several bursts from a 100-node mesh, or well under a second of work.
+  /// The maximum number of queued frames. This is enough for several bursts from a 100-node mesh,
+  /// and a full queue takes well under a second to process.
   static final int MAX_FRAMES = 4_096;
 
-  /// Maximum memory for queued frames, enough for the largest frame plus a typical state message. A
-  /// decoded frame takes up to ten times its wire size, and decoding can outpace handling.
+  /// The memory limit for queued frames, enough for the largest frame plus a typical state message.
+  /// The limit is needed because frames can be decoded faster than they are handled, and a decoded
+  /// frame takes up to ten times its encoded size.
   static final int MAX_BYTES = 12 << 20;
 
   /// Frames up to this size are exempt from the byte limit, so large frames cannot block digests
   /// and deltas.
   static final int LIGHT_BYTES = MAX_BYTES / MAX_FRAMES;
 
-  /// Items not yet moved to the fair queue.
   private final Queue<MailboxItem> arrived = new ConcurrentLinkedQueue<>();
 
   private final FairQueue queue;

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 public interface NodeObserver {
   NodeObserver NONE = new NodeObserver() {};
 
-  /// Called on the node's event loop after each step, before its messages and replies are sent. An
-  /// observer of several nodes therefore sees causes before effects.
+  /// Called on the node's event loop after each step, before the step's messages and replies are
+  /// sent. An observer of several nodes therefore sees causes before effects.
   ///
   /// @param cause the frame that the step handled, or null
   default void stepped(
@@ -28,7 +28,7 @@ public interface NodeObserver {
   /// stopped.
   default void frameDropped(FrameId id, PeerAddress from, LossReason reason) {}
 
-  /// Called when a step or the log throws unexpectedly. [#stopped] follows.
+  /// Called when a step or the log throws an unexpected exception. [#stopped] is called afterwards.
   default void failed(Throwable cause) {}
 
   /// Called once after the node's last step, before its transport closes.

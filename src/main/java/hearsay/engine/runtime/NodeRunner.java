@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeRunner.class);
 
-  /// Maximum wait at shutdown for the current event or commit, which normally takes milliseconds.
+  /// How long shutdown waits for the current event or commit. Both normally take milliseconds.
   private static final long STOP_TIMEOUT_NANOS = 1_000_000_000L;
 
   private final NodeSettings settings;
@@ -119,15 +119,15 @@ public final class NodeRunner implements AutoCloseable {
     return settings;
   }
 
-  /// Submits operations. The future completes once the operations are durable (if there is a log),
-  /// published and handed to the broadcast, or once they fail. The future completes exceptionally
-  /// only on an internal error.
+  /// Submits operations. The future completes once the operations have been logged (if there is a
+  /// log), published and submitted for broadcast. If the operations fail, the future still
+  /// completes normally. It completes exceptionally only on an internal error.
   ///
   /// A versioned counter applies up to [OperationQueue#MAX_VERSIONED_OPERATIONS] operations one by
-  /// one and stops at the first refusal.
+  /// one and stops at the first one that is refused.
   ///
-  /// Dependent actions may block, because the future is either already complete or completes on a
-  /// new virtual thread.
+  /// Callbacks attached to the future are allowed to block, because the future either is already
+  /// complete or completes on a new virtual thread.
   public CompletableFuture<Outcome> operate(long increments, long decrements) {
     var answer = submit(increments, decrements);
     return answer.isDone()
@@ -135,7 +135,7 @@ public final class NodeRunner implements AutoCloseable {
         : answer.whenCompleteAsync((_, _) -> {}, Thread::startVirtualThread);
   }
 
-  /// Like [#operate], but dependent actions run on the node's event loop and must not block.
+  /// Like [#operate], but the future's callbacks run on the node's event loop and must not block.
   CompletableFuture<Outcome> submit(long increments, long decrements) {
     require(increments >= 0 && decrements >= 0, "operation counts must not be negative");
     var answer = new CompletableFuture<Outcome>();
@@ -145,7 +145,7 @@ public final class NodeRunner implements AutoCloseable {
     return answer;
   }
 
-  /// Queues an event other than an operation or a log result.
+  /// Queues an event, which must not be an operation or the result of a log write.
   public void offer(Event event) {
     require(
         !(event instanceof Event.Operate
@@ -343,7 +343,6 @@ public final class NodeRunner implements AutoCloseable {
     }
   }
 
-  /// An adapter that turns transport callbacks into mailbox items.
   private record MailboxReceiver(Mailbox mailbox, SerialLoop loop, NodeObserver observer)
       implements Transport.Receiver {
     @Override

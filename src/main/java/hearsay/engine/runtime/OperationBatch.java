@@ -16,7 +16,7 @@ sealed interface OperationBatch {
 
   void fail(Throwable cause);
 
-  /// PN-counter operations, summed into one event with a shared outcome.
+  /// A batch of PN-counter operations, which are summed into one event and share its outcome.
   record Batch(List<Operation> operations, Event.Operate event) implements OperationBatch {
     @Override
     public boolean take(Outcome outcome) {
@@ -30,7 +30,7 @@ sealed interface OperationBatch {
     }
   }
 
-  /// Versioned-counter operations, applied one per event until one fails.
+  /// A batch of versioned-counter operations, which are applied one at a time until one fails.
   final class Series implements OperationBatch {
     private final Operation operation;
     private long done;

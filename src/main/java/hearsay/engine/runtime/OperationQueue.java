@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 /// handled while operations wait for the disk. Confined to the node's event loop, except for
 /// [#put], [#isIdle] and [#finish].
 ///
-/// Queued PN-counter operations share one event, log record and fsync (group commit; DeWitt et al.
-/// 1984, section 5.2). A batch ends before its sum would overflow, so only the offending operation
-/// is refused.
+/// Queued PN-counter operations form a batch that shares one event, log record and fsync (group
+/// commit; DeWitt et al. 1984, section 5.2). An operation that would overflow the counter is left
+/// out of the batch, so that the other operations are not refused with it.
 final class OperationQueue {
   /// Maximum increments or decrements per request to a versioned counter (about 10 ms of work).
   static final int MAX_VERSIONED_OPERATIONS = 10_000;
@@ -29,7 +29,8 @@ final class OperationQueue {
   /// Maximum batch size, so that continuous arrivals cannot delay the first caller indefinitely.
   static final int MAX_BATCH = 65_536;
 
-  /// Maximum queue length (about 50 MB), since HTTP clients keep retrying while a disk hangs.
+  /// The maximum queue length (about 50 MB). Without a limit, retries from HTTP clients would keep
+  /// growing the queue while the disk hangs.
   static final int MAX_WAITING = 4 * MAX_BATCH;
 
   static final Detail QUEUE_FULL = Detail.of("operation.waiting");
@@ -169,7 +170,6 @@ final class OperationQueue {
     return new OperationBatch.Batch(batch, new Event.Operate(increments, decrements));
   }
 
-  /// Returns the amount left before a total reaches [Tally#MAX]; may be negative.
   private static long headroom(long own, long batched) {
     return Tally.MAX - own - Math.min(batched, Tally.MAX);
   }

@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/// Access to the peer table from other threads. The node's event loop answers queries before queued
-/// events. A query that times out gets the last known peer list, so a busy node stays observable.
+/// A way for other threads to read the peer table. The node's event loop answers queries before it
+/// handles queued events. If a busy node does not answer in time, the last known list is returned.
 final class PeerQueries {
   static final long TIMEOUT_NANOS = 50_000_000;
 

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// No lock is held while the body runs, so nodes that call each other cannot deadlock.
 final class SerialLoop {
-  /// Iterations after which the loop moves to a new virtual thread, so that a selector thread can
-  /// return to its sockets.
+  /// The number of iterations after which the loop moves to a new virtual thread. The caller may be
+  /// a selector thread, which must resume serving its sockets.
   static final int MAX_CALLS_ON_BORROWED_THREAD = 64;
 
   /// Time after which the loop moves to a new virtual thread if more work is waiting.

@@ -16,7 +16,7 @@ final class WakeTimer {
     this.wake = wake;
   }
 
-  /// Ensures a wake-up no later than the given time; [Long#MAX_VALUE] requests none.
+  /// Makes the timer fire no later than the given time. [Long#MAX_VALUE] means no tick is needed.
   void armFor(long wakeAtNanos) {
     if (wakeAtNanos >= atNanos) {
       return;

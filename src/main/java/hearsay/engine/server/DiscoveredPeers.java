@@ -10,8 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// The union of the peer lists from all discovery sources, which is passed to the node.
-/// Thread-safe.
+/// A collector that passes the union of all discovery sources' peer lists to the node. Thread-safe.
 final class DiscoveredPeers {
   /// Maximum number of unusable addresses to report, equal to the capacity of a discovery server.
   private static final int MAX_REPORTED = 10_000;

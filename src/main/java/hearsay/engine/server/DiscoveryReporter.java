@@ -37,8 +37,9 @@ final class DiscoveryReporter implements DiscoveryClient.Listener {
     onPeers.accept(peers);
   }
 
-  /// Tracks registration and peer list requests separately, so the status does not flap if only one
-  /// fails. A failed heartbeat is ignored because a registration attempt follows immediately.
+  /// Tracks the results of registrations and of peer list requests separately, so that the status
+  /// does not alternate when only one kind of request fails. A failed heartbeat is ignored because
+  /// a registration attempt follows immediately.
   @Override
   public void contacted(RequestType type, boolean isOk, Detail detail) {
     if (type == RequestType.HEARTBEAT && !isOk) {

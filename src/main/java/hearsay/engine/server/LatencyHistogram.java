@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /// Histogram of durations with fixed buckets. Thread-safe.
 final class LatencyHistogram {
-  /// Upper bucket bounds in seconds, covering latencies from a cached write to a failing disk.
+  /// The buckets' upper bounds in seconds. They cover both cached writes and a slow, failing disk.
   static final List<String> BOUNDS =
       List.of("0.0005 0.001 0.0025 0.005 0.01 0.025 0.05 0.1 0.25 1".split(" "));
 
@@ -16,7 +16,6 @@ final class LatencyHistogram {
 
   private static final double NANOS_PER_SECOND = 1e9;
 
-  /// One count per bound, plus an overflow bucket.
   private final List<LongAdder> counts =
       Stream.generate(LongAdder::new).limit(BOUNDS.size() + 1).toList();
 

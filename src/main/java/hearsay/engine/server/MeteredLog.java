@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/// Log decorator that records commit counts, latencies and errors, which any thread may read.
+/// A log decorator that records commit counts, latencies and errors. Any thread may read them.
 public final class MeteredLog implements Log {
   final LatencyHistogram commits = new LatencyHistogram();
   final LongAdder notWritten = new LongAdder();

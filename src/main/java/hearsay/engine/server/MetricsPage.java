@@ -24,7 +24,7 @@ record MetricsPage(
     @Nullable MeteredLog log,
     Clock clock,
     long startedAtNanos) {
-  /// Limits label cardinality, since each peer adds a time series.
+  /// The maximum number of peers reported individually. Each one adds a Prometheus time series.
   private static final int MAX_PEERS_NAMED = 50;
 
   private static final double NANOS_PER_SECOND = 1e9;
@@ -100,7 +100,7 @@ record MetricsPage(
   }
 
   /// Returns the lag of up to `MAX_PEERS_NAMED` peers. Peers that have sent a message are
-  /// preferred, because a silent address may be fake.
+  /// preferred, because the addresses of the other peers may be fake.
   private Map<PeerAddress, Long> lags(List<PeerStatus> peers) {
     var lags = new TreeMap<PeerAddress, Long>();
     peers.stream()

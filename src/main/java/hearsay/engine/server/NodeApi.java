@@ -88,7 +88,7 @@ public final class NodeApi implements AutoCloseable {
     executor.shutdownNow();
   }
 
-  /// Returns the rule's name in the API and metrics: `pn` or `part0`.
+  /// Returns the name that the API and the metrics use for a counter type: `pn` or `part0`.
   static String nameOf(CounterRule rule) {
     return rule.name().toLowerCase(Locale.ROOT);
   }

@@ -39,7 +39,7 @@ public final class NodeMetrics implements NodeObserver, TransportObserver {
   /// The number of anti-entropy messages that delivered missing updates.
   final LongAdder repairs = new LongAdder();
 
-  /// Protocol violations, by validation rule.
+  /// The number of protocol violations for each validation rule.
   final Map<String, LongAdder> rejections = new ConcurrentSkipListMap<>();
 
   final LongAdder failedDials = new LongAdder();

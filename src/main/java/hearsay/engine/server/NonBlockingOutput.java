@@ -11,7 +11,7 @@ import java.util.Queue;
 /// Output stream whose writes never block, so a paused terminal or full pipe cannot stall a node.
 /// Writes that overflow the stream's queue are dropped, and their number is reported. Thread-safe.
 public final class NonBlockingOutput extends OutputStream {
-  /// The queue capacity in writes, enough for several stack traces.
+  /// The maximum number of queued writes, which is enough for several stack traces.
   static final int MAX_WAITING = 1_024;
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);

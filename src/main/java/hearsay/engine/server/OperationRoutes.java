@@ -33,7 +33,8 @@ final class OperationRoutes {
   /// How long a request waits for its update's outcome before the disk is considered broken.
   private static final long TIMEOUT_SECONDS = 10;
 
-  /// Maximum pending updates; below the connection limit, so health checks work if the disk hangs.
+  /// The maximum number of pending updates. It is lower than the HTTP connection limit, so that
+  /// connections remain available for health checks if the disk hangs.
   static final int MAX_WAITING = HttpSettings.DEFAULT_CONNECTIONS * 3 / 4;
 
   private final NodeRunner node;

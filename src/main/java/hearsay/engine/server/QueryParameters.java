@@ -6,7 +6,8 @@ import java.math.BigInteger;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Validation of query parameters. An invalid parameter gets a 400 response that names it.
+/// Validators for query parameters. An invalid value causes a 400 response that names the
+/// parameter.
 final class QueryParameters {
   private static final Pattern WHOLE_NUMBER = Pattern.compile("-?[0-9]{1,40}");
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A write-ahead log that has been opened and recovered for a node that is about to start.
 record RecoveredLog(WriteAheadLog log, MeteredLog meter, String where, Consumer<String> output) {
-  /// Opens the log, or returns null without a data directory. Throws `WalException` on failure.
+  /// Opens the log, or returns null if no data directory is set. Throws `WalException` on failure.
   static @Nullable RecoveredLog open(StandaloneSettings settings, Consumer<String> output) {
     var directory = settings.dataDirectory();
     if (directory == null) {

@@ -218,7 +218,7 @@ public final class StandaloneNode implements AutoCloseable {
     }
   }
 
-  /// After [#close], returns false if the node has a log and could not write its final snapshot.
+  /// Returns false if the node has a log and [#close] could not write the final snapshot to it.
   public boolean hasStoppedCleanly() {
     return meter == null || meter.hasFinalSnapshot();
   }
@@ -246,7 +246,6 @@ public final class StandaloneNode implements AutoCloseable {
     ended.complete(null);
   }
 
-  /// DNS listener that passes peer lists to the node and reports when lookups fail or recover.
   private static final class DnsReporter implements DnsClient.Listener {
     private final DnsName name;
     private final Consumer<List<PeerAddress>> onPeers;

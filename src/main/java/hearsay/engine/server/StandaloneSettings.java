@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
 
 /// The configuration of a [StandaloneNode]. A null component disables the corresponding feature.
 ///
-/// @param name null derives the name from the address; a log then requires a fixed port
-/// @param listenPort 0 selects a free port
-/// @param advertisedPort 0 advertises the bound port
+/// @param name the node's name, or null to derive it from the address. A node with a derived name
+///   needs a fixed port in order to use a log.
+/// @param listenPort the port to listen on, or 0 to select a free port
+/// @param advertisedPort the port to advertise to peers, or 0 to advertise the bound port
 /// @param cluster the cluster name, or empty for none
 /// @param syncIntervalNanos the anti-entropy interval, at least 1 ms
-/// @param fanout at least 1
-/// @param maxSyncPeers at least 1
+/// @param fanout must be at least 1
+/// @param maxSyncPeers must be at least 1
 /// @param httpAlsoKnownAs additional host names that the API accepts, without ports
 /// @param isRepairing whether to repair a damaged log before opening it
 public record StandaloneSettings(

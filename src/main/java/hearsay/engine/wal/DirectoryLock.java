@@ -94,7 +94,8 @@ final class DirectoryLock implements Disk.Lock {
     }
   }
 
-  /// Writes the PID to the lock file for error messages, ignoring failures such as a full disk.
+  /// Writes the PID to the lock file, so that error messages can name the lock's owner. Failures
+  /// such as a full disk are ignored.
   private static void writePid(FileChannel channel) throws ClosedChannelException {
     var signature = (ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII);
     try {

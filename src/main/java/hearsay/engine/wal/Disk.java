@@ -42,7 +42,7 @@ public interface Disk {
     return System.nanoTime();
   }
 
-  /// Creates a file for writing, and fails if it exists.
+  /// Creates a file for writing. Fails if the file already exists.
   Output create(Path file) throws IOException;
 
   Output open(Path file) throws IOException;

@@ -26,18 +26,16 @@ public interface Log {
   /// Closes the files and unlocks the directory without writing. Idempotent.
   void abandon();
 
-  /// The result of [Log#append].
   sealed interface Appended {
     /// The record is on disk and survives a crash.
     record Durable() implements Appended {}
 
     /// Nothing was written, for example because the disk is full. A later append may succeed.
     record NotWritten(String reason) implements Appended {
-      /// The result of appending to a closed log.
       public static final NotWritten CLOSED = new NotWritten("the log is closed");
     }
 
-    /// The record may or may not be on disk, so the next append starts a new segment without it.
+    /// The record may or may not be on disk. The next append starts a new segment that omits it.
     record Unknown(String reason) implements Appended {}
   }
 }

@@ -6,10 +6,10 @@ import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
 import org.jspecify.annotations.Nullable;
 
-/// A tracker of the logged state that computes the content of the next record. Not thread-safe.
+/// A tracker that remembers the logged state and computes the next log record. Not thread-safe.
 ///
-/// If the node's replica ID changes during a commit, the commit is never applied, so the next
-/// record must correct the entry of the old replica ID.
+/// If the node's replica ID changes while a commit is being written, the node never applies that
+/// commit. The next record must then correct the logged counter entry of the old replica ID.
 public final class LogContent {
   private ActorId actor;
   private CounterState state;

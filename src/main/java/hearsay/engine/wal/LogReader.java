@@ -14,14 +14,14 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Recovery from a log directory. Only the newest segment is read, because it is self-contained.
-/// Older segments exist only if their deletion was interrupted.
+/// A reader that recovers a node's state from a log directory. It reads only the newest segment,
+/// which is self-contained. Older segments exist only if their deletion was interrupted.
 record LogReader(WalSettings settings, SegmentFiles files) {
   sealed interface Content {
-    /// A usable log, or an empty directory.
+    /// The result when the directory is empty or contains a usable log.
     record Sound(Recovery recovery, long nextSequence) implements Content {}
 
-    /// A log that needs repair, with a description of the damage and its location.
+    /// The result when the log needs repair. `what` describes the damage and its location.
     record Broken(String what) implements Content {}
   }
 
@@ -111,11 +111,11 @@ record LogReader(WalSettings settings, SegmentFiles files) {
         reading.nextSequence());
   }
 
-  /// Whether the file is a copy or a restored backup. The replica ID in a copy must not be reused,
-  /// because peers may hold higher totals that would silently hide new updates.
+  /// Whether the file is a copy or a restored backup. The replica ID in a copy must not be reused.
+  /// Peers may hold higher totals for that ID, and would then silently ignore new updates.
   ///
-  /// A cleanly closed file is accepted despite a later ctime, since deployments often run chown or
-  /// chmod before starting a node.
+  /// A later ctime does not mark a cleanly closed file as a copy, because deployments often change
+  /// the ctime by running chown or chmod before starting a node.
   private boolean isCopy(Path file, LastWrite last) throws IOException {
     var stat = files.disk().stat(file);
     return !last.isLastIn(stat.inode(), stat.createdNanos(), stat.changedMillis());
@@ -123,7 +123,7 @@ record LogReader(WalSettings settings, SegmentFiles files) {
 
   /// Whether the machine went down while the log was open. A power failure is indistinguishable
   /// from a restored VM snapshot, so both require a new replica ID. A cleanly closed log keeps its
-  /// replica ID, so that a reboot does not add a permanent entry to all replicas.
+  /// ID across a reboot, because each new ID permanently adds a counter entry to all replicas.
   private boolean mayBeRolledBack(LastWrite last) {
     return !last.isFinal() && last.millis() < files.disk().bootMillis();
   }

@@ -90,7 +90,8 @@ final class LogRepair {
             .formatted(salvaged.records(), files.file(number).getFileName()));
   }
 
-  /// Writes the salvaged state without a replica ID, forcing a new ID in case updates were lost.
+  /// Writes the salvaged state without a replica ID. Updates may have been lost, so the node must
+  /// choose a new ID.
   private void writeRepairedSegment() throws IOException {
     long number = files.unusedNumber();
     var writer = new RecordWriter();

@@ -13,11 +13,11 @@ import org.slf4j.LoggerFactory;
 final class OpenSegment {
   private static final Logger LOG = LoggerFactory.getLogger(OpenSegment.class);
 
-  /// The size of each block of zeros written to preallocate a segment.
   private static final int ZERO_BYTES = 1 << 16;
 
-  /// Maximum attempts to write a record fast enough for its timestamp to match the file's ctime. If
-  /// every attempt is too slow, a crash before the next write only forces a new replica ID.
+  /// The maximum number of attempts to write a record fast enough for its timestamp to match the
+  /// file's ctime. If all attempts are too slow, no data is lost. The node merely gets a new
+  /// replica ID if it crashes before the next write.
   private static final int MAX_TRIES = 3;
 
   private final SegmentHeader header;
@@ -28,10 +28,10 @@ final class OpenSegment {
   /// The file's metadata at creation. Renaming preserves the inode and creation time.
   private final Disk.FileStat stat;
 
-  /// Whether this segment holds only a final snapshot.
   private final boolean isFinal;
 
-  /// Offset of the file system's clock from the local one, for network file systems.
+  /// The offset of the file system's clock from the local clock. They can differ on a network
+  /// drive.
   private final long clockSkewMillis;
 
   private long position;

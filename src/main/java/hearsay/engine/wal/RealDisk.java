@@ -38,7 +38,7 @@ final class RealDisk implements Disk {
     }
   }
 
-  /// Warns about loose permissions but does not change them, since they may be intentional.
+  /// Warns if the directory's permissions are too broad. They are kept, as they may be intentional.
   private static void warnIfOpen(Path directory) throws IOException {
     if (supports(directory, "posix")) {
       var rights = PosixFilePermissions.toString(Files.getPosixFilePermissions(directory));
@@ -106,7 +106,7 @@ final class RealDisk implements Disk {
         Math.max(basic.creationTime().toMillis(), basic.lastModifiedTime().toMillis()));
   }
 
-  /// Reads the boot time from `/proc/stat`, where Linux adjusts it whenever the clock is set.
+  /// Reads the boot time from `/proc/stat`. Linux adjusts this value whenever the clock is set.
   @Override
   public long bootMillis() {
     try (var lines = Files.lines(Path.of("/proc/stat"))) {
@@ -137,7 +137,6 @@ final class RealDisk implements Disk {
         FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS));
   }
 
-  /// Returns creation attributes for the POSIX permissions, or none if they are unsupported.
   static FileAttribute<?>[] withPermissions(Path path, String permissions) {
     return supports(path, "posix")
         ? new FileAttribute<?>[] {

@@ -33,7 +33,6 @@ record SegmentFiles(Path directory, Disk disk) {
     return PREFIX + digits(number) + ".log";
   }
 
-  /// Pads the number to 20 digits, independently of the locale.
   private static String digits(long number) {
     var digits = Long.toString(number);
     return "0".repeat(20 - digits.length()) + digits;
@@ -59,10 +58,10 @@ record SegmentFiles(Path directory, Disk disk) {
   }
 
   /// Deletes all segments numbered below `number`. Higher-numbered segments are kept, because they
-  /// belong to a log that has taken over the directory.
+  /// belong to another log that has taken over the directory.
   ///
-  /// A complete segment is marked as superseded before deletion, so that a hard-linked backup (`cp
-  /// -al`), which shares the inode, does not look current when restored.
+  /// A complete segment is marked as superseded before it is deleted. Without the mark, a restored
+  /// hard-link backup (`cp -al`) would appear to be current, because it has the original's inode.
   void deleteOlderThan(long number) throws IOException {
     for (var name : disk.list(directory)) {
       if (NAME.matcher(name).matches() && number(name) < number) {
@@ -75,7 +74,8 @@ record SegmentFiles(Path directory, Disk disk) {
     }
   }
 
-  /// Marks a segment as superseded, only logging a failure so that a full disk can still be freed.
+  /// Marks a segment as superseded. A failure is logged and ignored, so that segments can still be
+  /// deleted from a full disk.
   private void markSuperseded(Path file) {
     try (var output = disk.open(file)) {
       output.write(SegmentHeader.supersededMark(), 0);

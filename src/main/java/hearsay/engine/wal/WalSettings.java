@@ -5,15 +5,16 @@ import static hearsay.base.contract.Contract.require;
 import hearsay.engine.crdt.CounterRule;
 import java.nio.file.Path;
 
-/// The configuration of a log. A directory written by another node or counter type is refused.
+/// The configuration of a log. A log written by another node or for another counter type is
+/// refused.
 ///
-/// @param directory created if missing
+/// @param directory the log directory, which is created if it does not exist
 /// @param node the node's name, 1 to 255 bytes in UTF-8
 /// @param segmentBytes the preallocated size of a segment, exceeded only for a large snapshot
 public record WalSettings(Path directory, String node, CounterRule rule, int segmentBytes) {
   public static final int MIN_SEGMENT_BYTES = 4_096;
 
-  /// The default segment size, which holds about 60,000 records so that rotation is rare.
+  /// The default segment size. About 60,000 records fit, so a new segment is rarely needed.
   public static final int DEFAULT_SEGMENT_BYTES = 4 << 20;
 
   /// The maximum segment size, which bounds the time to preallocate and to replay a segment.

@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A write-ahead log stored as segment files. When a segment is full, a new one starts with a
-/// snapshot and the old one is deleted, so at most two exist. Snapshots include only successful
-/// appends.
+/// A write-ahead log stored as segment files. When a segment is full, the log writes a snapshot to
+/// a new segment and deletes the old segment. At most two segments therefore exist at a time.
+/// Snapshots include only successful appends.
 ///
-/// A segment is never written again after a failure. The OS may discard the unwritten pages and
-/// report success for the next fsync (Rebello et al.: "Can Applications Recover from fsync
-/// Failures?", 2020).
+/// A segment is never written again after a failure, because the OS may discard the unwritten pages
+/// and still report success for the next fsync (Rebello et al.: "Can Applications Recover from
+/// fsync Failures?", 2020).
 public final class WriteAheadLog implements Log {
   private static final Logger LOG = LoggerFactory.getLogger(WriteAheadLog.class);
 
@@ -255,8 +255,8 @@ public final class WriteAheadLog implements Log {
     return segment;
   }
 
-  /// Returns the segment size: at least twice the snapshot, so that a large state does not cause
-  /// constant rotation.
+  /// Returns the size of a new segment. It is at least twice the snapshot's size, so that a large
+  /// snapshot does not fill each new segment immediately.
   private int fileBytes(int snapshotBytes, int recordBytes) {
     return Math.max(
         settings.segmentBytes(),

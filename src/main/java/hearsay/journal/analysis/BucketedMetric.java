@@ -1,6 +1,6 @@
 package hearsay.journal.analysis;
 
-/// One metric over time, stored in time buckets that can be merged in pairs.
+/// The values of one metric over time, stored in time buckets. Adjacent buckets can be merged.
 final class BucketedMetric {
   /// How values in a bucket are combined: `SUM` for counts, `MAX` for peaks and `LAST` for gauges.
   enum Merge {
@@ -15,7 +15,6 @@ final class BucketedMetric {
   /// The value reported for a time bucket that has no samples.
   private double level;
 
-  /// The number of buckets stored in `cells`.
   private int filled;
 
   BucketedMetric(Merge merge, double level) {
@@ -48,7 +47,6 @@ final class BucketedMetric {
     return level;
   }
 
-  /// Halves the resolution by merging adjacent buckets.
   void halve() {
     int pairs = filled / 2;
     for (int i = 0; i < pairs; i++) {

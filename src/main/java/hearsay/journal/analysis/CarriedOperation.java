@@ -17,9 +17,8 @@ public final class CarriedOperation {
 
   private CarriedOperation() {}
 
-  /// Returns the journal position of the operation that a sent message carries. Returns empty
-  /// unless the message is a delta or state with a single PN-counter entry whose operation is
-  /// found.
+  /// Returns the journal position of the operation that a sent message carries, or empty if it is
+  /// not found. Only delta and state messages with a single PN-counter entry are supported.
   public static OptionalLong of(Journal journal, long sentPosition) {
     return journal
         .find(sentPosition)

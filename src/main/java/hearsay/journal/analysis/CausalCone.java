@@ -9,12 +9,13 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/// The causal past or future of an event, built by scanning the journal away from that event.
+/// The causal past or future of an event, built by scanning the journal backward or forward from
+/// it.
 final class CausalCone {
   /// Each node's last journal position in the causal past, or its first in the causal future.
   final Map<String, Long> bounds = new HashMap<>();
 
-  /// For each node in the causal future, the length of the message chain that reached it first.
+  /// For each node in the causal future, the length of the first message chain to reach that node.
   private final Map<String, Integer> hops = new HashMap<>();
 
   /// The messages whose send or delivery is known to be in the causal past or future being built.
@@ -25,7 +26,6 @@ final class CausalCone {
     hops.put(node, 0);
   }
 
-  /// Extends the causal past by following delivered messages back to their senders.
   void extendPast(JournalEntry entry) {
     if (entry.event() instanceof JournalEvent.FrameDelivered delivered
         && bounds.containsKey(delivered.link().to())) {
@@ -36,7 +36,6 @@ final class CausalCone {
     }
   }
 
-  /// Extends the causal future by following sent messages to their receivers.
   void extendFuture(JournalEntry entry) {
     if (entry.event() instanceof JournalEvent.FrameSent sent
         && bounds.containsKey(sent.link().from())) {

@@ -14,10 +14,8 @@ public final class CausalityQuery implements IncrementalQuery<Causality> {
 
   private record Cones(CausalCone past, CausalCone future) {}
 
-  /// The start of the scanned range, inclusive.
   private long readFrom;
 
-  /// The end of the scanned range, exclusive.
   private long readTo;
 
   public CausalityQuery(Journal journal, long position) {

@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 /// @param hops the length of the first message chain between the events; 0 on the same node, and
 ///   empty if there is no chain
 public record EventDistance(long from, long to, String fromNode, String toNode, OptionalInt hops) {
-  /// Measures the causal distance between two events, in a few milliseconds per 100,000 entries.
+  /// Measures the causal distance between two events. Takes a few milliseconds per 100,000 entries.
   public static EventDistance of(Journal journal, long one, long other) {
     var from = Math.min(one, other);
     var to = Math.max(one, other);

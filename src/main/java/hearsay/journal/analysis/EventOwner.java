@@ -3,8 +3,8 @@ package hearsay.journal.analysis;
 import hearsay.journal.event.JournalEvent;
 import java.util.Optional;
 
-/// The mapping from an event to the node at which it occurs (Lamport's process). Network events and
-/// cluster-wide events belong to no node.
+/// The mapping from an event to the node at which it occurs (a "process" in Lamport's terms).
+/// Network events and cluster-wide events belong to no node.
 public final class EventOwner {
   private EventOwner() {}
 

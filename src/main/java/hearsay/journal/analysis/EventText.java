@@ -47,7 +47,6 @@ public final class EventText {
     };
   }
 
-  /// Describes the event in one line, in the current language.
   public static String line(JournalEvent event) {
     return switch (event) {
       case JournalEvent.ClusterStarted started -> clusterStarted(started);

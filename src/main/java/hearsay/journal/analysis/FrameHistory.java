@@ -15,8 +15,8 @@ public record FrameHistory(JournalEntry sent, List<JournalEntry> later) {
     later = List.copyOf(later);
   }
 
-  /// Collects a frame's entries with a linear scan up to `end`. Returns empty if the entry at
-  /// `sentPosition` is not a send.
+  /// Collects the journal entries about a frame by scanning the journal up to `end`. Returns empty
+  /// if the entry at `sentPosition` does not record the sending of a frame.
   public static Optional<FrameHistory> of(Journal journal, long sentPosition, long end) {
     return journal
         .find(sentPosition)

@@ -27,7 +27,8 @@ final class JournalPages {
         .flatMap(to -> page(journal, Math.max(first, to - PAGE), to).reversed().stream());
   }
 
-  /// Reads the entries from `from` up to `end`. The filter guards against concurrent eviction.
+  /// Reads the entries from `from` up to `end`. The result is filtered because a concurrent
+  /// eviction can make the journal return later entries.
   private static List<JournalEntry> page(Journal journal, long from, long end) {
     return journal.read(from, (int) (end - from)).stream()
         .filter(entry -> entry.position() < end)

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A tracker for the spread of the latest operation and those concurrent with it. Not thread-safe.
+/// A tracker of how the latest operation, and any concurrent operations, spread. Not thread-safe.
 public final class LatestUpdates {
   /// The maximum number of journal entries searched, which limits a search to a few milliseconds.
   private static final int MAX_BACK = 20_000;
@@ -22,7 +22,8 @@ public final class LatestUpdates {
   /// Number of recent operations to replay when searching for concurrent ones.
   private static final int INITIAL_CONCURRENT = 8;
 
-  /// The number of operations to replay if the latest [#INITIAL_CONCURRENT] are all concurrent.
+  /// The number of operations to replay if the last [#INITIAL_CONCURRENT] operations are
+  /// concurrent.
   private static final int MAX_CONCURRENT = 200;
 
   /// The number of journal entries to look ahead for the remaining messages of a broadcast.
@@ -70,7 +71,7 @@ public final class LatestUpdates {
     return updates;
   }
 
-  /// Processes an entry. For an applied operation, `now` must be the snapshot after the entry.
+  /// Processes a journal entry. If it applies an operation, `now` must be the snapshot after it.
   public void accept(JournalEntry entry, ClusterSnapshot now) {
     tracked.removeIf(spread -> spread.isEndedBy(entry.event()));
     tracked.forEach(spread -> spread.accept(entry));
@@ -139,7 +140,8 @@ public final class LatestUpdates {
     return tracked.stream().map(spread -> spread.result(List.of())).toList();
   }
 
-  /// Returns each operation's `Spread` at a journal position, with any partial broadcast completed.
+  /// Returns each operation's `Spread` at a journal position. If the position is in the middle of a
+  /// broadcast, the remaining messages of that broadcast are included.
   public List<Spread> spreadsAt(Journal journal, long position) {
     var around = journal.read(Math.max(0, position - 1), STEP_ENTRIES);
     var next =

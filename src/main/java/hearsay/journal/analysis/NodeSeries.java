@@ -28,7 +28,6 @@ final class NodeSeries {
 
   private boolean isTraced;
 
-  /// The state fingerprint of each running local node.
   private final Map<String, StateHash> held = new HashMap<>();
 
   /// The number of running local nodes with each state hash.
@@ -70,7 +69,6 @@ final class NodeSeries {
     }
   }
 
-  /// Records a value from an imported trace.
   void traced(int bucket, JournalEvent.OperationsApplied applied) {
     var note = applied.note();
     if (note != null && note.value() != null) {
@@ -92,7 +90,6 @@ final class NodeSeries {
     distinctStates.put(bucket, holders.size());
   }
 
-  /// Records the value that an external node reports in a message.
   void reported(int bucket, String from, Message message) {
     if (external.contains(from)) {
       switch (message) {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// A tracker of the states and messages that include one operation.
+/// A tracker that determines which states and messages include a given operation.
 sealed interface OperationTracker {
   /// Processes an event that follows the tracked operation.
   void accept(JournalEvent event);
@@ -117,10 +117,11 @@ sealed interface OperationTracker {
     }
   }
 
-  /// The versioned counter tracker, which follows how each state was derived.
+  /// A tracker for the versioned counter that records how each state was derived.
   ///
-  /// A node never repeats a state unless it restarts empty, because versions only increase. An
-  /// external node is assumed to have adopted a received state once it sends an equal state.
+  /// Versions only increase, so a node never has the same state twice unless a restart erases its
+  /// state. An external node is assumed to have adopted a received state once it sends an equal
+  /// one.
   final class ByLineage implements OperationTracker {
     /// For each node, the states that include the tracked operation.
     private final Map<String, Set<VersionedCounter>> holding = new HashMap<>();

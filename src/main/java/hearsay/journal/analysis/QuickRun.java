@@ -6,8 +6,8 @@ import hearsay.journal.event.JournalEvent;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Detection of small runs that are too fast to watch, such as counterexamples, so that exported
-/// animations can play them one change at a time.
+/// A detector for small runs that are too fast to watch, such as counterexamples. Exported
+/// animations play these runs one change at a time.
 public final class QuickRun {
   /// The maximum number of state or link changes that an exported animation plays one at a time.
   public static final int MAX_CHANGES = 55;

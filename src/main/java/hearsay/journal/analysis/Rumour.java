@@ -49,7 +49,7 @@ public record Rumour(
       @Nullable String from,
       double afterSeconds) {}
 
-  /// Returns the real seconds from the operation to the last receipt, excluding pauses.
+  /// Returns the real time in seconds from the operation to its last receipt, excluding pauses.
   public static double seconds(Collection<Receipt> receipts) {
     return receipts.stream().mapToDouble(Receipt::afterSeconds).max().orElse(0);
   }

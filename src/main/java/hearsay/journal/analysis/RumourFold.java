@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class RumourFold {
   private final Map<String, Rumour.Receipt> receipts = new HashMap<>();
 
-  /// The first frame that carried the operation to each node whose receipt is not yet confirmed.
+  /// For each node with no confirmed receipt, the first frame sent to it that carried the
+  /// operation.
   private final Map<String, JournalEvent.FrameSent> firstSentTo = new HashMap<>();
 
   private final OperationTracker tracker;
@@ -80,7 +81,7 @@ final class RumourFold {
     firstSentTo.remove(node);
   }
 
-  /// Real time elapsed since an entry, excluding pauses and allowing for clock rate changes.
+  /// Measures the real time since a journal entry. Excludes pauses and handles clock rate changes.
   private static final class Stopwatch {
     private JournalEntry since;
     private double clockRate;
@@ -93,7 +94,6 @@ final class RumourFold {
       isPaused = then.isPaused();
     }
 
-    /// Processes a pause, a resume or a clock rate change.
     void change(JournalEntry entry) {
       earlierSeconds = secondsAt(entry);
       since = entry;
@@ -104,8 +104,9 @@ final class RumourFold {
       }
     }
 
-    /// Returns the greater of the elapsed seconds on the cluster clock and on the wall clock. The
-    /// cluster clock is precise and includes manual steps while paused, but stalls under overload.
+    /// Returns the elapsed seconds on the cluster clock or the wall clock, whichever is greater.
+    /// The cluster clock is precise and counts manual steps during a pause, but it stalls under
+    /// overload.
     double secondsAt(JournalEntry entry) {
       var paced = (entry.atNanos() - since.atNanos()) / clockRate / 1e9;
       var wholeMillis = isPaused ? 0 : entry.wallMillis() - since.wallMillis() - 1;

@@ -13,7 +13,6 @@ public final class RumourQuery implements IncrementalQuery<Rumour> {
   private final JournalEvent.OperationsApplied event;
   private final RumourFold fold;
 
-  /// The position of the next unread entry.
   private long readTo;
 
   private RumourQuery(Journal journal, JournalEntry entry, JournalEvent.OperationsApplied event) {
@@ -24,7 +23,7 @@ public final class RumourQuery implements IncrementalQuery<Rumour> {
     readTo = position + 1;
   }
 
-  /// Creates a query for the operation applied at the given journal position, if any.
+  /// Creates a query for the operation applied at `position`, or returns empty if there is none.
   public static Optional<RumourQuery> of(Journal journal, long position) {
     return journal
         .find(position)

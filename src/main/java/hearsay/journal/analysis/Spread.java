@@ -23,9 +23,9 @@ public record Spread(
     directTargets = Set.copyOf(directTargets);
   }
 
-  /// The messages used to spread an operation, excluding later repeats by anti-entropy.
+  /// The messages used to spread an operation, excluding later retransmissions by anti-entropy.
   ///
-  /// @param frames the number sent, including injected duplicates
+  /// @param frames the number of frames sent, including injected duplicates
   /// @param redundantByNode the number of redundant deliveries to each node
   public record Cost(
       long frames, long bytes, long inFlight, long lost, Map<String, Integer> redundantByNode) {
@@ -46,7 +46,7 @@ public record Spread(
     return new Tally(operation.increments(), operation.decrements());
   }
 
-  /// Whether the operation crossed unobserved links, so that hop and message counts are incomplete.
+  /// Whether the operation crossed unobserved links. If so, hop and message counts are incomplete.
   public boolean isPartlyUnseen() {
     return receipts.values().stream()
         .filter(receipt -> receipt.from() != null)

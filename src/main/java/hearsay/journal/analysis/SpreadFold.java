@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /// An accumulator that computes the [Spread] of one operation. Not thread-safe.
 final class SpreadFold {
-  /// The maximum cluster time between receiving and sending an operation for the send to count as
-  /// forwarding. Nodes may delay forwarding in order to batch updates.
+  /// A send counts as forwarding if the sender received the operation at most this long ago, in
+  /// cluster time. Nodes may delay forwarding in order to batch updates.
   private static final long FORWARDING_NANOS = 25_000_000L;
 
-  /// Whether the operation's origin node has crashed or adopted a state without the operation.
+  /// Whether the origin node has crashed, or has adopted a state that lacks the operation.
   private boolean isDropped;
 
   private final JournalEvent.OperationsApplied operation;
@@ -65,8 +65,9 @@ final class SpreadFold {
                             && members.contains(other.request.node())));
   }
 
-  /// Whether the event ends the tracking of this operation. Tracking ends if a node joins after
-  /// full propagation, or if the origin is removed or changes replica ID before any delivery.
+  /// Whether the event ends the tracking of this operation. Tracking ends if a node joins after the
+  /// operation has reached all nodes. It also ends if, before the operation's first delivery, the
+  /// origin node is removed or changes its replica ID.
   boolean isEndedBy(JournalEvent event) {
     var receivers = rumour.receipts().keySet();
     if (event instanceof JournalEvent.ActorRenewed renewed && renewed.moved() != null) {

@@ -4,7 +4,7 @@ import hearsay.engine.node.peer.Reception;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 
-/// The granularity of stepping through the history.
+/// The size of one step through the journal.
 public enum StepSize {
   ENTRY,
   /// Stops at each message that is sent, delivered or lost.

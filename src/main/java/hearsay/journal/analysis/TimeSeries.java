@@ -12,10 +12,11 @@ import java.util.Set;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Stream;
 
-/// Time series of node values, divergence and traffic over real time. Not thread-safe.
+/// Time series of node values, divergence and traffic, plotted against real time. Not thread-safe.
 ///
-/// When all [#MAX_BUCKETS] buckets are used, adjacent ones merge, so any run fits in constant
-/// memory. Results do not depend on how entries are batched. Bucket ranges include both ends.
+/// Values are stored in time buckets. When all [#MAX_BUCKETS] buckets are in use, adjacent buckets
+/// are merged, so memory use does not grow with the length of a run. Results do not depend on how
+/// journal entries are batched. A range of buckets includes both its first and its last bucket.
 public final class TimeSeries implements JournalCursor.Reader {
   /// The maximum number of time buckets (16 KiB per node), chosen to exceed a chart's pixel width.
   public static final int MAX_BUCKETS = 2_048;
@@ -119,7 +120,6 @@ public final class TimeSeries implements JournalCursor.Reader {
     bucket = (int) ((lastMillis - startMillis) / bucketMillis);
   }
 
-  /// Returns the position of the next unread entry.
   public long position() {
     return position;
   }
@@ -137,7 +137,6 @@ public final class TimeSeries implements JournalCursor.Reader {
     return bucketMillis;
   }
 
-  /// Returns the number of buckets in use.
   public int size() {
     return startMillis < 0 ? 0 : bucket + 1;
   }
@@ -157,7 +156,7 @@ public final class TimeSeries implements JournalCursor.Reader {
     return values(node).applyAsDouble(bucket);
   }
 
-  /// Returns the node's values by bucket, which is faster than repeated calls to [#value].
+  /// Returns a function from bucket to the node's value. It is faster than repeated [#value] calls.
   public IntToDoubleFunction values(String node) {
     return nodes.values(node);
   }
@@ -167,7 +166,6 @@ public final class TimeSeries implements JournalCursor.Reader {
     return nodes.states(bucket);
   }
 
-  /// Counts the messages sent in the bucket range.
   public double messages(int first, int last) {
     return sum(messages, first, last);
   }

@@ -21,7 +21,6 @@ public record GossipSettings(int fanout, int syncIntervalMillis, int maxSyncPeer
     require(maxSyncPeers >= 1 && maxSyncPeers <= MAX_PEERS, "a round must contact 1 to 16 peers");
   }
 
-  /// Returns the default settings with the given anti-entropy interval.
   public static GossipSettings withInterval(long syncIntervalNanos) {
     return new GossipSettings(
         NodeSettings.DEFAULT_FANOUT,

@@ -45,8 +45,8 @@ public sealed interface JournalEvent {
 
   sealed interface DiscoveryEvent extends JournalEvent {}
 
-  /// The start of a new cluster, which replaces the previous one. Defaults are stored as null so
-  /// that older releases can read the recording.
+  /// The start of a new cluster, which replaces the previous one. A setting that has its default
+  /// value is stored as null, so that older releases can read the recording.
   ///
   /// @param isLogged whether the nodes have write-ahead logs
   record ClusterStarted(
@@ -86,7 +86,7 @@ public sealed interface JournalEvent {
   record Forked(long fromPosition, long fromNanos, OperationLedger operations)
       implements ClusterEvent {}
 
-  /// The injected amnesia bug, which makes a restarted node reuse its replica ID, was toggled.
+  /// The amnesia bug was turned on or off. This bug makes a restarted node reuse its replica ID.
   record AmnesiaChanged(boolean isOn) implements ClusterEvent {}
 
   /// The nodes started to use a discovery server.
@@ -176,8 +176,8 @@ public sealed interface JournalEvent {
   record OperationsRefused(String node, long increments, long decrements, Detail reason)
       implements OperationEvent {}
 
-  /// A frame is about to be written to a socket. A non-zero `frame.copy()` marks a previously
-  /// dropped frame that is re-injected without involving its sender.
+  /// A frame is about to be written to a socket. If `frame.copy()` is not 0, the frame was dropped
+  /// earlier and is now being injected again without its sender's involvement.
   ///
   /// @param note the description of a message from an imported trace, or null
   record FrameSent(FrameKey frame, Link link, Message message, int bytes, @Nullable TraceNote note)
@@ -243,12 +243,13 @@ public sealed interface JournalEvent {
     }
   }
 
-  /// A node's state is full and rejects new replica IDs, so the node may diverge permanently.
+  /// A node reached the limit on replica IDs. It rejects new IDs, so it may diverge permanently.
   record StateFilled(String node, int actors) implements NodeEvent {}
 
   /// A node switched to a new replica ID.
   ///
-  /// @param moved the operations transferred to the new ID; null (in older recordings) means all
+  /// @param moved the operations transferred to the new ID. It is null in older recordings, where
+  ///   all operations were transferred.
   record ActorRenewed(
       String node, ActorId before, ActorId after, Detail reason, @Nullable Tally moved)
       implements NodeEvent {}

@@ -10,15 +10,17 @@ import org.pcollections.PMap;
 
 /// An immutable record of which operations each versioned counter replica includes.
 ///
-/// A local operation adds its number to the node's [Lineage]. Adopting a peer's state replaces the
-/// lineage with the sender's. A node's causal past (Lamport 1978) grows with every received
-/// message, adopted or not, and determines which operations are concurrent.
+/// A local operation adds its number to the node's [Lineage]. When a node adopts a peer's state, it
+/// also takes the peer's lineage. A node's causal past (Lamport 1978) grows with every received
+/// message, even if no state is adopted. The causal past determines which operations are
+/// concurrent.
 ///
-/// @param nodes by name, including crashed nodes
+/// @param nodes all nodes, including crashed ones, keyed by name
 /// @param byOrigin the operations that each node acknowledged
 /// @param next the next unused operation number
-/// @param onlyInFlight acknowledged operations that survive only in messages that would be adopted
-/// @param lost acknowledged operations that survive nowhere
+/// @param onlyInFlight acknowledged operations that exist only in undelivered messages whose state
+///   the receiver would adopt
+/// @param lost acknowledged operations that no longer exist anywhere
 /// @param untracked the number of operations beyond [#MAX_OPERATIONS]
 /// @param hasExternal whether a local node ever adopted an external state, whose lineage is unknown
 public record Lineages(
@@ -126,7 +128,8 @@ public record Lineages(
     return resolve(nodeOrNew(node).upTo(state));
   }
 
-  /// Records a state sent to an external node, which is assumed to adopt any higher version.
+  /// Records a state sent to an external node. The node is assumed to adopt the state if its
+  /// version is higher than the node's own.
   public Lineages sentToExternal(
       String node, Lineage lineage, VersionedCounter state, OperationSet causalPast) {
     var carried = resolve(lineage);
@@ -180,7 +183,7 @@ public record Lineages(
         nodes, byOrigin, decrements, next, nowInFlight, nowLost, untracked, hasExternal);
   }
 
-  /// Returns a copy for a forked cluster, in which operations that were only in flight are lost.
+  /// Returns a copy for a forked cluster. The copy treats the `onlyInFlight` operations as lost.
   Lineages forked() {
     var changed = nodes;
     for (var node : nodes.entrySet()) {
@@ -209,7 +212,6 @@ public record Lineages(
     return countByOrigin(lost);
   }
 
-  /// Counts operations by the node that acknowledged them.
   public Map<String, Tally> countByOrigin(OperationSet operations) {
     var result = new TreeMap<String, Tally>(NodeNames.ORDER);
     if (!operations.isEmpty()) {
@@ -224,7 +226,6 @@ public record Lineages(
     return result;
   }
 
-  /// Counts the increments and decrements in the set.
   public Tally tally(OperationSet operations) {
     int all = operations.size();
     int down = operations.intersection(decrements).size();

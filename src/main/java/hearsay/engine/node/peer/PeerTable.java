@@ -17,20 +17,20 @@ import org.jspecify.annotations.Nullable;
 /// A node's bounded membership table, with its admission and eviction rules. Sender addresses can
 /// be spoofed, so [#refusal] restricts the addresses that the node will connect to.
 public final class PeerTable {
-  /// The table's capacity, which bounds memory and the sockets that unknown senders can make this
-  /// node open. When the table is full, [#evictionCandidate] selects a peer to evict.
+  /// The maximum number of peers. The limit bounds memory use and the number of sockets that
+  /// unknown senders can make this node open.
   public static final int MAX_PEERS = 4_096;
 
-  /// Maximum number of discovered peers. Anyone can fill a discovery list, so half of the table is
-  /// reserved for configured and self-announced peers.
+  /// The maximum number of discovered peers. Anyone can flood a discovery list with addresses, so
+  /// half of the table is reserved for configured and self-announced peers.
   static final int MAX_LISTED = MAX_PEERS / 2;
 
-  /// Sync intervals for which a failed self-announced peer stays visible to users: a minute by
-  /// default.
+  /// The number of sync intervals for which a self-announced peer stays visible to users after it
+  /// fails. With the default interval, this is one minute.
   static final int CLAIMED_INTERVALS = 300;
 
-  /// Sync intervals for which a failed peer is still probed after leaving the discovery list (a day
-  /// by default), so that partition sides can reconnect without discovery.
+  /// The number of sync intervals (one day by default) for which a failed, unlisted peer is still
+  /// probed. Probing lets nodes reconnect after a partition, even if discovery is unavailable.
   static final int UNLISTED_INTERVALS = 432_000;
 
   private final PeerAddress own;
@@ -99,8 +99,9 @@ public final class PeerTable {
     group(peer.isKnown()).put(peer.address(), peer);
   }
 
-  /// Marks peers missing from the new discovery list as unlisted. Missing peers that never sent a
-  /// message are removed together and returned, so that none replaces another in the `PeerView`.
+  /// Marks the discovered peers that are missing from `listed` as unlisted. Those that never sent a
+  /// message are removed and returned. They are all removed at once, so that the `PeerView` cannot
+  /// replace a removed peer with one that is about to be removed.
   public List<Peer> unlist(List<PeerAddress> listed) {
     var present = Set.copyOf(listed);
     var missing =
@@ -148,12 +149,12 @@ public final class PeerTable {
     return isKnown ? knownPeers : claimedPeers;
   }
 
-  /// Returns the peer to evict from a full table, or null if the new peer has too low a priority.
+  /// Returns the peer to evict from a full table, or null if the new peer may not evict any peer.
   ///
   /// Discovered peers that never sent a message are evicted first, unless the new peer also comes
-  /// from discovery. A new peer can evict a less trusted peer, or an equally trusted peer that is
-  /// gone or self-announced. Ties are broken by evicting a peer that this node never connected to,
-  /// and then the peer that has been silent longest.
+  /// from discovery. A new peer can evict a less trusted peer. It can also evict an equally trusted
+  /// peer that is gone or self-announced. Among equal candidates, a peer that this node never
+  /// connected to is chosen first, and then the peer that has been silent longest.
   public @Nullable Peer evictionCandidate(Provenance newcomer) {
     if (newcomer != Provenance.LISTED) {
       var onlyListed = knownPeers.values().stream().filter(Peer::isOnlyListed).findFirst();
@@ -175,8 +176,9 @@ public final class PeerTable {
     return reason > 0 || (reason == 0 && isReplaceable) ? weakest : null;
   }
 
-  /// Returns the peers that have been `GONE` for longer than their retention time. A silent
-  /// self-announced peer also expires if this node never connected to it, since it may go unprobed.
+  /// Returns the peers that have been `GONE` for longer than their retention time. A self-announced
+  /// peer that this node never connected to might never be probed, and so never become `GONE`. Such
+  /// a peer expires once it has been silent for its retention time.
   public List<Peer> expired(long nowNanos) {
     return select(
         peer ->
@@ -237,7 +239,6 @@ public final class PeerTable {
     return false;
   }
 
-  /// Returns up to `count` distinct matching peers, chosen at random.
   public List<Peer> sample(int count, Predicate<Peer> matches) {
     var candidates = select(matches);
     int size = Math.min(count, candidates.size());

@@ -1,14 +1,15 @@
 package hearsay.engine.node.peer;
 
-/// The source of a peer's address, from most to least trusted. Less trusted peers are evicted
-/// first.
+/// The source of a peer's address. The constants are ordered from most to least trusted, and less
+/// trusted peers are evicted first.
 public enum Provenance {
   /// The address comes from command-line options or the cluster topology.
   CONFIGURED,
-  /// On the current discovery list.
+  /// The address is on the current discovery list.
   LISTED,
   /// The peer has left the discovery list, but is kept because it has sent a message.
   UNLISTED,
-  /// Self-announced: known only from the sender address of a message, which can be spoofed.
+  /// The peer is self-announced: it is known only from a message's sender address, which can be
+  /// spoofed.
   CLAIMED
 }

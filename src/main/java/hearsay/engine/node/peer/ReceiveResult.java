@@ -10,11 +10,10 @@ public record ReceiveResult(Reception reception, Detail reason) {
   public static final ReceiveResult CHANGED = new ReceiveResult(Reception.TAUGHT, Detail.NONE);
   public static final ReceiveResult UNCHANGED = new ReceiveResult(Reception.KNEW, Detail.NONE);
 
-  /// The result of a digest that does not match the local state.
   public static final ReceiveResult DIFFERED =
       new ReceiveResult(Reception.KNEW, Detail.of("states.differ"));
 
-  /// Returns the result for a message of which only `learned` was accepted.
+  /// Returns the result for a partly rejected message. `learned` holds the accepted updates.
   public static ReceiveResult partial(PnCounter learned, Detail reason) {
     return learned.isEmpty() ? refused(reason) : new ReceiveResult(Reception.TAUGHT, reason);
   }

@@ -2,7 +2,7 @@ package hearsay.engine.node.peer;
 
 /// The effect of a message on its receiver.
 public enum Reception {
-  /// The message changed the state.
+  /// The message changed the receiver's state.
   TAUGHT,
   /// The message contained no new updates.
   KNEW,

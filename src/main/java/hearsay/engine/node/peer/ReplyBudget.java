@@ -15,21 +15,21 @@ import java.util.random.RandomGenerator;
 /// state per sync interval. A self-announced peer gets one full state per [#CLAIMED_INTERVALS] sync
 /// intervals, because one host can listen on many addresses.
 public final class ReplyBudget {
-  /// Maximum entries (about 2 KB) sent to a self-announced peer before it proves receipt. A state
-  /// with more entries takes about two extra anti-entropy rounds to reach a new node.
+  /// The maximum number of counter entries (about 2 KB) sent to a self-announced peer until it
+  /// proves that it received them. Because of this check, a larger state takes about two extra
+  /// anti-entropy rounds to reach a new node.
   static final int CHALLENGE_ENTRIES = 64;
 
   static final int CLAIMED_INTERVALS = 16;
 
-  /// The reply rate limit (about 5 MB/s with long node names), applied to each peer and to the
-  /// large replies to all self-announced peers combined.
+  /// The rate limit for replies (about 5 MB/s with long node names). It applies to each peer
+  /// separately. It also applies to the total of all large replies to self-announced peers.
   static final long ENTRIES_PER_SECOND = 20_000;
 
   private static final class Account {
     long sinceNanos = Peer.NEVER;
     int sentEntries;
 
-    /// Whether the peer has exceeded its budget for the current period.
     boolean isSpent;
 
     boolean isVerified;
@@ -42,7 +42,6 @@ public final class ReplyBudget {
   /// The budget used by each peer. The size of the peer table bounds this map.
   private final Map<Peer, Account> accounts = new HashMap<>();
 
-  /// The earliest time for the next large reply to a self-announced peer.
   private long nextLargeReplyNanos = Peer.NEVER;
 
   public ReplyBudget(long syncIntervalNanos, RandomGenerator random) {

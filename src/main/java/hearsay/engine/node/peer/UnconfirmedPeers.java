@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// Unknown senders that have not yet answered a probe. An unconfirmed sender's updates are merged,
 /// but the sender gets no deltas and no slot in the [PeerTable].
 public final class UnconfirmedPeers {
-  /// Maximum number of unconfirmed senders, beyond which the oldest sender is evicted.
+  /// The maximum number of unconfirmed senders. When it is exceeded, the oldest sender is evicted.
   static final int MAX_SIZE = 1_024;
 
   private final Map<PeerAddress, Peer> byAddress = new LinkedHashMap<>();

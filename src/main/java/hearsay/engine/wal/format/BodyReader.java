@@ -30,7 +30,6 @@ final class BodyReader {
     return record.type() == Layout.changeType(state.rule());
   }
 
-  /// Decodes an end marker.
   LastWrite lastWrite(RecordCursor end) {
     int from = end.bodyStart();
     return new LastWrite(
@@ -40,7 +39,8 @@ final class BodyReader {
         bytes.get(from + 3 * Long.BYTES) != 0);
   }
 
-  /// Replays a record. An invalid record returns false and may leave the state partly updated.
+  /// Replays a record. Returns false if it is invalid, in which case the state may be partly
+  /// updated.
   boolean replay(RecordCursor record) {
     at = record.bodyStart();
     end = record.bodyEnd();

@@ -8,8 +8,8 @@ package hearsay.engine.wal.format;
 /// @param createdNanos the file's creation time since the epoch
 /// @param isFinal whether no record can follow in this file
 public record LastWrite(long millis, long inode, long createdNanos, boolean isFinal) {
-  /// Allowed difference between `millis` and the file's ctime, whose resolution can be 10 ms. A
-  /// write that takes more than half of this tolerance is repeated.
+  /// The allowed difference between `millis` and the file's ctime. The ctime's resolution can be as
+  /// coarse as 10 ms. A write that takes more than half of this tolerance is repeated.
   public static final long TOLERANCE_MILLIS = 50;
 
   /// Whether this end marker was the last write to the file with the given metadata. The ctime of a

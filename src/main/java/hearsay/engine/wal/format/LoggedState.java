@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The state obtained by applying log records in order, used for both writing and recovery. Not
-/// thread-safe.
+/// The state obtained by applying log records in order. It is used both when writing a log and when
+/// recovering one. Not thread-safe.
 public final class LoggedState {
   private static final class Totals {
     private long increments;

@@ -5,7 +5,6 @@ import java.util.zip.CRC32C;
 
 /// A movable view of one record in a segment, which avoids allocating an object per record.
 final class RecordCursor {
-  /// The result of validating a record.
   enum Problem {
     NONE("is intact"),
     TOO_CLOSE_TO_THE_END("begins too close to the end of the file"),

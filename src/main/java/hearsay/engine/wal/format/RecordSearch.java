@@ -23,8 +23,9 @@ final class RecordSearch {
     this.checksumBudget = (long) CHECKSUM_BUDGET_TIMES * bytes.limit();
   }
 
-  /// Moves the cursor to the first intact record at or after the aligned offset `from` whose
-  /// sequence number is in the given inclusive range. Returns the record's offset, or -1 if none.
+  /// Moves the cursor to the first intact record whose sequence number is in the given inclusive
+  /// range. The search starts at the aligned offset `from`. Returns the record's offset, or -1 if
+  /// there is no such record.
   int next(int from, long minSequence, long maxSequence) {
     for (int at = from; at <= bytes.limit() - Layout.MIN_RECORD_BYTES; at += Layout.ALIGNMENT) {
       if (bytes.getLong(at) != 0 && isPlausible(at, minSequence, maxSequence) && isIntact()) {
@@ -34,7 +35,8 @@ final class RecordSearch {
     return -1;
   }
 
-  /// Whether the checksum budget ran out, so that records may have been missed.
+  /// Whether the limit on checksummed bytes was reached, in which case records may have been
+  /// missed.
   boolean isExhausted() {
     return checksumBudget < 0;
   }
@@ -59,7 +61,8 @@ final class RecordSearch {
     return -1;
   }
 
-  /// Whether any disk sector, clipped to the range between `from` and `to`, contains only zeros.
+  /// Whether any disk sector contains only zeros. Only the bytes between `from` and `to` are
+  /// checked.
   boolean hasZeroSector(int from, int to) {
     for (int start = from; start < to; start = (start / SECTOR_BYTES + 1) * SECTOR_BYTES) {
       int next = nextNonZero(start);

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 public final class RecordWriter {
   public static final int END_BYTES = Layout.END_BYTES;
 
-  /// The initial buffer size, enough for a record with a few counter entries.
   private static final int INITIAL_BYTES = 1_024;
 
   /// Buffer space for the largest counter entry plus a record's fixed fields.
@@ -77,7 +76,6 @@ public final class RecordWriter {
     out.putInt(0).putInt(0).putLong(sequence).put(type);
   }
 
-  /// Fills in the length, padding and checksum of the record at `start`.
   private void finish(int start) {
     out.putInt(start + Layout.LENGTH_AT, out.position() - start - Layout.BODY_AT);
     while (out.position() % Layout.ALIGNMENT != 0) {

@@ -26,7 +26,6 @@ public record SegmentHeader(String node, CounterRule rule, long number, int file
     require(number >= 0 && fileBytes > 0, "number and size are not negative");
   }
 
-  /// The result of parsing a header.
   public sealed interface Reading {
     /// A valid header, which may carry the [SegmentHeader#supersededMark].
     record Found(SegmentHeader header, int bytes, int version, boolean isSuperseded)
@@ -42,7 +41,6 @@ public record SegmentHeader(String node, CounterRule rule, long number, int file
     record Unreadable(String what) implements Reading {}
   }
 
-  /// Returns the header size for a node name.
   public static int bytes(String node) {
     int nameBytes = node.getBytes(StandardCharsets.UTF_8).length;
     return (int) Layout.aligned(Layout.HEADER_FIXED_BYTES + nameBytes);
@@ -92,8 +90,8 @@ public record SegmentHeader(String node, CounterRule rule, long number, int file
     return fields(bytes, nameLength, length, version);
   }
 
-  /// Whether the checksum matches with a supported version, which means that only the version field
-  /// is corrupt.
+  /// Whether the checksum would match if the version field held a supported version. If so, only
+  /// the version field is corrupt.
   private static boolean isOfKnownVersion(ByteBuffer bytes) {
     int nameLength = Byte.toUnsignedInt(bytes.get(Layout.HEADER_NAME_LENGTH_AT));
     int length = (int) Layout.aligned(Layout.HEADER_FIXED_BYTES + nameLength);

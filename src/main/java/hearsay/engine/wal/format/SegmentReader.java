@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /// A reader that replays a segment up to its end marker or first unreadable record. For any input,
-/// time is linear in the segment size and memory is linear in the state size.
+/// the running time is linear in the segment size, and memory use is linear in the state size.
 public final class SegmentReader {
   private final RecordCursor cursor;
   private final RecordSearch search;
@@ -94,8 +94,7 @@ public final class SegmentReader {
         : "the log was written by an older version, without an end marker";
   }
 
-  /// Returns where the unreadable record and its end marker would end, according to its length
-  /// field.
+  /// Uses the unreadable record's length field to compute the offset just after its end marker.
   private int frameEnd() {
     return cursor.frameAt(at) == Problem.NONE
         ? Math.min(size, cursor.end() + Layout.END_BYTES)

@@ -5,15 +5,15 @@ package hearsay.engine.wal.format;
 /// @param records the number of records replayed, including the snapshot
 /// @param end the offset after the last replayed record
 public record SegmentReading(long records, long nextSequence, int end, Ending ending) {
-  /// Why reading stopped.
+  /// The reason why reading stopped.
   public sealed interface Ending {
-    /// An end marker followed by zeros. All acknowledged records are present.
+    /// The segment has an end marker followed by zeros. All acknowledged records are present.
     record Clean(LastWrite last) implements Ending {}
 
-    /// An end marker followed by `bytes` bytes of a torn write, which was never acknowledged.
+    /// The end marker is followed by an incomplete, unacknowledged write whose length is `bytes`.
     record Torn(LastWrite last, int bytes) implements Ending {}
 
-    /// A segment whose unreadable tail has no end marker and may have held acknowledged updates.
+    /// The segment has no end marker, and its unreadable tail may have held acknowledged updates.
     record Open(int bytes, String what) implements Ending {}
 
     /// Damage that requires a log repair, because it is in the snapshot or precedes intact records.

@@ -3,10 +3,9 @@ package hearsay.engine.wal.format;
 import hearsay.engine.wal.format.RecordCursor.Problem;
 import java.nio.ByteBuffer;
 
-/// Replay of all intact records in a damaged segment. Records hold totals, so later records remain
-/// valid even if earlier ones are lost.
+/// A reader that replays all intact records in a damaged segment. Records hold running totals, so
+/// later records remain valid even if earlier ones are lost.
 public final class SegmentSalvage {
-  /// The number of records replayed, and the next sequence number.
   public record Salvaged(long records, long nextSequence) {}
 
   private final RecordCursor cursor;
