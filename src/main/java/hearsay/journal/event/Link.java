@@ -11,18 +11,18 @@ public record Link(String from, String to) {
     return new Link(to, from);
   }
 
-  /// Returns the same canonical link for either direction.
+  /// Returns the canonical form of this link, which is the same for both directions.
   public Link undirected() {
     return from.compareTo(to) <= 0 ? this : reversed();
   }
 
-  /// Returns the requested faults that this link supports. A link to an external node can only be
-  /// cut, because the other faults are injected at the receiver.
+  /// Returns the faults in `wanted` that this link supports. A link to an external node can only be
+  /// cut. All other faults are injected at the receiver, which must therefore be a local node.
   public LinkFaults supportedFaults(LinkFaults wanted) {
     return NodeNames.isAddress(to) ? LinkFaults.NONE.withSevered(wanted.isSevered()) : wanted;
   }
 
-  /// Returns a hash that avoids the default record hash's collisions on similar node names.
+  /// Returns a hash code. The default hash code of a record often collides for similar node names.
   @Override
   public int hashCode() {
     return from.hashCode() * HASH_MULTIPLIER + to.hashCode();

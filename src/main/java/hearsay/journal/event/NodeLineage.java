@@ -10,7 +10,8 @@ import java.util.Optional;
 /// @param recent 1 to [#MAX_RECENT] states in ascending version order
 /// @param causalPast the operations in the node's causal past, even if its state has lost them
 public record NodeLineage(List<Revision> recent, OperationSet causalPast) {
-  /// The number of recent states retained per node, since queued messages can carry older states.
+  /// The number of states retained per node. Past states are needed because a queued message can
+  /// carry a state that its sender has since replaced.
   static final int MAX_RECENT = 64;
 
   public record Revision(VersionedCounter state, Lineage lineage) {}
@@ -39,8 +40,8 @@ public record NodeLineage(List<Revision> recent, OperationSet causalPast) {
     return Lineage.EMPTY;
   }
 
-  /// Returns the state to which the node applied operations to produce `unreported`. The result is
-  /// the node's current state, unless the node adopted a peer's state while writing to disk.
+  /// Returns the state that preceded `unreported`, a state that the node has not yet reported. This
+  /// is the node's current state, unless the node adopted a peer's state while writing to disk.
   Optional<VersionedCounter> predecessorOf(VersionedCounter unreported) {
     if (state().adopts(unreported)) {
       return Optional.of(state());

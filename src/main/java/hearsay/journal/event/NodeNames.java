@@ -23,7 +23,7 @@ public final class NodeNames {
 
   private static final int MAX_LISTED = 6;
 
-  /// Maximum number of names in a caption, so that it stays readable on a projector.
+  /// The maximum number of names in a caption. Longer captions are hard to read on a projector.
   public static final int MAX_NAMED = 4;
 
   private static final int MAX_LISTED_LINKS = 4;
@@ -31,12 +31,12 @@ public final class NodeNames {
   /// The maximum displayed length of a name, enough for an IPv6 address with a port.
   private static final int MAX_CHARACTERS = 48;
 
-  /// Characters kept at the end of a shortened name, enough for a port.
+  /// The number of trailing characters kept when a name is shortened, enough for a port number.
   private static final int MAX_END = 8;
 
   private NodeNames() {}
 
-  /// Whether the name is an address, which identifies an external node.
+  /// Whether the name is a network address. Only external nodes are named by their address.
   public static boolean isAddress(String name) {
     return name.indexOf(':') >= 0;
   }
@@ -76,7 +76,8 @@ public final class NodeNames {
         : String.join(", ", parts);
   }
 
-  /// Formats a short list of nodes as "n1, n2 and n5", and a long list as a count and `pluralNoun`.
+  /// Formats a short list of nodes as "n1, n2 and n5". A long list is formatted as the number of
+  /// nodes followed by `pluralNoun`.
   public static String namesOrCount(Collection<String> nodes, String pluralNoun) {
     return nodes.size() > MAX_NAMED
         ? nodes.size() + " " + pluralNoun

@@ -29,7 +29,7 @@ public record OperationLedger(
   /// The number of user requests to retain, enough for a manually queued batch of updates.
   public static final int MAX_REQUESTS = 32;
 
-  /// The number of acknowledgements to retain, which need about 300 kB of heap.
+  /// The number of acknowledgements to retain. This many occupy about 300 kB of heap.
   public static final int MAX_RECENT = 4_096;
 
   public static final OperationLedger EMPTY =
@@ -40,8 +40,8 @@ public record OperationLedger(
     recent = List.copyOf(recent);
   }
 
-  /// Returns the ledger that a forked cluster inherits. The copy has no timestamps or pending
-  /// requests, and counts operations that were only in flight as lost.
+  /// Returns a copy of this ledger for a forked cluster. The copy has no timestamps or pending
+  /// requests. Operations that existed only in messages in flight count as lost.
   public OperationLedger forked() {
     var applied = recentRequests.stream().filter(request -> request.applied() != null).toList();
     return new OperationLedger(
@@ -55,7 +55,8 @@ public record OperationLedger(
         : this;
   }
 
-  /// Replaces the recent requests and appends acknowledgements, keeping the last [#MAX_RECENT].
+  /// Returns a copy with the given recent requests and with the given acknowledgements appended.
+  /// Only the last [#MAX_RECENT] acknowledgements are kept.
   public OperationLedger with(List<OperationRequest> requests, List<Acknowledgement> more) {
     return new OperationLedger(
         acknowledged, lineages, TreePVector.from(requests), lastOf(recent, more), isSettling);
@@ -94,7 +95,8 @@ public record OperationLedger(
         .findFirst();
   }
 
-  /// Removes the node's oldest pending requests, up to the given increment and decrement totals.
+  /// Removes the pending requests that a node refused. Requests are removed oldest first, up to the
+  /// given numbers of increments and decrements.
   public OperationLedger withRefused(String node, long increments, long decrements) {
     long incrementsLeft = increments;
     long decrementsLeft = decrements;
@@ -129,7 +131,8 @@ public record OperationLedger(
             new Tally(old.increments() + more.increments(), old.decrements() + more.decrements())));
   }
 
-  /// Transfers the `moved` operations to a new replica ID, or all operations if `moved` is null.
+  /// Reassigns the operations in `moved` from replica ID `before` to replica ID `after`. If `moved`
+  /// is null, all operations of `before` are reassigned.
   public OperationLedger renamed(ActorId before, ActorId after, @Nullable Tally moved) {
     var own = acknowledged.getOrDefault(before, Tally.ZERO);
     var gone = moved == null || !own.covers(moved) ? own : moved;

@@ -20,7 +20,7 @@ public final class OperationSet {
     this.bits = bits;
   }
 
-  /// The numbers `from` (inclusive) to `to` (exclusive).
+  /// Returns the set of the numbers between `from` (inclusive) and `to` (exclusive).
   public static OperationSet range(int from, int to) {
     require(
         from >= 0 && to >= from, "a range of update numbers must be ascending and not negative");
@@ -54,7 +54,7 @@ public final class OperationSet {
     return equals(other) || other.minus(this).isEmpty();
   }
 
-  /// Returns the union, reusing an operand if it contains the other.
+  /// Returns the union of the two sets. If one set contains the other, that instance is returned.
   public OperationSet union(OperationSet other) {
     if (containsAll(other)) {
       return this;
@@ -70,7 +70,7 @@ public final class OperationSet {
     return combine(other, BitSet::and);
   }
 
-  /// Whether this set contains the lowest number in its symmetric difference with `other`.
+  /// Whether this set contains the lowest number that is in exactly one of the two sets.
   public boolean precedes(OperationSet other) {
     return !equals(other) && contains(combine(other, BitSet::xor).first());
   }

@@ -13,7 +13,7 @@ public final class StoredText {
     return detail.text();
   }
 
-  /// Returns a stored topology name in the current language, or any other text unchanged.
+  /// Translates a stored topology name into the current language. Other text is returned unchanged.
   public static String translate(String topology) {
     var key = "topology." + (topology.equals(TRACE_TOPOLOGY) ? "trace" : topology);
     return !topology.equals("trace") && Detail.isKnown(key) ? Detail.of(key).text() : topology;

@@ -19,21 +19,25 @@ public enum Topology {
   STAR,
   /// A nearly square grid whose last row may be incomplete.
   GRID,
-  /// A random regular graph of degree 4, or degree 8 above [#SMALL_RANDOM_NODES] nodes. The graph
-  /// grows from a small mesh by splicing each new node into disjoint links. Splicing preserves the
-  /// degree and connectivity, and leaves all other links unchanged.
+  /// A random graph in which every node has 4 links, or 8 if there are more than
+  /// [#SMALL_RANDOM_NODES] nodes. The graph starts as a small mesh. Each further node is inserted
+  /// into the middle of several links that share no endpoint. This keeps the graph connected,
+  /// preserves the degree of every node, and leaves all other links unchanged.
   RANDOM;
 
   /// Random graphs of up to this many nodes get fewer links per node, so that they stay readable.
   static final int SMALL_RANDOM_NODES = 100;
 
-  /// The node limit for a default mesh topology. A 1,000-node mesh would take 30 s to display.
+  /// The maximum number of nodes for which the default topology is a mesh. A 1,000-node mesh would
+  /// take 30 s to display.
   private static final int MAX_DEFAULT_MESH = 200;
 
-  /// Links per node in a small random graph, chosen to keep it readable yet tolerant of cut links.
+  /// The number of links per node in a small random graph. The number is low enough for the graph
+  /// to be readable, and high enough for the graph to tolerate cut links.
   public static final int SMALL_RANDOM_DEGREE = 4;
 
-  /// Links per node in a large random graph, which puts 1,000 nodes three or four hops apart.
+  /// The number of links per node in a large random graph. With this many links, the nodes of a
+  /// 1,000-node cluster are three or four hops apart.
   static final int LARGE_RANDOM_DEGREE = 8;
 
   /// Returns both directions of every link. The result depends only on the node list and the seed.
@@ -45,7 +49,8 @@ public enum Topology {
     return edges.directed();
   }
 
-  /// Returns the default topology after resizing: a mesh that is too large becomes a random graph.
+  /// Returns the default topology for a cluster that is resized to `nodes` nodes. The result is
+  /// this topology, except that a mesh with too many nodes becomes a random graph.
   public Topology grownTo(int nodes) {
     return this == MESH && nodes > MAX_DEFAULT_MESH ? RANDOM : this;
   }
@@ -121,7 +126,6 @@ public enum Topology {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /// A mutable set of undirected edges.
   static final class Edges {
     private final Set<Link> known = new LinkedHashSet<>();
     private final List<Link> edges = new ArrayList<>();
@@ -144,7 +148,6 @@ public enum Topology {
       }
     }
 
-    /// Replaces an edge with two edges that meet at the new node.
     void splice(Link edge, String newcomer) {
       known.remove(edge);
       edges.remove(edge);

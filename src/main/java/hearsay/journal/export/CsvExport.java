@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/// The CSV export (RFC 4180) of node values over time, with an initial row and one for each change.
-/// The columns are seconds, position and one per node. A cell is empty while its node is absent, is
-/// down or has not reported a value.
+/// The CSV export (RFC 4180) of node values over time. The file has a row for the initial values
+/// and a row for each change. The columns hold the time in seconds, the journal position and each
+/// node's value. A cell is empty while its node is absent, is down or has not reported a value.
 final class CsvExport {
   private final List<String> names;
   private final Appendable out;
@@ -66,7 +66,6 @@ final class CsvExport {
     out.append(CsvLine.of(cells));
   }
 
-  /// Writes a CSV row if any node's value has changed since the previous row.
   private void row(BigDecimal seconds) throws IOException {
     var values = names.stream().map(this::value).toList();
     if (!values.equals(shown)) {

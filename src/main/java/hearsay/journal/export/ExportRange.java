@@ -8,12 +8,13 @@ import java.io.InterruptedIOException;
 import java.math.BigDecimal;
 import java.util.function.DoubleConsumer;
 
-/// The entries of a read-only journal to export, `from` inclusive and `to` exclusive.
+/// A range of entries to export from a read-only journal. `from` is inclusive and `to` exclusive.
 record ExportRange(Journal journal, long from, long to, DoubleConsumer progress) {
   private static final int CHUNK = 1_024;
   private static final int MILLI_DIGITS = 3;
 
-  /// Clamps the range to the retained entries. Reversed bounds give an empty range.
+  /// Creates a range, clamped to the entries that the journal still holds. The range is empty if
+  /// `from` is greater than `to`.
   static ExportRange of(Journal journal, long from, long to, DoubleConsumer progress) {
     long first = Math.clamp(from, journal.begin(), journal.end());
     return new ExportRange(journal, first, Math.clamp(to, first, journal.end()), progress);
@@ -28,7 +29,7 @@ record ExportRange(Journal journal, long from, long to, DoubleConsumer progress)
     return journal.snapshotAt(from);
   }
 
-  /// Returns the real seconds from the start of the run to the entry, with millisecond precision.
+  /// Returns the seconds of real time from the start of the run to the entry, to the millisecond.
   BigDecimal seconds(JournalEntry entry) {
     return BigDecimal.valueOf(
         Math.max(0, entry.wallMillis() - journal.originMillis()), MILLI_DIGITS);

@@ -47,7 +47,6 @@ final class GraphExport {
     return snapshot.isGone(node) ? "gone" : node.lifecycle().name().toLowerCase(Locale.ROOT);
   }
 
-  /// Returns "open", "down" if either node is down, or a list of the link's faults.
   private static String state(ClusterSnapshot snapshot, LinkSnapshot link) {
     if (!link.isPassable() || !link.faults().equals(LinkFaults.NONE)) {
       return state(link.faults(), snapshot.clockRate());
@@ -86,7 +85,8 @@ final class GraphExport {
     return snapshot.node(node).map(it -> it.isDown() || snapshot.isGone(it)).orElse(true);
   }
 
-  /// Returns a caption for an injected bug or the versioned counter, or an empty string.
+  /// Returns a caption that names the injected bug or the versioned counter. The caption is empty
+  /// if the cluster uses neither.
   private static String rule(ClusterSnapshot snapshot) {
     var bug = snapshot.environment().bug();
     return bug != InjectedBug.NONE

@@ -15,8 +15,8 @@ import tools.jackson.databind.node.ObjectNode;
 /// The JSON Lines export, with one self-contained object per event.
 ///
 /// The `position` field numbers events from 1. The `seconds` field is real time since the run
-/// began. `clusterNanos` is cluster time, which runs slower at long message delays and stops when
-/// paused.
+/// began. The `clusterNanos` field is cluster time, which runs slower than real time when the
+/// message delay is long, and stops while the cluster is paused.
 public final class JsonLinesExport {
   /// Fields that are omitted for imported traces, where they contain only placeholders.
   private static final List<String> PLACEHOLDER_FIELDS =
@@ -44,7 +44,8 @@ public final class JsonLinesExport {
     return object.has("position") && object.has("clusterNanos") && object.has("event");
   }
 
-  /// Converts an exported event to the JSON trace format, if that format has an equivalent.
+  /// Converts an exported event to the JSON trace format. Returns empty if that format has no
+  /// equivalent event.
   public static Optional<ObjectNode> toTraceEvent(JsonNode object) {
     var line = SessionJson.MAPPER.createObjectNode();
     var link = object.path("link");

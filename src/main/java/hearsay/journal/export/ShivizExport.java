@@ -87,7 +87,8 @@ public final class ShivizExport {
         + '\n';
   }
 
-  /// Describes the entry in one line without braces, which ShiViz would parse as a vector clock.
+  /// Describes the entry in one line. The line contains no braces, because ShiViz would parse text
+  /// in braces as a vector clock.
   private String describe(JournalEntry entry) {
     return Printable.line(EventText.line(entry, () -> last)).replace('{', '(').replace('}', ')');
   }
@@ -98,7 +99,6 @@ public final class ShivizExport {
     return SessionJson.MAPPER.writeValueAsString(byHost);
   }
 
-  /// Returns a unique host name without whitespace.
   private String host(String node) {
     return hosts.computeIfAbsent(
         node,

@@ -35,13 +35,13 @@ public enum TextFormat {
     return extension;
   }
 
-  /// Whether the format contains only the snapshot at the end of the range.
+  /// Whether this format exports only the last snapshot of the requested range of journal entries.
   public boolean isSnapshot() {
     return this == DOT || this == GRAPHML;
   }
 
-  /// Exports the retained entries between two positions, ignoring concurrent appends. Progress is
-  /// reported from 0 to 1.
+  /// Exports the retained journal entries between two positions. Entries appended during the call
+  /// are ignored. Progress is reported from 0 to 1.
   ///
   /// @throws IOException if writing fails or the thread is interrupted
   public void write(Journal journal, long from, long to, Appendable out, DoubleConsumer progress)

@@ -14,7 +14,7 @@ import org.pcollections.HashTreePMap;
 /// A 1,000-node cluster can have 1,000 trees over 8,000 links. Above the size limit, only the trees
 /// of recently updated nodes are saved. Omitting trees affects neither node states nor convergence.
 final class BroadcastTreeLimit {
-  /// Maximum total number of tree edges, which is about 15 MB of JSON.
+  /// The maximum total number of tree edges. This many edges take about 15 MB of JSON.
   private static final int MAX_LINKS = 500_000;
 
   private BroadcastTreeLimit() {}

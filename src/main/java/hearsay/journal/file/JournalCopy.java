@@ -6,7 +6,7 @@ import java.util.ArrayList;
 
 /// A factory for consistent, read-only copies of a live journal.
 public final class JournalCopy {
-  /// The number of entries copied at a time, limited because copying blocks appends.
+  /// The number of entries copied at a time. Other threads cannot append while a chunk is copied.
   private static final int CHUNK = 4_096;
 
   private JournalCopy() {}

@@ -10,25 +10,24 @@ import tools.jackson.databind.exc.InvalidFormatException;
 import tools.jackson.databind.exc.InvalidTypeIdException;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 
-/// An invalid value in a file. The user-facing message starts with the JSON path, if known.
+/// Thrown when a file contains an invalid value. The message is meant for the user, and starts with
+/// the JSON path of the value if the path is known.
 public final class MalformedValueException extends RuntimeException {
   private static final Texts TEXTS = Texts.of(MalformedValueException.class);
 
   private static final long serialVersionUID = 1;
 
-  /// Maximum number of input characters quoted in a message.
   private static final int MAX_SHOWN = 120;
 
   private static final Pattern CONTROL_CHARACTERS = Pattern.compile("\\p{Cntrl}|\\p{Cs}");
 
-  /// Matches the source location in a precondition message, so that it can be hidden from users.
+  /// Matches the source location in the message of a failed precondition, which users must not see.
   private static final Pattern SOURCE_LOCATION = Pattern.compile("Precondition broken at [^ ]+: ");
 
   MalformedValueException(String problem) {
     super(problem);
   }
 
-  /// Converts a validation or Jackson exception to a user-facing one.
   static MalformedValueException of(RuntimeException refusal) {
     if (!(refusal instanceof JacksonException e)) {
       return new MalformedValueException(firstLine(refusal.getMessage()));

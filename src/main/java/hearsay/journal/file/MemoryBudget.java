@@ -10,7 +10,6 @@ public final class MemoryBudget {
 
   private static final long MEBIBYTE = 1 << 20;
 
-  /// Estimated overhead of one parsed value.
   private static final long VALUE_BYTES = 24;
 
   private final long maxBytes;
@@ -29,7 +28,7 @@ public final class MemoryBudget {
     charge(bytes(line));
   }
 
-  /// Reverses the charge for a line whose values were not retained.
+  /// Returns to this budget the bytes charged for a line whose parsed values were discarded.
   void refund(String line) {
     bytes -= bytes(line);
   }

@@ -34,7 +34,6 @@ import tools.jackson.databind.type.TypeFactory;
 
 /// Jackson support for PCollections. A map with non-string keys is stored as a list of pairs.
 final class PersistentCollections {
-  /// Estimated overhead of one element in a persistent collection.
   private static final long ELEMENT_BYTES = 112;
 
   private PersistentCollections() {}

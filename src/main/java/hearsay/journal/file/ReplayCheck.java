@@ -13,7 +13,8 @@ import java.util.List;
 final class ReplayCheck {
   private static final Texts TEXTS = Texts.of(ReplayCheck.class);
 
-  /// Entries replayed per batch. A failed batch is retried entry by entry to find the invalid line.
+  /// The number of entries replayed per batch. If a batch fails, its entries are replayed one at a
+  /// time to find the invalid line.
   private static final int CHUNK = 1_024;
 
   /// The maximum number of nodes in a recording: enough for 1,000 local nodes plus external nodes.

@@ -19,7 +19,8 @@ public record Session(
     RowOrder rows,
     long savedMillis,
     String warnings) {
-  /// The timestamp of simulated runs, fixed so that a seed always produces the same file.
+  /// The value of `savedMillis` for simulated runs. The value is constant so that the same seed
+  /// always produces the same file.
   public static final long NO_TIMESTAMP = 0;
 
   /// A position in the graph, from (0, 0) at the top left to (1, 1) at the bottom right.

@@ -20,8 +20,8 @@ import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.type.MapType;
 
-/// The JSON form of a [Detail]: a string for a literal, otherwise an array of the key and its
-/// arguments, such as `["version.old","3","4"]`.
+/// The JSON form of a [Detail]. Literal text is stored as a string. Any other detail is stored as
+/// an array of its translation key and arguments, such as `["version.old","3","4"]`.
 final class SessionDetails {
   /// The first recording format version that stores translation keys instead of English sentences.
   static final int KEYED_VERSION = 5;
@@ -44,7 +44,7 @@ final class SessionDetails {
   }
 
   static final class Reader extends ValueDeserializer<Detail> {
-    /// The approximate heap size of one `Detail` argument, which may take only four bytes on disk.
+    /// The approximate heap size of one `Detail` argument. On disk, it can take just 4 bytes.
     private static final long ARGUMENT_BYTES = 64;
 
     @Override
@@ -77,7 +77,7 @@ final class SessionDetails {
     }
   }
 
-  /// Support for older recordings, which store a link's loss counts keyed by English sentence.
+  /// Support for older recordings, which key a link's message loss counts by the reason in English.
   static final class LegacyLosses extends ValueDeserializerModifier {
     private static final long serialVersionUID = 1;
 

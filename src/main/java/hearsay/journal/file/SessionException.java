@@ -2,7 +2,8 @@ package hearsay.journal.file;
 
 import hearsay.base.text.Texts;
 
-/// An invalid recording or trace. The message is user-facing and names the line, if known.
+/// Thrown when a recording or trace is invalid. The message is meant for the user, and includes the
+/// line number if it is known.
 public final class SessionException extends Exception {
   private static final Texts TEXTS = Texts.of(SessionException.class);
 

@@ -13,11 +13,13 @@ import java.util.function.DoubleConsumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
-/// File I/O for recordings. Calls block and are interruptible, so keep them off the JavaFX thread.
+/// File I/O for recordings. The methods block, so do not call them on the JavaFX thread. They can
+/// be interrupted.
 ///
-/// A recording is gzipped JSON Lines: a header, a base snapshot if entries were evicted, the
-/// entries, and an entry count. Each PN-counter state is defined on its own line before its first
-/// use. Uncompressed recordings are also accepted.
+/// A recording is gzipped JSON Lines: a header, an optional base snapshot, the journal entries and
+/// an entry count. The base snapshot is present if the journal has evicted old entries. Each
+/// PN-counter state is defined on its own line before its first use. Uncompressed recordings are
+/// also accepted.
 public final class SessionFile {
   private static final Texts TEXTS = Texts.of(SessionFile.class);
 
@@ -60,7 +62,6 @@ public final class SessionFile {
     }
   }
 
-  /// Decompresses the stream if it starts with the gzip magic number.
   static InputStream decompressed(InputStream file) throws IOException, SessionException {
     var bytes = new BufferedInputStream(file, BUFFER_BYTES);
     bytes.mark(2);

@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param hearsay the file type, always [#KIND]
 /// @param saved `savedMillis` in ISO 8601 format
-/// @param rule the final counter type; informational, like `topology` and `nodes`
-/// @param begin the position of the first entry
-/// @param lines null for the default row order
-/// @param originMillis the epoch time of the run's start; null if that is the first entry
+/// @param rule the counter type at the end of the run; only informational, as are `topology` and
+///   `nodes`
+/// @param begin the journal position of the first entry
+/// @param lines the row order of the space-time diagram, or null for the default order
+/// @param originMillis the epoch time at which the run started, or null if the run started with the
+///   first entry
 record SessionHeader(
     String hearsay,
     int version,

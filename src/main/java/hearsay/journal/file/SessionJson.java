@@ -29,7 +29,8 @@ public final class SessionJson {
   /// The name of an obsolete snapshot field from format version 1. Readers ignore this field.
   private static final String RETIRED = "judgement";
 
-  /// A mapper that escapes non-ASCII text, as UTF-8 cannot encode unpaired surrogates from peers.
+  /// The shared mapper. It escapes non-ASCII characters because text received from peers can
+  /// contain unpaired surrogates, which UTF-8 cannot encode.
   public static final JsonMapper MAPPER =
       JsonMapper.builder(
               JsonFactory.builder()

@@ -23,7 +23,8 @@ public final class SessionReader {
   /// The maximum line length, enough for the snapshot or full-mesh topology of 1,000 nodes.
   static final int MAX_LINE_BYTES = 64 << 20;
 
-  /// The fraction of the heap that a recording may use, leaving room for replay and a live cluster.
+  /// The fraction of the heap that a recording may use. The rest is needed for replaying the
+  /// recording and for running a live cluster.
   private static final double SHARE_OF_MEMORY = 0.4;
 
   private final StateTable states = new StateTable();
@@ -40,7 +41,6 @@ public final class SessionReader {
     this(text, maxBytes());
   }
 
-  /// Returns the memory budget for one recording.
   public static long maxBytes() {
     return (long) (SHARE_OF_MEMORY * Runtime.getRuntime().maxMemory());
   }

@@ -38,7 +38,7 @@ final class SessionTypes extends SimpleModule {
   private static final int WORD_DIGITS = 16;
   private static final int HEX_RADIX = 16;
 
-  /// The worst-case heap size of an `OperationSet`, which even a short JSON value can reach.
+  /// The maximum heap size of an `OperationSet`. Even a short JSON value can produce such a set.
   private static final long MAX_SET_BYTES = 8 << 10;
 
   SessionTypes() {
@@ -116,7 +116,6 @@ final class SessionTypes extends SimpleModule {
   /// The inline JSON form of a PN-counter, used in exports.
   record Totals(BigInteger value, BigInteger version, Map<ActorId, Tally> entries) {}
 
-  /// Encodes a PN-counter as a `StateTable` index for recordings, or in full for exports.
   private static Object encode(PnCounter state, DatabindContext context) {
     if (context.getAttribute(StateTable.class) != null) {
       return StateTable.of(context).number(state);

@@ -15,10 +15,8 @@ public final class StateTable {
   /// Number of recently used states that are tried as the base of a delta.
   private static final int MAX_RECENT = 8;
 
-  /// Heap size of a state, excluding its entries.
   private static final long STATE_BYTES = 80;
 
-  /// The maximum number of interned values, such as node names and replica IDs.
   private static final int MAX_INTERNED = 100_000;
 
   private final Map<Object, Object> kept = new HashMap<>();
@@ -95,7 +93,6 @@ public final class StateTable {
     states.add(state);
   }
 
-  /// Estimates the heap size of a state.
   public static long bytes(PnCounter state) {
     return STATE_BYTES + state.bytes();
   }

@@ -41,10 +41,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// The names of types, fields and enum values in recordings and the JSON-lines export.
+/// The names of types, fields and enum values in recordings and the JSON Lines export.
 ///
-/// Stored names are part of the file format and must never change. Stored names are matched to
-/// record components and enum constants by declaration order, so Java names are free to change.
+/// Stored names are part of the file format and must never change. They are matched to record
+/// components and enum constants by declaration order, so the Java names can be changed safely.
 public final class StoredNames {
   private static final Map<Class<?>, String> TYPES = new HashMap<>();
   private static final Map<Class<?>, List<String>> MEMBERS = new HashMap<>();

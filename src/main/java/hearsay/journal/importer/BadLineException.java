@@ -2,7 +2,7 @@ package hearsay.journal.importer;
 
 import hearsay.base.text.Texts;
 
-/// An invalid line in a trace. The importer reports the line and continues with the next one.
+/// Thrown when a line of a trace is invalid. The importer reports the line and skips it.
 final class BadLineException extends Exception {
   private static final Texts TEXTS = Texts.of(BadLineException.class);
   private static final long serialVersionUID = 1;

@@ -77,7 +77,8 @@ final class JavaScriptRegex {
     };
   }
 
-  /// Returns the non-empty matches, stopping once there are more than a trace's maximum of events.
+  /// Returns the non-empty matches. The search stops once the number of matches exceeds the maximum
+  /// number of events in a trace.
   static List<MatchResult> findAll(Pattern pattern, String text) throws BadLineException {
     try {
       return pattern
@@ -93,7 +94,7 @@ final class JavaScriptRegex {
     }
   }
 
-  /// Ends catastrophic backtracking by limiting how often characters are read.
+  /// Text that limits how often its characters can be read, to stop catastrophic backtracking.
   private static final class BoundedText implements CharSequence {
     private final String text;
     private long stepsLeft;

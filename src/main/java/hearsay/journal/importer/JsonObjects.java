@@ -10,8 +10,8 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.node.ObjectNode;
 
-/// A scanner for JSON objects in a log: one per line, after a prefix, pretty-printed or in an
-/// array. After a syntax error, scanning resumes on the next line.
+/// A scanner for the JSON objects in a log. An object may be on its own line, follow a prefix, span
+/// several lines or be an array element. After a syntax error, scanning resumes on the next line.
 final class JsonObjects {
   private static final ObjectReader LENIENT =
       SessionJson.MAPPER

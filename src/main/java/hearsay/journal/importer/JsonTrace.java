@@ -208,7 +208,6 @@ final class JsonTrace {
         : Normalizer.normalize(text(value).strip(), Normalizer.Form.NFC);
   }
 
-  /// Parses a single name or an array of names.
   private static List<String> names(JsonNode value) {
     return value.isArray()
         ? value.valueStream().map(JsonTrace::identifier).toList()

@@ -35,7 +35,6 @@ final class MaelstromLayout {
     events.forEach(event -> serverOfClient.putIfAbsent(event.node(), event.peer()));
   }
 
-  /// Returns the row order for the space-time diagram: servers first, then clients.
   RowOrder rows() {
     return new RowOrder(
         Stream.concat(servers.stream(), clients.stream()).toList(), Set.of(), Set.of());

@@ -16,8 +16,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The parser for the `jepsen.log` of a Maelstrom run with `--log-net-send` and `--log-net-recv`.
-/// Maelstrom does not log dropped messages, so drops are inferred from missing receive events.
+/// The parser for Maelstrom's `jepsen.log`. Maelstrom must have been run with `--log-net-send` and
+/// `--log-net-recv`. It does not log dropped messages, so drops are inferred from missing receive
+/// events.
 final class MaelstromLog {
   private static final Texts TEXTS = Texts.of(MaelstromLog.class);
 
@@ -43,7 +44,7 @@ final class MaelstromLog {
   private long graceNanos = MIN_GRACE_NANOS;
   private long endNanos;
 
-  /// Whether the workload is a key-value store, whose reads do not return a node's counter value.
+  /// Whether the workload is a key-value store. If so, the result of a read is not a counter value.
   private boolean hasKeys;
 
   private MaelstromLog() {}

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Inference of messages from vector clocks (Fidge 1988; Mattern 1989).
 ///
-/// An increase in the clock entry for another host implies a message from that host's corresponding
-/// event. No message is inferred if a message from a third host already explains the increase.
+/// If the entry for host B in the clock of host A increases to n, then A is assumed to have
+/// received a message that B sent at its n-th event. No message is inferred if a message from a
+/// third host already explains the increase.
 final class MessageInference {
   private static final Texts TEXTS = Texts.of(MessageInference.class);
 
@@ -44,7 +45,8 @@ final class MessageInference {
     }
   }
 
-  /// Adds an event, or returns false if the clock's entry for `host` is missing or already used.
+  /// Adds an event. Returns false instead if `clock` has no entry for `host`, or if another event
+  /// of that host has the same value in that entry.
   boolean add(long lineNumber, String host, Map<String, Long> clock, String text) {
     long own = clock.getOrDefault(host, 0L);
     var line = hosts.computeIfAbsent(host, _ -> new TreeMap<>());
@@ -57,8 +59,8 @@ final class MessageInference {
     return true;
   }
 
-  /// Emits the events and inferred messages at one-second intervals. File order is used if it
-  /// respects causality; otherwise events are ordered by the sums of their clocks.
+  /// Adds the events and inferred messages to `found`, with timestamps one second apart. File order
+  /// is used if it respects causality; otherwise events are ordered by the sums of their clocks.
   void addTo(TraceCollector found) throws SessionException {
     TraceCollector.checkSize(stamps.size(), hosts.size());
     var sources = new ArrayList<List<Stamp>>();
@@ -91,7 +93,6 @@ final class MessageInference {
     }
   }
 
-  /// Expands a logged event into receive events, one local event and send events.
   private List<TraceEvent> events(Stamp stamp, List<Stamp> sources) {
     var events = new ArrayList<TraceEvent>();
     for (var source : sources) {

@@ -13,9 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Layout detection for vector clock logs without a parsing expression. An event's text may be on
-/// the line before its clock (ShiViz's default), on the line after it (GoVector) or on the same
-/// line.
+/// Detects the layout of a vector clock log that has no parsing expression. An event's text may be
+/// on the line before its clock (ShiViz's default), the line after it (GoVector) or the same line.
 final class ShivizLayout {
   private static final Texts TEXTS = Texts.of(ShivizLayout.class);
 
@@ -31,7 +30,6 @@ final class ShivizLayout {
 
   private final List<String> lines;
 
-  /// The log lines that contain a vector clock, by ascending line index.
   private final Map<Integer, ClockLine> clocks = new LinkedHashMap<>();
 
   ShivizLayout(List<String> lines) {

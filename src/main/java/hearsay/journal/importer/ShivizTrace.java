@@ -16,10 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import tools.jackson.core.JacksonException;
 
-/// The parser for ShiViz logs, from whose vector clocks [MessageInference] infers the messages.
+/// The parser for ShiViz logs. [MessageInference] infers the messages from a log's vector clocks.
 ///
-/// As in ShiViz, the first line may hold a parsing expression and the second a delimiter between
-/// executions. Without an expression, [ShivizLayout] detects the layout.
+/// As in ShiViz, the first line may hold a parsing expression, and the second line may hold a
+/// delimiter between executions. If there is no expression, [ShivizLayout] detects the layout.
 final class ShivizTrace {
   private static final Texts TEXTS = Texts.of(ShivizTrace.class);
 
@@ -30,7 +30,6 @@ final class ShivizTrace {
   private static final Pattern GROUP = Pattern.compile("\\(\\?P?<(host|clock|event)>");
   private static final Pattern USUAL_DELIMITER = Pattern.compile("\\s*=== .* ===\\s*");
 
-  /// An unparsed log event, with the indexes of its first and last lines.
   record Entry(int first, int last, String host, String clock, String text) {}
 
   /// The file's lines. Header lines are blanked rather than removed, to preserve line numbers.

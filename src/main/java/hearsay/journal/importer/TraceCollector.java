@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class TraceCollector {
   private static final Texts TEXTS = Texts.of(TraceCollector.class);
 
-  /// Maximum number of events in a trace file, which keeps the window responsive.
+  /// The maximum number of events in a trace file. The limit keeps the window responsive.
   static final int MAX_EVENTS = 200_000;
 
   static final int MAX_NODES = 1_000;
@@ -81,7 +81,7 @@ final class TraceCollector {
             .toList());
   }
 
-  /// Adds a warning that lists the first few items, if there are any.
+  /// Adds a warning that lists the first few of `items`. Does nothing if `items` is empty.
   void warnAbout(String key, List<?> items) {
     if (!items.isEmpty()) {
       var shown =
@@ -94,7 +94,6 @@ final class TraceCollector {
     warnings.add(text);
   }
 
-  /// Returns the warnings for the user, or an empty string.
   String warnings() {
     if (!problems.isEmpty()) {
       warnings.addFirst(TEXTS.get("trace.left_out", skipped, String.join("; ", problems)));

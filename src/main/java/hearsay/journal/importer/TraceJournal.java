@@ -29,10 +29,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A converter from trace events to journal events, so that the window can display a trace.
+/// A converter from trace events to journal events, which the window can display.
 ///
-/// All nodes exist from the start, and two nodes are linked if they exchange a message. Each item
-/// that a trace's messages carry (a rumour) is modelled as an increment at its first node.
+/// All nodes exist from the start, and two nodes are linked if they exchange a message. An item
+/// that the messages of a trace carry is called a rumour. Each rumour is modelled as an increment
+/// at the node where the rumour first appears.
 final class TraceJournal {
   /// Maximum message delay in cluster time, as in a live cluster.
   private static final double LONGEST_HOP_NANOS = 40e6;
@@ -76,7 +77,6 @@ final class TraceJournal {
     return Journal.recorded(ClusterSnapshot.EMPTY, journal.entries);
   }
 
-  /// Returns the median message latency, but at least [#SHORTEST_HOP_NANOS].
   private long hopNanos() {
     var spans =
         order.order().stream()
@@ -193,7 +193,7 @@ final class TraceJournal {
         || !state(event.node()).covers(known(event));
   }
 
-  /// Returns a PN-counter entry for each item that the event carries and an earlier event created.
+  /// Returns a PN-counter with one entry for each previously seen rumour that the event carries.
   private PnCounter known(TraceEvent event) {
     var entries = new TreeMap<ActorId, Tally>();
     for (var rumour : event.carried()) {
@@ -205,7 +205,7 @@ final class TraceJournal {
     return PnCounter.of(entries);
   }
 
-  /// Adds a local event, which becomes the origin of any carried items not seen before.
+  /// Adds a local event. If the event carries a new rumour, the event becomes that rumour's origin.
   private void addLocalEvent(TraceEvent event, String text) {
     int old = rumours.size();
     for (var rumour : event.carried()) {
@@ -259,7 +259,6 @@ final class TraceJournal {
     }
   }
 
-  /// Returns the receiver's description of a message, falling back to the sender's.
   private static String text(@Nullable TraceNote sent, String received) {
     return received.isEmpty() && sent != null ? sent.text() : received;
   }

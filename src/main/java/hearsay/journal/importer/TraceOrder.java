@@ -22,10 +22,10 @@ final class TraceOrder {
 
   private final List<TraceEvent> events;
 
-  /// For each receive or loss, the index of its send, or [#NONE].
+  /// For each receive or loss event, the index of the matching send event, or [#NONE].
   private final int[] sendIndexes;
 
-  /// For each send, whether it has a matching receive or loss.
+  /// For each send event, whether it has a matching receive or loss event.
   private final boolean[] isEnded;
 
   private final List<Integer> order = new ArrayList<>();
@@ -40,12 +40,11 @@ final class TraceOrder {
     sort();
   }
 
-  /// Returns the event indices in causal order.
   List<Integer> order() {
     return order;
   }
 
-  /// Whether the receive or loss at this index has a matching send.
+  /// Whether the receive or loss event at index `end` has a matching send event.
   boolean isMatched(int end) {
     return sendIndexes[end] != NONE;
   }

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class TraceReader {
   private static final Texts TEXTS = Texts.of(TraceReader.class);
 
-  /// The number of bytes searched to detect the format, since logs often begin with other output.
+  /// The number of leading bytes that are searched to detect the format. The number is large
+  /// because logs often begin with unrelated output.
   static final int HEAD_BYTES = 2 << 20;
 
   /// The maximum line length, enough for a whole trace written as a JSON array on one line.
@@ -32,10 +33,8 @@ final class TraceReader {
 
   private static final int MAX_LINE_BYTES = MAX_LINE_MEBIBYTES << 20;
 
-  /// Memory overhead of one stored line.
   private static final long LINE_BYTES = 56;
 
-  /// Maximum number of events sampled to detect the format.
   private static final int SAMPLE_EVENTS = 200;
 
   private static final Pattern ANSI_COLOUR = Pattern.compile("\\e\\[[\\d;]*+[mK]");

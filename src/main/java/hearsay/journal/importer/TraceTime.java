@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param nanos since the epoch, midnight or the start of the program, depending on `form`
 record TraceTime(long nanos, Form form) {
-  /// How a timestamp was written.
   enum Form {
     NUMBER,
     DATE,
@@ -28,10 +27,12 @@ record TraceTime(long nanos, Form form) {
 
   private static final int NANO_DIGITS = 9;
 
-  /// The timestamp limit, chosen so that any difference in nanoseconds fits in a `long`.
+  /// The exclusive limit on timestamps. It ensures that the difference between two timestamps,
+  /// in nanoseconds, fits in a `long`.
   private static final BigDecimal MAX_SECONDS = BigDecimal.valueOf(4_600_000_000L);
 
-  /// The earliest date (in 1998) accepted when guessing that a number is Unix time in ms, µs or ns.
+  /// A date in 1998. A number is read as Unix time in ms, µs or ns only if the resulting date is
+  /// later than this one.
   private static final BigDecimal MIN_UNIX_SECONDS = BigDecimal.valueOf(900_000_000L);
 
   private static final Map<String, Integer> UNIT_DIGITS =

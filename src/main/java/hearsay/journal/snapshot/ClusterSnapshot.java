@@ -28,13 +28,13 @@ import org.pcollections.PVector;
 
 /// The immutable state of the cluster at one journal position.
 ///
-/// @param position the number of entries applied
-/// @param atNanos cluster time of the last applied entry
+/// @param position the number of journal entries applied
+/// @param atNanos the cluster time of the last applied entry
 /// @param hopNanos the message delay in real time
-/// @param clockRate cluster seconds per real second while not paused
-/// @param nodes by name, including crashed but not removed nodes
+/// @param clockRate cluster seconds per real second while the cluster is not paused
+/// @param nodes the nodes by name; crashed nodes are included, and removed nodes are not
 /// @param links the directed links of the topology, plus those to and from external nodes
-/// @param flights frames sent and not yet delivered or lost
+/// @param flights the frames that were sent and are not yet delivered or lost
 /// @param partitionMerge the merge that follows a healed partition, or null if there is none
 public record ClusterSnapshot(
     long position,
@@ -69,7 +69,7 @@ public record ClusterSnapshot(
           Reachability.EMPTY,
           null);
 
-  /// Returns the snapshot after the entry. [#with(Iterable)] is faster for many entries.
+  /// Returns a snapshot with the entry applied. To apply many entries, [#with(Iterable)] is faster.
   public ClusterSnapshot with(JournalEntry entry) {
     var fold = new ClusterFold(this);
     fold.accept(entry);
@@ -107,7 +107,8 @@ public record ClusterSnapshot(
     return new Link(displayName(link.from()), displayName(link.to()));
   }
 
-  /// Returns a node's display name as of a journal position, since addresses can be reused.
+  /// Returns the display name that a node had at a journal position. The position matters because
+  /// different external nodes can use the same address at different times.
   public String displayName(String node, long entryPosition) {
     return environment.departedFrom(node).stream()
         .filter(former -> former.position() >= entryPosition)
@@ -116,7 +117,6 @@ public record ClusterSnapshot(
         .orElseGet(() -> displayName(node));
   }
 
-  /// Whether an external node has ever joined the cluster.
   public boolean hasSeenExternal() {
     return environment.departed() != null
         || nodes.values().stream().anyMatch(NodeSnapshot::isExternal);
@@ -134,7 +134,8 @@ public record ClusterSnapshot(
     return own == null || own == shown || !own.actor().name().equals(name) ? name : node;
   }
 
-  /// Whether an external node has disconnected from all local nodes, other than through cut links.
+  /// Whether an external node has disconnected from all local nodes. A disconnection that was
+  /// caused by cutting links does not count.
   public boolean isGone(NodeSnapshot node) {
     if (!node.isExternal() || !node.hasKnownValue()) {
       return false;
@@ -200,7 +201,6 @@ public record ClusterSnapshot(
         : down();
   }
 
-  /// Returns the nodes that an internal error stopped.
   public List<NodeSnapshot> failed() {
     return inOrder(node -> node.lifecycle() == NodeSnapshot.Lifecycle.FAILED);
   }
@@ -255,8 +255,8 @@ public record ClusterSnapshot(
     return node != null && node.shownHash().equals(receiver.shownHash());
   }
 
-  /// Counts the operations that the named nodes have in memory or on disk and no other running node
-  /// has.
+  /// Counts the operations that only the named nodes have, either in memory or on disk. An
+  /// operation is not counted if any other running node has it.
   public Tally heldOnlyBy(Set<String> names) {
     return heldOnlyBy(names, List.of());
   }
@@ -275,8 +275,8 @@ public record ClusterSnapshot(
     };
   }
 
-  /// Returns the operations of [#heldOnlyBy] that are not yet in flight to another node. Messages
-  /// in flight survive a crash of their sender.
+  /// Counts the same operations as [#heldOnlyBy], except those already in flight to another node.
+  /// Messages in flight survive a crash of their sender.
   public Tally unsentBy(Set<String> names) {
     return heldOnlyBy(
         names,
@@ -314,7 +314,7 @@ public record ClusterSnapshot(
     };
   }
 
-  /// Returns the versioned counter operations that any of the given nodes includes.
+  /// Returns the versioned counter operations that are included in the state of any given node.
   public OperationSet lineageOf(List<NodeSnapshot> holders) {
     return holders.stream()
         .map(node -> operations.lineages().heldBy(node.name()))
@@ -331,12 +331,12 @@ public record ClusterSnapshot(
     return new ExternalPeers(this);
   }
 
-  /// Whether all running nodes have the same state.
   public boolean isAgreed() {
     return NodeSnapshot.areAgreed(nodes.values());
   }
 
-  /// Returns the sides of the current partition, or of a healed one whose nodes still differ.
+  /// Returns the sides of the current partition. After a partition is healed, its former sides are
+  /// returned until the nodes agree.
   public PVector<Group> sides() {
     return partitionMerge != null && groups().size() == 1 && !isAgreed()
         ? partitionMerge.sides()

@@ -74,7 +74,7 @@ public record DiscoverySnapshot(
       boolean isRegistered) {
     private static final Detail LAPSES = Detail.of("discovery.crashed");
 
-    /// Returns a placeholder for a crashed node, whose registration will expire.
+    /// Returns a placeholder contact for a crashed node. The node's registration will later expire.
     static Contact ofCrash(long atNanos) {
       return new Contact(JournalEvent.DiscoveryRequest.HEARTBEAT, false, LAPSES, atNanos, false);
     }

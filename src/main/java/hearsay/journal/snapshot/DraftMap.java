@@ -7,7 +7,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PMap;
 
-/// A write buffer over a persistent map, so that repeated writes to a key cost one tree update.
+/// A write buffer for a persistent map. Repeated writes to one key update that map only once.
 final class DraftMap<K, V> {
   private PMap<K, V> whole;
   private final Map<K, V> changed = new HashMap<>();

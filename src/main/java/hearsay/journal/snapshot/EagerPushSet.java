@@ -14,10 +14,12 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 
-/// An immutable map from replica ID to whether a link eagerly pushes its updates (Plumtree).
+/// An immutable map that records, for each replica ID, whether one link eagerly pushes that
+/// replica's updates (Plumtree).
 ///
-/// A 1,000-node cluster has eight million map entries across its links. This map uses sorted
-/// arrays, which need 5 bytes per entry instead of a tree's 96 but must be copied on each change.
+/// The maps of all links in a 1,000-node cluster have eight million entries in total. To save
+/// memory, this map uses sorted arrays, which need 5 bytes per entry where a tree needs 96. The
+/// arrays must be copied on each change.
 @SuppressWarnings("deprecation") // PMap deprecates the mutators inherited from AbstractMap
 final class EagerPushSet extends AbstractMap<ActorId, Boolean> implements PMap<ActorId, Boolean> {
   static final EagerPushSet NONE = new EagerPushSet(new ActorId[0], new boolean[0]);
@@ -34,7 +36,6 @@ final class EagerPushSet extends AbstractMap<ActorId, Boolean> implements PMap<A
     return entries instanceof EagerPushSet pushes ? pushes : NONE.plusAll(entries);
   }
 
-  /// Returns the replica IDs in the delta that have no entry in this map.
   List<ActorId> unknownActors(PnCounter delta) {
     var lacking = new ArrayList<ActorId>();
     int next = 0;
@@ -48,7 +49,8 @@ final class EagerPushSet extends AbstractMap<ActorId, Boolean> implements PMap<A
     return lacking;
   }
 
-  /// Returns a copy with the given replica IDs set to eager or lazy push. Sorted keys are fastest.
+  /// Returns a copy in which the given replica IDs are set to eager or lazy push. This method is
+  /// fastest if `keys` is sorted.
   EagerPushSet with(Collection<ActorId> keys, boolean isEager) {
     var changed = keys.toArray(ActorId[]::new);
     Arrays.sort(changed);

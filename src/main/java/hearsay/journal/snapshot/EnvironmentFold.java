@@ -27,7 +27,6 @@ final class EnvironmentFold {
     update(isOn, environment.discovery(), environment.departed());
   }
 
-  /// Records the start of the discovery server, clearing any earlier registrations.
   void discoveryStarted(JournalEvent.DiscoveryStarted event) {
     var before = environment.discovery();
     var contacts =

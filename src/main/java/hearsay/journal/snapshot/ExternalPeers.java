@@ -26,8 +26,8 @@ public record ExternalPeers(ClusterSnapshot snapshot) {
         .toList();
   }
 
-  /// Returns the external nodes that could restore missing operations, or none under an injected
-  /// bug. Disconnected nodes are included because they may have a write-ahead log.
+  /// Returns the external nodes that could restore missing operations. The list is empty if a bug
+  /// is injected. Disconnected nodes are included because they may have a write-ahead log.
   public List<NodeSnapshot> holders() {
     return snapshot.environment().bug() == InjectedBug.NONE ? known() : List.of();
   }
@@ -50,7 +50,6 @@ public record ExternalPeers(ClusterSnapshot snapshot) {
                                     || snapshot.nodes().containsKey(actor.name())));
   }
 
-  /// Returns the merged state of the [#holders].
   PnCounter mergedState() {
     return PnOperations.join(holders());
   }
@@ -72,8 +71,8 @@ public record ExternalPeers(ClusterSnapshot snapshot) {
     return node.isSilent() || isCutOff(node);
   }
 
-  /// Whether external nodes might relay updates across a partition, because one side can send to an
-  /// external node and another side can receive from an external node.
+  /// Whether external nodes might relay updates across a partition. This is the case if one side
+  /// can send to an external node and another side can receive from an external node.
   public boolean mayBridge() {
     if (snapshot.groups().size() < 2) {
       return false;
@@ -118,7 +117,8 @@ public record ExternalPeers(ClusterSnapshot snapshot) {
     return List.copyOf(all);
   }
 
-  /// Returns 2 if the node has a two-way link to the group, 1 if it has only one-way links, or 0.
+  /// Returns 2 if the node has a two-way link to the group, 1 if it has only one-way links, and 0
+  /// if it has no open link.
   private long openDirections(NodeSnapshot external, Group group) {
     return group.members().stream()
         .map(own -> new Link(own, external.name()))

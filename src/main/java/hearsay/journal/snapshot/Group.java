@@ -5,7 +5,7 @@ import java.util.Set;
 
 /// One side of a partition: a strongly connected component of the running nodes.
 ///
-/// @param index displayed as a letter, and stable while the members stay the same
+/// @param index the group's number, shown as a letter; it changes only if the members change
 /// @param reachableFrom the indices of other groups that can reach this one over one-way links
 public record Group(int index, Set<String> members, Set<Integer> reachableFrom) {
   public Group {

@@ -40,8 +40,9 @@ record Groups(PVector<Group> list, Map<String, Integer> indexOf) {
     return index != null && index.equals(indexOf.get(other));
   }
 
-  /// Labels the new partition sides with letters. An unchanged side keeps its letter, and a split
-  /// side passes its letter to its largest fragment. New sides take unused letters, largest first.
+  /// Labels the new partition sides with letters. An unchanged side keeps its letter. If a side has
+  /// split, its largest fragment keeps the letter. The remaining sides get unused letters in order
+  /// of decreasing size.
   Groups next(List<Reachability.Component> components) {
     var letters = letters(components);
     var indexes = new HashMap<String, Integer>();

@@ -7,10 +7,11 @@ import org.pcollections.PMap;
 
 /// The part of [ClusterFold] that tracks messages in flight.
 final class InFlightFold {
-  /// Expiry time for messages to external nodes, whose delivery is never reported.
+  /// The time after which a message to an external node expires. No event reports its delivery.
   private static final long EXTERNAL_EXPIRY_NANOS = 1_000_000_000L;
 
-  /// Expiry time for overdue messages to local nodes, for example when both nodes have crashed.
+  /// The time after which an overdue message to a local node expires. A message can become overdue
+  /// if, for example, both its sender and its receiver have crashed.
   private static final long EXPIRY_NANOS = 60_000_000_000L;
 
   /// Cluster time between scans for expired messages. A scan takes linear time, so the interval
@@ -33,7 +34,7 @@ final class InFlightFold {
     flights.put(flight.frame(), flight);
   }
 
-  /// Sets a frame's delivery time, and returns true if the frame is a new duplicate.
+  /// Sets a frame's delivery time. Returns true if the frame is a duplicate not previously tracked.
   boolean held(FrameKey frame, long dueNanos) {
     var flight = flights.get(frame);
     if (flight != null) {
@@ -47,7 +48,7 @@ final class InFlightFold {
     return original != null;
   }
 
-  /// Removes a delivered or lost frame and returns it, or null if it is unknown.
+  /// Removes and returns a frame that was delivered or lost. Returns null if the frame is unknown.
   @Nullable InFlightMessage ended(FrameKey frame) {
     var flight = flights.get(frame);
     if (flight != null) {

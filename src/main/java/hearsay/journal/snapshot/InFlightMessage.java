@@ -29,13 +29,12 @@ public record InFlightMessage(
         frame, link, message, position, sentAtNanos, nanos, isExternal, lineage, causalPast);
   }
 
-  /// An injected duplicate of this frame.
+  /// Returns a copy of this message that represents an injected duplicate.
   InFlightMessage copy(FrameKey key, long nanos) {
     return new InFlightMessage(
         key, link, message, position, sentAtNanos, nanos, isExternal, lineage, causalPast);
   }
 
-  /// Whether the message carries PN-counter updates that the node is missing.
   boolean hasUpdatesFor(NodeSnapshot node) {
     return !PnOperations.of(node.state()).covers(PnOperations.carried(message));
   }

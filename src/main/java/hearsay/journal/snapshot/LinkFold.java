@@ -73,7 +73,9 @@ final class LinkFold {
         new Link(event.node(), event.peer()), old -> old.pushing(event.actors(), event.isEager()));
   }
 
-  /// Infers a broadcast tree's initial edges, which nodes do not report, from a sent delta.
+  /// Records that a delta was sent on the link. If the delta has a replica ID that is new to the
+  /// link, the link is added to that replica's broadcast tree. Nodes do not report the initial
+  /// edges of a tree, so these edges must be inferred.
   void pushed(Link link, PnCounter delta) {
     var sender = links.get(link);
     if (sender == null) {
@@ -85,7 +87,6 @@ final class LinkFold {
     }
   }
 
-  /// Clears the broadcast tree edges of a node that has stopped.
   void clearTrees(String sender) {
     for (var link : List.copyOf(links().values())) {
       if (link.link().from().equals(sender)) {

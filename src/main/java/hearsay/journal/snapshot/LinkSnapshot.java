@@ -41,7 +41,8 @@ public record LinkSnapshot(
       PMap<Detail, Long> losses,
       long lastDeliveredAtNanos,
       Latency latency) {
-    /// The maximum number of distinct loss reasons per link, as reasons can embed varying numbers.
+    /// The maximum number of distinct loss reasons per link. A limit is needed because reasons can
+    /// contain numbers, and each different number makes a distinct reason.
     static final int MAX_REASONS = 16;
 
     static final Traffic NONE =

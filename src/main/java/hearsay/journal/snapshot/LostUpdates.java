@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class LostUpdates {
   private LostUpdates() {}
 
-  /// Recomputes the lost operations, and returns the same instance if nothing changed.
+  /// Recomputes the lost operations. Returns the given `Lineages` instance if nothing has changed.
   static Lineages recompute(
       Lineages lineages,
       Collection<NodeSnapshot> nodes,
@@ -100,7 +100,7 @@ public final class LostUpdates {
         .reduce(OperationSet.EMPTY, OperationSet::union);
   }
 
-  /// Returns the operations in the in-flight states that would replace their receivers' states.
+  /// Returns the operations carried by messages in flight whose state the receiver would adopt.
   static OperationSet carried(
       Lineages lineages, Collection<NodeSnapshot> nodes, Collection<InFlightMessage> flights) {
     var receivers = new HashMap<String, NodeSnapshot>();

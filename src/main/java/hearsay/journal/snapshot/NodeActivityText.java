@@ -8,7 +8,7 @@ import hearsay.journal.event.NodeNames;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
-/// Descriptions of a node's latest event, shown on its card.
+/// The texts that describe a node's latest event on the node's card.
 final class NodeActivityText {
 
   static final Detail SILENT = Detail.of("card.silent");
@@ -38,7 +38,8 @@ final class NodeActivityText {
         : isEmpty ? Detail.of("card.empty") : Detail.of("card.restarted");
   }
 
-  /// Describes a recovery from the log. A "v" prefix distinguishes the version from a value.
+  /// Describes a recovery from the log. The version is prefixed with "v" so that it is not mistaken
+  /// for a counter value.
   static Detail recovered(BigInteger version, boolean isDamaged) {
     return Detail.of(isDamaged ? "card.torn" : "card.log", "v" + version);
   }
@@ -51,7 +52,6 @@ final class NodeActivityText {
     return Detail.of("card.heard", from);
   }
 
-  /// Returns the sender if the event is a received update, or an empty string otherwise.
   static String sender(Detail activity) {
     return activity.hasKey("card.heard") && !activity.arguments().isEmpty()
         ? activity.arguments().getFirst().toString()

@@ -40,7 +40,7 @@ final class NodeFold {
     return node != null && node.isExternal();
   }
 
-  /// Whether the node is external or unknown, so that the journal has none of its internal events.
+  /// Whether the node is external or unknown. The journal has no internal events of such a node.
   boolean isUnobserved(String name) {
     return nodes.get(name) == null || isExternal(name);
   }
@@ -50,7 +50,6 @@ final class NodeFold {
     return node != null && node.isDown();
   }
 
-  /// Whether the link connects a known external node and a known local node.
   boolean isExternalLink(Link link) {
     return get(link.from()) != null
         && get(link.to()) != null
@@ -102,7 +101,7 @@ final class NodeFold {
     return event.isLocal() ? NodeSnapshot.Lifecycle.RUNNING : NodeSnapshot.Lifecycle.TRACED;
   }
 
-  /// Applies the event and returns true if it comes from an imported trace, or else returns false.
+  /// Applies the event only if it comes from an imported trace. Returns whether it was applied.
   boolean applyTraced(JournalEvent.OperationsApplied event, long atNanos) {
     var note = event.note();
     if (note == null) {
@@ -170,7 +169,8 @@ final class NodeFold {
         draft -> draft.writtenNanos = before.written(before.counter(), atNanos).writtenNanos());
   }
 
-  /// Takes the last-writer-wins timestamp from a message that carries the node's current state.
+  /// Copies the message's last-writer-wins timestamp to the node, provided that the message carries
+  /// the node's current state.
   void updateTimestamp(String name, Message message, boolean isOwn) {
     var node = nodes.get(name);
     var sent = BuggyState.of(PnOperations.carried(message));
@@ -267,8 +267,8 @@ final class NodeFold {
         });
   }
 
-  /// Records an external node's digest. A lower version or a different replica ID means that the
-  /// node restarted, so the node's inferred state is discarded.
+  /// Records an external node's digest. If the version has decreased or the replica ID has changed,
+  /// the node has restarted, and the state inferred for it is discarded.
   private void applyDigest(NodeDraft node, StateDigest summary) {
     var before = node.reported;
     boolean isNew =

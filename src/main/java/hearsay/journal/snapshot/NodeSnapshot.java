@@ -19,12 +19,12 @@ import org.pcollections.PVector;
 
 /// The state of one node. Times are in cluster time.
 ///
-/// @param address null for a node in an imported trace
-/// @param state the last known state; inferred from messages for an external node, and the received
-///   rumours for an imported node
+/// @param address the network address, or null for a node in an imported trace
+/// @param state the last known state. The state of an external node is inferred from its messages.
+///   The state of an imported node consists of the rumours that it has received.
 /// @param reported an external node's last digest or an imported node's last value, if any
-/// @param activity the latest event, initially empty
-/// @param lost operations that this node acknowledged and that survive in no state, log or message
+/// @param activity a description of the latest event, initially empty
+/// @param lost operations that this node acknowledged but that no state, log or message contains
 /// @param logTail the last [#MAX_LOG_TAIL] log records since the node started, oldest first
 /// @param writtenNanos the state's timestamp under the last-writer-wins bug, if known
 public record NodeSnapshot(
@@ -67,7 +67,6 @@ public record NodeSnapshot(
     return NodeActivityText.sender(activity);
   }
 
-  /// Whether all running nodes in the collection have the same state.
   static boolean areAgreed(Collection<NodeSnapshot> nodes) {
     return nodes.stream()
             .filter(NodeSnapshot::isRunning)
@@ -108,7 +107,6 @@ public record NodeSnapshot(
     return !buggyState().merge(BuggyState.of(sent), bug).counter().equals(state);
   }
 
-  /// Returns the state in the form that buggy merge functions use.
   public BuggyState buggyState() {
     return new BuggyState(PnOperations.of(state), writtenNanos == null ? 0 : writtenNanos);
   }
@@ -117,7 +115,7 @@ public record NodeSnapshot(
     return lifecycle == Lifecycle.FOREIGN;
   }
 
-  /// Whether this external node has sent nothing since the discovery server dropped it.
+  /// Whether this external node has sent nothing since the discovery server stopped listing it.
   public boolean isSilent() {
     return isExternal() && activity.equals(NodeActivityText.SILENT);
   }
@@ -129,19 +127,18 @@ public record NodeSnapshot(
     return digest == null ? state.value() : digest.value();
   }
 
-  /// The version to show, by the same rule as [#shownValue].
+  /// Returns the version to display, which is taken from the same source as [#shownValue].
   public BigInteger shownVersion() {
     var digest = bestDigest();
     return digest == null ? state.version() : digest.version();
   }
 
-  /// The state fingerprint to show, by the same rule as [#shownValue].
+  /// Returns the state hash to display, which is taken from the same source as [#shownValue].
   public StateHash shownHash() {
     var digest = bestDigest();
     return digest == null ? state.hash() : digest.hash();
   }
 
-  /// Whether the node comes from an imported trace.
   public boolean isTraced() {
     return address == null;
   }

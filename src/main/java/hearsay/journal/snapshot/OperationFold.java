@@ -55,8 +55,8 @@ final class OperationFold {
     return requests;
   }
 
-  /// Marks a restarted node's own recovered operations as acknowledged, except under the injected
-  /// merge-by-addition bug, which can inflate the totals.
+  /// Marks as acknowledged the operations of its own that a node recovered when it restarted. This
+  /// is skipped if the merge-by-addition bug is injected, because that bug can inflate the totals.
   void started(JournalEvent.NodeStarted event, InjectedBug bug) {
     switch (event.state()) {
       case PnCounter state -> {
@@ -78,8 +78,9 @@ final class OperationFold {
     ledger = ledger().withoutPending(event.node());
   }
 
-  /// Handles a restart under the injected amnesia bug. Any crash would lose unreplicated
-  /// operations, so they move to a dummy replica ID and are not attributed to amnesia.
+  /// Handles a restart while the amnesia bug is injected. Operations that were never replicated
+  /// would have been lost even without the bug. They are moved to a dummy replica ID so that their
+  /// loss is not attributed to amnesia.
   void restartedWithAmnesia(JournalEvent.NodeStarted event, ClusterSnapshot before) {
     var actor = event.actor();
     var down = before.nodes().get(event.node());
@@ -147,8 +148,9 @@ final class OperationFold {
         new Acknowledgement(actor, before, total, firstNumber, ledger.lineages().next(), atNanos));
   }
 
-  /// Whether `state` lacks acknowledged operations of the given replica that no peer can restore.
-  /// Operations are hidden when a node restarts from an outdated log and repeats earlier totals.
+  /// Whether `state` lacks some of the replica's acknowledged operations and no peer can restore
+  /// them. This happens when a node restarts from an outdated log, and its new operations produce
+  /// totals that it had already reached before.
   boolean isHidden(ActorId actor, CounterState state, NodeFold nodes) {
     var own = PnOperations.of(state).tally(actor);
     var known = ledger.acknowledged().getOrDefault(actor, Tally.ZERO);
@@ -173,7 +175,6 @@ final class OperationFold {
     }
   }
 
-  /// Records that all nodes of a forked cluster have started.
   void markSettled() {
     ledger = ledger.settled();
   }
@@ -182,7 +183,8 @@ final class OperationFold {
     ledger = ledger().withRefused(event.node(), event.increments(), event.decrements());
   }
 
-  /// Drops requests whose outcome is unknown. [#started] counts operations that a restart recovers.
+  /// Drops the requests whose outcome is unknown. If the node later recovers their operations in a
+  /// restart, [#started] counts them.
   void inDoubt(JournalEvent.OperationsInDoubt event) {
     ledger = ledger().withRefused(event.node(), event.increments(), event.decrements());
   }
@@ -191,7 +193,8 @@ final class OperationFold {
     ledger = ledger().renamed(event.before(), event.after(), event.moved());
   }
 
-  /// Returns the `Lineage` of a sent state, assuming that messages to external nodes arrive.
+  /// Returns the `Lineage` of the state that a sent message carries. A message to an external node
+  /// is assumed to arrive.
   Lineage sent(Link link, Message message, NodeFold nodes) {
     var state = LostUpdates.carried(message);
     if (state == null) {
@@ -240,7 +243,6 @@ final class OperationFold {
     return !ledger.lineages().onlyInFlight().isEmpty();
   }
 
-  /// Recomputes the versioned counter's lost operations and updates each node's loss count.
   @SuppressWarnings("ReferenceEquality") // an unchanged value is the same instance
   void updateLosses(
       NodeFold nodes, Collection<InFlightMessage> flights, boolean isLogged, List<Group> groups) {

@@ -16,12 +16,12 @@ import org.pcollections.PMap;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
-/// The merge of the sides of a healed partition. A merge lasts until the next partition, or until
-/// the first operation or node start after all nodes agree.
+/// The merge of the sides of a healed partition. A merge ends when the next partition occurs. Once
+/// all nodes agree, it also ends when an operation is applied or a node starts.
 ///
-/// @param contributions the PN-counter updates that each side contributes, by side letter and
-///   origin node; a shared update is credited to its origin's side, or else to the first side that
-///   has it
+/// @param contributions the PN-counter updates that each side contributes, keyed by side letter and
+///   then by origin node. An update that several sides have is credited to the side of its origin
+///   node if possible, and otherwise to the first side that has it.
 public record PartitionMerge(
     PVector<Group> sides, PMap<String, PMap<String, Tally>> contributions) {
   /// Returns the merge in progress after the partition sides changed, or null if there is none.
@@ -82,7 +82,6 @@ public record PartitionMerge(
     return PnOperations.of(own);
   }
 
-  /// Returns the pointwise minimum of the states.
   private static PnCounter common(List<PnCounter> held) {
     var least = new TreeMap<ActorId, Tally>();
     held.getFirst().forEach(least::put);

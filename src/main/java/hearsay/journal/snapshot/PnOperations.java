@@ -56,7 +56,6 @@ public final class PnOperations {
     return one == other || one.hash().equals(other.hash());
   }
 
-  /// Returns the merge of the nodes' states.
   public static PnCounter join(Collection<NodeSnapshot> nodes) {
     var joined = PnCounter.empty();
     for (var node : nodes) {
@@ -67,7 +66,7 @@ public final class PnOperations {
     return joined;
   }
 
-  /// Returns the merge of all deliverable messages in flight, including those of crashed senders.
+  /// Merges the states in all deliverable messages in flight, even if their senders have crashed.
   public static PnCounter inFlight(ClusterSnapshot snapshot) {
     var joined = PnCounter.empty();
     var hasMergeBug = snapshot.environment().bug().affectsMerge();
@@ -79,14 +78,14 @@ public final class PnOperations {
     return joined;
   }
 
-  /// Returns the merged state of running nodes, external nodes and the logs of stopped nodes.
+  /// Merges the states held by running nodes, by external nodes and in the logs of stopped nodes.
   public static PnCounter stored(ClusterSnapshot snapshot) {
     return join(snapshot.running())
         .merge(join(snapshot.recoverable()))
         .merge(snapshot.external().mergedState());
   }
 
-  /// Returns the acknowledged operations that survive in no replica, log or deliverable message.
+  /// Returns the acknowledged operations that are not in any replica, log or deliverable message.
   public static Map<ActorId, Tally> lost(ClusterSnapshot snapshot) {
     var acknowledged = snapshot.operations().acknowledged();
     if (acknowledged.isEmpty()) {
@@ -136,7 +135,7 @@ public final class PnOperations {
         one.decrements() + Math.min(other.decrements(), Tally.MAX - one.decrements()));
   }
 
-  /// The sum of all tallies, capped as in [#plus].
+  /// Returns the sum of all tallies, saturating in the same way as [#plus].
   public static Tally sum(Map<?, Tally> operations) {
     return operations.values().stream().reduce(Tally.ZERO, PnOperations::plus);
   }

@@ -18,7 +18,8 @@ import org.pcollections.PVector;
 /// are immutable, so their bit sets must not be modified after construction.
 ///
 /// Partition sides are recomputed on every change, so that their labels depend only on the journal.
-/// The adjacency matrix uses bit sets because partitioning 100 nodes makes about 5,000 changes.
+/// Partitioning 100 nodes causes about 5,000 changes, so the adjacency matrix uses bit sets to make
+/// each recomputation fast.
 public final class Reachability {
   /// A cut link that would connect two partition sides if healed.
   public record Bridge(int one, int other, Link link) {}
@@ -129,9 +130,9 @@ public final class Reachability {
     return groups.list();
   }
 
-  /// Returns one link for each pair of partition sides that have a cut link between them.
+  /// Returns one cut link for each pair of partition sides that have a cut link between them.
   ///
-  /// @param placeOf the list index of each node's partition side
+  /// @param placeOf maps each node to the position of its side in the list of partition sides
   public List<Bridge> bridges(Map<String, Integer> placeOf) {
     var bridges = new LinkedHashMap<Long, Bridge>();
     for (int from = running.nextSetBit(0); from >= 0; from = running.nextSetBit(from + 1)) {
@@ -243,7 +244,6 @@ public final class Reachability {
     return groups.list().toString();
   }
 
-  /// A [Reach] with node names instead of indices.
   record Component(Set<String> members, Set<String> reached) {}
 
   /// The serialized form of the graph. Bit sets are little-endian hexadecimal strings.

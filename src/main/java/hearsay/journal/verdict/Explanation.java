@@ -35,8 +35,8 @@ public record Explanation(List<Missing> missing, List<Disagreement> disagreement
     }
   }
 
-  /// Returns one line about external nodes that disagree or are unreachable, or an empty string.
-  /// This method is much faster than building a full `Explanation`.
+  /// Returns a one-line description of the external nodes that disagree or are unreachable, or an
+  /// empty string if there are none. This method is much faster than building a full `Explanation`.
   public static String disagreementText(ClusterSnapshot snapshot) {
     var disagreements = disagreements(snapshot);
     return switch (disagreements.size()) {
@@ -97,7 +97,7 @@ public record Explanation(List<Missing> missing, List<Disagreement> disagreement
     return lines;
   }
 
-  /// Explains why a snapshot has not converged, in a few milliseconds for 100 divergent nodes.
+  /// Explains why a snapshot has not converged. Takes a few milliseconds for 100 divergent nodes.
   public static Explanation of(ClusterSnapshot snapshot) {
     return brief(snapshot, Integer.MAX_VALUE);
   }
@@ -143,7 +143,6 @@ public record Explanation(List<Missing> missing, List<Disagreement> disagreement
         .filter(node -> node.isExternal() && hasReportedState(node) && !snapshot.isGone(node));
   }
 
-  /// Describes the external nodes that are cut off or silent, or returns an empty string.
   private static String unreachableText(ClusterSnapshot snapshot) {
     var unheard = present(snapshot).filter(snapshot.external()::isUnreachable).toList();
     var names = unheard.stream().map(node -> snapshot.displayName(node.name())).toList();

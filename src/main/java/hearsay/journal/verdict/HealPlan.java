@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 /// @param isComplete tests whether a set of partition sides together has all updates
 record HealPlan(
     List<BitSet> reachableFrom, List<Reachability.Bridge> bridges, Predicate<BitSet> isComplete) {
-  /// Maximum number of candidate links for an exhaustive search, which tries 1,024 subsets.
+  /// The maximum number of candidate links for an exhaustive search. Ten links have 1,024 subsets.
   private static final int MAX_EXHAUSTIVE_PAIRS = 10;
 
   /// The maximum number of partition sides for which redundant links are removed from the plan. In

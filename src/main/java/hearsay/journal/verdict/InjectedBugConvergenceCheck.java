@@ -53,7 +53,6 @@ record InjectedBugConvergenceCheck(
     };
   }
 
-  /// Whether the node counts more operations for some replica ID than were acknowledged.
   private boolean isOvercounted(NodeSnapshot node) {
     var acknowledged = snapshot.operations().acknowledged();
     var state = PnOperations.of(node.state());

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A search for the operations that each running node is missing.
 final class MissingOperations {
-  /// The maximum number of timestamped results, as an external node can invent many replica IDs.
+  /// The maximum number of results for which timestamps are looked up. An external node can cause
+  /// very many results by inventing replica IDs.
   private static final int MAX_DETAILED = 50;
 
   private final ClusterSnapshot snapshot;
@@ -34,7 +35,8 @@ final class MissingOperations {
     /// Returns the cluster time at which the first missing operation was acknowledged, if known.
     @Nullable Long since(NodeSnapshot node, String origin);
 
-    /// Matches the nodes that have some of the operations that this node is missing.
+    /// Returns a predicate that tests whether another node has any operation from `origin` that
+    /// `node` is missing.
     Predicate<NodeSnapshot> holders(NodeSnapshot node, String origin);
   }
 

@@ -19,7 +19,8 @@ final class PartitionAnalysis {
   /// The maximum number of partition sides for which missing updates are listed.
   private static final int MAX_COMPARED_GROUPS = 6;
 
-  /// Counts the operations that one partition side lacks and other sides have, given their indices.
+  /// A function that counts the operations that one partition side lacks and other sides have.
+  /// Sides are identified by index.
   interface Comparison {
     long countMissing(int group, BitSet others);
   }
@@ -78,7 +79,7 @@ final class PartitionAnalysis {
     return lines;
   }
 
-  /// Returns the verdict when only the given external nodes have the missing operations.
+  /// Returns the verdict to use if only the given external nodes have the missing operations.
   static Verdict heldByExternal(List<NodeSnapshot> holders, ClusterSnapshot snapshot) {
     var links =
         holders.stream()

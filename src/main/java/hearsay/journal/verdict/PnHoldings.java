@@ -37,7 +37,7 @@ final class PnHoldings implements MissingOperations.Holdings {
     this.recent = operations.recent();
   }
 
-  /// Caps totals at the acknowledged counts, because the merge-by-addition bug inflates them.
+  /// Limits each total to the acknowledged count. The merge-by-addition bug can inflate the totals.
   private static PnCounter withoutOvercounts(PnCounter total, ClusterSnapshot snapshot) {
     if (snapshot.environment().bug() != InjectedBug.ADDITION) {
       return total;
@@ -86,8 +86,9 @@ final class PnHoldings implements MissingOperations.Holdings {
     return first;
   }
 
-  /// Returns the acknowledgement time of the replica's first operation that `known` lacks. Returns
-  /// null if the time is unknown or ambiguous, as after a restart with the injected amnesia bug.
+  /// Returns the time at which the replica acknowledged the first operation that `known` lacks.
+  /// Returns null if the time is unknown or ambiguous, for example after a restart with the
+  /// injected amnesia bug.
   private @Nullable Long since(ActorId actor, Tally known) {
     var found =
         recent.stream()
@@ -102,7 +103,6 @@ final class PnHoldings implements MissingOperations.Holdings {
     return aheadOf(held(node), missingActors(node, origin));
   }
 
-  /// Matches the nodes that have more operations than `known` for any of the given replica IDs.
   static Predicate<NodeSnapshot> aheadOf(PnCounter known, Collection<ActorId> actors) {
     return node ->
         actors.stream()

@@ -11,21 +11,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The result of the convergence check. Only [Converged] means success. The check covers running
-/// local nodes, because the state of an external node is uncertain.
+/// The result of the convergence check. Only [Converged] means success. The check covers only
+/// running local nodes, because the state of an external node is uncertain.
 ///
-/// Maps of lost operations are keyed by the node that acknowledged them. A `failed` list names the
-/// nodes that an internal error stopped.
+/// Maps of lost operations are keyed by the node that acknowledged the operations. A `failed` list
+/// names the nodes that were stopped by an internal error.
 public sealed interface Verdict {
-  /// All running nodes have the same state, which includes every acknowledged operation.
+  /// The verdict when all running nodes have the same state, and that state includes every
+  /// acknowledged operation.
   record Converged(int nodes, BigInteger value) implements Verdict {}
 
-  /// Updates are still propagating.
+  /// The verdict when updates are still propagating.
   ///
   /// @param upToDate the number of running nodes that have every available update
   record Spreading(int upToDate, int nodes) implements Verdict {}
 
-  /// A network partition prevents convergence.
+  /// The verdict when a network partition prevents convergence.
   ///
   /// @param heal a minimal set of undirected links to heal; empty if only a restart can help
   /// @param missing localized descriptions of the updates that each group is missing
@@ -36,8 +37,8 @@ public sealed interface Verdict {
     }
   }
 
-  /// The nodes agree on a state that does not match the acknowledged operations. This verdict
-  /// occurs only with the versioned counter or an injected bug.
+  /// The verdict when the nodes agree on a state that does not match the acknowledged operations.
+  /// This verdict occurs only with the versioned counter or an injected bug.
   ///
   /// @param acknowledged the sum of the operations that local nodes acknowledged
   /// @param lost the lost operations, or an empty map if they cannot be identified
@@ -48,7 +49,8 @@ public sealed interface Verdict {
     }
   }
 
-  /// Versioned counters agree, but the value is unverifiable because external nodes changed it.
+  /// The verdict when all versioned counters have the same value, but the value cannot be verified
+  /// because external nodes have changed it.
   record AgreeWithExternal(BigInteger value, BigInteger acknowledged, List<String> failed)
       implements Verdict {
     public AgreeWithExternal {
@@ -60,14 +62,15 @@ public sealed interface Verdict {
     }
   }
 
-  /// Versioned counters have the same highest version but different values, so gossip is stuck.
+  /// The verdict when several versioned counters have the highest version but different values.
+  /// Gossip cannot resolve this conflict.
   record Stuck(BigInteger version, List<BigInteger> counters) implements Verdict {
     public Stuck {
       counters = List.copyOf(counters);
     }
   }
 
-  /// The running nodes agree, but an internal error stopped other nodes.
+  /// The verdict when the running nodes agree, but other nodes were stopped by an internal error.
   ///
   /// @param heldOnly operations that no running node has, keyed by the stopped node that has them
   record StoppedByError(List<String> failed, Map<String, Tally> heldOnly, Map<String, Tally> lost)
@@ -79,9 +82,10 @@ public sealed interface Verdict {
     }
   }
 
-  /// The running nodes agree, but some operations exist only in the logs of crashed nodes.
+  /// The verdict when the running nodes agree, but some operations exist only in the logs of
+  /// crashed nodes.
   ///
-  /// @param operations keyed by the crashed node whose log has them
+  /// @param operations those operations, keyed by the crashed node whose log has them
   record HeldOnlyByCrashed(Map<String, Tally> operations, Map<String, Tally> lost)
       implements Verdict {
     public HeldOnlyByCrashed {
@@ -94,15 +98,17 @@ public sealed interface Verdict {
     }
   }
 
-  /// PN-counters agree, but operations were lost when a node was removed or crashed without a log.
+  /// The verdict when all PN-counters agree, but operations were lost because a node either crashed
+  /// without a log or was removed.
   record LostWithCrash(Map<String, Tally> operations) implements Verdict {
     public LostWithCrash {
       operations = sorted(operations);
     }
   }
 
-  /// PN-counters agree, but operations were lost because a node reused its replica ID after a
-  /// crash. Peers still store the restarted node's old totals, which mask its new operations.
+  /// The verdict when all PN-counters agree, but operations were lost because a node reused its
+  /// replica ID after a crash. Peers still store the node's old totals, which mask its new
+  /// operations.
   ///
   /// @param lost operations that were lost for reasons other than a reused replica ID
   record LostToAmnesia(Map<String, Tally> operations, Map<String, Tally> lost) implements Verdict {
@@ -112,15 +118,17 @@ public sealed interface Verdict {
     }
   }
 
-  /// An injected bug has made the replicas diverge permanently.
+  /// The verdict when an injected bug has made the replicas diverge permanently.
   record Diverged(BigInteger lowest, BigInteger highest, BigInteger acknowledged)
       implements Verdict {}
 
-  /// An injected bug has made a replica include more operations than were acknowledged.
+  /// The verdict when an injected bug has made a replica count more operations than were
+  /// acknowledged.
   record Overcounted(BigInteger lowest, BigInteger highest, BigInteger acknowledged)
       implements Verdict {}
 
-  /// PN-counters have diverged permanently because the listed nodes reached the [ActorLimit].
+  /// The verdict when PN-counters have diverged permanently because the listed nodes reached the
+  /// [ActorLimit].
   record Full(List<String> nodes) implements Verdict {
     public Full {
       nodes = List.copyOf(nodes);
@@ -137,10 +145,9 @@ public sealed interface Verdict {
     }
   }
 
-  /// The snapshot comes from an imported trace, whose correct result is unknown.
+  /// The verdict for an imported trace, which is not checked because its correct result is unknown.
   record NotChecked() implements Verdict {}
 
-  /// Checks a snapshot for convergence.
   static Verdict of(ClusterSnapshot snapshot) {
     return ConvergenceCheck.check(snapshot);
   }

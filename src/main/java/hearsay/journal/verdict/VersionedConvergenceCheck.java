@@ -74,7 +74,7 @@ final class VersionedConvergenceCheck {
   }
 
   /// Whether the agreed state includes operations of external nodes. Each operation adds one to the
-  /// version, so a mismatch between the version and the known operation count reveals them.
+  /// version, so this is the case if the version differs from the number of known operations.
   private boolean hasExternalOperations() {
     var held = lineages.heldBy(running.getFirst().name());
     var version = top.iterator().next().version();
@@ -171,7 +171,6 @@ final class VersionedConvergenceCheck {
             flight -> LostUpdates.isAbove(flight.message(), highest) && snapshot.canArrive(flight));
   }
 
-  /// Returns the operations that survive only in write-ahead logs, keyed by the crashed node.
   private Map<String, Tally> heldByCrashed(OperationSet missing) {
     var rest = missing;
     var held = new HashMap<String, Tally>();

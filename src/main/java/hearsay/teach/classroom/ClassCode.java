@@ -8,9 +8,9 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.Locale;
 
-/// The code that students type to join a class, which encodes the teacher's IPv4 address, the port
-/// and a secret for mutual authentication. A class code has 12 characters in a 192.168.0.0/16
-/// network and 16 in other networks. The last character of a code is a checksum.
+/// The code that students type to join a class. It encodes the teacher's IPv4 address, the port and
+/// a secret for mutual authentication. A class code has 12 characters in a 192.168.0.0/16 network
+/// and 16 in other networks. The last character of a code is a checksum.
 public record ClassCode(InetAddress host, int port, long secret) {
   private static final Texts TEXTS = Texts.of(ClassCode.class);
 

@@ -30,18 +30,20 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// The teacher's thread-safe, in-memory server, which admits laptops that know the class code. Each
-/// laptop gets a TLS certificate for its IP address, valid until the laptop leaves the class.
+/// The teacher's server, which admits laptops that know the class code. Each laptop gets a TLS
+/// certificate for its IP address, and the certificate is valid until the laptop leaves the class.
+/// The server is thread-safe and keeps its state in memory.
 public final class Classroom implements AutoCloseable {
   public static final int DEFAULT_SIZE = 60;
 
-  /// The maximum class size, which must stay below the window's limit on external nodes.
+  /// The maximum class size. It must be less than the number of external nodes the window allows.
   public static final int MAX_SIZE = 500;
 
   /// The certificate lifetime, long enough for a laptop that is left on over a weekend.
   private static final Duration LIFETIME = Duration.ofDays(7);
 
-  /// A rate limit against guessing the class code. Normal clients send a request every 3 seconds.
+  /// A rate limit that slows down attempts to guess the class code. A normal client sends one
+  /// request every 3 seconds.
   private static final int MAX_REQUESTS_PER_SECOND = 50;
 
   private static final int MAX_BODY_BYTES = 1_024;

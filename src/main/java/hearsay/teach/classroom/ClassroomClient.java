@@ -34,7 +34,7 @@ public final class ClassroomClient implements AutoCloseable {
   private static final Duration LEAVE_TIMEOUT = Duration.ofMillis(500);
   private static final long HEARTBEAT_MILLIS = 3_000;
 
-  /// The number of consecutive failed heartbeats after which the class is reported as over.
+  /// The number of consecutive failed heartbeats after which the class is considered to have ended.
   private static final int MAX_MISSED_HEARTBEATS = 3;
 
   private final URI server;
@@ -89,10 +89,10 @@ public final class ClassroomClient implements AutoCloseable {
     }
   }
 
-  /// Joins a class, which blocks for about a second.
+  /// Joins a class. This method blocks for about a second.
   ///
   /// @param requestedName a name validated by [StudentName]
-  /// @param onStatus notified on a background thread when a problem arises or clears
+  /// @param onStatus called on a background thread when a problem arises or is resolved
   /// @throws IOException with a user-facing message if joining fails
   public static ClassroomClient join(
       ClassCode code, String requestedName, Consumer<String> onStatus)
@@ -151,7 +151,6 @@ public final class ClassroomClient implements AutoCloseable {
     }
   }
 
-  /// Translates the server's English error message.
   private static String refusal(JsonNode answer, String fallback) {
     return JoinRefusal.describe(Printable.shortened(answer.path("error").asString(fallback)));
   }
@@ -174,12 +173,11 @@ public final class ClassroomClient implements AutoCloseable {
     return discovery;
   }
 
-  /// Returns the TLS identity of this laptop's node.
   public Identity identity() {
     return identity;
   }
 
-  /// Returns a user-facing message if the class connection has a problem, or an empty string.
+  /// Describes the current connection problem to the user. The result is empty if there is none.
   public String problem() {
     return problem;
   }

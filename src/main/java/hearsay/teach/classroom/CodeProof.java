@@ -11,12 +11,12 @@ import javax.crypto.spec.SecretKeySpec;
 
 /// Mutual authentication of student and teacher by a secret that is short enough to type.
 ///
-/// The secret in the class code is a cryptographic commitment to the server's public key, derived
-/// with random bytes called the opening. The client proves that it knows the secret by sending an
-/// HMAC (RFC 2104) that is bound to the server's public key. The server proves its identity by
-/// revealing the commitment's opening, so knowing the class code is not enough to impersonate the
-/// teacher. The commitment and the HMAC key both use PBKDF2 (RFC 8018) to protect the 35-bit secret
-/// from brute force.
+/// The secret in the class code is a cryptographic commitment to the server's public key. It is
+/// derived from that key and from random bytes called the opening. The client proves that it knows
+/// the secret by sending an HMAC (RFC 2104) that is bound to the server's public key. The server
+/// proves its identity by revealing the opening. The class code does not contain the opening, so
+/// knowing the code is not enough to impersonate the teacher. The commitment and the HMAC key are
+/// both derived with PBKDF2 (RFC 8018) to protect the 35-bit secret from brute force.
 final class CodeProof {
   private static final int ITERATIONS = 200_000;
   private static final String MAC = "HmacSHA256";

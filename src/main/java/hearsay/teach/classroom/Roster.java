@@ -20,7 +20,7 @@ final class Roster {
   /// The maximum number of class members per IP address, so one laptop cannot fill the class.
   static final int MAX_PER_ADDRESS = 4;
 
-  /// A laptop counts as absent after this long without a heartbeat (three missed in a row).
+  /// The time without a heartbeat after which a laptop counts as absent (three missed heartbeats).
   static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /// The number of removed laptops to remember, far more than a teacher removes by hand.
@@ -53,7 +53,8 @@ final class Roster {
     }
   }
 
-  /// The valid certificate serial numbers: those in `present`, and any issued after `last`.
+  /// The set of valid certificate serial numbers. A number is valid if it is in `present` or was
+  /// issued after `last`.
   record Members(long last, Set<Long> present) implements Predicate<BigInteger> {
     Members {
       present = Set.copyOf(present);

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 public final class StudentName {
   private static final Texts TEXTS = Texts.of(StudentName.class);
 
-  /// The longest name that fits on a node card.
+  /// The length of the longest name that fits on a node card.
   static final int MAX_CHARACTERS = 20;
 
   /// Matches visible text with at most two combining marks per character. Thai needs two combining

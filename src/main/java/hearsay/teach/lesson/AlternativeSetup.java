@@ -7,29 +7,30 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A what-if scenario: changes to a lesson's cluster that make a claim fail or a different answer
-/// correct. A null component keeps the lesson's own setting.
+/// A what-if scenario, which changes a lesson's cluster so that a claim fails or a different answer
+/// becomes correct. If a component is null, the lesson's own setting is used.
 public record AlternativeSetup(
     @Nullable CounterRule rule,
     @Nullable Boolean isLogged,
     @Nullable Topology topology,
     List<Command> commands) {
-  /// The sentinel, compared by identity, for an answer option that has no what-if scenario.
+  /// The value for an answer option that has no what-if scenario. Compare it by identity.
   public static final AlternativeSetup SAME = new AlternativeSetup(null, null, null, List.of());
 
   public AlternativeSetup {
     commands = List.copyOf(commands);
   }
 
-  /// Returns the lesson with this scenario's settings and with the scenario's commands run first.
+  /// Returns a copy of the lesson that uses this scenario's settings and runs this scenario's
+  /// commands first.
   public Lesson applyTo(Lesson lesson) {
     var pages = new ArrayList<>(lesson.pages());
     pages.set(0, pages.getFirst().withCommandsFirst(commands));
     return lesson.with(needs(lesson.setup()), pages);
   }
 
-  /// Returns the lesson with this scenario's settings, and with the scenario's commands inserted
-  /// just before the answer is revealed on the zero-based `page`.
+  /// Returns a copy of the lesson that uses this scenario's settings. The scenario's commands run
+  /// just before the answer on `page` is revealed. Pages are numbered from 0.
   public Lesson applyTo(Lesson lesson, int page) {
     var pages = new ArrayList<>(lesson.pages());
     pages.set(page, pages.get(page).withRevealCommandsFirst(commands));

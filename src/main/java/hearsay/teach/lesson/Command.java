@@ -192,7 +192,8 @@ public sealed interface Command {
     }
   }
 
-  /// Saves a named snapshot for expressions such as `value(n1) at before`.
+  /// Saves a snapshot under a name. For example, the expression `value(n1) at before` refers to the
+  /// snapshot named `before`.
   record Remember(String moment) implements Command {
     @Override
     public String toString() {
@@ -200,7 +201,6 @@ public sealed interface Command {
     }
   }
 
-  /// Formats links as `n1-n4, n2->n5`, sorted by node name.
   private static String notation(Set<Link> links) {
     return links.stream()
         .filter(link -> !links.contains(link.reversed()) || isForward(link))

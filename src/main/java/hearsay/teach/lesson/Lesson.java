@@ -33,8 +33,8 @@ public record Lesson(
     failingScenarios = List.copyOf(failingScenarios);
   }
 
-  /// Returns a copy of the lesson that ends at the zero-based `page` and uses that page's
-  /// deliberately insufficient `not-enough` commands as the solution.
+  /// Returns a copy of the lesson that ends at `page`, counted from 0. The solution of that page is
+  /// replaced by its `not-enough` commands, which deliberately fail to reach the goal.
   public Lesson withPartialSolution(int page) {
     var some = new ArrayList<>(pages.subList(0, page));
     some.add(pages.get(page).withPartialSolution());
@@ -97,13 +97,14 @@ public record Lesson(
   /// A standard term that the lesson introduces.
   public record Term(LocalizedText name, LocalizedText definition) {}
 
-  /// The lesson's initial cluster. `hopNanos` is the message delay in class, 0 to 5 s of real time.
+  /// The lesson's initial cluster. `hopNanos` is the message delay used when the lesson is taught,
+  /// from 0 to 5 s of real time.
   public record Setup(
       CounterRule rule, int nodes, Topology topology, boolean isLogged, long hopNanos) {}
 
   /// A condition that must hold at the end of the lesson.
   public record Claim(String id, LocalizedText text, Expression condition) {}
 
-  /// A scenario that must make one of the lesson's claims false, to show the claim is not vacuous.
+  /// A scenario that must make one of the lesson's claims false. It proves that the claim can fail.
   public record FailingScenario(AlternativeSetup scenario, String claim) {}
 }

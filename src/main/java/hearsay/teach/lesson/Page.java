@@ -17,7 +17,7 @@ public record Page(
     List<Command> entryCommands,
     Expression ready,
     Task task) {
-  /// The timeout for the cluster to meet a page's condition, independent of the message delay.
+  /// How long to wait for the cluster to meet a page's condition, regardless of the message delay.
   public static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
 
   public Page {
@@ -45,7 +45,7 @@ public record Page(
     return new Page(text, unlocks, entryCommands, ready, question.with(other));
   }
 
-  /// Returns a copy of the page with the insufficient `not-enough` commands as its solution.
+  /// Returns a copy of the page whose solution is replaced by the page's `not-enough` commands.
   Page withPartialSolution() {
     if (!(task instanceof Task.Turn turn)) {
       return this;
@@ -102,7 +102,8 @@ public record Page(
     ///
     /// @param text the question's wording; empty if the page's text already asks the question
     /// @param options the answer options of a multiple-choice or ordering question; otherwise empty
-    /// @param answer computes the correct value, or one-based option number, after `reveal` has run
+    /// @param answer an expression that is evaluated after `reveal` has run. It yields the correct
+    ///   value or the one-based number of the correct option.
     /// @param isClassVote whether a class can vote on the question
     record Question(
         Form form,

@@ -66,7 +66,6 @@ enum ClusterFunction {
     this.answer = answer;
   }
 
-  /// Returns an example call, with n1 and n2 as arguments.
   String usage() {
     return usage;
   }

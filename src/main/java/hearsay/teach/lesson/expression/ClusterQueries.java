@@ -55,7 +55,6 @@ final class ClusterQueries {
     return count(cluster.running().stream().mapToInt(ClusterQueries::size).max().orElse(0));
   }
 
-  /// Returns the number of PN-counter entries, or 0 for a versioned counter.
   private static int size(NodeSnapshot node) {
     return node.state() instanceof PnCounter state ? state.size() : 0;
   }
@@ -241,7 +240,7 @@ final class ClusterQueries {
             .collect(Collectors.toSet()));
   }
 
-  /// Whether no replica can change until a user acts.
+  /// Whether every replica will keep its current state until the user acts.
   static boolean isSettled(ClusterSnapshot cluster) {
     return cluster.flights().values().stream()
             .noneMatch(flight -> cluster.canArrive(flight) && cluster.wouldChangeReceiver(flight))
@@ -251,7 +250,6 @@ final class ClusterQueries {
             .noneMatch(link -> canUpdate(cluster, link));
   }
 
-  /// Whether the sender's state would change the receiver's state.
   private static boolean canUpdate(ClusterSnapshot cluster, Link link) {
     var from = cluster.node(link.from()).filter(NodeSnapshot::isRunning);
     var to = cluster.node(link.to()).filter(NodeSnapshot::isRunning);

@@ -44,7 +44,8 @@ record Evaluator(Snapshots snapshots, String every) {
         snapshots.at(snapshots.remembered().getOrDefault(moment, ClusterSnapshot.EMPTY)), every);
   }
 
-  /// Returns an evaluator bound to the first running node for which the term is false, if any.
+  /// Finds the first running node for which the term is false, and returns an evaluator in which
+  /// `every` is bound to that node. Returns empty if there is no such node.
   Optional<Evaluator> firstViolation(Term term) {
     return cluster().running().stream()
         .map(this::with)

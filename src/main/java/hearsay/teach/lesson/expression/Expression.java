@@ -16,7 +16,8 @@ public interface Expression {
     return new ParsedExpression(text, new ExpressionParser(text).parse());
   }
 
-  /// Returns an expression for the one-based index of the first true condition, or 0 if none holds.
+  /// Returns an expression that yields the one-based index of the first true condition. The
+  /// expression yields 0 if no condition is true.
   static Expression choice(List<Expression> conditions) {
     return new OptionsExpression(false, conditions);
   }

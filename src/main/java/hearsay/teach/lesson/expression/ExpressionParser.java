@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /// The recursive-descent parser and type checker for expressions. `or` has the lowest precedence.
 final class ExpressionParser {
-  /// Limits nesting to prevent a stack overflow.
+  /// The maximum nesting depth of an expression. The limit prevents a stack overflow.
   private static final int MAX_DEPTH = 30;
 
   private static final List<String> KEYWORDS =
@@ -28,7 +28,6 @@ final class ExpressionParser {
     line = new TokenStream(text);
   }
 
-  /// Returns all function names and keywords.
   static List<String> words() {
     return Stream.concat(
             Arrays.stream(ClusterFunction.values()).map(ClusterFunction::keyword),

@@ -38,12 +38,10 @@ sealed interface Term {
         || (!isQuantifier && parts().stream().anyMatch(Term::hasUnboundEvery));
   }
 
-  /// Whether the term has the same value in every cluster state.
   default boolean isConstant() {
     return parts().stream().allMatch(Term::isConstant);
   }
 
-  /// How tightly a term binds in the grammar of [ExpressionParser].
   private static int precedence(Term term) {
     return switch (term) {
       case Junction junction -> junction.isAnd() ? 1 : 0;
@@ -56,7 +54,6 @@ sealed interface Term {
     };
   }
 
-  /// Formats an operand, in parentheses unless it binds more tightly than its parent.
   private static String operand(Term parent, Term part) {
     return precedence(part) > precedence(parent) ? part.toString() : "(" + part + ")";
   }
@@ -81,7 +78,6 @@ sealed interface Term {
     }
   }
 
-  /// A function call whose arguments are nodes.
   record Call(ClusterFunction function, List<Term> arguments) implements Term {
     public Call {
       arguments = List.copyOf(arguments);
@@ -102,7 +98,6 @@ sealed interface Term {
     }
   }
 
-  /// An addition, subtraction or multiplication.
   record Arithmetic(String sign, Term left, Term right) implements Term {
     @Override
     public String toString() {
@@ -125,7 +120,6 @@ sealed interface Term {
     }
   }
 
-  /// A conjunction or disjunction.
   record Junction(boolean isAnd, List<Term> parts) implements Term {
     public Junction {
       parts = List.copyOf(parts);

@@ -58,7 +58,6 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
         : statement;
   }
 
-  /// Returns the key of the message that explains why the cluster has not converged.
   private static String state(ClusterSnapshot cluster) {
     return switch (Verdict.of(cluster)) {
       case Verdict.Converged _, Verdict.Spreading _, Verdict.Partitioned _ -> "spreading";
@@ -123,7 +122,6 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
     return value instanceof Value.Count(var number) ? number : BigInteger.ZERO;
   }
 
-  /// Returns the nodes whose current state the term depends on.
   private static List<String> relevantNodes(Term term, Evaluator evaluator) {
     if (term instanceof Term.Call(var function, var nodes)) {
       return function.dependsOnDelivery() ? evaluator.names(nodes) : List.of("");

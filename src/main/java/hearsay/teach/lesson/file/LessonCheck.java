@@ -12,10 +12,10 @@ import java.util.stream.LongStream;
 
 /// Validation of a lesson file across its variants.
 public final class LessonCheck {
-  /// The maximum number of lesson variants to parse, at a few milliseconds per variant.
+  /// The maximum number of lesson variants to parse. Parsing one variant takes a few milliseconds.
   private static final long MAX_READ = 100;
 
-  /// The maximum number of lesson variants to run, since each variant starts several clusters.
+  /// The maximum number of lesson variants to run. Running one variant starts several clusters.
   private static final long MAX_PLAYED = 24;
 
   /// The number of lesson variants run in parallel. A lesson run mostly waits and uses little CPU.
@@ -25,7 +25,8 @@ public final class LessonCheck {
 
   /// The result of checking a lesson file.
   ///
-  /// @param coverage a note on how many variants were checked; empty for a complete static check
+  /// @param coverage a note on how many variants were checked; empty if the check was static and
+  ///   covered all variants
   public record Findings(List<Problem> problems, Optional<String> coverage) {}
 
   private LessonCheck() {}
@@ -35,7 +36,6 @@ public final class LessonCheck {
     return findings(file, isPlayed).problems();
   }
 
-  /// Returns the problems in a file, with a note on how many of its variants were checked.
   public static Findings findings(Path file, boolean isPlayed) {
     String text;
     try {

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 public final class LessonFile {
   public static final String EXTENSION = ".yaml";
 
-  /// The read limit in bytes, just enough to detect a file that exceeds the character limit.
+  /// The maximum number of bytes to read, just enough to detect a file with too many characters.
   private static final int MAX_BYTES = 4 * YamlParser.MAX_CHARACTERS + 4;
 
   private LessonFile() {}
@@ -40,9 +40,9 @@ public final class LessonFile {
     }
   }
 
-  /// Derives the id of a new lesson from its file name: `Übung 1.yaml` gives `ubung-1`.
+  /// Derives the ID of a new lesson from its file name: `Übung 1.yaml` gives `ubung-1`.
   ///
-  /// @throws IllegalArgumentException if the name lacks the extension; the message says so
+  /// @throws IllegalArgumentException with an explanation if the name lacks the YAML extension
   public static String id(Path file) {
     var name = String.valueOf(file.getFileName());
     if (!name.toLowerCase(Locale.ROOT).endsWith(EXTENSION)) {
@@ -85,7 +85,8 @@ public final class LessonFile {
     return TextFile.read(file, MAX_BYTES).unambiguousText();
   }
 
-  /// Parses the variant that the seed selects. Invalid input yields problems, never an exception.
+  /// Parses the lesson variant that the seed selects. Invalid input is reported as problems in the
+  /// result and never causes an exception.
   public static Result read(String text, String name, long seed) {
     return attempt(text, name, seed).result();
   }

@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
 
 /// The converter from a YAML tree to a [Lesson].
 final class LessonReader {
-  /// The supported version of the lesson file format.
   static final int FORMAT = 1;
 
   private static final int MAX_MINUTES = 15;
@@ -36,7 +35,6 @@ final class LessonReader {
     this.context = file.context();
   }
 
-  /// Checks the file's format version and reports an error if it is unsupported.
   boolean checkFormat() {
     var format = file.entries().get("format");
     if (format == null) {

@@ -14,7 +14,7 @@ public final class LessonTemplate {
 
   private LessonTemplate() {}
 
-  /// Writes the template to a new file, whose name determines the lesson ID.
+  /// Writes the template to a new file. The file name determines the lesson ID.
   ///
   /// @throws IllegalArgumentException if the file name is invalid
   /// @throws IOException if the file exists or cannot be written

@@ -10,7 +10,6 @@ import java.util.Set;
 
 /// The problems, source positions and variables collected while parsing a lesson. Not thread-safe.
 final class ParseContext {
-  /// The maximum number of problems reported for one parse of a lesson file.
   private static final int MAX_PROBLEMS = 100;
 
   private final String file;
@@ -26,7 +25,6 @@ final class ParseContext {
     this.file = file;
   }
 
-  /// Whether the file name, without directory and extension, matches the lesson ID.
   boolean isNamed(String id) {
     var name = file.substring(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1);
     return name.startsWith(id + ".") || LessonFile.slug(name).equals(id);
@@ -58,7 +56,6 @@ final class ParseContext {
     add(new Problem(file, place, message, false));
   }
 
-  /// Reports an error at the source position of an element.
   void failAt(Object part, String message) {
     fail(placeOf(part), message);
   }
@@ -81,7 +78,6 @@ final class ParseContext {
     return problems.stream().sorted(Problem.ORDER).toList();
   }
 
-  /// Records the source position of an element and returns the element.
   <T> T recordPlace(T part, Place place) {
     places.put(part, place);
     return part;

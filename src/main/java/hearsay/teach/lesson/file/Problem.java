@@ -14,7 +14,7 @@ public record Problem(String file, Place place, String message, boolean isFatal)
     static final Place START = new Place(1, 1);
   }
 
-  /// Formats the problem as `file:line:column: message`, which editors can jump to.
+  /// Formats the problem as `file:line:column: message`, so that editors can jump to its location.
   @Override
   public String toString() {
     return Printable.line(file + ":" + place.line() + ":" + place.column() + ": " + message);

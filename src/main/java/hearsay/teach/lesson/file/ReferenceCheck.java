@@ -164,7 +164,6 @@ final class ReferenceCheck {
                         .formatted(StepReader.keyword(control))));
   }
 
-  /// Returns the control that a student needs to perform the command, if any.
   private static Optional<Control> control(Command command) {
     return switch (command) {
       case Command.Operate _, Command.Together _ -> Optional.of(Control.PLUS_MINUS);

@@ -18,7 +18,7 @@ record Variant(Map<String, String> values) {
     values = Map.copyOf(values);
   }
 
-  /// Picks each variable's value from the seed. Consecutive seeds cycle through all combinations.
+  /// Uses the seed to pick each variable's value. Consecutive seeds cycle through all combinations.
   static Variant of(Map<String, List<String>> choices, long seed) {
     var values = new TreeMap<String, String>();
     long rest = seed;

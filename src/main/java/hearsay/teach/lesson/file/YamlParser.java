@@ -57,7 +57,7 @@ final class YamlParser {
 
   private YamlParser() {}
 
-  /// Parses the text, or reports a problem and returns empty.
+  /// Parses the text. If the text is invalid, reports a problem and returns empty.
   static Optional<Node> parse(String text, ParseContext context) {
     if (text.length() > MAX_CHARACTERS) {
       context.fail(
@@ -192,8 +192,8 @@ final class YamlParser {
       }
     }
 
-    /// Whether a `#` seems to be meant as text rather than as a YAML comment. A deliberate comment
-    /// has a space after its `#`, and follows a full sentence or several spaces.
+    /// Whether a `#` seems to be meant as text rather than as a YAML comment. A `#` counts as a
+    /// comment if a space follows it, and a full sentence or several spaces precede it.
     private boolean isCut(String value, int gap, int afterHash) {
       if (!PROSE_KEY.matcher(key).matches()) {
         return Character.isDigit(afterHash);
