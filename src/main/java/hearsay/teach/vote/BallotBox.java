@@ -66,7 +66,6 @@ final class BallotBox {
     return !isClosed;
   }
 
-  /// Returns the number of votes for each option.
   synchronized List<Integer> votes() {
     return Arrays.stream(votes).boxed().toList();
   }

@@ -27,9 +27,10 @@ import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
-/// The thread-safe HTTP server for anonymous voting by phone. Closed rounds keep only vote counts.
+/// The thread-safe HTTP server for anonymous voting by phone. After a voting round closes, only its
+/// vote counts are kept.
 public final class VoteServer implements AutoCloseable {
-  /// A fixed port lets phones that still have the page open find the next vote.
+  /// The default port. It is fixed so that a page left open on a phone works for the next vote.
   private static final int DEFAULT_PORT = 8_000;
 
   private static final HttpSettings LIMITS =
@@ -98,7 +99,6 @@ public final class VoteServer implements AutoCloseable {
     return http.url();
   }
 
-  /// Closes the current round and opens a new one.
   public void open(Ballot ballot) {
     closeRound();
     rounds.current = Round.of(ballot);
@@ -126,7 +126,6 @@ public final class VoteServer implements AutoCloseable {
     requests.shutdownNow();
   }
 
-  /// The HTTP handlers that serve the current voting round.
   private static final class Rounds {
     private final RateLimiter rate = new RateLimiter(MAX_REQUESTS_PER_SECOND);
     private final String page;

@@ -47,7 +47,6 @@ final class ChartBackground {
         moment.originMillis());
   }
 
-  /// Draws the time axis and shades the periods in which links were cut.
   void drawTimeAxis(TimeAxis axis, Area plot, TimeSeries series) {
     double bottom = surface.height() - 1.7 * em;
     for (var tick : axis.ticks(6.5 * em)) {
@@ -72,7 +71,6 @@ final class ChartBackground {
     }
   }
 
-  /// Draws vertical lines at the displayed time and at the mouse position.
   void drawCursors(TimeAxis axis, Area plot) {
     double bottom = surface.height() - 1.7 * em;
     if (isMouseOver(plot)) {
@@ -98,7 +96,7 @@ final class ChartBackground {
     }
   }
 
-  /// Draws as many of the phrases as fit above the plot.
+  /// Draws a legend above the plot, omitting the phrases that do not fit.
   void drawLegend(Area plot, int argb, List<String> phrases) {
     double room = surface.width() - plot.left();
     var text = new StringBuilder();

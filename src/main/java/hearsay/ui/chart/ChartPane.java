@@ -26,8 +26,9 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
-/// A pane that charts the whole journal and redraws only while visible. Clicking the chart seeks to
-/// the clicked time; arrow keys step through state changes and nodes. JavaFX thread only.
+/// A pane that charts the whole journal and redraws only while visible. Clicking the chart moves
+/// playback to the clicked time. The arrow keys step through state changes and nodes. JavaFX thread
+/// only.
 final class ChartPane extends Pane {
   /// The minimum interval between chart redraws, chosen to leave CPU time for the cluster graph.
   private static final long INTERVAL_NANOS = 95_000_000L;
@@ -218,9 +219,8 @@ final class ChartPane extends Pane {
             : description + " · " + timeline.timeText() + " · #" + shown.position());
   }
 
-  /// An incremental reader that turns the displayed journal into a [TimeSeries].
   private static final class History {
-    /// The maximum number of entries per read, so that a long recording cannot freeze the window.
+    /// The maximum number of journal entries read at once, which keeps the window responsive.
     private static final int MAX_ENTRIES = 20_000;
 
     private @Nullable Journal journal;

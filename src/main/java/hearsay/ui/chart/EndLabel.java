@@ -19,8 +19,9 @@ record EndLabel(String text, double y, boolean isHighlighted) {
 
   private record Group(double value, List<String> nodes) {}
 
-  /// Returns as many non-overlapping labels as fit. The highlighted node comes first, then the
-  /// extreme values, then the largest groups; the remaining nodes share one label.
+  /// Returns as many non-overlapping labels as fit. The highlighted node has priority, followed by
+  /// the highest and lowest values and then the largest groups of nodes with equal values. The
+  /// remaining nodes share one label.
   ///
   /// @param values the value of each node, in the order of `nodes`
   /// @param highlighted the highlighted node, or empty
@@ -73,7 +74,6 @@ record EndLabel(String text, double y, boolean isHighlighted) {
         : TEXTS.get("end.nodes", count, value);
   }
 
-  /// Moves the labels at least one line apart while keeping them inside the area.
   private static List<EndLabel> spread(List<EndLabel> labels, double height, Area area) {
     var ys = new double[labels.size()];
     for (int i = 0; i < ys.length; i++) {

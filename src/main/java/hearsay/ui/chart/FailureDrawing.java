@@ -14,14 +14,13 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// A chart of the percentage of surviving nodes that an update reaches, by the percentage of nodes
-/// killed. A table below the chart shows recovery time, redundancy and hop count.
+/// A chart that plots the percentage of surviving nodes reached by an update against the percentage
+/// of nodes killed. A table below the chart shows recovery time, redundancy and hop count.
 record FailureDrawing(List<MassFailure> failures) implements ExperimentChart {
   private static final Texts TEXTS = Texts.of(FailureDrawing.class);
 
   private static final double ROW_EMS = 1.7;
 
-  /// The resource key suffixes of the table's row labels.
   private static final List<String> ROWS = List.of("killed", "after", "twice", "hops");
 
   /// The plotted lines. `REPAIRED` points are drawn as halos, because they usually overlap `LAST`.

@@ -58,7 +58,6 @@ public final class MeasurePane extends StackPane {
           100);
   private final Spinner<Integer> peers = spinner("syncPeers", 1, GossipSettings.MAX_PEERS, 1);
 
-  /// Whether the values in the input fields differ from the cluster's current gossip settings.
   private final BooleanBinding isChanged;
 
   public MeasurePane(
@@ -101,7 +100,8 @@ public final class MeasurePane extends StackPane {
         applyButton("gossipApply"));
   }
 
-  /// Applies the spinner's value on Enter and unfocuses it, so that digit shortcuts work again.
+  /// Applies the spinner's value when Enter is pressed. The spinner then gives up the focus, so
+  /// that the digit keys work as shortcuts again.
   private void applyOnEnter(KeyEvent key, Spinner<Integer> number) {
     if (key.getCode() == KeyCode.ENTER) {
       number.commitValue();
@@ -127,7 +127,6 @@ public final class MeasurePane extends StackPane {
     return apply;
   }
 
-  /// Returns the selected node or the node of the selected event; empty if there is neither.
   private String originNode() {
     var event = selectionState.selectedEvent();
     return event == null
@@ -215,7 +214,6 @@ public final class MeasurePane extends StackPane {
     return new GossipSettings(fanout.getValue(), interval.getValue(), peers.getValue());
   }
 
-  /// Creates a spinner that clamps typed numbers to its range and discards non-numeric input.
   private static Spinner<Integer> spinner(String id, int min, int max, int step) {
     var spinner = new Spinner<Integer>(min, max, min, step);
     spinner.setId(id);
@@ -237,7 +235,8 @@ public final class MeasurePane extends StackPane {
     return spinner;
   }
 
-  /// Shows `number` in the spinner's editor, because JavaFX skips this for an unchanged value.
+  /// Shows `number` in the spinner's editor. JavaFX does not refresh the editor's text if the
+  /// spinner's value is unchanged.
   private static int showInEditor(Spinner<Integer> spinner, double number) {
     spinner.getEditor().setText(Integer.toString((int) number));
     return (int) number;

@@ -14,19 +14,18 @@ import java.util.StringJoiner;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
-/// A chart of the gossip rounds needed to reach all nodes, by cluster size. Dots are measurements,
-/// curves are theoretical predictions, and a table below shows the costs.
+/// A chart that plots the gossip rounds needed to reach all nodes against the cluster size. Dots
+/// are measurements, curves are theoretical predictions, and a table below shows the costs.
 record ScaleDrawing(List<ScalePoint> points, int maxNodes) implements ExperimentChart {
   private static final Texts TEXTS = Texts.of(ScaleDrawing.class);
 
   private static final int CURVE_SEGMENTS = 60;
 
-  /// The minimum width of a table column.
   private static final double COLUMN_EMS = 5.4;
 
   private static final double ROW_EMS = 1.7;
 
-  /// The ratio of the vertical axis maximum to the predicted rounds, leaving room for slow runs.
+  /// The factor by which the vertical axis exceeds the predicted rounds, so that slow runs fit.
   private static final double HEADROOM = 1.08;
 
   private static final List<Row> ROWS =

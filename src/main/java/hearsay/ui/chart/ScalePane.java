@@ -35,12 +35,13 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 
-/// A pane that runs and plots two experiments: dissemination among ten to a million nodes, and
-/// coverage after a mass failure. JavaFX thread only.
+/// A pane that runs and plots two experiments. One measures how an update spreads in clusters of
+/// ten to a million nodes. The other measures how many nodes an update reaches after a mass
+/// failure. JavaFX thread only.
 public final class ScalePane extends VBox {
   private static final Texts TEXTS = Texts.of(ScalePane.class);
 
-  /// The minimum pane width in ems; a narrower pane uses a smaller font to leave room to plot.
+  /// The minimum pane width in ems. In a narrower pane, the font shrinks so that the plot fits.
   private static final double WIDTH_EMS = 56;
 
   private static final double HEIGHT_EMS = 38;
@@ -116,7 +117,6 @@ public final class ScalePane extends VBox {
     return Math.min(wanted, Math.max(MIN_FONT_SIZE, room));
   }
 
-  /// Creates the experiment selector, which is locked while an experiment runs.
   private Node experimentSelector() {
     var spread = new RadioButton();
     failureOption.setId("scaleKill");

@@ -41,7 +41,7 @@ record TrafficRates(double cellMillis, double[] messages, double[] bytes, double
     return messages.length;
   }
 
-  /// Returns the index of the averaging interval nearest to a time since the start of the series.
+  /// Returns the index of the cell nearest to a time, which is measured from the series' start.
   int cellAt(double sinceMillis) {
     return Math.clamp((long) (sinceMillis / cellMillis), 0, Math.max(0, cells() - 1));
   }

@@ -22,10 +22,9 @@ final class ValuesDrawing implements TimeChartRenderer {
   /// The maximum number of nodes drawn in distinct colours; larger clusters get grey lines.
   private static final int MAX_COLOURED = 8;
 
-  /// The maximum distance at which the mouse highlights a line.
   private static final double HOVER_DISTANCE_EM = 1.2;
 
-  /// The characters reserved for the value in the label at the right end of a line.
+  /// The number of characters reserved for the value in the label at the right end of a line.
   private static final int VALUE_CHARACTERS = 6;
 
   private static final int MIN_NAME_CHARACTERS = 6;
@@ -128,7 +127,8 @@ final class ValuesDrawing implements TimeChartRenderer {
           : ValueAxis.of(plot, low, high, 1.8 * em, true);
     }
 
-    /// Returns the x coordinate at which a time bucket starts; `series.size()` gives the end.
+    /// Returns the x coordinate at which a time bucket starts. Passing `series.size()` gives the
+    /// end of the last bucket.
     private double x(TimeAxis times, int bucket) {
       return times.x(
           bucket == series.size()
@@ -154,7 +154,6 @@ final class ValuesDrawing implements TimeChartRenderer {
       }
     }
 
-    /// Returns the node under the mouse, or else the selected node.
     private String highlightedNode(TimeAxis times, ValueAxis values, Area plot) {
       if (!backdrop.isMouseOver(plot)) {
         return moment.selectedNode();
@@ -251,7 +250,6 @@ final class ValuesDrawing implements TimeChartRenderer {
           ValuesDrawing.states(now), strip.right() + 0.6 * em, middle, Anchor.START, colors.ink());
     }
 
-    /// Labels the right end of each line with the node's value at the displayed time.
     private void endLabels(ValueAxis values, Area plot, String highlighted) {
       if (series.size() == 0) {
         return;

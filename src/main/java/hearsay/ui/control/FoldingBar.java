@@ -79,7 +79,8 @@ public class FoldingBar extends HBox {
     super.layoutChildren();
   }
 
-  /// Updates the overflow menu only when needed, since the time label causes frequent layouts.
+  /// Updates the overflow menu if necessary. The check matters because the toolbar is laid out
+  /// again whenever its time label changes.
   private void fold() {
     var wanted =
         foldables.stream()
@@ -128,7 +129,8 @@ public class FoldingBar extends HBox {
         + managed.stream().mapToDouble(this::requiredWidth).sum();
   }
 
-  /// The larger of a child's preferred and minimum widths, so changing labels keep a steady width.
+  /// Returns the larger of a child's preferred and minimum widths, so that a label keeps a steady
+  /// width when its text changes.
   private double requiredWidth(Node child) {
     return snapSizeX(Math.max(child.minWidth(-1), child.prefWidth(-1)));
   }

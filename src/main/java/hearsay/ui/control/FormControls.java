@@ -38,7 +38,7 @@ public final class FormControls {
     return label;
   }
 
-  /// Creates a wrapping label that follows language changes.
+  /// Creates a label that wraps its text and is updated when the language changes.
   public static Label label(Supplier<String> text, String style) {
     var label = label("", style);
     LocalizedBindings.bind(label.textProperty(), text);
@@ -60,8 +60,8 @@ public final class FormControls {
     return icon;
   }
 
-  /// Makes a button ignore the second click of a double click, for buttons that appear in place of
-  /// one just clicked.
+  /// Makes a button ignore the second click of a double click. This prevents accidental activation
+  /// when the button appears in place of another button that the user has just clicked.
   public static void ignoreSecondClick(Button button) {
     button.addEventFilter(
         MouseEvent.MOUSE_PRESSED,

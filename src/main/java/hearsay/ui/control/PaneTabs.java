@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// A tab container that creates each view on first use and keeps only the selected view in the
 /// scene. JavaFX thread only.
 public final class PaneTabs {
-  /// A tab definition. Its button gets the CSS ID `tab-<id>`.
+  /// The definition of a tab. The tab's button gets the CSS ID `tab-<id>`.
   public record Tab(
       Supplier<String> name, String id, Supplier<Node> view, ObservableValue<Boolean> isOffered) {}
 

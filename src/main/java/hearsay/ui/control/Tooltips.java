@@ -6,8 +6,8 @@ import javafx.scene.Node;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseEvent;
 
-/// Localized tooltips that are created on first hover. Each tooltip needs its own window and scene,
-/// and most are never shown.
+/// Localized tooltips. They are created on first hover, because each tooltip needs its own window
+/// and scene and most tooltips are never shown.
 public final class Tooltips {
   private Tooltips() {}
 

@@ -2,8 +2,8 @@ package hearsay.ui.draw;
 
 import java.util.Arrays;
 
-/// The runs of pixels that may have changed since the last frame. Message dots cover about 1 % of a
-/// surface, so most pixels need not be cleared or compared. Not thread-safe.
+/// Tracks which runs of consecutive pixels may have changed since the last frame. Message dots
+/// cover about 1 % of a surface, so most pixels need not be cleared or compared. Not thread-safe.
 final class DirtyRuns {
   private static final int RUN_BITS = 6;
 
@@ -51,7 +51,7 @@ final class DirtyRuns {
   }
 
   interface RunConsumer {
-    /// Receives a pixel range. `to` is exclusive and may exceed the surface.
+    /// Receives a range of pixel indices. `to` is exclusive and may lie beyond the last pixel.
     void accept(int from, int to);
   }
 
@@ -61,7 +61,6 @@ final class DirtyRuns {
     }
   }
 
-  /// The first dirty run at or after `run`; -1 if there is none.
   private int next(int run) {
     int found = Arrays.mismatch(runs, run, runs.length, none, run, runs.length);
     return found < 0 ? -1 : run + found;

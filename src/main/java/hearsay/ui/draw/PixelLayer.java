@@ -27,8 +27,8 @@ public final class PixelLayer extends Region {
 
   private Consumer<Surface> coverPainter = any -> {};
 
-  /// @param composed the composed image, kept separately so that the next frame starts without a
-  ///   cover
+  /// The overlay and the result of blending it over the content. The result is stored separately,
+  /// so that the next frame starts without the overlay.
   private record Cover(PixelSurface overlay, PixelSurface composed) {}
 
   public PixelLayer() {
@@ -75,14 +75,14 @@ public final class PixelLayer extends Region {
     return new PixelSurface(getWidth(), getHeight(), surface.scale(), sprites);
   }
 
-  /// Removes the overlay with the next [#draw].
+  /// Removes the overlay. The change becomes visible on the next call to [#draw].
   public void dropCover() {
     isBaseNew |= cover != null;
     cover = null;
     coverPainter = any -> {};
   }
 
-  /// Repaints the static background, which appears with the next [#draw].
+  /// Repaints the static background. The change becomes visible on the next call to [#draw].
   public void drawBase(Consumer<Surface> painter) {
     drawBase(new Object(), painter);
   }

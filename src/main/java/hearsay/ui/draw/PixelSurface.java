@@ -48,7 +48,7 @@ public final class PixelSurface implements Surface {
     return scale;
   }
 
-  /// The backing array, row by row; not a copy.
+  /// Returns the backing array itself, which stores the pixels row by row.
   public int[] pixels() {
     return pixels;
   }
@@ -73,8 +73,9 @@ public final class PixelSurface implements Surface {
     dirtyRuns.wipe(other.pixels, pixels);
   }
 
-  /// Blends `above` over `below` into this surface; all three have the same size. Only the changed
-  /// pixels of `below` are processed, so the rest must still be valid from an earlier call.
+  /// Blends `above` over `below` and stores the result in this surface. All three surfaces must
+  /// have the same size. Only pixels that changed in `below` are processed, so this surface must
+  /// still hold the result of an earlier call.
   void compose(PixelSurface below, PixelSurface above) {
     dirtyRuns.copy(below.dirtyRuns);
     dirtyRuns.forEach(
@@ -164,7 +165,8 @@ public final class PixelSurface implements Surface {
     }
   }
 
-  /// Half the length of the chord `aside` from a circle's centre; the radius if `aside` < 0.
+  /// Returns half the length of the chord at distance `aside` from a circle's centre. Returns the
+  /// radius if `aside` is negative.
   private static double halfChord(double radius, double aside) {
     return aside > 0 ? Math.sqrt(larger(0, square(radius) - square(aside))) : radius;
   }
@@ -237,7 +239,7 @@ public final class PixelSurface implements Surface {
     }
   }
 
-  /// Draws text and, unlike the other drawing methods, must run on the JavaFX thread.
+  /// Draws text. Unlike the other drawing methods, this method must run on the JavaFX thread.
   @Override
   public void text(
       String text, double x, double y, Anchor anchor, double size, boolean isBold, int argb) {
@@ -260,7 +262,8 @@ public final class PixelSurface implements Surface {
     image(painted.pixels, painted.width, x - stamp.radius(), y - stamp.radius());
   }
 
-  /// Draws a premultiplied image, clipped, with its top left corner at the nearest physical pixel.
+  /// Draws a premultiplied image, clipped to this surface. The position of its top left corner is
+  /// rounded to the nearest physical pixel.
   private void image(int[] image, int imageWidth, double x, double y) {
     var fromX = (int) Math.round(x * scale);
     var fromY = (int) Math.round(y * scale);
@@ -300,7 +303,7 @@ public final class PixelSurface implements Surface {
     dirtyRuns.markPainted(index);
   }
 
-  /// The larger value, computed faster than [Math#max] by ignoring NaN and negative zero.
+  /// Returns the larger value. It is faster than [Math#max] because it ignores NaN and -0.0.
   private static double larger(double one, double other) {
     return one > other ? one : other;
   }
@@ -309,7 +312,8 @@ public final class PixelSurface implements Surface {
     return value * value;
   }
 
-  /// The first pixel whose centre is right of `x`. The `right` and `bottom` bounds are exclusive.
+  /// Returns the first pixel column whose centre is to the right of `x`. This bound is inclusive,
+  /// whereas `right` and `bottom` return exclusive bounds.
   private int left(double x) {
     return Math.max(0, (int) (x + 0.5));
   }

@@ -11,9 +11,9 @@ import javafx.scene.image.PixelFormat;
 import javafx.scene.image.WritableImage;
 import org.jspecify.annotations.Nullable;
 
-/// One on-screen tile of a [PixelSurface]. JavaFX redraws a changed image entirely, with everything
-/// that overlaps it, so small tiles are cheaper than one large image. Empty tiles are hidden,
-/// because transparent pixels cost as much as others.
+/// One on-screen tile of a [PixelSurface]. When an image changes, JavaFX redraws the whole image
+/// and everything that overlaps it, so small tiles are faster than one large image. Empty tiles are
+/// hidden, because transparent pixels take as long to draw as opaque ones.
 final class PixelTile {
   /// The maximum side length, in physical pixels.
   private static final int SIZE = 128;
@@ -45,7 +45,6 @@ final class PixelTile {
     view.setVisible(false);
   }
 
-  /// Creates empty tiles that cover a surface.
   static List<PixelTile> over(PixelSurface surface) {
     var tiles = new ArrayList<PixelTile>();
     for (var top = 0; top < surface.height(); top += SIZE) {

@@ -17,7 +17,7 @@ public interface Surface {
 
   void disc(double x, double y, double radius, int argb);
 
-  /// Draws a circle with the stroke centred on the radius.
+  /// Draws the outline of a circle. `radius` is measured to the middle of the stroke.
   void ring(double x, double y, double radius, double thickness, int argb);
 
   void diamond(double x, double y, double radius, int argb);
@@ -69,7 +69,7 @@ public interface Surface {
   /// Draws one line of text with its baseline at `y`.
   void text(String text, double x, double y, Anchor anchor, double size, boolean isBold, int argb);
 
-  /// Draws a stamp centred on a point, which may be rounded to a whole pixel for speed.
+  /// Draws a stamp centred on a point. For speed, the position may be rounded to whole pixels.
   default void stamp(Stamp stamp, double x, double y) {
     stamp.draw(this, x, y);
   }

@@ -90,7 +90,6 @@ public final class SvgScene {
     }
   }
 
-  /// The factor by which a region scales its shape; 1 if the region has no shape.
   private static double scale(Region region) {
     var shape = region.getShape();
     return shape == null ? 1 : region.getWidth() / shape.getLayoutBounds().getWidth();
@@ -185,7 +184,8 @@ public final class SvgScene {
     return path.toString();
   }
 
-  /// Writes each text line anchored at its centre, so that a substituted font does not shift it.
+  /// Writes a text node. Each line is anchored at its centre, so that it stays in place if the SVG
+  /// viewer substitutes another font.
   private void text(Text text, double x, double y) {
     var lines = text.getLayoutInfo().getTextLines(false);
     var base = text.getLayoutBounds().getMinY() + text.getBaselineOffset();

@@ -117,7 +117,7 @@ public final class SvgSurface implements Surface {
     text(text, x, y, anchor, size, isBold ? BOLD : REGULAR, argb);
   }
 
-  /// @param weight 100 to 900, 400 being regular
+  /// @param weight the font weight from 100 to 900, where 400 is regular
   void text(String text, double x, double y, Anchor anchor, double size, int weight, int argb) {
     out.append("<text");
     number("x", x).number("y", y).number("font-size", size);
@@ -208,7 +208,6 @@ public final class SvgSurface implements Surface {
     out.append("/>\n");
   }
 
-  /// Formats a number with up to two decimals.
   static String number(double value) {
     var hundredths = Math.round(100 * value);
     return hundredths % 100 == 0

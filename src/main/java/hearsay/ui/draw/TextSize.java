@@ -12,7 +12,7 @@ public record TextSize(double smallest, double preferred, double largest) {
   /// The smallest font size, in pixels, at which a node name is legible on a desktop monitor.
   private static final double SMALLEST_READABLE = 10;
 
-  /// The minimum font size of node names in a lecture, as a fraction of the smallest other text.
+  /// The ratio of the minimum font size of node names to that of other text in a lecture.
   private static final double NAME_FRACTION = 0.8;
 
   /// The minimum font size of a name on a disc, in pixels.

@@ -78,7 +78,7 @@ final class FaultField {
     return error;
   }
 
-  /// Sets the value that the edited links have now, which is empty if their values differ. Text
+  /// Sets the current value of the links being edited. `now` is empty if their values differ. Text
   /// that the user has typed is kept.
   void setCurrent(String now) {
     var wasTouched = isEdited();

@@ -121,7 +121,8 @@ final class FaultForm {
     isCutMixedNow = cutMixed.get();
   }
 
-  /// Captures the edits of a valid form as a thread-safe function from old to new faults.
+  /// Returns a thread-safe function that applies the current edits to a link's faults. The form
+  /// must be valid.
   UnaryOperator<LinkFaults> change(double clockRate) {
     var isCut = Optional.of(cut.get()).filter(_ -> isCutEdited() && !cutMixed.get());
     var latencyNanos = typed(latency).map(millis -> FaultText.clusterNanos(millis, clockRate));

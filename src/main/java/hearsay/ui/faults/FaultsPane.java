@@ -32,7 +32,6 @@ import javafx.scene.layout.VBox;
 
 /// The pane for editing link faults, bound to a [FaultsViewModel]. Application thread only.
 public final class FaultsPane extends StackPane {
-  /// The number of visible rows in the list of faulty links.
   private static final int LIST_ROWS = 5;
 
   private static final double ROW_EMS = 2.2;
@@ -209,7 +208,6 @@ public final class FaultsPane extends StackPane {
     }
   }
 
-  /// Creates a label that is hidden while its text is empty.
   private static Label text(ObservableValue<String> words, String style) {
     var label = label("", style);
     label.textProperty().bind(words);
@@ -223,7 +221,6 @@ public final class FaultsPane extends StackPane {
     return row;
   }
 
-  /// The controls of a [FaultField]: label, slider, text field and validation message.
   private static final class FaultRow extends VBox {
     private static final double MIN_SLIDER_WIDTH = 48;
 

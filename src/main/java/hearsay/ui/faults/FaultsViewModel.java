@@ -216,7 +216,6 @@ public final class FaultsViewModel {
     }
   }
 
-  /// Whether an event changes the set of links, their faults or the clock rate.
   private static boolean affectsLinks(JournalEvent event) {
     return event instanceof JournalEvent.LinkFaultsChanged
         || event instanceof JournalEvent.TopologyChanged

@@ -89,8 +89,8 @@ final class AnswerPane extends Pane {
     return Stream.of(line, tick(segment.at(0.5)));
   }
 
-  /// Creates the mark on a chosen answer: "✓", or "!" if the lesson asks the user to find a fault,
-  /// where a tick would suggest that the choice is healthy.
+  /// Creates the mark on a chosen answer, which is normally "✓". If the lesson asks the user to
+  /// find a fault, the mark is "!", because a tick would suggest that the choice is healthy.
   private Node tick(Point at) {
     var isFault =
         lessons.viewProperty().get() instanceof Lessons.View.Playing(var lesson, _)

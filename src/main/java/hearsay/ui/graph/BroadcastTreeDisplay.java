@@ -29,12 +29,12 @@ import java.util.List;
 /// hovered, or else the node with the latest update.
 final class BroadcastTreeDisplay {
   /// The minimum time between redraws of a large cluster's broadcast tree, which is slow to draw
-  /// and changes often. The interval grows in proportion above [#LINES_PER_INTERVAL] links.
+  /// and changes often. Above [#LINES_PER_INTERVAL] links, the interval grows with the link count.
   private static final long REDRAW_INTERVAL_NANOS = 400_000_000;
 
   private static final int LINES_PER_INTERVAL = 400;
 
-  /// How many journal entries slow motion reads ahead to find when each message arrives.
+  /// The number of journal entries read ahead during slow motion to find message arrival times.
   private static final int LOOKAHEAD_ENTRIES = 1_000;
 
   private final Timeline timeline;
@@ -63,7 +63,8 @@ final class BroadcastTreeDisplay {
     this.appearance = appearance;
   }
 
-  /// In slow motion every message gets a dot, and fading effects that resemble dots are hidden.
+  /// Whether playback is in slow motion. In that case every message is drawn as a dot, and fading
+  /// effects that resemble dots are hidden.
   private boolean isSlowMotion() {
 
     return !timeline.isLive() && timeline.speedProperty().get() == Playback.ONE_BY_ONE;

@@ -42,7 +42,7 @@ final class GraphNotes extends Pane {
 
   private static final double NOTE_EMS = 1.5;
 
-  /// The fraction of the graph's height past which a label counts as being at the bottom edge.
+  /// A label below this fraction of the graph's height is considered to be at the bottom edge.
   private static final double LOW = 0.8;
 
   private final Label linkCount = Styles.styled(new Label(), "note");
@@ -138,7 +138,6 @@ final class GraphNotes extends Pane {
     placeHighlightLegend(area, cards);
   }
 
-  /// Places the highlight legend at the top or bottom edge, or hides it if it would cover a card.
   private void placeHighlightLegend(Box area, Collection<Box> cards) {
     var width = highlightLegend.getWidth();
     var left = area.x() + EDGE;
@@ -201,7 +200,6 @@ final class GraphNotes extends Pane {
     hasRoomForHint = !isHintWanted || hint.isVisible();
   }
 
-  /// Places the legend in a free corner of the graph, or hides the legend if no corner has room.
   private void placeLegend(Box area, Collection<Box> cards, Collection<ConvexHull> hulls) {
     legend.arrange(false);
     // Prefer a corner that a group outline could not reach.
@@ -243,7 +241,6 @@ final class GraphNotes extends Pane {
         .toList();
   }
 
-  /// Finds the position nearest to `preferred` at which the label covers no card.
   private static Optional<Box> nearestFreeSpot(
       Region note, Point preferred, Box area, Collection<Box> cards) {
     var room = area.width() - note.getWidth() - 2 * EDGE;

@@ -65,18 +65,19 @@ import javafx.scene.layout.Region;
 /// The live graph of the cluster. From back to front, it shows partition outlines, links, messages
 /// in flight, node cards and gesture feedback.
 ///
-/// The view keeps only state derived from the current [ShownMoment], so the same point in history
-/// always renders the same pixels. Selection, highlights, hover, focus, the open popover and
-/// dragged positions belong to the user and apply at any time. Queued updates, rejections and the
-/// first-run hint appear only in the live view.
+/// The drawing is derived from the current [ShownMoment], so the same point in history always looks
+/// the same. Selection, highlights, hover, focus, the open popover and dragged positions are
+/// independent of the time being shown. Queued updates, rejections and the first-run hint appear
+/// only in the live view.
 ///
-/// Layout, links and groups are expensive, so they are recomputed only when they may have changed.
-/// JavaFX thread only.
+/// Layout, links and groups are expensive to compute, so they are recomputed only when they may
+/// have changed. JavaFX thread only.
 public final class GraphView extends Region {
   /// The CSS pseudo-class that turns all state identicons green after convergence.
   private static final PseudoClass AGREED = PseudoClass.getPseudoClass("agreed");
 
-  /// Dims the + and − buttons, which stay clickable to explain why updates are disabled.
+  /// The CSS pseudo-class that dims the + and − buttons. The buttons stay enabled, so that a click
+  /// can show why updates are not allowed.
   private static final PseudoClass UPDATES_LOCKED = PseudoClass.getPseudoClass("updates-locked");
 
   private final LabViewModel model;
@@ -230,7 +231,8 @@ public final class GraphView extends Region {
     model.operations().refusals().addListener((MapChangeListener<String, Detail>) any -> refresh());
   }
 
-  /// Applies the font size. Do not call during layout, when JavaFX drops layout requests.
+  /// Applies the font size. Do not call this method during a layout pass, because JavaFX ignores
+  /// layout requests made at that time.
   private void sizeText() {
     setStyle(Styles.fontSize(textSize().smallest()));
     messageLabels.clear();
@@ -334,7 +336,6 @@ public final class GraphView extends Region {
     refresh();
   }
 
-  /// Recomputes everything that depends on membership, topology or the available space.
   private void updateLayout() {
     var snapshot = now.snapshot();
     var all = new Box(0, 0, Math.max(1, getWidth()), Math.max(1, getHeight()));

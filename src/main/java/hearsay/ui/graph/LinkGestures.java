@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 /// them. At the lecture detail level, clicking a link cuts it; at other levels, a click inspects
 /// the link and a scissors button cuts it. Links cannot be cut while the graph shows a past state.
 final class LinkGestures {
-  /// The graph state needed for hit testing.
   interface HitTester {
     LinkFrame links();
 
@@ -51,7 +50,6 @@ final class LinkGestures {
 
     boolean isPopoverOpen();
 
-    /// Handles a click that hits neither a link nor a message.
     void clickBackground();
   }
 
@@ -65,7 +63,6 @@ final class LinkGestures {
     record LinkHit(LinkLine line, ClickAction action) implements Target {}
   }
 
-  /// The effect of a click on a link: toggle the cut, inspect it, or answer a lesson question.
   private enum ClickAction {
     CUT,
     INSPECT,
@@ -87,7 +84,8 @@ final class LinkGestures {
   private final ViewportGestures viewportGestures;
   private @Nullable Point pressed;
 
-  /// The target under the mouse when the button went down; a message may move before the release.
+  /// The target under the mouse when the button was pressed. It is saved because a message may move
+  /// away before the button is released.
   private Target pressedOn = Target.NOTHING;
 
   /// The mouse position over the graph's background; null while the mouse is elsewhere.

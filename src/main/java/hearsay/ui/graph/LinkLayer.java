@@ -48,8 +48,9 @@ final class LinkLayer {
     return frame;
   }
 
-  /// Advances a pending redraw and returns whether it is time to call [#draw]. In a large cluster,
-  /// the work is spread over three pulses (broadcast tree, lines, pixels) to keep animation smooth.
+  /// Performs the next step of a pending redraw and returns whether it is time to call [#draw]. To
+  /// keep animation smooth, a large cluster's broadcast tree, lines and pixels are computed in
+  /// three separate JavaFX pulses.
   boolean isDue(ShownMoment now) {
     var hasChanged = treeDisplay.needsRedraw(now, frame);
     if (hasChanged && (now.isJump() || !now.isLive() || !frame.isThinned())) {

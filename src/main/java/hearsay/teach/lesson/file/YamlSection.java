@@ -11,7 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// A YAML mapping with known keys. Missing values default to empty, and missing conditions to true.
+/// A YAML mapping with known keys. A missing value is read as empty, and a missing condition is
+/// read as true.
 record YamlSection(YamlValue mapping, Map<String, YamlValue> values) {
   void check(KnownKeys known) {
     for (var key : values.keySet()) {

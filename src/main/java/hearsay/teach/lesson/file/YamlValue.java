@@ -23,8 +23,8 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/// A YAML node with typed accessors. An accessor reports an invalid value and returns a default, so
-/// that one pass finds all problems.
+/// A YAML node with typed accessors. If the value is invalid, an accessor reports the problem and
+/// returns a default. Parsing can therefore continue and find all problems in one pass.
 record YamlValue(Node node, ParseContext context) {
   private static final List<String> LANGUAGES = List.of(Locale.getISOLanguages());
 

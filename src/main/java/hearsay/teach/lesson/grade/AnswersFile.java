@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// A student's answers: the line `4: n3` answers the question on page 4.
+/// A text file with a student's answers. For example, the line `4: n3` gives `n3` as the answer to
+/// the question on page 4.
 final class AnswersFile {
   static final String EXTENSION = ".txt";
   static final int MAX_BYTES = 1_000_000;
@@ -89,7 +90,7 @@ final class AnswersFile {
     return report.questions().stream().map(each -> mark(lesson, each.page(), each.key())).toList();
   }
 
-  /// Whether the student seems to have labelled the answers with something other than pages.
+  /// Whether the student seems to have labelled the answers with anything but page numbers.
   private boolean isMisnumbered(List<Integer> pages) {
     return !numbered.stream().map(Line::page).toList().containsAll(pages)
         && (numbered.isEmpty()

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The grouping of submitted files by student, with the seed that each student used.
+/// Groups submitted files by student and determines the seed that each student used.
 final class ClassList {
-  /// Matches seeds of up to three digits, which are too short to be a student number.
+  /// Matches seeds of up to three digits, which are too short to be student numbers.
   private static final String SHORT_NUMBER = "-?\\d{1,3}";
 
   private ClassList() {}
@@ -22,7 +22,6 @@ final class ClassList {
   /// @param isGuessed whether the student may have used a different seed
   record SeedChoice(String text, boolean isGuessed) {}
 
-  /// One student and their files.
   record Member(String name, List<Submission> files) {
     SeedChoice seed(Submission file) {
       var stated = first(file.seed(), any(files, Submission::seed));
@@ -40,7 +39,7 @@ final class ClassList {
     }
   }
 
-  /// Groups the files by student, sorted by name.
+  /// Groups the files by student and returns the students sorted by name.
   static List<Member> of(List<Submission> files) {
     var groups = new ArrayList<List<Submission>>();
     for (var group : group(files, ClassList::identity)) {
@@ -105,7 +104,8 @@ final class ClassList {
     return List.of(files);
   }
 
-  /// Pairs an answers file with a recording that has the same seed, unless others use that seed.
+  /// Groups an answers file with a recording if both have the same seed and no other submission
+  /// uses that seed.
   private static List<List<Submission>> joinBySeed(List<List<Submission>> groups) {
     var joined = new ArrayList<List<Submission>>();
     for (var same :

@@ -34,7 +34,7 @@ public record Grade(String student, List<Criterion> criteria) {
   /// @param name a page label such as "page 2", or the ID of a claim
   /// @param comment why the criterion is not met, or an empty string if it is met
   public record Criterion(String name, String comment, Status status) {
-    /// Creates a criterion that is met if `comment` is empty, and wrong otherwise.
+    /// Creates a criterion that is marked as met if `comment` is empty, and as wrong otherwise.
     public Criterion(String name, String comment) {
       this(name, comment, comment.isEmpty() ? Status.MET : Status.WRONG);
     }
@@ -55,7 +55,7 @@ public record Grade(String student, List<Criterion> criteria) {
       return status == Status.CHECK_BY_HAND;
     }
 
-    /// Combines the results that two files from the same student got for this criterion.
+    /// Combines two results for this criterion that come from different files of the same student.
     Criterion merge(Criterion other) {
       if (status == other.status || other.status == Status.UNANSWERED) {
         return this;

@@ -43,8 +43,8 @@ public final class Homework implements AutoCloseable {
 
   /// Returns one grade for each student, sorted by name.
   ///
-  /// @throws IOException if the source is unreadable, holds no homework, or the lesson fails for
-  ///   every file
+  /// @throws IOException if the source is unreadable or contains no homework, or if the lesson
+  ///   fails to run for every submitted file
   public List<Grade> mark(Path source) throws IOException {
     var samples = LongStream.range(0, SAMPLED_SEEDS).mapToObj(this::find).distinct().toList();
     var readable = samples.stream().flatMap(Optional::stream).toList();
@@ -157,7 +157,8 @@ public final class Homework implements AutoCloseable {
     }
   }
 
-  /// Whether the submission scores higher with the seed that older releases derived from the name.
+  /// Whether the submission scores higher with the seed that older Hearsay releases derived from
+  /// the student's name.
   private boolean fitsLegacySeed(
       Submission file, ClassList.SeedChoice seed, List<Criterion> current) {
     long legacy = StudentSeed.legacy(seed.text());

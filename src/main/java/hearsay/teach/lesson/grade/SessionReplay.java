@@ -18,8 +18,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The grader that replays a student's recording against a lesson's goals. Extra actions are not
-/// penalised, and each of the lesson's claims need only hold once after the last page is complete.
+/// The grader that replays a student's recording and checks the lesson's goals. Extra actions are
+/// not penalised. A claim of the lesson passes if it holds at any time after the last page is
+/// complete.
 final class SessionReplay {
   private static final Texts TEXTS = Texts.of(SessionReplay.class);
 
@@ -66,7 +67,6 @@ final class SessionReplay {
     return player.progress().phase() == Phase.FINISHED && held.size() == lesson.claims().size();
   }
 
-  /// Advances the lesson past every page whose conditions hold in the current snapshot.
   private void turnPages() {
     Progress before;
     do {
@@ -97,8 +97,8 @@ final class SessionReplay {
     return criteria;
   }
 
-  /// A [LessonCluster] that steps through a recording, in which the lesson's commands have already
-  /// run.
+  /// A [LessonCluster] that steps through a recording. The recording already contains the effects
+  /// of the lesson's commands.
   private static final class RecordedCluster implements LessonCluster {
     /// The maximum number of journal events that one call to `advance` replays.
     private static final int STEP = 100;
@@ -114,8 +114,8 @@ final class SessionReplay {
       this.now = journal.base();
     }
 
-    /// Advances through the recording, stopping before each user action so that a goal reached by
-    /// gossip is observed. Returns false at the end of the recording.
+    /// Advances through the recording, or returns false at its end. Replay stops before each user
+    /// action, so that goals can be checked before the action changes the cluster.
     boolean advance() {
       var next = journal.read(now.position(), STEP);
       var passiveEvents =

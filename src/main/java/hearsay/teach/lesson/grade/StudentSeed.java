@@ -9,28 +9,32 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
-/// The mapping from a student's name or number to their variant's seed, for `--seed` and grading.
+/// Derives the seed of a student's lesson variant from the student's name or number. Both the
+/// `--seed` option and the grader use this class.
 public final class StudentSeed {
   private static final Pattern NUMBER = Pattern.compile("-?\\p{Nd}{1,18}");
 
-  /// The prefix of the bookmark that stores the seed in a recording, the same in every language.
+  /// The prefix of the bookmark that stores the seed in a recording. It is never translated.
   private static final String LABEL = "Seed: ";
 
   private StudentSeed() {}
 
-  /// Returns a student's number as the seed, or else a hash of the case-folded, normalised name.
+  /// Returns the seed for a student. A student number is used directly, whereas a name is
+  /// normalised, case-folded and hashed.
   public static long of(String student) {
     var name = TypedText.fold(student);
     return NUMBER.matcher(name).matches() ? Long.parseLong(name) : hash(name);
   }
 
-  /// Returns the seed that older releases computed, which differs for names containing e.g. ı or ß.
+  /// Returns the seed that older Hearsay releases computed. It differs from the current seed if the
+  /// name contains letters such as ı or ß.
   static long legacy(String student) {
     var name = Normalizer.normalize(student.strip(), Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
     return NUMBER.matcher(name).matches() ? of(name) : hash(name);
   }
 
-  /// Adds the value of `--seed` to a recording, as a bookmark so that every release can open it.
+  /// Adds the value of `--seed` to a recording. The value is stored as a bookmark, so that older
+  /// Hearsay releases can still open the recording.
   public static Session label(Session session, String seed) {
     var bookmarks = new ArrayList<>(session.bookmarks());
     bookmarks.addFirst(Bookmark.of(session.journal().begin(), LABEL + seed));

@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// The parser for a student's answer. All patterns expect lower case, with `i` for Turkish `ı`.
+/// The parser for a student's answer. The regular expressions in this class expect lower-case text
+/// in which the Turkish `ı` has been replaced by `i`.
 ///
 /// @param options the option texts of a multiple-choice or ordering question
 record TypedAnswer(Form form, List<LocalizedText> options) {
@@ -106,8 +107,6 @@ record TypedAnswer(Form form, List<LocalizedText> options) {
     return SEPARATOR.splitAsStream(text).filter(part -> !part.isEmpty()).toList();
   }
 
-  /// Returns the number of the option that the text uniquely identifies by letter, number or
-  /// wording.
   private Optional<Integer> option(String text) {
     var found = IntStream.concat(optionsWithLabel(text), optionsWithText(text));
     var both = LABELLED.matcher(text);

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// A lenient parser for integers typed in the window or in answers files.
+/// A lenient parser for integers that students type in the application or in answers files.
 public final class TypedNumber {
   /// Matches an integer, treating a separator before exactly three digits as a thousands separator.
   private static final Pattern NUMBER =
@@ -25,7 +25,8 @@ public final class TypedNumber {
 
   private TypedNumber() {}
 
-  /// Reads `1200`, `+1,200`, `1.200`, `1 200`, `−3`, `4.0` or `four`; empty for anything else.
+  /// Parses an integer written in a form such as `1200`, `+1,200`, `1.200`, `1 200`, `−3`, `4.0` or
+  /// `four`. The result is empty if the text is not recognised.
   public static Optional<BigInteger> parse(String typed) {
     var text = TypedText.bare(typed);
     var number = NUMBER.matcher(text);

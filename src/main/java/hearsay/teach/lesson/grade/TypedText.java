@@ -5,9 +5,10 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Normalisation of the differences that keyboards, editors and file systems introduce into text.
+/// Normalises text to remove differences caused by keyboards, editors and file systems.
 final class TypedText {
-  /// Matches everything but superscripts and fractions, which normalising would turn into digits.
+  /// Matches the characters to normalise. Superscripts and fractions are excluded, because
+  /// normalisation would turn them into ordinary digits.
   private static final Pattern NORMALISED = Pattern.compile("\\P{No}+");
 
   private TypedText() {}

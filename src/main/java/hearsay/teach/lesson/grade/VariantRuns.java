@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
-/// A cache of parallel lesson runs that supplies each variant's answer key. Not thread-safe.
+/// Runs lesson variants in parallel and caches their answer keys. Not thread-safe.
 final class VariantRuns implements AutoCloseable {
   private static final Texts TEXTS = Texts.of(VariantRuns.class);
   private static final int PARALLEL_RUNS = 6;
@@ -27,7 +27,8 @@ final class VariantRuns implements AutoCloseable {
       Stream.generate(() -> new SerialExecutor("hearsay-homework")).limit(PARALLEL_RUNS).toList();
   private final Map<Key, CompletableFuture<RunReport>> reports = new HashMap<>();
 
-  /// Whether the lesson uses a random topology, which differs by seed even within one variant.
+  /// Whether the lesson uses a random topology. Such a topology can differ between two seeds even
+  /// if both select the same lesson variant.
   static boolean dependsOnSeed(Lesson lesson) {
     return lesson.setup().topology() == Topology.RANDOM
         || lesson.pages().stream()

@@ -13,7 +13,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 
-/// The mapping from lesson commands to cluster operations.
+/// Executes lesson commands on a cluster.
 public final class CommandRunner {
   private CommandRunner() {}
 
@@ -73,7 +73,6 @@ public final class CommandRunner {
     cluster.steps().setFaults(lossy, "Message loss set to %.0f %%".formatted(loss * 100));
   }
 
-  /// Formats links as "n1–n4", merging opposite directions.
   private static String text(Collection<Link> links) {
     return NodeNames.links(links.stream().map(Link::undirected).distinct().toList());
   }

@@ -25,7 +25,7 @@ public final class HeadlessCluster implements LessonCluster, AutoCloseable {
   private volatile String trouble = "";
   private CompletableFuture<?> last = CompletableFuture.completedFuture(true);
 
-  /// Starts the cluster with a message delay of 0 to 5 s.
+  /// Starts the cluster. The message delay `hopNanos` must be between 0 and 5 seconds.
   ///
   /// @throws IOException if ports or write-ahead logs cannot be opened
   public HeadlessCluster(Lesson lesson, ClusterFactory engine, long hopNanos, long seed)

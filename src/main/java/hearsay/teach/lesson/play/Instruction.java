@@ -9,7 +9,6 @@ import java.util.List;
 /// One entry in the queue of a [LessonPlayer].
 sealed interface Instruction {
 
-  /// Sends a command to the cluster.
   record Perform(Command command) implements Instruction {}
 
   /// Waits until all earlier commands have finished and the condition holds.

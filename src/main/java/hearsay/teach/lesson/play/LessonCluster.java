@@ -9,7 +9,7 @@ public interface LessonCluster {
   /// Returns the latest snapshot, which reflects all submitted commands once [#isIdle] is true.
   ClusterSnapshot snapshot();
 
-  /// Queues a command other than [Command.Remember] or [Command.Wait], which the caller handles.
+  /// Queues a command. The caller must handle [Command.Remember] and [Command.Wait] itself.
   void perform(Command command);
 
   /// Starts a fresh cluster with the lesson's setup. An implementation that lets users change the

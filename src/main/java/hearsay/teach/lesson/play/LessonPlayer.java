@@ -28,13 +28,14 @@ public final class LessonPlayer {
   /// The name of the snapshot taken when the lesson starts or starts over.
   public static final String START = "start";
 
-  /// How long to wait for a task's goal after gossip has finished, before the solution has failed.
+  /// How long to wait for a task's goal after gossip has finished. If the goal is still unmet after
+  /// this time, the solution is considered to have failed.
   private static final long SETTLED_TIMEOUT_NANOS = 1_000_000_000L;
 
-  /// The goal timeout in lessons with external nodes, which take several heartbeats to join.
+  /// How long to wait for a task's goal in a lesson with external nodes. Such nodes need several
+  /// heartbeats to join the cluster.
   private static final long EXTERNAL_NODE_TIMEOUT_NANOS = 15_000_000_000L;
 
-  /// The strategy that [#showSolution] is currently using to reach the task's goal.
   private enum Attempt {
     NONE,
     REPAIR,
@@ -59,7 +60,8 @@ public final class LessonPlayer {
 
   private boolean isModelAnswerShown;
 
-  /// Enters the first page. `nanos` must come from the same clock as in [#pulse].
+  /// Creates a player and enters the first page. `nanos` must come from the same clock as the
+  /// timestamps passed to [#pulse].
   public LessonPlayer(Lesson lesson, LessonCluster cluster, long nanos) {
     this.lesson = lesson;
     this.cluster = cluster;
@@ -352,15 +354,17 @@ public final class LessonPlayer {
     return new StepRecovery(lesson, visits.size() - 1);
   }
 
-  /// Resumes a cluster that the user paused, bypassing the possibly blocked instruction queue.
+  /// Resumes a cluster that the user paused. The command is sent directly, because the instruction
+  /// queue may be blocked.
   private void resume() {
     if (recovery().isPausedByUser(cluster.snapshot())) {
       cluster.perform(new Command.Play());
     }
   }
 
-  /// Completes the current page automatically, because later pages depend on it, and moves on.
-  /// Calling this method again during a skip moves on without waiting for the cluster.
+  /// Skips to the next page. The current page is first completed automatically, because later pages
+  /// depend on its effects. If a skip is already in progress, the player moves on without waiting
+  /// for the cluster.
   public void skipStep() {
     if (progress().hasNext() || phase == Phase.FINISHED) {
       next();
@@ -427,7 +431,8 @@ public final class LessonPlayer {
     return explainUnmet(LocalizedText.ENGLISH, true);
   }
 
-  /// Explains what blocks the lesson, including the remedy only if the student has seen a hint.
+  /// Explains what blocks the lesson. The explanation says how to proceed only if the student has
+  /// already seen a hint.
   public String explainUnmet(String language) {
     return explainUnmet(language, visits.getLast().hints() > 0);
   }

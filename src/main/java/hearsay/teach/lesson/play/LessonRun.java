@@ -22,13 +22,15 @@ import java.util.function.DoubleConsumer;
 /// delay and the anti-entropy interval are shortened by the same factor. A page condition that can
 /// no longer be met is reported and skipped.
 public final class LessonRun {
-  /// The message delay in headless runs: 1/5 of the anti-entropy interval, 1/30 of the default.
+  /// The maximum message delay in headless runs. It is 1/5 of the anti-entropy interval and 1/30 of
+  /// the default message delay.
   private static final long HOP_NANOS = 40_000_000L;
 
-  /// The time without replica changes (several anti-entropy rounds) after which gossip is over.
+  /// How long all replicas must stay unchanged before gossip is considered finished. This time
+  /// spans several anti-entropy rounds.
   private static final long QUIET_NANOS = 1_000_000_000L;
 
-  /// The polling interval, a quarter of the message delay, which is short enough to catch every
+  /// The polling interval. At a quarter of the message delay, it is short enough to observe every
   /// cluster state that an audience could see.
   private static final long PULSE_NANOS = 10_000_000L;
 
@@ -42,8 +44,8 @@ public final class LessonRun {
   /// Time spent waiting for gossip, excluding the time spent executing commands.
   private long waitedNanos;
 
-  /// The time since updates stopped spreading, summed from polling intervals so that a stalled
-  /// thread does not time out on a stale snapshot.
+  /// The time since updates stopped spreading. It is a sum of polling intervals rather than a clock
+  /// reading, so that a stall of the polling thread cannot cause a timeout.
   private long settledNanos;
 
   private LessonRun(Lesson lesson, long hopNanos, HeadlessCluster cluster) {
@@ -147,7 +149,7 @@ public final class LessonRun {
         claim.id(), isHeld, isHeld ? "" : claim.condition().explainUnmet(moments));
   }
 
-  /// Scales the measured waiting time to the message delay used in class.
+  /// Estimates how long the waits would have taken with the message delay used in a lecture.
   private long lectureNanos() {
     return hopNanos == 0
         ? waitedNanos
@@ -196,7 +198,6 @@ public final class LessonRun {
     }
   }
 
-  /// Whether the page's condition has timed out, or the cluster has been idle or paused too long.
   private boolean shouldGiveUp() {
     var moments = player.snapshots();
     var isStill =
@@ -205,7 +206,6 @@ public final class LessonRun {
     return player.progress().isOverdue() || settledNanos > player.settledTimeoutNanos();
   }
 
-  /// Returns the one-based number of the current page.
   private int pageNumber() {
     return player.progress().visits().size();
   }
@@ -214,7 +214,6 @@ public final class LessonRun {
     unmet.add(new RunReport.Unmet(pageNumber(), missing));
   }
 
-  /// An estimate of how long a lesson takes in class.
   private static final class LectureTime {
     private static final long SECOND_NANOS = 1_000_000_000L;
 
@@ -227,7 +226,6 @@ public final class LessonRun {
 
     private LectureTime() {}
 
-    /// Estimates the lesson's duration as reading time plus task time plus `clusterNanos`.
     static long nanos(Lesson lesson, long clusterNanos) {
       return clusterNanos
           + lesson.pages().stream().mapToLong(LectureTime::page).sum()

@@ -27,7 +27,8 @@ public record PageVisit(
   /// A student's submitted prediction and reasoning. Multiple-choice options are numbered from 1.
   public record Answer(Value prediction, String reason) {}
 
-  /// The correct answer and whether the student predicted it. Only choice questions have feedback.
+  /// The correct answer and whether the student predicted it. Only multiple-choice questions have
+  /// feedback.
   public record Outcome(AnswerKey key, boolean isRight, LocalizedText feedback) {}
 
   PageVisit left(long position) {

@@ -2,7 +2,8 @@ package hearsay.teach.lesson.play;
 
 import java.util.List;
 
-/// The results of a headless lesson run, in lesson order, with the estimated duration in class.
+/// The results of a headless lesson run, in the order in which they occur in the lesson. The report
+/// also estimates how long the lesson takes to teach.
 public record RunReport(
     List<ClaimResult> claims,
     List<QuestionResult> questions,

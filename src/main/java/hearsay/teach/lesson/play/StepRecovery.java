@@ -10,10 +10,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A planner that restores the cluster so that a page's solution can run. `page` is zero-based.
+/// Plans how to restore the cluster so that a page's solution can run. `page` is zero-based.
 record StepRecovery(Lesson lesson, int page) {
-  /// Whether the lesson must be replayed on a fresh cluster. A replay is chosen if nodes or links
-  /// were removed, or if the student made updates on the first page, which is quick to replay.
+  /// Whether the lesson must be replayed on a fresh cluster. This is the case if nodes or links
+  /// were removed. The first page is quick to replay, so it is also replayed if the student made
+  /// updates.
   boolean needsReplay(ClusterSnapshot begin, ClusterSnapshot now) {
     var hasUpdates =
         !now.operations().increments().equals(begin.operations().increments())

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class ActionMerger {
   private ActionMerger() {}
 
-  /// Merges a concurrent update into the last action, and returns whether that was possible.
+  /// Tries to merge a concurrent update into the last action, and returns true on success.
   static boolean mergeConcurrent(List<RecordedAction> actions, long end, Command.Operate click) {
     var last = actions.isEmpty() ? null : actions.getLast();
     var others =

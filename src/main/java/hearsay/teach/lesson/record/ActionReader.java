@@ -31,7 +31,7 @@ final class ActionReader {
 
   private ActionReader() {}
 
-  /// Extracts the user's actions. The entries must begin with the cluster's start-up.
+  /// Extracts the user's actions from journal entries, which must begin at cluster start-up.
   static List<RecordedAction> read(Iterable<JournalEntry> entries) {
     var reader = new ActionReader();
     entries.forEach(reader::accept);

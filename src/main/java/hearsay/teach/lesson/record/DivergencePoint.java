@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 ///
 /// @param realPosition the position in the rerun's journal just before the action
 public record DivergencePoint(JournalEntry action, long realPosition) {
-  /// Finds the last uncompacted action before which the recording and its rerun had equal states.
+  /// Finds the last user action before which the recording and its rerun had equal states. Actions
+  /// removed by journal compaction are not considered.
   ///
   /// @param end the recording's snapshot at the point where the rerun stopped
   static Optional<DivergencePoint> find(
@@ -37,8 +38,8 @@ public record DivergencePoint(JournalEntry action, long realPosition) {
         .findFirst();
   }
 
-  /// Returns the value and version of all running nodes' PN-counters merged together, or an empty
-  /// list for versioned counters.
+  /// Merges the PN-counters of all running nodes and returns the value and version of the result.
+  /// Returns an empty list if the nodes use versioned counters.
   private static List<BigInteger> mergedState(ClusterSnapshot moment) {
     return moment.running().stream()
         .map(NodeSnapshot::state)

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The builder of a goal expression from the snapshots before and after recorded actions. The goal
+/// Builds a task's goal by comparing the snapshots before and after the recorded actions. The goal
 /// covers only what the actions changed, so a student's unrelated actions do not matter.
 final class GoalBuilder {
-  /// The most changed nodes or links that a goal lists by name before it uses a count instead.
+  /// The maximum number of nodes or links that a goal names. Larger sets are only counted.
   private static final int MAX_NAMED = 2;
 
   private final ClusterSnapshot before;
@@ -95,7 +95,6 @@ final class GoalBuilder {
     return cuts(cluster).stream().map(Link::undirected).distinct().count();
   }
 
-  /// Formats cuts as `cut(n1, n2)` if symmetric, and as `cut(n1->n2)` if one-way.
   private static List<String> named(Set<Link> links) {
     return links.stream()
         .filter(link -> !links.contains(link.reversed()) || link.equals(link.undirected()))

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// The writer of a YAML lesson from one or more recorded pages, with comments to guide the author.
+/// Writes recorded pages as a YAML lesson file, which includes comments to guide the author.
 final class LessonWriter {
   private static final int MAX_MINUTES = 15;
   private static final int QUESTION_SECONDS = 60;
@@ -77,7 +77,6 @@ final class LessonWriter {
     line("steps:");
   }
 
-  /// Turns an ID such as "two-clicks" into the title "Two clicks".
   private static String title(String id) {
     return id.substring(0, 1).toUpperCase(Locale.ROOT) + id.substring(1).replace('-', ' ');
   }
@@ -148,7 +147,6 @@ final class LessonWriter {
     line("        say: %s # fill in: the explanation", quoted(Phrases.of("reveal")));
   }
 
-  /// Returns the node named in the question, or else a node that received an update.
   private static String questionNode(RecordedPage page) {
     var nodes = page.after().nodes();
     return NODE.matcher(page.name())
@@ -204,7 +202,7 @@ final class LessonWriter {
     }
   }
 
-  /// Returns a command that adds or removes a node, to falsify the lesson's node-count claim.
+  /// Returns a command that makes the lesson's claim about the number of nodes fail.
   private Command changeNodeCount() {
     var last = last();
     return pages.getFirst().before().running().stream()
@@ -215,7 +213,6 @@ final class LessonWriter {
         .orElseGet(() -> new Command.Join(1));
   }
 
-  /// Quotes a text for YAML so that the lesson shows it literally.
   private static String quoted(String words) {
     return '"'
         + Printable.line(words.strip().replaceAll("\\R|\\p{Cc}", " "))

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// The simplifier that rewrites commands on many links as `split`, `isolate` or cluster-wide forms.
+/// Replaces a command that lists many links with `split`, `isolate` or a cluster-wide command.
 final class LinkCommandSimplifier {
-  /// The number of directed links that a command must exceed in order to be simplified.
+  /// A command is simplified only if it affects more than this number of directed links.
   private static final int MANY = 2;
 
   private LinkCommandSimplifier() {}

@@ -29,7 +29,6 @@ final class Phrases {
     return new MessageFormat(BUNDLE.getString(key), Locale.ENGLISH).format(parts);
   }
 
-  /// Lists the commands, or only counts them if the list would be too long.
   static String listing(String key, List<Command> commands) {
     var words = commands.stream().map(Command::toString).collect(joining(", then "));
     return words.split(" ").length > MAX_WORDS

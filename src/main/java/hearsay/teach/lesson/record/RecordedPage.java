@@ -11,10 +11,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/// The part of a recording that becomes one lesson page, named after its opening bookmark, if any.
+/// The part of a recording that becomes one lesson page. If the part starts with a bookmark, the
+/// page is named after that bookmark.
 record RecordedPage(
     String name, List<Command> commands, ClusterSnapshot before, ClusterSnapshot after) {
-  /// The idle time between two user actions above which a new lesson page starts.
+  /// A new lesson page starts when two user actions are further apart than this interval.
   private static final long PAUSE_MILLIS = 4_000;
 
   RecordedPage {
@@ -23,7 +24,6 @@ record RecordedPage(
 
   private record Beginning(long position, String name) {}
 
-  /// Splits a recording into pages at bookmarks and at gaps in activity.
   static List<RecordedPage> of(
       List<RecordedAction> acts, List<Bookmark> bookmarks, Journal journal, long end) {
     var beginnings = beginnings(acts, bookmarks);

@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleConsumer;
 
-/// A rerun of a recording's actions on real nodes and sockets, which reports any difference in the
-/// final state. The recording may come from a simulation. Blocking and not thread-safe.
+/// Repeats a recording's actions on real nodes and sockets, and reports any difference in the final
+/// state. The recording may come from a simulation. This class blocks and is not thread-safe.
 public final class Rerun {
   private static final Texts TEXTS = Texts.of(Rerun.class);
 
@@ -40,7 +40,7 @@ public final class Rerun {
 
   private static final long POLL_MILLIS = 20;
 
-  /// The share of the progress range used for replaying actions, before waiting for convergence.
+  /// The progress value that is reported once all actions have been replayed.
   private static final double ACTIONS_FRACTION = 0.9;
 
   private final ClusterStarted start;
@@ -51,10 +51,10 @@ public final class Rerun {
   private final Journal journal;
   private final ClusterSnapshot end;
 
-  /// The remaining time budget, shared by all actions, for waiting until the nodes agree.
+  /// The time left for waiting until the nodes agree. All actions share this budget.
   private long waitBudgetNanos = SETTLE_NANOS;
 
-  /// The rerun's journal and its differences from the recording, as user-facing lines.
+  /// The rerun's journal, and messages that tell the user how it differs from the recording.
   public record Outcome(
       Journal journal, List<String> differences, Optional<DivergencePoint> divergence) {}
 
@@ -133,7 +133,6 @@ public final class Rerun {
         : Cluster.fork(beginning, settings());
   }
 
-  /// Performs the actions and returns the journal position of each.
   private List<DivergencePoint> perform(Cluster cluster, DoubleConsumer progress)
       throws IOException, InterruptedException {
     var faults = new LinkedHashMap<Link, LinkFaults>();
@@ -171,7 +170,6 @@ public final class Rerun {
     return done;
   }
 
-  /// Whether the event is a user action, such as an update, a crash or a change of topology.
   private static boolean isAction(JournalEvent event, String topology) {
     return switch (event) {
       case JournalEvent.OperationClicked _,

@@ -23,8 +23,9 @@ import java.util.Set;
 /// @param revealedAt the position in `real` at which the demonstration of the answer began
 public record WhatIf(Lesson lesson, int page, Journal real, long revealedAt) {
 
-  /// Returns a lesson that replays the user's actions in a what-if scenario. The original lesson's
-  /// commands are used if they make the same updates as the user did or the journal is compacted.
+  /// Returns a lesson that replays the user's actions in a what-if scenario. If the user made the
+  /// same updates as the original lesson, or if the journal has been compacted, the original
+  /// lesson's commands are used instead.
   public Lesson scriptFor(AlternativeSetup scenario) {
     var scripted = lesson.with(lesson.setup(), lesson.pages().subList(0, page + 1));
     var entries = real.read(real.begin(), Integer.MAX_VALUE);
@@ -53,8 +54,8 @@ public record WhatIf(Lesson lesson, int page, Journal real, long revealedAt) {
         .applyTo(lesson.with(lesson.setup(), pages));
   }
 
-  /// Converts actions to commands, adding a `wait` wherever all updates had spread in the real
-  /// cluster, so that sequential updates stay sequential.
+  /// Converts actions to commands. A `wait` is inserted wherever gossip had finished in the real
+  /// cluster, so that sequential updates do not become concurrent.
   private List<Command> commands(List<RecordedAction> actions) {
     var commands = new ArrayList<Command>();
     for (var act : actions) {

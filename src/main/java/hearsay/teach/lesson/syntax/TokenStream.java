@@ -77,7 +77,7 @@ public final class TokenStream {
     return tokens.get(next);
   }
 
-  /// Consumes the next token. At the end of the line, keeps returning the end token.
+  /// Consumes and returns the next token. At the end of the line, every call returns the end token.
   public Token take() {
     var token = peek();
     next = Math.min(next + 1, tokens.size() - 1);
@@ -98,7 +98,7 @@ public final class TokenStream {
     }
   }
 
-  /// Consumes a word. `what` names the expected word in the error message, such as "a node".
+  /// Consumes a word. `what` is a phrase such as "a node" that tells the author what was expected.
   public Token word(String what) {
     if (peek().kind() != Token.Kind.WORD) {
       throw unexpected(what);

@@ -58,7 +58,6 @@ public record ClassVote(List<VoteCount> rounds, boolean isOpen, boolean isShown)
     return new ClassVote(rounds, isOpen, true);
   }
 
-  /// Returns the recommended next step.
   public Step next() {
     if (isOpen) {
       return Step.CLOSE;

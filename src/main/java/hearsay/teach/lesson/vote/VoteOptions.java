@@ -9,7 +9,8 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// The answers that a class can vote for: a choice question's options, or the running nodes.
+/// The answers that a class can vote for. They are either the options of a multiple-choice question
+/// or the running nodes.
 public record VoteOptions(Question question, List<Value> answers) {
   public VoteOptions {
     answers = List.copyOf(answers);
@@ -39,7 +40,6 @@ public record VoteOptions(Question question, List<Value> answers) {
         : answers.stream().map(Value::text).toList();
   }
 
-  /// Returns whether each option is correct.
   public List<Boolean> right(AnswerKey key) {
     return answers.stream().map(key::accepts).toList();
   }

@@ -40,7 +40,6 @@ public record VoteTable(String lesson, List<Question> questions) {
     }
   }
 
-  /// Converts an option index to its letter: 0 is A, 1 is B, and so on.
   public static String letter(int option) {
     return String.valueOf((char) ('A' + option));
   }

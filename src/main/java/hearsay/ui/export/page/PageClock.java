@@ -9,17 +9,19 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /// The playback clock of an exported page. Playback follows real time, except that a
 /// [hearsay.journal.analysis.QuickRun] is played in slow motion with its idle periods shortened.
 final class PageClock {
-  /// One animation tick in cluster time; short because a cluster second can last a real minute.
+  /// The length of one animation tick in cluster time. Ticks are short because one second of
+  /// cluster time can take a minute of real time.
   private static final long TICK_NANOS = 100_000;
 
   private static final long MILLI = 1_000_000;
 
-  /// The slow-motion factor, which stretches a loopback hop to almost a second.
+  /// The slow-motion factor. It makes a message on the loopback interface take almost a second.
   private static final long SLOWDOWN = 4_000;
 
   private static final long IDLE_SPEEDUP = 10;
 
-  /// In slow motion, the minimum gap between state changes and the maximum between journal entries.
+  /// The minimum playback time between two state changes in slow motion. Gaps between journal
+  /// entries are also shortened to at most this time.
   private static final long CHANGE_MILLIS = 800;
 
   /// How long slow motion continues after a node's state changes.
@@ -72,7 +74,7 @@ final class PageClock {
     return isChange(next) ? Math.max(later, slowedMillis + CHANGE_MILLIS) : later;
   }
 
-  /// Whether a message with a missed update is about to arrive, for example after a link is healed.
+  /// Whether a node is about to receive an update that it missed, as happens after a link heals.
   private boolean isRepairing(ClusterSnapshot now) {
     return now.position() < changes.getLast()
         && now.flights().values().stream()

@@ -43,8 +43,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The JSON data of an exported page: time-ordered lists of node states, link states and messages.
-/// Times are milliseconds of the [PageClock]. Messages use the cluster clock, which stops during a
-/// pause.
+/// Times are in milliseconds on the [PageClock], except that message times use the cluster clock,
+/// which stops during a pause.
 final class PageData {
   /// The area that cards are laid out in, in pixels.
   private static final double WIDTH = 1_000;
@@ -60,7 +60,8 @@ final class PageData {
   /// The sampling interval, about one display frame.
   private static final long STEP_MILLIS = 15;
 
-  /// The node count up to which every change is sampled at its exact time, for use in URLs.
+  /// The maximum cluster size for which every change is sampled at its exact time. Exact times
+  /// allow a URL to refer to a particular change.
   private static final int MAX_EXACT_NODES = 60;
 
   private static final long TOLERANCE_TICKS = 5;
@@ -91,10 +92,8 @@ final class PageData {
   private final long last;
   private final PageClock time;
 
-  /// Whether links may have changed since the last sample.
   private boolean areLinksDirty = true;
 
-  /// The playback time at which the partition sides last changed.
   private long sidesChangedMillis;
 
   private long longestPartitionMillis;
@@ -195,7 +194,6 @@ final class PageData {
     }
   }
 
-  /// Records what has changed since the last sample.
   private void sample(ClusterSnapshot shown) {
     tick(time.ticks(shown.atNanos()));
     for (var node : shown.nodes().values()) {
@@ -237,7 +235,6 @@ final class PageData {
     sampleVerdict(shown);
   }
 
-  /// Records the index, letter and members of each side of a partition.
   private void sampleSides(ClusterSnapshot shown) {
     if ((shown.groups().size() > 1) != (cuts.size() % 2 == 1)) {
       cuts.add(time.millis());
@@ -296,7 +293,8 @@ final class PageData {
 
   /// The state of both directions of a link.
   ///
-  /// @param bits 1 and 2: forward and backward exist; 4 and 8: they are cut; 16: other faults
+  /// @param bits flags: 1 if the forward direction exists, 2 if the backward direction exists, 4
+  ///   and 8 if the respective direction is cut, and 16 if the link has other faults
   /// @param delay the delay label; empty for no delay
   private record LinkStatus(int bits, String delay) {
     static final LinkStatus NONE = new LinkStatus(0, "");

@@ -19,7 +19,6 @@ public final class PageExport {
 
   private static final Texts TEXTS = Texts.of(PageExport.class);
 
-  /// The keys of the texts that the page's scripts use.
   private static final List<String> TEXT_KEYS =
       List.of(
           "play", "pause", "speed", "theme", "time", "graph", "diagram", "values", "taught",

@@ -16,7 +16,8 @@ import java.util.function.ToIntFunction;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/// The messages of an exported page: endpoints, kind, timing, outcome, and when each was redundant.
+/// The gossip messages shown on an exported page. The data includes each message's endpoints, kind,
+/// timing and outcome, and the periods in which the message was redundant.
 final class PageMessages {
   /// The message count above which redundant messages are omitted, so that the page opens quickly.
   private static final int MAX_MESSAGES = 30_000;
@@ -40,7 +41,6 @@ final class PageMessages {
   /// redundant message becomes new again if its receiver loses state.
   private final Map<FrameKey, List<Long>> toggles = new HashMap<>();
 
-  /// @param nodeIndex maps a node name to its index
   PageMessages(ToIntFunction<String> nodeIndex, PageClock time) {
     this.time = time;
     this.nodeIndex = nodeIndex;
@@ -78,7 +78,6 @@ final class PageMessages {
     }
   }
 
-  /// Records which messages in flight are still new to their receivers.
   void sample(ClusterSnapshot shown) {
     var now = time.ticks(shown.atNanos());
     for (var flight : shown.flights().values()) {

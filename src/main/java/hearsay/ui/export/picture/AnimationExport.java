@@ -21,16 +21,15 @@ import javafx.scene.image.Image;
 /// The renderer of animated exports. Recordings play in real time, except that long recordings are
 /// sped up and a [QuickRun] is slowed down.
 final class AnimationExport {
-  /// The maximum length of an animation.
   static final long MAX_MILLIS = 20_000;
 
   /// The frame duration in hundredths of a second, which gives 11 frames per second.
   static final int FRAME_CENTIS = 9;
 
-  /// How long the last frame stays before the animation loops.
+  /// How long the last frame is shown before the animation repeats.
   static final int LAST_CENTIS = 150;
 
-  /// The maximum playback duration of an idle period, the same as on the timeline.
+  /// The maximum playback duration of an idle period. The timeline uses the same limit.
   private static final long MAX_IDLE_MILLIS = 2_000;
 
   /// The number of frames sampled to choose the palette.
@@ -39,7 +38,8 @@ final class AnimationExport {
   /// The number of levels per channel that [GifPalette] distinguishes.
   private static final int FADE_STEPS = 32;
 
-  /// How many times each fade colour is sampled for the GIF palette, to outweigh text colours.
+  /// How many times each colour of a fading effect is counted when the GIF palette is chosen. The
+  /// repetition gives these colours priority over text colours.
   private static final int FADE_WEIGHT = 32;
 
   /// The number of state changes that fit in an animation at the timeline's slow-motion speed.

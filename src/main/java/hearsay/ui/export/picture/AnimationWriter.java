@@ -17,7 +17,8 @@ interface AnimationWriter extends AutoCloseable {
   @Override
   void close() throws IOException;
 
-  /// The changed rectangle of a frame; at least one pixel, since frames cannot be empty.
+  /// The rectangle in which a frame differs from the previous frame. It covers at least one pixel,
+  /// because a frame cannot be empty.
   record ChangedArea(int x, int y, int width, int height) {
     /// @param differs whether the pixel at an index has changed
     static ChangedArea of(IntPredicate differs, int width, int height) {

@@ -64,7 +64,8 @@ public final class FxThread {
         });
   }
 
-  /// Waits for a condition, checked on every JavaFX pulse and named by `what` on a timeout.
+  /// Waits until a condition holds, checking it on every JavaFX pulse. `what` describes the
+  /// condition in the error message if the wait times out.
   public static void until(Supplier<String> what, BooleanSupplier condition) {
     var holds = new CompletableFuture<Boolean>();
     var timer =

@@ -33,7 +33,6 @@ final class GifPalette {
   private final Map<Integer, Byte> areas = new HashMap<>();
   private final short[] nearest = new short[CELLS];
 
-  /// A histogram bucket with its pixel count and per-channel sums.
   private record Cell(int index, long count, long red, long green, long blue) {
     int channel(int which) {
       return index >> (5 * which) & 31;
@@ -125,7 +124,8 @@ final class GifPalette {
     return (pixel >> 9 & 0x7C00) | (pixel >> 6 & 0x3E0) | (pixel >> 3 & 0x1F);
   }
 
-  /// A box's median-cut priority, favouring colour range over pixel count to preserve thin lines.
+  /// Returns the priority for splitting a box. Colour range counts for more than pixel count, so
+  /// that the colours of thin lines are preserved.
   private static double splitPriority(List<Cell> box) {
     var count = box.stream().mapToLong(Cell::count).sum();
     return width(box, widest(box)) * Math.log1p((double) count);
@@ -165,7 +165,6 @@ final class GifPalette {
     return (int) (red << 16 | green << 8 | blue);
   }
 
-  /// The index of the nearest palette colour.
   byte index(int argb) {
     if (argb != lastColour) {
       lastColour = argb;

@@ -27,7 +27,8 @@ final class OffscreenGraph {
   private static final List<String> SHEETS =
       List.of("fonts.css", "hearsay.css", "graph.css", "spacetime.css");
 
-  /// The number of layout passes; cards and their labels are added in separate passes.
+  /// The number of layout passes. Several are needed because cards and their labels are added in
+  /// separate passes.
   private static final int PASSES = 3;
 
   private final LabViewModel model;
@@ -50,7 +51,7 @@ final class OffscreenGraph {
     scene = scene(picture, options);
   }
 
-  /// Adds a caption at the top and returns it; null if the options have no title.
+  /// Adds a caption at the top and returns it. Returns null if the options have no title.
   static @Nullable PictureCaption addCaption(
       VBox picture, Session session, PictureExport.Options options) {
     if (options.title() == null) {
@@ -62,7 +63,6 @@ final class OffscreenGraph {
     return caption;
   }
 
-  /// The graph with the narration and convergence status below it.
   private static VBox withNarration(LabViewModel model) {
     var graph = new GraphView(model);
     VBox.setVgrow(graph, Priority.ALWAYS);

@@ -19,12 +19,13 @@ import javafx.scene.layout.Region;
 final class PictureCaption extends HBox {
   private static final Texts TEXTS = Texts.of(PictureCaption.class);
 
-  /// The earliest timestamp shown with a date, since simulations and many traces start at zero.
+  /// The earliest timestamp that is shown with a date. Simulations and many traces start at time
+  /// zero, so their dates would be meaningless.
   private static final long FIRST_DATE_MILLIS = TimeUnit.DAYS.toMillis(3_650);
 
   private final Journal journal;
 
-  /// The journal's end position when the export began; a live journal keeps growing.
+  /// The journal's end position when the export began, saved because a live journal keeps growing.
   private final long end;
 
   private final Label moment = new Label();
@@ -41,7 +42,8 @@ final class PictureCaption extends HBox {
     getChildren().addAll(name, space, moment);
   }
 
-  /// Shows the later of `nowMillis` (epoch time) and the time of the entry before `position`.
+  /// Shows the epoch time `nowMillis` or the time of the journal entry before `position`, whichever
+  /// is later.
   void show(long position, long nowMillis) {
     long last = Math.clamp(position - 1, journal.begin(), end - 1);
     long wallMillis = Math.max(nowMillis, journal.entry(last).wallMillis());

@@ -16,13 +16,12 @@ import javafx.application.Platform;
 import javafx.scene.Scene;
 import org.jspecify.annotations.Nullable;
 
-/// The export of a recording's graph or diagram as an image or animation. It renders the normal
-/// views offscreen and needs no cluster or window. JavaFX is started if necessary, on the platform
-/// set by its system properties, and is left running.
+/// Exports a recording's graph or diagram as an image or animation. The views are rendered
+/// offscreen, so no cluster or window is needed. JavaFX is started if necessary and is left
+/// running. The JavaFX system properties determine which platform it uses.
 public final class PictureExport {
   private static final Texts TEXTS = Texts.of(PictureExport.class);
 
-  /// The file format.
   public enum Format {
     PNG,
     SVG,
@@ -32,13 +31,13 @@ public final class PictureExport {
     APNG
   }
 
-  /// The view to export.
   public enum View {
     GRAPH,
     DIAGRAM
   }
 
-  /// The limits on image width and height in pixels, set by legibility and what JavaFX can render.
+  /// The limits on image width and height, in pixels. Smaller images are illegible, and JavaFX
+  /// cannot render larger ones.
   private static final double SMALLEST = 100;
 
   private static final double LARGEST = 8_000;

@@ -146,7 +146,8 @@ public final class CardGestures {
     }
   }
 
-  /// Opens the context menu on the Menu key or Shift+F10, which some platforms do not handle.
+  /// Opens the context menu when the Menu key or Shift+F10 is pressed, because some platforms do
+  /// not do so automatically.
   private void keyPressed(KeyEvent event) {
     if (event.getCode() == KeyCode.CONTEXT_MENU
         || (event.getCode() == KeyCode.F10 && event.isShiftDown())) {

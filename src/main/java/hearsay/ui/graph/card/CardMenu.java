@@ -26,7 +26,7 @@ import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 
-/// The context menu of a card, which lists the node's links so that they can be cut by keyboard.
+/// The context menu of a card. It lists the node's links so that keyboard users can cut them.
 public final class CardMenu {
   private static final Texts TEXTS = Texts.of(CardMenu.class);
 
@@ -111,7 +111,6 @@ public final class CardMenu {
     return items;
   }
 
-  /// The menu items that currently apply for cutting or healing a node's links.
   private List<MenuItem> cuts(ClusterSnapshot snapshot, String node) {
     var open = snapshot.links().values().stream().filter(it -> !it.faults().isSevered()).toList();
     var canSend = open.stream().anyMatch(it -> it.link().from().equals(node));
@@ -146,7 +145,6 @@ public final class CardMenu {
                 () -> links.heal(cut)));
   }
 
-  /// Lists the most recently active external nodes, each with a submenu.
   private ContextMenu collapsedMenu(ClusterSnapshot snapshot) {
     var menu = new ContextMenu();
     for (var latest : CollapsedNodes.latest(snapshot, MAX_LISTED)) {
@@ -167,7 +165,6 @@ public final class CardMenu {
     return menu;
   }
 
-  /// Creates the menu item that traces the node's most recent update through the cluster.
   private MenuItem traceLast(ClusterSnapshot snapshot, String node) {
     var journal = timeline.journal();
     var found = LastOperation.of(journal, node, snapshot.position());

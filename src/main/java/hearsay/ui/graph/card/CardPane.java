@@ -53,7 +53,8 @@ public final class CardPane extends Pane {
   private PaintedDiscs painted = PaintedDiscs.NONE;
   private @Nullable Point mouse;
 
-  /// The node last pressed or focused, which keeps its interactive card in case its menu is open.
+  /// The node that was last pressed or focused. It keeps its interactive card, because its context
+  /// menu may be open.
   private String pinned = "";
 
   /// The cache key of the painted discs.
@@ -97,7 +98,7 @@ public final class CardPane extends Pane {
     }
   }
 
-  /// Focuses the painted disc under a press, so that a tap does not hit a link behind the disc.
+  /// Focuses the painted disc that was pressed, so that a tap does not hit a link behind the disc.
   private void pressed(MouseEvent event) {
     var at = new Point(event.getX(), event.getY());
     if (event.getSource().equals(event.getTarget())) {
@@ -130,7 +131,7 @@ public final class CardPane extends Pane {
     }
   }
 
-  /// Forces CSS and layout, without which a new card cannot be clicked or focused.
+  /// Applies CSS and layout immediately, so that a new card can be clicked and focused.
   private void showImmediately() {
     show();
     applyCss();
@@ -182,7 +183,8 @@ public final class CardPane extends Pane {
     return mouse != null && box.grown(REACH).contains(mouse);
   }
 
-  /// Sets the child cards in Tab order without detaching retained cards, which may be mid-click.
+  /// Replaces the child cards and puts them in focus traversal order. Cards that remain are not
+  /// detached, because the user may be clicking one of them.
   private void keepOnly(List<NodeCard> seen) {
     var children = getChildren();
     if (children.isEmpty()) {
@@ -222,7 +224,6 @@ public final class CardPane extends Pane {
     return card;
   }
 
-  /// Marks the nodes whose value differs in the comparison cluster.
   private void markDiffering() {
     cards.forEach((name, card) -> card.pseudoClassStateChanged(DIFFERS, differs(name)));
     if (!painted.discs().isEmpty()) {

@@ -12,7 +12,8 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
-/// The card that external nodes share, with their count labelled to tell it from a counter value.
+/// A single card that represents several external nodes. It shows the number of nodes with a
+/// caption, so that the number is not mistaken for a counter value.
 final class CollapsedFace implements CardFace {
   private static final Texts TEXTS = Texts.of(CollapsedFace.class);
 

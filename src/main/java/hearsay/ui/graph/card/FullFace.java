@@ -33,7 +33,7 @@ final class FullFace implements CardFace {
 
   private static final double CHARACTER_EM = 0.6;
 
-  /// The estimated character width in the status line, used to shrink text that would not fit.
+  /// The estimated width of a character in the status line, used to shrink overlong text.
   private static final double LINE_CHARACTER_EM = 0.5;
 
   private static final double LINE_MARGINS_EM = 1.4;

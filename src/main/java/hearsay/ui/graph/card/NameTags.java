@@ -71,7 +71,6 @@ public final class NameTags extends Pane {
         .toList();
   }
 
-  /// Places a label next to a disc, unless it would cover another labelled node.
   private void tag(String node, List<Box> taken) {
     var disc = plan.box(node);
     var area = new Box(0, 0, getWidth(), getHeight());

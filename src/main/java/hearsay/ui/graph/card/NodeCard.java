@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The control for one node: a [CardFace] plus partition stripe, anti-entropy timer bar and badges.
 public final class NodeCard extends Region {
-  /// Marks a node that is ahead of its peers; a pseudo-class avoids rematching CSS on each update.
+  /// The pseudo-class of a node that is ahead of its peers. Unlike a style class, a pseudo-class
+  /// can change without making JavaFX match the CSS selectors again.
   private static final PseudoClass FRONT = PseudoClass.getPseudoClass("front");
 
   private final ObservableValue<ClusterSnapshot> snapshots;
@@ -58,7 +59,7 @@ public final class NodeCard extends Region {
 
   /// Creates cards with their mouse and keyboard handlers attached.
   public interface Factory {
-    /// Creates a card. `open` runs when the user clicks the card in its disc form.
+    /// Creates a card. `open` runs when the user clicks the card while it is drawn as a disc.
     NodeCard create(String name, Runnable open, Supplier<Box> dragArea);
   }
 
@@ -249,7 +250,8 @@ public final class NodeCard extends Region {
         (double) Math.round(edge - onEdge.getHeight() * above));
   }
 
-  /// Gives the card's partition stripe the dash pattern of its partition side's outline.
+  /// Gives the card's partition stripe the same dash pattern as the outline around the node's side
+  /// of the partition.
   private void layoutGaps(double em) {
     var stripeHeight = 0.42 * em;
     if (shown == null || shown.group() < 0) {

@@ -20,7 +20,8 @@ import javafx.scene.shape.Arc;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// The + or − button of a card. A click applies the update; Ctrl, ⌘ or a long press queues it.
+/// The + or − button of a card. A click applies the update immediately. A Ctrl-click, ⌘-click or
+/// long press queues the update instead.
 final class OperationButton extends Button {
   private static final Texts TEXTS = Texts.of(OperationButton.class);
 
@@ -57,7 +58,8 @@ final class OperationButton extends Button {
     }
   }
 
-  /// Describes the whole card to screen readers, because arrow keys move between buttons.
+  /// Describes the whole card to screen readers, because the arrow keys move the focus from button
+  /// to button rather than to the card itself.
   @Override
   public @Nullable Object queryAccessibleAttribute(
       AccessibleAttribute attribute, Object... parameters) {
@@ -111,7 +113,7 @@ final class OperationButton extends Button {
     event.consume();
   }
 
-  /// Activates the button on Enter, unless Enter is needed to send queued updates.
+  /// Fires the button when Enter is pressed, unless that key is needed to send queued updates.
   private void keyPressed(KeyEvent event) {
     if (event.getCode() == KeyCode.ENTER && operations.armed().isEmpty()) {
       fire();

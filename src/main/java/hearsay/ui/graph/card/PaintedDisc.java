@@ -24,7 +24,7 @@ record PaintedDisc(
     boolean isAhead,
     int group,
     boolean isArmed) {
-  /// A disc's outline width: `LINE` pixels normally, `GROUP_LINE` em during a partition.
+  /// The normal outline width in pixels. During a partition, `GROUP_LINE` (in ems) is used instead.
   private static final double LINE = 1.5;
 
   private static final double GROUP_LINE = 0.22;

@@ -3,7 +3,7 @@ package hearsay.ui.graph.card;
 import java.util.List;
 import javafx.scene.control.Label;
 
-/// The label for a counter value, whose font shrinks as the number of digits grows.
+/// The label for a counter value. Its font shrinks as the number of digits grows.
 final class ValueLabel extends Label {
   private static final String[] CLASSES = {
     "digits-2", "digits-3", "digits-5", "digits-7", "digits-9", "digits-many"

@@ -11,7 +11,8 @@ final class ExchangeLog {
   /// The maximum number of requests animated at once; the oldest are dropped first.
   static final int MAX_EXCHANGES = 2 * ServerView.MAX_ROUTES;
 
-  /// How long a caption is shown; at most the time span that is reread from the journal on a seek.
+  /// How long a caption is shown. This must not exceed the time span that is reread from the
+  /// journal when playback jumps to another time.
   private static final long CAPTION_NANOS = 2_400_000_000L;
 
   private final ArrayDeque<DiscoveryExchange> exchanges = new ArrayDeque<>();

@@ -20,7 +20,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// The card of the discovery server, which stops or starts the server when clicked.
+/// The card of the discovery server. Clicking the card stops or starts the server.
 final class ServerCard extends Button {
   private static final Texts TEXTS = Texts.of(ServerCard.class);
 

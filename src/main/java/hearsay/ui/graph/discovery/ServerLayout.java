@@ -30,10 +30,9 @@ final class ServerLayout {
   /// The width reserved for a two-line caption beside the wide server card.
   private static final double CAPTION_WIDTH_EM = 10;
 
-  /// The margin around the server card.
   private static final double GAP_EM = 0.8;
 
-  /// The margin that lines avoid at each end of the server card's edge, as a fraction of the edge.
+  /// The fraction at each end of the server card's edge in which no lines are attached.
   private static final double EDGE = 0.06;
 
   /// The preferred distance between lines where they meet the server card, in pixels.
@@ -109,7 +108,6 @@ final class ServerLayout {
     return new ServerPlan(server, routes);
   }
 
-  /// Spaces the attachment points along the server's edge, preserving their order.
   private static double[] ports(
       List<Map.Entry<String, Box>> seen,
       double start,

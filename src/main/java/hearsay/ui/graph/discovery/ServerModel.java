@@ -40,7 +40,6 @@ record ServerModel(State state, String address, Set<String> registered, boolean 
         discovery.isUnreachable());
   }
 
-  /// The registered nodes; empty if the discovery server is stopped or unreachable.
   private static Set<String> registered(DiscoverySnapshot discovery) {
     if (!discovery.isRunning() || discovery.isUnreachable()) {
       return Set.of();

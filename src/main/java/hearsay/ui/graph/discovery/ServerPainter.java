@@ -9,7 +9,7 @@ import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.style.LossSign;
 import java.util.List;
 
-/// The painter of discovery registrations and requests. Requests are chevrons, to distinguish them
+/// Paints discovery registrations and requests. Requests are drawn as chevrons, to distinguish them
 /// from gossip messages.
 public final class ServerPainter {
   private static final double DOT_GAP = 7;
@@ -24,7 +24,7 @@ public final class ServerPainter {
 
   private static final double RESPONSE_AT = 0.2;
 
-  /// How many pixels the ring around the server expands; small enough to stay in the window.
+  /// How far the ring around the server expands, in pixels. The limit keeps it inside the window.
   private static final double MAX_GROWTH = 5;
 
   private final Palette palette;
@@ -39,7 +39,6 @@ public final class ServerPainter {
     this.isMotionReduced = isMotionReduced;
   }
 
-  /// Draws a dotted line from each registered node to the server.
   void paintRegistered(Surface surface, ServerPlan plan, ServerModel model) {
     var opacity = Math.max(FAINTEST, Math.min(1, MAX_OPAQUE_ROUTES / plan.routes().size()));
     var color = Argb.faded(palette.muted(), opacity);
@@ -94,7 +93,6 @@ public final class ServerPainter {
     }
   }
 
-  /// Draws the request near the server and then the response near the node.
   private void paintChevrons(
       Surface surface, List<Segment> route, int color, double factor, double age) {
     var asked = isMotionReduced ? 1 - age : Math.min(1, 2 * (1 - age));
