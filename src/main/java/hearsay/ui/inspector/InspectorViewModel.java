@@ -239,7 +239,6 @@ public final class InspectorViewModel implements PulseListener {
     return NodeInspection.of(context, node, known, compared);
   }
 
-  /// Prepends the sections for a side-by-side comparison and a traced update, if either is active.
   private Inspection withOverlays(Inspection base, InspectionContext context) {
     var light = selectionState.highlightProperty().get();
     var sections = new ArrayList<Section>();

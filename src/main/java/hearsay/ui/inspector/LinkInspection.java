@@ -138,7 +138,6 @@ final class LinkInspection {
             .collect(Collectors.joining("\n")));
   }
 
-  /// Lists each socket's ports and opening time, one per line.
   private String sockets(LinkSnapshot side) {
     var listener = context.snapshot().nodes().get(side.link().to());
     var address = listener == null ? null : listener.address();
@@ -175,7 +174,6 @@ final class LinkInspection {
     return Section.of(TEXTS.get("frames"), SectionColumn.TWO_VALUES, rows);
   }
 
-  /// Lists the reasons for message loss with their counts, most frequent first.
   private static String losses(LinkSnapshot side) {
     return orDash(
         side.traffic().losses().entrySet().stream()

@@ -20,7 +20,8 @@ final class MessageBytes {
 
   private MessageBytes() {}
 
-  /// Returns the message's bytes exactly as sent, without the sender's address if it was omitted.
+  /// Returns the message's bytes exactly as sent. They include the sender's address only if the
+  /// original frame did.
   static Optional<byte[]> of(ClusterSnapshot snapshot, JournalEvent.FrameSent sent) {
     return of(snapshot, sent.link(), sent.message())
         .map(whole -> sent.bytes() < whole.length ? Codec.withoutAddress(whole) : whole);

@@ -40,7 +40,7 @@ record MessageInspection(
   /// The maximum number of message fields displayed; a message can have about 10,000 fields.
   private static final int MAX_FIELDS = 80;
 
-  /// The duration below which cluster time is shown instead of the coarser wall-clock time.
+  /// Durations shorter than this are shown in cluster time, because wall-clock time is too coarse.
   private static final long MIN_REAL_MILLIS = 20;
 
   /// Matches the index in a field name such as "entry 2 name".
@@ -58,7 +58,6 @@ record MessageInspection(
         TEXTS.get("message", frame.link()), "", TEXTS.get(isEarly ? "message.early" : "forgotten"));
   }
 
-  /// Returns a section that summarizes the last message a node received.
   static Section lastMessage(InspectionContext context, NodeHistory.Received received) {
     var delivery = received.delivery();
     var text =
@@ -204,7 +203,6 @@ record MessageInspection(
         : TEXTS.get("wire.due", context.realSpanText(flight.dueNanos() - context.now()));
   }
 
-  /// Returns the message's first delivery or loss event.
   private static Optional<JournalEvent> endOf(FrameHistory story) {
     return story.later().stream()
         .map(JournalEntry::event)

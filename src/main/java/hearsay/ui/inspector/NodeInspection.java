@@ -102,7 +102,7 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
     };
   }
 
-  /// Formats a counter's value or version, with the previous number and cause of change if known.
+  /// Formats a counter's value or version, adding what it was before and why it changed, if known.
   private String withPrevious(CounterState state, Function<CounterState, BigInteger> number) {
     var now = InspectorFormat.number(number.apply(state));
     var change = history.change();
@@ -243,7 +243,6 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
         TEXTS.get("do.compare"), new Action.Command.Compare(others), !others.isEmpty());
   }
 
-  /// Formats a log record, as in "n4 +3 −0, n1 +2 −0".
   private static String logRecordText(LogRecord entry) {
     return switch (entry.changed()) {
       case PnCounter changed -> {

@@ -64,7 +64,6 @@ record PayloadSection(JournalEvent.@Nullable FrameDelivered delivery, String rec
     return Section.of(title("carried.learnt"), SectionColumn.VECTOR, rows);
   }
 
-  /// Returns the row that shows the timestamp used by the injected last-writer-wins bug.
   static Row timestampRow(long nanos) {
     return Row.text(TEXTS.get("carried.written", InspectorFormat.grouped(nanos)));
   }

@@ -62,7 +62,6 @@ final class RumourSection {
     return entry.isEmpty() ? 0 : entry.getFirst().wallMillis();
   }
 
-  /// Describes how the update arrived, as in "DELTA from n3".
   private static String by(Rumour.Receipt heard, InspectionContext context) {
     if (heard.hop() == 0) {
       return TEXTS.get("cause.click");

@@ -6,7 +6,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import java.util.Optional;
 
-/// Lookup of the sent message that belongs to a delivery or loss event.
+/// A lookup of the sent message that a delivery or loss event refers to.
 final class SentFrames {
   private SentFrames() {}
 

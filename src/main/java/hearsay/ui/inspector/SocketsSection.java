@@ -61,7 +61,6 @@ record SocketsSection(InspectionContext context, NodeSnapshot node) {
     return link.to().equals(node) ? Stream.of(link.from()) : Stream.of();
   }
 
-  /// Returns a peer's sort key: 0 if it is connected, 1 if its link is cut, and otherwise 2.
   private int rank(String peer) {
     return isSevered(peer) ? 1 : hasSockets(peer) ? 0 : 2;
   }
@@ -123,7 +122,6 @@ record SocketsSection(InspectionContext context, NodeSnapshot node) {
                 rows.add(row(OPEN, Tone.GOOD, name, socketText(key, socket, listener), direction)));
   }
 
-  /// Formats a socket's source port, listening port and byte count.
   private String socketText(String key, SocketSnapshot socket, String listener) {
     var node = context.snapshot().nodes().get(listener);
     var at = node == null ? null : node.address();

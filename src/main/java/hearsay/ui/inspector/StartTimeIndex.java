@@ -76,14 +76,13 @@ final class StartTimeIndex implements JournalCursor.Reader {
     }
   }
 
-  /// Records only the first use of a replica ID, because a node recovered from its log reuses it.
+  /// Records only the first use of a replica ID. A node that recovers from its log reuses its ID.
   private void actorStarted(ActorId actor, JournalEntry entry) {
     if (!actors.containsKey(actor)) {
       add(actors, actor, entry);
     }
   }
 
-  /// Records when a link is cut or healed, ignoring changes to its other faults.
   private void changed(Link link, LinkFaults faults, JournalEntry entry) {
     var isChange = faults.isSevered() ? severed.add(link) : severed.remove(link);
     if (isChange) {

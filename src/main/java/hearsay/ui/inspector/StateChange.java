@@ -8,7 +8,8 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A change of a node's state, caused by a message from the node `from`, or locally if it is null.
+/// A change of a node's state. `from` is the node whose message caused the change, or null if the
+/// change was local.
 record StateChange(CounterState before, CounterState after, @Nullable String from) {
   private static final Texts TEXTS = Texts.of(StateChange.class);
 

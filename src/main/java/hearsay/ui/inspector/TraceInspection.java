@@ -58,7 +58,8 @@ final class TraceInspection {
         List.of());
   }
 
-  /// Shows an entry's time since the trace began, because a trace's clock origin is arbitrary.
+  /// Shows an event's time relative to the trace's start, because a trace's clock can start at any
+  /// value.
   static Section when(InspectionContext context, JournalEntry entry) {
     var journal = context.journal();
     long millis = entry.wallMillis() - journal.originMillis();

@@ -71,7 +71,6 @@ final class TwinSection {
     return new Row.Cells(cells, Row.Highlight.CHANGED, new Selection.Node(name));
   }
 
-  /// Formats value and version, as in "6 · v6", or a dash for an absent node.
   private static String stateText(@Nullable NodeSnapshot node) {
     return node == null
         ? "–"

@@ -57,7 +57,6 @@ final class VectorSection {
         TEXTS.get("vector"), section.copy.toString(), SectionColumn.VECTOR, section.rows);
   }
 
-  /// Returns the row that shows the counter's total increments and decrements.
   private static Row sum(PnCounter state) {
     var decrements = state.version().subtract(state.value()).shiftRight(1);
     var increments = state.version().subtract(decrements);
@@ -118,7 +117,7 @@ final class VectorSection {
     rows.add(new Row.Cells(cells, highlight, Selection.NONE));
   }
 
-  /// Returns a note with the replica's own totals if `known` is stale, or else an empty string.
+  /// Returns a note with the actual totals of `actor`, or an empty string if `known` is up to date.
   private String behind(ActorId actor, Tally known) {
     var node = snapshot.nodes().get(actor.name());
     if (node == null || node.name().equals(owner)) {
@@ -154,7 +153,7 @@ final class VectorSection {
     return node.state() instanceof PnCounter state ? state.tally(actor) : Tally.ZERO;
   }
 
-  /// Formats the increments and decrements of `tally`, omitting a count that `beside` shares.
+  /// Formats the increments and decrements of `tally`, omitting a count that is equal in `beside`.
   private static String differingTotals(Tally tally, Tally beside) {
     if (tally.decrements() == beside.decrements()) {
       return InspectorFormat.grouped(tally.increments());

@@ -32,7 +32,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// The input controls that edit a question's draft answer, shared with the keyboard shortcuts.
+/// The input controls that edit a question's draft answer. Keyboard shortcuts edit the same draft.
 record AnswerForm(
     Question question,
     ClusterSnapshot cluster,
@@ -89,7 +89,6 @@ record AnswerForm(
     return button;
   }
 
-  /// Keeps the selected toggle and the draft answer in sync.
   private void bindToDraft(ToggleGroup group) {
     draft.subscribe(
         chosen ->

@@ -72,7 +72,6 @@ final class EntriesTable extends GridPane {
     return limited(rows, List.of("…"));
   }
 
-  /// Truncates the list to a heading and [#LIMIT] items, appending `ellipsis` if it was longer.
   private static <T> List<T> limited(List<T> items, T ellipsis) {
     if (items.size() > LIMIT + 1) {
       items.subList(LIMIT + 1, items.size()).clear();

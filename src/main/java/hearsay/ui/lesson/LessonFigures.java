@@ -13,8 +13,8 @@ import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
 import javafx.util.Subscription;
 
-/// The container that adds the open lesson's [Figure] to the graph area, on the JavaFX thread only.
-/// The user's pane layout is restored when the lesson closes.
+/// The container that adds the open lesson's [Figure] to the graph area. The user's pane layout is
+/// restored when the lesson closes. JavaFX thread only.
 public final class LessonFigures extends BorderPane {
   private static final int SPACE_TIME_TAB = 0;
 

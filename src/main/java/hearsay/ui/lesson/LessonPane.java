@@ -187,7 +187,6 @@ public final class LessonPane extends BorderPane {
     return page.sceneToLocal(part.localToScene(part.getLayoutBounds()));
   }
 
-  /// Scrolls so that the viewport starts `top` pixels down the page.
   private void scroll(Region page, double top) {
     var hidden = page.getHeight() - scrollPane.getViewportBounds().getHeight();
     scrollPane.setVvalue(hidden > 0 ? Math.clamp(top / hidden, 0, 1) : 0);

@@ -77,7 +77,6 @@ public final class NotesPane extends ScrollPane {
     }
   }
 
-  /// Returns the correct answer to the question on screen, once it has been revealed.
   private Optional<String> answer(View.Playing playing) {
     var shown = playing.progress().shownPage();
     if (shown >= playing.lesson().pages().size()
@@ -88,7 +87,7 @@ public final class NotesPane extends ScrollPane {
         .map(outcome -> new ValueText(question, lessons::text).of(outcome.key().right()));
   }
 
-  /// Formats one line of vote counts per closed round, including results hidden from students.
+  /// Formats one line of counts per finished voting round, including results hidden from students.
   private String votes(int page) {
     return lessons.votes().vote(page).rounds().stream()
         .map(

@@ -205,7 +205,6 @@ record PageView(Lessons lessons, View.Playing playing, Runnable saveVotes) {
     }
   }
 
-  /// Creates the label that explains how to answer a question of the given form.
   private Label instructions(Page.Form form) {
     var label = quiet("ask." + form.name().toLowerCase(Locale.ROOT));
     var usual = label.getText();

@@ -86,7 +86,6 @@ record PhonesView(ClassVotes votes) {
     return box;
   }
 
-  /// Creates the notice about rejected votes, which is hidden while there are none.
   private Label refused() {
     var label = label("", "quiet");
     var count = votes.refusedProperty();

@@ -62,7 +62,7 @@ record VoteView(
     return TEXTS.get("vote.count", count);
   }
 
-  /// Shows only the total number of votes, because the distribution would influence voters.
+  /// Shows only the total number of votes, because seeing each option's count would sway voters.
   private Region count() {
     var count = label("", "vote-count");
     count.setId("voteCount");
@@ -101,8 +101,8 @@ record VoteView(
     return box;
   }
 
-  /// Creates the field in which the teacher enters a count of raised hands. The input is masked at
-  /// a fixed length, because the number of digits would reveal the majority on the projector.
+  /// Creates the field in which the teacher enters a count of raised hands. The field displays a
+  /// fixed-length mask, so that students cannot guess the majority from the number of digits.
   private Node hands(int option) {
     var field = new PasswordField();
     field.setSkin(
@@ -130,7 +130,6 @@ record VoteView(
     return field;
   }
 
-  /// Creates the bar that shows an option's share of the votes in one round.
   private Node bar(VoteCount tally, int option, int round) {
     var share = tally.share(option);
     var fill = new Region();

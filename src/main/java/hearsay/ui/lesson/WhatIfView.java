@@ -14,7 +14,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// The page that describes how a what-if scenario differs from the lesson and why the student's
-/// answer was wrong. The page gives no praise, since a scenario may match an answer by coincidence.
+/// answer was wrong. The page does not praise an answer that is correct in the what-if scenario,
+/// because that may be a coincidence.
 record WhatIfView(Lessons lessons, Option shown) {
   private static final Texts TEXTS = Texts.of(WhatIfView.class);
 

@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 
-/// Screen reader announcements: lesson text first, then cluster events. Application thread only.
+/// The source of screen reader announcements. Lesson text is announced before cluster events.
+/// Application thread only.
 public final class Announcer {
   /// Maximum number of events announced per frame, so that a screen reader user can keep up.
   private static final int MAX_EVENTS = 3;
@@ -39,8 +40,8 @@ public final class Announcer {
     }
   }
 
-  /// Announces lesson text and new events. Link events are omitted in a fault hunt lesson, because
-  /// they would reveal the answer.
+  /// Announces lesson text and new events. Link events are omitted if the lesson asks the student
+  /// to find a fault, because they would reveal the answer.
   void onFrame(List<JournalEntry> fresh, boolean isHunt) {
     if (fresh.isEmpty() && waiting.isEmpty()) {
       return;

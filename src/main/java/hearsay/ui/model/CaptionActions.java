@@ -35,7 +35,7 @@ public final class CaptionActions {
     this.timeline = timeline;
   }
 
-  /// Runs a caption button's action, except for Copy, which needs the view's clipboard access.
+  /// Runs a caption button's action. The Copy action is left to the view, which has the clipboard.
   public void run(Caption.Action action) {
     switch (action) {
       case Caption.Nothing _, Caption.Copy _ -> {}

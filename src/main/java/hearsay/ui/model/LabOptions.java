@@ -142,8 +142,8 @@ public record LabOptions(
     }
   }
 
-  /// Returns the settings of the first cluster, taking omitted options from `wanted`. With an
-  /// external discovery server, the default is one node with a PN-counter.
+  /// Returns the settings of the first cluster. Values not given on the command line come from
+  /// `wanted`. With an external discovery server, the default is one node with a PN-counter.
   public ClusterSettings cluster(LabSettings.Start wanted) {
     var defaults =
         lesson != null

@@ -45,9 +45,10 @@ public record MomentLinks(
         : Math.round(timeline.playback().wallNanos() / 1e6);
   }
 
-  /// Seeks to a journal position, and as close to `wallMillis` as the neighbouring events allow.
+  /// Seeks to a journal position. The displayed time is `wallMillis`, clamped to the interval
+  /// between the events before and after that position.
   ///
-  /// @param wallMillis since the epoch; 0 for the time of the preceding event
+  /// @param wallMillis the time since the epoch, or 0 for the time of the preceding event
   public void seek(long position, long wallMillis) {
     timeline.seek(position);
     timeline.playback().setSeekTime(wallMillis);
@@ -125,8 +126,8 @@ public record MomentLinks(
     return "#" + (position + 1);
   }
 
-  /// Finds the node, link or event named by `text`. Node names are compared instead of parsed,
-  /// because they may contain any character.
+  /// Finds the node, link or event named by `text`. The text is compared with the known node names
+  /// instead of being parsed, because a node name may contain any character.
   private static Optional<Selection> find(String text, Journal journal, ClusterSnapshot then) {
     if (then.node(text).isPresent()) {
       return Optional.of(new Selection.Node(text));

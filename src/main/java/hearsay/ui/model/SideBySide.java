@@ -23,12 +23,13 @@ public record SideBySide(
     return twin.pinnedProperty().get();
   }
 
-  /// Pins the displayed state for comparison. Pinning a past state makes the main view live again.
+  /// Pins the displayed state beside the main view for comparison. If that state is in the past,
+  /// the main view returns to the live cluster.
   public void pin() {
     inPlaceOfTwin(this::pinNow);
   }
 
-  /// Runs `compare`, after confirmation if it would replace a running comparison cluster.
+  /// Runs `compare`. If that would replace a running comparison cluster, asks the user first.
   private void inPlaceOfTwin(Runnable compare) {
     Runnable inspected =
         () -> {
@@ -59,8 +60,8 @@ public record SideBySide(
         TEXTS.get("beside.failed"));
   }
 
-  /// Opens a recording beside the main view. Two recordings are aligned by elapsed time; a
-  /// recording beside a running cluster shows its final state.
+  /// Opens a recording beside the main view. If the main view also shows a recording, the two are
+  /// aligned by elapsed time. Otherwise, the opened recording is shown in its final state.
   public void open(Path file) {
     inPlaceOfTwin(() -> openNow(file));
   }

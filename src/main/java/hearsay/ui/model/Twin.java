@@ -152,7 +152,8 @@ public final class Twin implements Comparison, AutoCloseable {
     return launcher;
   }
 
-  /// Pairs a new main cluster with its comparison cluster, or ends the comparison if none started.
+  /// Pairs a new main cluster with its comparison cluster. Ends the comparison if no comparison
+  /// cluster was started.
   void clusterChanged(LabViewModel first) {
     var started = launcher.takeStarted();
     if (started == null) {
@@ -299,7 +300,7 @@ public final class Twin implements Comparison, AutoCloseable {
     return differing;
   }
 
-  /// Stops the comparison cluster. Views are not notified, so a shutdown hook may call this method.
+  /// Stops the comparison cluster without notifying any views. May be called from a shutdown hook.
   @Override
   public void close() {
     var second = other;

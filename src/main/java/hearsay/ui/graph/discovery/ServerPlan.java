@@ -7,7 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The bounds of the discovery server and the route to it from each card, by node name.
+/// The bounds of the discovery server and the lines that lead to it from the node cards. `routes`
+/// is keyed by node name.
 record ServerPlan(Box box, Map<String, List<Segment>> routes) {
   ServerPlan {
     routes = Collections.unmodifiableMap(new LinkedHashMap<>(routes));

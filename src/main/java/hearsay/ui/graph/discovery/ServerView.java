@@ -32,7 +32,7 @@ public final class ServerView extends Pane {
   /// The minimum caption font size, in pixels. A caption that does not fit is hidden.
   private static final double MIN_CAPTION_SIZE = 12;
 
-  /// The width a caption line needs to fit "n14 registers:", or "connection refused" on two lines.
+  /// The width, in ems, at which a caption such as "connection refused" fits on two lines.
   private static final double LINE_EM = 7.5;
 
   private final DiscoveryControl discovery;
@@ -147,7 +147,6 @@ public final class ServerView extends Pane {
     }
   }
 
-  /// Routes the lines between the server and the cards.
   public void connect(CardPlan cards) {
     var taken = place;
     plan =

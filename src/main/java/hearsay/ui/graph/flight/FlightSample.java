@@ -5,13 +5,13 @@ import hearsay.journal.snapshot.InFlightMessage;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The messages in flight that are drawn. If they would hide the nodes, only a power-of-two
-/// fraction of the links is sampled. Sampling uses the link's hash, so dots do not flicker and
-/// replays look identical.
+/// The subset of in-flight messages to draw. If there are so many messages that they would hide the
+/// nodes, only those on a sample of the links (1/2, 1/4 and so on) are drawn. Links are chosen by
+/// hash, so dots do not flicker and replays look identical.
 ///
-/// @param informative the messages that are new to their receivers
-/// @param redundant the redundant messages
-/// @param omitted the number of messages dropped by sampling
+/// @param informative the messages that carry state that is new to their receivers
+/// @param redundant the other messages
+/// @param omitted the number of messages left out of the sample
 record FlightSample(
     List<InFlightMessage> informative, List<InFlightMessage> redundant, int omitted) {
   /// The number of message dots above which only a sample is drawn.
@@ -22,10 +22,11 @@ record FlightSample(
 
   static final int MAX_REDUNDANT = 200;
 
-  /// The multiplier for Fibonacci hashing, which spreads similar names (Knuth, TAOCP 3, 6.4).
+  /// The Fibonacci hashing multiplier, which gives similar names very different hashes (Knuth,
+  /// TAOCP 3, 6.4).
   private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
-  /// @param isSlowMotion whether to include flights that are normally too short to see
+  /// @param isSlowMotion whether to include messages that normally arrive too quickly to be seen
   static FlightSample of(ClusterSnapshot snapshot, boolean isSlowMotion) {
     var shortest =
         isSlowMotion ? 0 : (long) (FlightTable.SHORTEST_SHOWN_NANOS * snapshot.clockRate());

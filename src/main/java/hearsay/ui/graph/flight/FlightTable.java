@@ -22,7 +22,7 @@ public final class FlightTable {
   /// The message count above which all messages on a directed link are drawn as one dot.
   static final int MAX_UNMERGED = 300;
 
-  /// The minimum transit time for a message to be drawn as a dot instead of a flash of its link.
+  /// The minimum transit time of a message drawn as a dot. A faster message makes its link flash.
   static final long SHORTEST_SHOWN_NANOS = 50_000_000;
 
   public static final FlightTable EMPTY = new FlightTable(List.of());
@@ -63,8 +63,9 @@ public final class FlightTable {
     return sampled(snapshot, plan, FlightSample.of(snapshot, false), Map.of());
   }
 
-  /// Builds a table that includes even the fastest messages. An undelayed message is due as soon as
-  /// it is sent, so its actual arrival time is taken from the journal entries in `ahead`.
+  /// Builds a table that includes even the fastest messages. A message without a delay is scheduled
+  /// to arrive at the instant it is sent, which leaves no time to animate it. Its actual arrival
+  /// time is therefore read from `ahead`, the journal entries that follow the snapshot.
   public static FlightTable inSlowMotion(
       ClusterSnapshot snapshot, CardPlan plan, List<JournalEntry> ahead) {
     var arrivals = new HashMap<FrameKey, Long>();
@@ -112,7 +113,7 @@ public final class FlightTable {
     return dots;
   }
 
-  /// A deterministic stacking order: dots with new state on top, then the latest first.
+  /// Orders dots from top to bottom: those that carry new state first, then the most recently sent.
   private static int topFirst(Dot one, Dot other) {
     if (one.hasNewState() != other.hasNewState()) {
       return one.hasNewState() ? -1 : 1;
@@ -129,7 +130,8 @@ public final class FlightTable {
     return new ArrayList<>(byLink.values());
   }
 
-  /// Merges two message dots commutatively, preferring the shape of a dot that carries new state.
+  /// Merges two dots, preferring the shape of a dot that carries new state. The order of the
+  /// arguments does not affect the result.
   private static Dot merge(Dot one, Dot other) {
     var isFirst =
         one.hasNewState() == other.hasNewState()
@@ -153,7 +155,7 @@ public final class FlightTable {
         foremost.position());
   }
 
-  /// Whether no update has been made yet, in which case messages are drawn paler.
+  /// Whether the counter has never been updated. Messages are drawn paler until the first update.
   public boolean isBeforeFirstUpdate() {
     return isBeforeFirstUpdate;
   }
@@ -200,10 +202,11 @@ public final class FlightTable {
     return dots.get(dot).position();
   }
 
-  /// The index of the nearest dot within reach of a point.
+  /// Returns the index of the nearest dot within reach of a point.
   ///
   /// @param reach the hit radius of each dot, in pixels
-  /// @param sinceNanos the dot's path since this time also counts, to allow for reaction time
+  /// @param sinceNanos the earliest time at which a dot's position counts as a hit, which allows
+  ///   for the user's reaction time
   OptionalInt near(
       Point point,
       boolean skipsRedundant,

@@ -10,7 +10,8 @@ import java.util.List;
 /// The painter of the graph's animated layer: messages, their effects and highlights. Painting
 /// needs no window, so it can be benchmarked headless.
 public final class GraphPainter {
-  /// The ratio of a message dot's clickable to drawn radius; large as dots are small and fast.
+  /// The ratio of a message dot's clickable radius to its drawn radius. The ratio is large because
+  /// small, fast dots are hard to click.
   private static final double HIT_RADIUS_FACTOR = 4;
 
   private final MessagePainter messagePainter;
@@ -27,7 +28,7 @@ public final class GraphPainter {
         new EffectPainter(palette, messagePainter, plan.metrics(), isMotionReduced);
   }
 
-  /// The font size to which message dots are scaled.
+  /// The font size from which the size of message dots is derived.
   static double dotEm(CardMetrics metrics) {
     return switch (metrics.size()) {
       case FULL -> metrics.em();
@@ -36,7 +37,7 @@ public final class GraphPainter {
     };
   }
 
-  /// The font size to which links are scaled, so that larger clusters get thinner links.
+  /// The font size from which the width of links is derived. Larger clusters get thinner links.
   public static double linkEm(CardMetrics metrics) {
     return switch (metrics.size()) {
       case FULL -> metrics.em();

@@ -4,10 +4,10 @@ import hearsay.journal.event.Link;
 
 /// A short animation shown after a message is delivered, rejected or lost.
 ///
-/// @param fraction how far along the link the message got, 0 to 1
-/// @param text the reason shown to the user; may be empty
-/// @param startNanos the wall-clock time of the journal entry, since the epoch
-/// @param position the position of that entry
+/// @param fraction how far the message travelled along its link, from 0 to 1
+/// @param text the reason for the loss or rejection; may be empty
+/// @param startNanos the epoch time of the journal entry that caused the animation
+/// @param position the journal position of that entry
 public record MessageEffect(
     Kind kind,
     Link link,
@@ -18,17 +18,17 @@ public record MessageEffect(
     long position) {
   /// The outcome of a message, with the duration of its animation.
   public enum Kind {
-    /// The message changed the receiver's state: the card pulses.
+    /// A pulse of the receiver's card, shown when a message changes the receiver's state.
     APPLIED(700),
-    /// The message was redundant: a ring fades out at the card.
+    /// A fading ring at the receiver's card, shown when a message is redundant.
     REDUNDANT(600),
-    /// The message was lost: a ✕ marks the spot.
+    /// A ✕ at the point where a message was lost.
     LOST(1_600),
-    /// The message was rejected: it bounces off the card.
+    /// A bounce off the receiver's card, shown when a message is rejected.
     REJECTED(2_200),
-    /// The message changed the receiver's state but arrived too fast to animate: its link flashes.
+    /// A flash of a link, shown when a state-changing message arrives too quickly to be animated.
     FLASH(450),
-    /// The cluster converged: the links that delivered the last update flash.
+    /// A flash of the links that delivered the last update, shown when the cluster converges.
     CONVERGED(600);
 
     private final long durationNanos;

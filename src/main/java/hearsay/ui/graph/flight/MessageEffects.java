@@ -109,7 +109,8 @@ public final class MessageEffects {
     }
   }
 
-  /// A cheap pre-check for convergence. `states` holds the states changed since the snapshot.
+  /// Checks cheaply whether the cluster could have converged. `states` holds the node states that
+  /// have changed since the snapshot was taken.
   private static boolean mayHaveConverged(
       ClusterSnapshot before, Map<String, CounterState> states) {
     StateHash common = null;
@@ -125,12 +126,10 @@ public final class MessageEffects {
     return true;
   }
 
-  /// Whether an event can change the clock rate, the membership or the messages in flight.
   private static boolean changesCluster(JournalEvent event) {
     return event instanceof JournalEvent.ClusterEvent || event instanceof JournalEvent.NodeEvent;
   }
 
-  /// Flashes the links that delivered the last update, if the cluster has converged correctly.
   private void addConvergence(ClusterSnapshot at, JournalEntry entry) {
     if (at.operations().recent().isEmpty() || !StateIdenticon.isConverged(at)) {
       return;
@@ -254,7 +253,7 @@ public final class MessageEffects {
         .toList();
   }
 
-  /// Whether effects of this kind show a reason label, in which case they are never merged.
+  /// Whether effects of this kind have a text label. Labelled effects are never merged.
   private static boolean hasLabel(MessageEffect.Kind kind) {
     return kind == MessageEffect.Kind.LOST || kind == MessageEffect.Kind.REJECTED;
   }

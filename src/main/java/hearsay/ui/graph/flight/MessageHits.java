@@ -11,13 +11,14 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 
-/// Hit testing for moving messages. Messages that have just arrived still count, to allow for the
-/// user's reaction time. JavaFX thread only.
+/// Hit testing for moving messages. A message stays clickable briefly after it arrives, to allow
+/// for the user's reaction time. JavaFX thread only.
 public final class MessageHits {
   /// How long, in real time, a position stays clickable after a dot has passed it.
   private static final long REACTION_NANOS = 200_000_000;
 
-  /// The clickable distance from a message along its link, in pixels; users often miss by 100.
+  /// The hit radius of a message, in pixels, for a click that would otherwise cut its link. Users
+  /// often miss a moving message by 100 pixels.
   private static final double ALONG_LINK = 160;
 
   private static final double RING = 6;
@@ -38,10 +39,10 @@ public final class MessageHits {
     tables.addFirst(new Shown(flights, now.clusterNanos()));
   }
 
-  /// Finds the message nearest to a point, preferring those still in flight.
+  /// Finds the message nearest to a point, preferring messages that are still in flight.
   ///
-  /// @param isCutting whether a miss would cut the link and lose the message; if so, only messages
-  ///   with new state are considered, with a much larger hit radius
+  /// @param isCutting whether a click that misses the message would cut its link. If true, only
+  ///   messages that carry new state are considered, and their hit radius is much larger.
   public Optional<MessageHit> near(
       Point point, LinkFrame links, GraphPainter painter, ShownMoment now, boolean isCutting) {
     var nanos = now.clusterNanos();

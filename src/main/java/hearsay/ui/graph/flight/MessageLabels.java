@@ -32,7 +32,7 @@ public final class MessageLabels extends Pane {
     getChildren().clear();
   }
 
-  /// Updates the labels, keeping them clear of the bounds in `taken`. `effects` is oldest first.
+  /// Updates the labels so that they avoid the boxes in `taken`. `effects` is sorted oldest first.
   public void show(
       FlightTable flights,
       List<MessageEffect> effects,
@@ -64,7 +64,6 @@ public final class MessageLabels extends Pane {
     }
   }
 
-  /// Labels each dot that represents several messages with its message count.
   private void counts(FlightTable flights, double dotRadius, long clusterNanos) {
     for (var dot = 0; dot < flights.size() && used < MAX_LABELS; dot++) {
       if (flights.count(dot) > 1 && flights.hasNewState(dot)) {

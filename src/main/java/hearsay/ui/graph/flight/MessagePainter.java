@@ -94,7 +94,6 @@ public final class MessagePainter {
         });
   }
 
-  /// The width of the background-coloured outline around a filled dot.
   private double outlineWidth() {
     return Math.max(1, radius * 0.22);
   }
@@ -119,7 +118,6 @@ public final class MessagePainter {
     tail(surface, x, y, tip.x() - x, tip.y() - y, size * 0.8, palette.ink());
   }
 
-  /// Draws a trail of shrinking, fading discs along (dx, dy).
   private static void tail(
       Surface surface, double x, double y, double dx, double dy, double radius, int color) {
     var steps = (int) Math.ceil(Math.sqrt(dx * dx + dy * dy) / 2);

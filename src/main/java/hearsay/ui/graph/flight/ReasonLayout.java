@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 /// at most one label per rejecting node and one per cause of loss. Labels that do not fit are
 /// omitted.
 final class ReasonLayout {
-  /// The maximum number of loss and rejection labels; more could not be read before they fade.
+  /// The maximum number of loss and rejection labels, limited so that users have time to read them.
   static final int MAX_REASONS = 6;
 
-  /// The position of a rejection label, as a fraction of the link.
+  /// The position of a rejection label, as a fraction of the link's length.
   private static final double BOUNCE_AT = 0.8;
 
   /// The distance between candidate label positions, as a fraction of the link's length.
@@ -27,7 +27,7 @@ final class ReasonLayout {
 
   private ReasonLayout() {}
 
-  /// @param effects oldest first, so that a visible label is not replaced by a newer one
+  /// @param effects the effects, oldest first so that a newer label cannot displace a visible one
   static List<ReasonLabel> select(List<MessageEffect> effects, CardPlan plan, long realNanos) {
     var seen = new HashSet<String>();
     var reasons = new ArrayList<ReasonLabel>();
@@ -49,7 +49,8 @@ final class ReasonLayout {
     return reasons;
   }
 
-  /// Finds a free centre for a label, `distance` pixels from its link so that dots do not cover it.
+  /// Finds an unoccupied position for a label's centre. The position is `distance` pixels from the
+  /// link, so that message dots do not cover the label.
   static Optional<Point> spot(
       ReasonLabel reason, Box size, double distance, List<Box> taken, Box area) {
     return fractions(reason.fraction())
@@ -60,7 +61,6 @@ final class ReasonLayout {
         .map(Box::center);
   }
 
-  /// Candidate label positions along a link, from `first` toward the link's middle.
   private static Stream<Double> fractions(double first) {
     var step = first > 0.5 ? -STEP : STEP;
     var count = 1 + (int) Math.floor(Math.abs(first - 0.5) / STEP + 1e-9);

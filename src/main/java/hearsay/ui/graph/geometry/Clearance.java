@@ -21,7 +21,8 @@ public final class Clearance {
     return true;
   }
 
-  /// Whether the line between any two boxes clears all other boxes by `gap` pixels; O(n³).
+  /// Whether the line between every pair of boxes stays at least `gap` pixels away from all other
+  /// boxes. This check takes O(n³) time.
   public static boolean haveLineOfSight(List<Box> boxes, double gap) {
     for (var i = 0; i < boxes.size(); i++) {
       for (var j = 0; j < i; j++) {

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/// The smallest convex polygon around points (Andrew's monotone chain, 1979).
+/// The smallest convex polygon that contains a set of points (Andrew's monotone chain, 1979).
 public record ConvexHull(List<Point> corners) {
   private static final int ROUNDING_STEPS = 48;
 
@@ -79,7 +79,8 @@ public record ConvexHull(List<Point> corners) {
         .clipHalfPlane(Point::y, box.bottom(), -1);
   }
 
-  /// Clips the polygon at `line`, keeping larger coordinates if `sign` is 1 and smaller if -1.
+  /// Clips the polygon at the coordinate `line`. The part with larger coordinates is kept if `sign`
+  /// is 1, and the other part is kept if `sign` is -1.
   private ConvexHull clipHalfPlane(ToDoubleFunction<Point> along, double line, int sign) {
     var kept = new ArrayList<Point>();
     for (var i = 0; i < corners.size(); i++) {

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.stream.Stream;
 
-/// Routing of a line around cards, because a line that passes behind a card appears to end there.
+/// A router that leads lines around cards. A line that passed behind a card would seem to end
+/// there.
 public final class Detour {
   /// The maximum number of cards at which lines are routed around cards instead of drawn straight.
   private static final int MAX_CARDS = 14;

@@ -4,7 +4,7 @@ import hearsay.ui.draw.Surface;
 
 /// A directed line segment, such as a link or a mouse drag that cuts links.
 public record Segment(Point start, Point end) {
-  /// The visible part of the line between two cards, with length zero if they overlap.
+  /// The visible part of the line between two cards. Its length is zero if the cards overlap.
   public static Segment between(Box from, Box to) {
     if (from.overlaps(to)) {
       var middle = from.center().toward(to.center(), 0.5);
@@ -91,7 +91,7 @@ public record Segment(Point start, Point end) {
     return mine >= 0 && mine <= 1 && theirs >= 0 && theirs <= 1;
   }
 
-  /// Whether the segment passes through a box. A segment that ends inside may be missed.
+  /// Whether the segment passes through a box. May return false if the segment ends inside the box.
   public boolean crosses(Box box) {
     return box.diagonals().stream().anyMatch(this::crosses);
   }

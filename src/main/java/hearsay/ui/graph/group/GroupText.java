@@ -37,7 +37,8 @@ public final class GroupText {
     return TEXTS.get("side", group.letter());
   }
 
-  /// Describes a partition side's values and one-way links, or its updates once the cut is healed.
+  /// Describes a partition side's counter values and one-way links. After the partition has healed,
+  /// describes the updates that the side contributed instead.
   static String describe(ClusterSnapshot snapshot, Group group) {
     var reunion = snapshot.partitionMerge();
     if (reunion != null && snapshot.rule() == CounterRule.PN && snapshot.groups().size() == 1) {

@@ -20,16 +20,17 @@ public final class HullLayout {
   /// The number of partition sides above which single-node sides get no outline.
   private static final int MAX_GROUPS_WITH_SINGLES = 4;
 
-  /// The number of partition sides above which sides drawn as discs get only a letter as a label.
+  /// The maximum number of partition sides that get full labels when nodes are drawn as discs. With
+  /// more sides, each label is a single letter.
   private static final int MAX_FULL_LABELS = 6;
 
   /// The empty outline, used where a real outline would enclose a card of another partition side.
   private static final ConvexHull NO_OUTLINE = new ConvexHull(List.of());
 
-  /// How far inside the graph area outlines are clipped, in pixels.
+  /// The margin between a clipped outline and the edge of the graph area, in pixels.
   private static final double EDGE = 2;
 
-  /// How far outside the graph area outlines are clipped when zoomed in, in pixels.
+  /// The distance, in pixels, by which outlines may extend beyond the graph area when zoomed in.
   private static final double BEYOND = 20;
 
   private static final double LABEL_STEP = 12;
@@ -42,7 +43,7 @@ public final class HullLayout {
   private static final double ON_OUTLINE = 190;
   private static final double UNDER_BANNER = 200;
 
-  /// The penalty for each node that a label covers on its own partition side in a large cluster.
+  /// The cost added to a label position for each node of the label's own side that it would cover.
   private static final double COVERS_DISC = 250;
 
   /// The node count above which a partition side's label may cover that side's nodes.
@@ -51,7 +52,7 @@ public final class HullLayout {
   /// The cost that rules out a label position, such as one inside another partition side.
   private static final double FORBIDDEN = 10_000;
 
-  /// The distance from another partition side, in pixels, within which a label is ambiguous.
+  /// A label within this many pixels of another partition side could be mistaken for that side's.
   private static final double AMBIGUOUS_DISTANCE = 220;
 
   /// The maximum distance of a label from its partition side, in label heights.
@@ -151,7 +152,6 @@ public final class HullLayout {
         .allMatch(card -> around.area().contains(card.center()));
   }
 
-  /// The cards that are close enough to `area` to affect label placement.
   private static List<Box> near(Box area, List<Box> cards) {
     var nearby = area.grown(AMBIGUOUS_DISTANCE);
     return cards.stream().filter(nearby::overlaps).toList();
@@ -203,7 +203,7 @@ public final class HullLayout {
       return distance(own, text) < distance(nonMembers, text);
     }
 
-    /// The distance from `text` to the nearest card; a hot path while the window is resized.
+    /// The distance from `text` to the nearest card. Called very often while the window is resized.
     private static double distance(List<Box> cards, Box text) {
       var square = Double.MAX_VALUE;
       for (var card : cards) {
@@ -243,12 +243,12 @@ public final class HullLayout {
           + (isUnderBanner(box) ? UNDER_BANNER : 0);
     }
 
-    /// Whether the box is where the history banner appears, even if hidden, so labels never jump.
+    /// Whether the box overlaps the area of the history banner. Labels avoid that area even while
+    /// the banner is hidden, so that they do not move when it appears.
     private boolean isUnderBanner(Box box) {
       return box.y() < 0.75 * box.height() && box.x() < around.area().center().x();
     }
 
-    /// The penalty for placing a label close to the cards of another partition side.
     private double ambiguityCost(Box box) {
       return Math.max(0, AMBIGUOUS_DISTANCE - distance(nonMembers, box));
     }

@@ -48,7 +48,8 @@ public final class HullPane extends Pane {
     labels.getChildren().clear();
   }
 
-  /// Shows the outlines. An empty list fades out the old outlines, or removes them if `isJump`.
+  /// Shows the outlines. If `hulls` is empty, the old outlines fade out, or disappear immediately
+  /// if `isJump` is true.
   public void show(List<Hull> hulls, boolean isJump) {
     if (isJump && hulls.isEmpty()) {
       shown = List.of();

@@ -53,7 +53,8 @@ public final class Camera {
     return area;
   }
 
-  /// The current viewport, or the whole graph if the stored zoom is far too high for this cluster.
+  /// Returns the current viewport. If the stored zoom factor is more than twice this cluster's
+  /// maximum, the returned viewport shows the whole graph.
   public GraphViewport viewport() {
     var wanted = appearance.viewportProperty().get();
     return wanted.zoom() > 2 * maxZoom ? GraphViewport.ALL : wanted.withMaxZoom(maxZoom);
@@ -96,7 +97,7 @@ public final class Camera {
     }
   }
 
-  /// Zooms about a point of the window.
+  /// Zooms by `factor`, keeping the window point `at` fixed.
   public void zoom(double factor, Point at) {
     show(
         viewport()
@@ -106,7 +107,7 @@ public final class Camera {
                 part(at.y() - area.y(), area.height())));
   }
 
-  /// Zooms about the centre, with animation.
+  /// Zooms smoothly by `factor`, keeping the centre of the view fixed.
   public void zoom(double factor) {
     animateTo(viewport().zoomed(factor, 0.5, 0.5));
   }

@@ -20,14 +20,15 @@ import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
-/// The layout that picks card positions and the largest card size that fits without overlap: full
-/// cards covering up to [#MAX_FULL_COVERAGE] of the graph area, else small cards, else discs.
+/// The layout that picks card positions and the largest card size that fits without overlap. Full
+/// cards are used if they cover at most [#MAX_FULL_COVERAGE] of the graph area. Otherwise, nodes
+/// are drawn as small cards or, if those do not fit either, as discs.
 public final class CardLayout {
   /// The fraction of the graph area that full cards may cover without hiding the links.
   static final double MAX_FULL_COVERAGE = 0.30;
 
-  /// The fraction of the graph area that tight or dense cards may cover in a cluster of up to `FEW`
-  /// nodes; generous because these cards are easier to read than small cards.
+  /// The fraction of the graph area that `TIGHT` or `DENSE` cards may cover in a cluster of up to
+  /// `FEW` nodes. The limit is high because these cards are easier to read than small cards.
   static final double MAX_FEW_COVERAGE = 0.40;
 
   static final int FEW = 6;
@@ -37,7 +38,7 @@ public final class CardLayout {
 
   private static final double MAX_SMALL_COVERAGE = 0.40;
 
-  /// The node count up to which discs show names even in a small font, to match the narration.
+  /// The node count up to which discs always show node names, which the narration refers to.
   private static final int MAX_ALWAYS_NAMED = 12;
 
   private static final double SMALLEST_NAME = 12;
@@ -112,7 +113,7 @@ public final class CardLayout {
     return Stream.of(full, tight, dense, small, least, discs).flatMap(sizes -> sizes);
   }
 
-  /// The minimum font size in a small cluster, low enough for cards to keep their + button.
+  /// The minimum font size in a small cluster. It is low so that cards with a + button still fit.
   private static double smallestOfFew(TextSize text) {
     return Math.max(MIN_LECTURE_EM, 0.75 * text.smallest());
   }
@@ -170,7 +171,7 @@ public final class CardLayout {
     };
   }
 
-  /// The gap between cards, in pixels; wide enough between full cards to click a link.
+  /// The gap between cards, in pixels. Full cards leave enough room for the user to click a link.
   static double gap(CardMetrics metrics) {
     return switch (metrics.size()) {
       case FULL -> (metrics.fit() == CardFit.DENSE ? 1 : 1.6) * metrics.em();

@@ -97,7 +97,6 @@ public final class ClusterLayout {
         : withCollapsedCard(own, collapsed);
   }
 
-  /// Lays out the cards, using [NodePlacement] if the topology has no fixed shape.
   @SuppressWarnings("ReferenceEquality") // a full mesh equals the sentinel but must be placed
   private CardPlan cards(Collection<String> names) {
     if (placement == NodePlacement.BY_NAME || names.size() < SunflowerLayout.MIN_COUNT) {
@@ -128,7 +127,6 @@ public final class ClusterLayout {
     return CardLayout.plan(width, height, names, snapshot.topology(), dragged, text);
   }
 
-  /// Adds the card that external nodes share, if there is a free spot for it.
   private CardPlan withCollapsedCard(CardPlan own, CollapsedNodes collapsed) {
     var metrics = CardMetrics.singleLine(text.smallest());
     var boxes = new LinkedHashMap<>(own.boxes());
@@ -137,7 +135,6 @@ public final class ClusterLayout {
     return new CardPlan(own.metrics(), boxes, collapsed, metrics);
   }
 
-  /// The first free position, searching from the top left.
   private Optional<Box> free(Collection<Box> taken, CardMetrics metrics) {
     var gap = metrics.em() / 2;
     return steps(gap, height - metrics.height() - gap, metrics.em())

@@ -18,18 +18,18 @@ import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
-/// The assignment of nodes to interchangeable slots. Linked nodes are placed close together, and
-/// the sides of a partition are separated by a gap.
+/// The assignment of nodes to slots, which are the card positions of a layout. Linked nodes are
+/// placed close together, and the sides of a partition are separated by a gap.
 ///
-/// @param links the links that attract nodes; empty for a full mesh
-/// @param sides the sides to separate; empty for none
+/// @param links the links whose nodes should be close together; empty for a full mesh
+/// @param sides the partition sides to separate; may be empty
 public record NodePlacement(Set<Link> links, List<Set<String>> sides) {
   static final NodePlacement BY_NAME = new NodePlacement(Set.of(), List.of());
 
-  /// The node count that at least two partition sides must reach for the sides to be moved apart.
+  /// Partition sides are moved apart only if at least two of them have this many nodes or more.
   private static final int SMALLEST_SIDE = 3;
 
-  /// The maximum number of partition sides that are moved apart; more would be too narrow.
+  /// The maximum number of partition sides to move apart. With more, each side would be too narrow.
   private static final int MAX_SIDES = 6;
 
   /// The width of the gap between two partition sides, in card slots.
@@ -165,7 +165,8 @@ public record NodePlacement(Set<Link> links, List<Set<String>> sides) {
         : middle < mean ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
   }
 
-  /// Matches nodes to slots by recursively halving both along the longer axis of the slot area.
+  /// Matches nodes to slots. Both lists are split in half along the longer axis of the area that
+  /// the slots occupy, and the halves are matched recursively.
   private static void match(List<Slot> nodes, List<Slot> places, Map<String, String> taken) {
     if (nodes.size() < 2) {
       nodes.forEach(node -> taken.put(node.name(), places.getFirst().name()));

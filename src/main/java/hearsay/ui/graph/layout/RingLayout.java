@@ -64,8 +64,9 @@ final class RingLayout {
     return count == 2 ? centers : fullHeight(centers, ellipse);
   }
 
-  /// In a ring of five, moves the left and right cards up to clear the bottom two, but not so far
-  /// that the link between them would pass behind the top card.
+  /// Moves the left and right cards of a five-card ring up, away from the bottom two cards. The
+  /// movement is limited so that the link between the moved cards does not pass behind the top
+  /// card.
   private static List<Point> withRaisedSides(List<Point> five, Box cell) {
     var highest = five.getFirst().y() + cell.height() / 2;
     var clear = five.get(2).y() - cell.height() - 1;
@@ -76,7 +77,7 @@ final class RingLayout {
     return raised;
   }
 
-  /// Stretches the ring to full height, because an odd number of cards leaves its bottom empty.
+  /// Stretches the ring to full height, since an odd-sized ring has no card at its lowest point.
   private static List<Point> fullHeight(List<Point> centers, Ellipse ellipse) {
     var top = ellipse.center().y() - ellipse.radiusY();
     var lowest = centers.stream().mapToDouble(Point::y).max().orElse(top);
@@ -86,7 +87,6 @@ final class RingLayout {
         .toList();
   }
 
-  /// Places the cards in a zigzag between `outer` and the largest inner ellipse that leaves room.
   private static List<Point> band(Ellipse outer, int count, Box cell) {
     var around = arcLengths(outer, cell)[SAMPLES];
     var step = Math.max(cell.width() / outer.radiusX(), cell.height() / outer.radiusY());
@@ -100,7 +100,7 @@ final class RingLayout {
     return equalSteps(outer, count, cell);
   }
 
-  /// @param ends the outer end of each spoke
+  /// @param ends the point on the outer ellipse for each radial line of cards
   private static List<Point> zigzag(List<Point> ends, Point center, int count, double step) {
     var centers = new ArrayList<Point>();
     for (var spoke = 0; spoke < ends.size(); spoke++) {

@@ -18,7 +18,8 @@ final class RowsLayout {
     return rows(count, columns, width, height, false);
   }
 
-  /// Lays out a line topology in the fewest rows that fit. A cramped single row zigzags.
+  /// Lays out a line topology in as few rows as possible. If a single row is crowded, its cards
+  /// alternate between two heights.
   static List<Point> line(int count, double width, double height, Box cell) {
     var fitting = Math.max(1, (int) (width / cell.width()));
     var rows = (count + fitting - 1) / fitting;

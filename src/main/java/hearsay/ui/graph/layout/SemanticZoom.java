@@ -10,7 +10,7 @@ import hearsay.ui.graph.model.CollapsedNodes;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/// Semantic zoom: cards move apart and show more detail, but text never exceeds its maximum size.
+/// A zoom that moves cards apart and adds detail to them without enlarging text beyond a limit.
 public final class SemanticZoom {
   private SemanticZoom() {}
 

@@ -9,7 +9,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 
-/// The legend that explains the current highlight's hop colours and how to clear the highlight.
+/// The legend that shows the colour of each hop count and explains how to clear the highlight.
 public final class HighlightLegend extends HBox {
   private static final Texts TEXTS = Texts.of(HighlightLegend.class);
 

@@ -51,7 +51,6 @@ public final class IdenticonView extends Region {
         side);
   }
 
-  /// The offset that centres the icon on a whole pixel of the parent.
   private static double onPixel(double start, double left) {
     return Math.round(start + left / 2) - start;
   }

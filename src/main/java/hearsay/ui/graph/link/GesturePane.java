@@ -14,8 +14,8 @@ import javafx.scene.shape.Line;
 import javafx.scene.shape.Shape;
 import org.jspecify.annotations.Nullable;
 
-/// An overlay that previews mouse actions: the hovered link or message, the line of a cutting drag,
-/// the links it would cut, and a tooltip.
+/// An overlay that previews mouse actions. It shows the hovered link or message and a tooltip.
+/// While the user drags across links to cut them, it shows the drag line and the affected links.
 public final class GesturePane extends Pane {
   private static final Texts TEXTS = Texts.of(GesturePane.class);
 
@@ -73,7 +73,6 @@ public final class GesturePane extends Pane {
     showTooltip(text, mouse);
   }
 
-  /// Highlights a hovered message.
   public void showHover(Point at, double radius, String text, Point mouse) {
     showOnly(dot);
     handle.hideTemporarily(mouse);

@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The drawable state of all links. The link layer is repainted only when this changes.
+/// The drawable state of all links. The link layer is repainted only when this state changes.
 ///
-/// @param lines the links to draw, including those replaced by a wall
-/// @param pairs all links if only some are drawn; otherwise empty
+/// @param lines the links to draw, including those replaced by a partition wall
+/// @param pairs the complete set of links if `lines` omits some; otherwise empty
 /// @param walled the cut links that a wall replaces, which are hidden but still clickable
 public record LinkFrame(List<LinkLine> lines, Set<Link> pairs, List<Wall> walls, Set<Link> walled) {
   public static final LinkFrame EMPTY = new LinkFrame(List.of(), Set.of(), List.of(), Set.of());
@@ -37,7 +37,7 @@ public record LinkFrame(List<LinkLine> lines, Set<Link> pairs, List<Wall> walls,
     return count() > MAX_STRONG;
   }
 
-  /// The lines to draw individually, excluding cut links that a partition wall stands for.
+  /// The lines to draw individually, excluding cut links that are replaced by a partition wall.
   public Stream<LinkLine> shown() {
     return lines.stream().filter(line -> !walled.contains(line.pair()));
   }

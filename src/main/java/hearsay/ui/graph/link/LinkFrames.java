@@ -51,7 +51,8 @@ public final class LinkFrames {
     return plan.collapsed().drawn(link.link()).undirected();
   }
 
-  /// Builds the drawable links. The caller caches [#pairs], which is expensive and rarely changes.
+  /// Builds the drawable links. The caller should cache the result of [#pairs], which is expensive
+  /// to compute and rarely changes.
   public static LinkFrame of(
       ClusterSnapshot snapshot,
       Set<Link> pairs,
@@ -75,7 +76,6 @@ public final class LinkFrames {
     return new LinkFrame(lines, isThinned ? pairs : Set.of(), found.walls(), found.walled());
   }
 
-  /// The subset of links to draw in a large cluster; see [LinkFrame#MAX_FAINT].
   private static Set<Link> worthDrawing(
       ClusterSnapshot snapshot, CardPlan plan, Emphasis emphasis) {
     var cut = new HashSet<Link>();
@@ -120,7 +120,6 @@ public final class LinkFrames {
         isEncrypted(snapshot, pair));
   }
 
-  /// Whether a link has at least one socket and all its sockets use TLS.
   private static boolean isEncrypted(ClusterSnapshot snapshot, Link pair) {
     var isAny = false;
     for (var segment : List.of(pair, pair.reversed())) {
@@ -135,8 +134,6 @@ public final class LinkFrames {
     return isAny;
   }
 
-  /// A link's weight in a large cluster: faint except in the broadcast tree or at the selected
-  /// node.
   private static LinkWeight thinned(Link pair, Emphasis emphasis) {
     var isSelected =
         pair.from().equals(emphasis.selected()) || pair.to().equals(emphasis.selected());

@@ -44,13 +44,15 @@ public final class LinkHandle extends StackPane {
     setVisible(false);
   }
 
-  /// Hides the button while a message is hovered. A button under the mouse keeps its position.
+  /// Hides the button while the mouse is over a message. If the mouse is also over the button, the
+  /// button later reappears in the same place.
   void hideTemporarily(Point mouse) {
     line = at(mouse);
     setVisible(false);
   }
 
-  /// The handle's centre: offset from the mouse along the link, or sideways if the link is short.
+  /// Returns the button's centre, which is a short distance along the link from the mouse. If the
+  /// link is too short for that, the centre is beside the link.
   static Point beside(Segment link, Point mouse) {
     var at = link.nearestFraction(mouse);
     var along = MOUSE_OFFSET / link.length();
@@ -64,7 +66,7 @@ public final class LinkHandle extends StackPane {
         on.y() + along * (link.end().x() - link.start().x()));
   }
 
-  /// The link that a click at this point cuts or heals; null if the point is not on the handle.
+  /// The link that a click at this point cuts or heals; null if the point is not on the button.
   public @Nullable LinkLine at(Point point) {
     return center.distance(point) <= RADIUS ? line : null;
   }

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Hit testing of links for clicks and cutting drags. Lines to the shared card of external nodes
-/// are excluded, because each represents many links.
+/// Hit testing that finds the links that the user clicks or drags across. Lines to the card that
+/// external nodes share are excluded, because each such line represents many links.
 public final class LinkHits {
   /// The hit distance on either side of a link, in pixels.
   static final double HIT_DISTANCE = 8;
@@ -39,10 +39,11 @@ public final class LinkHits {
         .filter(line -> !line.pair().to().equals(CollapsedNodes.NAME));
   }
 
-  /// The links that a drag along `knife` crosses and that are not fully cut yet. Hidden links are
-  /// included, since updates would otherwise cross the intended partition. A link runs from centre
-  /// to centre, so it is also cut where a card covers it. A long drag is extended by half a card
-  /// height at both ends if it then crosses every link in its path.
+  /// Returns the links that the drag line `knife` crosses and that are not fully cut yet. Hidden
+  /// links are included, since updates would otherwise cross the intended partition. Each link is
+  /// tested between the centres of its cards, including the parts that cards cover. A long drag is
+  /// extended by half a card height at both ends, provided that extending it further would cross no
+  /// more links.
   public static Set<Link> crossed(LinkFrame frame, CardPlan plan, Segment knife) {
     var cardHeight = plan.metrics().height();
     if (knife.length() >= LONG_STROKE_CARDS * cardHeight) {

@@ -19,8 +19,8 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /// The painter of links. An open link is solid, with a padlock if encrypted. A cut link is dashed
-/// with `//`, and a one-way cut has a dashed lane that ends in a bar. A link to a crashed node is
-/// dotted. Many cuts between two groups become a [Wall].
+/// and marked with `//`. A one-way cut is a parallel dashed line that ends in a bar. A link to a
+/// crashed node is dotted. Many cut links between two partition sides are drawn as one [Wall].
 public final class LinkPainter {
   private static final Texts TEXTS = Texts.of(LinkPainter.class);
 
@@ -33,7 +33,7 @@ public final class LinkPainter {
 
   private static final double MAX_SHORT_BOOST = 3;
 
-  /// The edge count above which the broadcast tree fades, to avoid a solid grey area.
+  /// The edge count above which the broadcast tree is drawn paler, so that its edges stay distinct.
   private static final double TREE_OPACITY_BUDGET = 150;
 
   /// The number of visible cut links above which they are drawn thin, pale and without a `//` mark.
@@ -58,13 +58,13 @@ public final class LinkPainter {
   /// length.
   private static final double WALL_ARROW_AT = 0.2;
 
-  /// The font size to which a partition wall's arrows are scaled, regardless of link width.
+  /// The font size from which the size of a partition wall's arrows is derived.
   private static final double WALL_ARROW_EM = 16;
 
   private final Palette palette;
   private final double thickness;
 
-  /// Scales the line width to the cards' font size `em`.
+  /// Creates a painter whose line width is scaled to the cards' font size `em`.
   public LinkPainter(Palette palette, double em) {
     this.palette = palette;
     // The width levels off at 3.2 pixels and grows again only on very large screens.
@@ -146,7 +146,6 @@ public final class LinkPainter {
     }
   }
 
-  /// Draws a ring around the root of the broadcast tree.
   public void paintRoot(Surface surface, Box disc) {
     var at = disc.center();
     surface.ring(at.x(), at.y(), disc.width() / 2 + 4, 3, palette.muted());
@@ -211,7 +210,6 @@ public final class LinkPainter {
     }
   }
 
-  /// Draws a link's healthy direction as a solid line and its degraded one as a parallel arrow.
   private void degradedOneWay(Surface surface, LinkStrokes strokes, Segment segment) {
     segment.draw(surface, thickness, palette.link());
     var lane = segment.offset(LANE * thickness);
@@ -259,7 +257,6 @@ public final class LinkPainter {
     slash(surface, segment, at, 1);
   }
 
-  /// Draws one stroke of the `//` mark on a cut link.
   private void slash(Surface surface, Segment segment, double at, int side) {
     var length = segment.length();
     var ux = (segment.end().x() - segment.start().x()) / length;
@@ -310,7 +307,6 @@ public final class LinkPainter {
     }
   }
 
-  /// Draws an arrow through the wall of a one-way partition, in the direction that is still open.
   private void wallArrow(Surface surface, Point at, Segment open) {
     var scale = Math.max(18, 9 * thickness) / Math.max(1, open.length());
     var dx = (open.end().x() - open.start().x()) * scale;
@@ -329,7 +325,8 @@ public final class LinkPainter {
 
   /// The padlock symbol on a link that uses mutual TLS, scaled to the link's width.
   private record Padlock(Surface surface, double thickness) {
-    /// The padlock's position along the link, 0 to 1; off-centre as mesh links cross in the middle.
+    /// The padlock's position along the link, from 0 to 1. The padlock is off-centre because the
+    /// links of a mesh cross at their midpoints.
     private static final double WHERE = 0.45;
 
     /// The minimum length of a link that shows a padlock, in padlock half-widths.

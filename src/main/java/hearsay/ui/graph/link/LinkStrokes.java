@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 record LinkStrokes(Surface surface, LinkDegradation degradation, double thickness) {
   private static final double SMALLEST_GAP = 4;
 
-  /// The length of a dash plus its gap, in pixels; long enough to distinguish 5 % loss from 20 %.
+  /// The length of a dash plus its gap, in pixels. At this length, the gaps for 5 % and 20 %
+  /// message loss look different.
   private static final double PERIOD = 30;
 
   private static final double DELAYED_PERIOD = 90;

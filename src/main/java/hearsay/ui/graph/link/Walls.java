@@ -23,7 +23,7 @@ record Walls(List<Wall> walls, Set<Link> walled) {
   /// The number of wall orientations to try.
   private static final int DIRECTIONS = 36;
 
-  /// The bounds on half the length of a wall, in pixels.
+  /// The minimum and maximum distance from a wall's centre to its ends, in pixels.
   private static final double SHORTEST = 40;
 
   private static final double LONGEST = 150;
@@ -134,7 +134,7 @@ record Walls(List<Wall> walls, Set<Link> walled) {
         .toList();
   }
 
-  /// The direction in which messages can still cross the partition; null if both are cut.
+  /// The direction in which messages can still cross the partition; null if there is none.
   private static @Nullable Segment open(List<LinkLine> cuts, Group near, Segment across) {
     return cuts.stream()
         .filter(LinkLine::isOneWay)

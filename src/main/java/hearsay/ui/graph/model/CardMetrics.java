@@ -41,7 +41,7 @@ public record CardMetrics(CardSize size, double em, CardFit fit, double width, d
     return new CardMetrics(CardSize.SMALL, em, CardFit.ROOMY, 8.9 * em, 3.9 * em);
   }
 
-  /// A card with a single line of text.
+  /// Returns the dimensions of a card that has a single line of text.
   public static CardMetrics singleLine(double em) {
     return new CardMetrics(CardSize.SMALL, em, CardFit.TIGHT, 11 * em, 2.1 * em);
   }

@@ -54,7 +54,8 @@ public record CardModel(
     REFUSAL
   }
 
-  /// A copy without the anti-entropy countdown, whose ticks would trigger needless layout passes.
+  /// Returns a copy without the anti-entropy countdown, so that a change of the countdown alone
+  /// does not trigger a layout pass.
   public CardModel withoutRounds() {
     var isRound = lineKind == LineKind.ROUND;
     return new CardModel(

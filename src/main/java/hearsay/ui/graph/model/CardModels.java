@@ -60,7 +60,6 @@ public final class CardModels {
     }
   }
 
-  /// Returns the card models, keyed by card name.
   public static Map<String, CardModel> of(
       ClusterSnapshot snapshot,
       List<Group> groups,
@@ -125,7 +124,6 @@ public final class CardModels {
     return models;
   }
 
-  /// The nodes that have every update of their partition side while other members still lag.
   private static Set<String> nodesAhead(ClusterSnapshot snapshot, List<Group> groups) {
     var front = new HashSet<String>();
     for (var group : groups) {
@@ -187,7 +185,6 @@ public final class CardModels {
         : new Line(happening, CardModel.LineKind.EVENT);
   }
 
-  /// Replaces node addresses with reported names and shortens loopback addresses to the port.
   private static Detail withDisplayNames(ClusterSnapshot snapshot, Detail detail) {
     return switch (detail) {
       case Detail.Keyed(var key, var arguments) ->
@@ -204,7 +201,6 @@ public final class CardModels {
     return Math.max(MIN_EVENT_NANOS, EVENT_HOPS * snapshot.hopNanos());
   }
 
-  /// The nodes that show a countdown to their next anti-entropy round.
   private static Set<String> rounds(ClusterSnapshot snapshot) {
     return snapshot.hopNanos() < SLOW_HOP_NANOS
         ? Set.of()

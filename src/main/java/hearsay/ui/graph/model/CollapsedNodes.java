@@ -22,10 +22,11 @@ public record CollapsedNodes(Set<String> members) {
   /// The maximum number of external nodes that normally get their own cards.
   public static final int MAX_SEPARATE = 12;
 
-  /// The maximum number of external nodes with their own cards in a classroom or joined cluster.
+  /// The maximum number of external nodes that get their own cards when external nodes are
+  /// expected, as in a classroom.
   public static final int MAX_SEPARATE_IF_EXPECTED = 60;
 
-  /// The name of the card that external nodes share, distinct from their `host:port` names.
+  /// The name of the card that external nodes share. It cannot clash with a `host:port` node name.
   public static final String NAME = "others";
 
   static final CollapsedNodes NONE = new CollapsedNodes(Set.of());
@@ -42,7 +43,8 @@ public record CollapsedNodes(Set<String> members) {
             .collect(Collectors.toSet()));
   }
 
-  /// Whether external nodes are expected, because the discovery server is external or requires TLS.
+  /// Whether external nodes are expected. They are if the discovery server is external or needs
+  /// TLS.
   public static boolean expectsExternalNodes(ClusterSnapshot snapshot) {
     var discovery = snapshot.environment().discovery();
     return discovery != null && (!discovery.isEmbedded() || discovery.url().startsWith("https:"));

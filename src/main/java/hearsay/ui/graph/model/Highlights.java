@@ -66,7 +66,6 @@ public record Highlights(
     return lit.with(snapshot, selection, eventNodes);
   }
 
-  /// Highlights the nodes that have received the traced update by the time of the snapshot.
   private static Highlights trace(
       ClusterSnapshot snapshot, Rumour rumour, LongFunction<String> when) {
     var cards = new HashMap<String, CardHighlight>();
@@ -150,7 +149,6 @@ public record Highlights(
     return withEnds(areEndsLit ? List.of(link.from(), link.to()) : List.of(), more, key);
   }
 
-  /// Highlights the given nodes unless they already have a highlight.
   private Highlights withEnds(
       Collection<String> ends, List<LinkHighlight> lit, @Nullable FrameKey selected) {
     var more = new HashMap<>(cards);

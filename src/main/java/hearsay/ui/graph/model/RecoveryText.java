@@ -17,8 +17,9 @@ final class RecoveryText {
 
   private RecoveryText() {}
 
-  /// Describes what a crashed node will recover; empty for a running node. A node's log is certain
-  /// to hold only its own acknowledged updates, unless the early-acknowledgement bug is injected.
+  /// Describes what a crashed node will recover; empty for a running node. Only the node's own
+  /// acknowledged updates are guaranteed to be in its log. If the early-acknowledgement bug is
+  /// injected, even those updates may be missing.
   static String of(NodeSnapshot node, Environment environment) {
     if (!node.isDown() || node.isTraced()) {
       return "";

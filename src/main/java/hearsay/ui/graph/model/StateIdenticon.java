@@ -27,8 +27,9 @@ public record StateIdenticon(int cells) {
     return new StateIdenticon(LEGIBLE[Math.floorMod(state.high() ^ state.low(), LEGIBLE.length)]);
   }
 
-  /// Whether a pattern is recognisable from a distance: it touches all edges, is moderately filled,
-  /// has no isolated cell and, unlike the message symbols, looks different upside down.
+  /// Whether a pattern is recognisable from a distance. Such a pattern touches all edges, is
+  /// moderately filled and has no isolated cell. It must also look different upside down, which
+  /// distinguishes it from the message symbols.
   private static boolean isLegible(int cells) {
     var filled = 2 * Integer.bitCount(cells) - Integer.bitCount(cells & MIDDLE);
     var touched = (cells & ~MIDDLE) << 1 | (cells & ~LEFT) >> 1 | cells << HALF | cells >> HALF;

@@ -73,7 +73,6 @@ public final class GraphFocus {
     }
   }
 
-  /// The name of the focused card or server; empty if the focus is elsewhere.
   private String focused() {
     var scene = graph.getScene();
     for (var node = scene == null ? null : scene.getFocusOwner();

@@ -25,9 +25,9 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.util.Duration;
 
-/// A search field that selects, centres and highlights a node by name. Enter moves to the next
-/// match, or focuses the node if the match is unique or exact. Tab always focuses the node, and
-/// Escape restores the previous view.
+/// A search field that finds a node by name and then selects, centres and highlights it. Pressing
+/// Enter focuses the node if the match is unique or exact, and otherwise moves to the next match.
+/// Pressing Tab always focuses the node, and pressing Escape restores the previous view.
 final class NodeSearch extends HBox {
   private static final Texts TEXTS = Texts.of(NodeSearch.class);
 
@@ -88,7 +88,6 @@ final class NodeSearch extends HBox {
     field.addEventFilter(KeyEvent.KEY_PRESSED, this::key);
   }
 
-  /// The ring around the current match.
   Region ring() {
     return ring;
   }
@@ -126,7 +125,8 @@ final class NodeSearch extends HBox {
     event.consume();
   }
 
-  /// Whether the query is the current match's full name, so that "n5" picks n5 even if n50 exists.
+  /// Whether the query is the current match's full name. The query "n5" matches n5 exactly, not
+  /// n50.
   private boolean isExactMatch() {
     return !found.isEmpty()
         && snapshot.displayName(found.get(chosen)).equalsIgnoreCase(field.getText().strip());
@@ -139,7 +139,6 @@ final class NodeSearch extends HBox {
     focusNode.accept("");
   }
 
-  /// Closes the search and focuses the matching node, after the graph has taken the field's focus.
   private void accept() {
     open.set(false);
     focusNode.accept("");

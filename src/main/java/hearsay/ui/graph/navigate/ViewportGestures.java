@@ -11,8 +11,9 @@ import javafx.scene.input.ScrollEvent;
 import javafx.scene.input.ZoomEvent;
 import org.jspecify.annotations.Nullable;
 
-/// Zoom and pan by mouse, touchpad and keyboard. The wheel zooms about the pointer, two fingers pan
-/// or pinch, and dragging the background pans when zoomed in.
+/// The mouse, touchpad and keyboard gestures that zoom and pan the graph. The mouse wheel zooms at
+/// the pointer. On a touchpad, scrolling pans and pinching zooms. Dragging the background pans the
+/// graph when it is zoomed in.
 public final class ViewportGestures {
   /// The zoom exponent per pixel scrolled.
   private static final double WHEEL_ZOOM = 0.004;
@@ -28,7 +29,7 @@ public final class ViewportGestures {
   /// The last mouse position while panning; otherwise null.
   private @Nullable Point panPoint;
 
-  /// Whether a touchpad gesture is in progress, on platforms that report it.
+  /// Whether a touchpad gesture is in progress. Not all platforms report such gestures.
   private boolean isTouched;
 
   public ViewportGestures(Camera camera, Node surface) {

@@ -25,7 +25,7 @@ public final class AddressText {
     return head == 0 && !port.isEmpty() ? port : name.substring(0, head) + ELLIPSIS + port;
   }
 
-  /// Up to `digits` trailing digits, which distinguish "gateway-1" from "gateway-2".
+  /// Returns up to `digits` trailing digits of the name, such as the "2" of "gateway-2".
   private static String number(String name, int digits) {
     return name.substring(name.length() - digits).replaceFirst("(?s).*\\D", "");
   }

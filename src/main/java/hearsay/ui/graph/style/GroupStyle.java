@@ -2,7 +2,8 @@ package hearsay.ui.graph.style;
 
 import java.util.List;
 
-/// The colour and dash pattern of each side of a partition, so that colour is never the only cue.
+/// The colour and dash pattern of each partition side. The pattern identifies a side without
+/// colour.
 public final class GroupStyle {
   /// The number of Okabe–Ito colours available for partition sides; further sides reuse them.
   static final int COLOURS = 6;

@@ -13,8 +13,8 @@ public final class Styles {
     return String.format(Locale.ROOT, "-fx-font-size: %.2fpx;", size);
   }
 
-  /// Caches a node as a bitmap, which is cheaper to repaint over an animation. Offscreen nodes are
-  /// not cached, because a snapshot could capture a stale bitmap.
+  /// Caches a JavaFX node as a bitmap, which is cheaper to repaint on top of an animation.
+  /// Offscreen nodes are not cached, because an image taken of them could show a stale bitmap.
   public static void keepAsBitmapInWindow(Node node) {
     node.cacheProperty()
         .bind(

@@ -2,7 +2,7 @@ package hearsay.ui.inspector.content;
 
 import java.util.Locale;
 
-/// The semantic style of a text. Colour must never be the only carrier of meaning.
+/// The semantic style of a text. The text must also be understandable without its colour.
 public enum Tone {
   PLAIN,
   QUIET,

@@ -3,8 +3,8 @@ package hearsay.ui.inspector.view;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 
-/// The highlighted range of a hex dump: the hovered field, or else the one pinned by a click.
-/// Confined to the application thread.
+/// The highlighted range of a hex dump. It covers the message field under the mouse or, if there is
+/// none, the field that the user pinned by clicking it. Confined to the application thread.
 final class ByteHighlight {
   record Bytes(int offset, int length) {
     static final Bytes NONE = new Bytes(0, 0);

@@ -9,8 +9,8 @@ import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 
-/// A row of table cells, in which flexible-width columns wrap their text. A row's only flexible
-/// column moves below the fixed columns when it would be too narrow.
+/// A row of table cells, in which flexible-width columns wrap their text. If a row has only one
+/// flexible column and that column would be too narrow, it moves below the fixed columns.
 final class CellsPane extends Region {
   /// Minimum width for a flexible column to stay on the first line.
   private static final double MIN_TEXT_EMS = 7;
@@ -22,7 +22,7 @@ final class CellsPane extends Region {
   private List<Cell> shown;
 
   /// The width for which the height is cached, or NaN. JavaFX does not cache width-dependent
-  /// heights, and measures every row repeatedly when one changes.
+  /// heights itself, and it measures every row repeatedly whenever any row changes.
   private double measuredWidth = Double.NaN;
 
   private double measuredHeight;

@@ -12,9 +12,9 @@ import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 
-/// The switch for the amnesia bug: a node restarts with its old replica ID but no state, so the
-/// higher totals stored on its peers mask its new updates. The amnesia bug is off at every launch.
-/// Application thread only.
+/// The switch for the amnesia bug, in which a node restarts with its old replica ID but no state.
+/// Its peers still store higher totals for that ID, so merging discards the node's new updates. The
+/// bug is off at every launch. Application thread only.
 public final class Amnesia {
   private static final Texts TEXTS = Texts.of(Amnesia.class);
 

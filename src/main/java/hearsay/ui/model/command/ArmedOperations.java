@@ -14,7 +14,8 @@ import javafx.beans.property.SimpleObjectProperty;
 final class ArmedOperations {
   private final ObjectProperty<Map<String, Integer>> amounts = new SimpleObjectProperty<>(Map.of());
 
-  /// The queued amount (+1 or -1) by node, as an immutable map so that a bulk change redraws once.
+  /// The queued amount (+1 or -1) by node. The map is replaced rather than modified, so that a
+  /// change to many nodes causes only one redraw.
   ObjectProperty<Map<String, Integer>> amounts() {
     return amounts;
   }

@@ -10,7 +10,7 @@ final class ClusterReplacement {
   private final List<Engine> old;
   private volatile ClusterSnapshot beforeShutdown = ClusterSnapshot.EMPTY;
 
-  /// Prepares to replace the `old` clusters, of which the main cluster must be listed first.
+  /// Prepares to replace the clusters in `old`. The main cluster must be first in the list.
   ClusterReplacement(List<Engine> old) {
     this.old = List.copyOf(old);
   }

@@ -31,8 +31,8 @@ public final class CommandGate {
   private final Captions captions;
   private final LessonPermissions permissions;
 
-  /// The controls of which a lesson must unlock at least one; empty if lessons never lock this
-  /// gate.
+  /// During a lesson, commands are allowed only if at least one of these controls is unlocked. If
+  /// the set is empty, lessons never lock this gate.
   private final Set<Control> controls;
 
   private final Obstacle obstacle;
@@ -85,7 +85,7 @@ public final class CommandGate {
     return confirmation;
   }
 
-  /// Returns whether commands are allowed, and shows the reason for a refusal as a caption.
+  /// Returns whether commands are allowed. If they are not, shows the reason as a caption.
   public boolean isOpen() {
     var reason = obstacle.reason.or(() -> permissions.refusal(controls));
     reason.ifPresent(captions::showText);
@@ -97,7 +97,7 @@ public final class CommandGate {
     return isOpen;
   }
 
-  /// Whether commands are allowed and the node exists. A keyboard shortcut can name a missing node.
+  /// Whether commands are allowed and the node exists. A shortcut key may refer to an absent node.
   boolean isOpenFor(String node) {
     if (!isOpen()) {
       return false;

@@ -8,8 +8,8 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// The controls that the current lesson has unlocked; all of them outside a lesson. Application
-/// thread only.
+/// The controls that the current lesson has unlocked. Outside a lesson, all controls are unlocked.
+/// Application thread only.
 public final class LessonPermissions {
   private static final Texts TEXTS = Texts.of(LessonPermissions.class);
 

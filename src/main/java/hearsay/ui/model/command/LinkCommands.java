@@ -262,8 +262,8 @@ public final class LinkCommands {
         : undoable(TEXTS.get("redone", step.caption()));
   }
 
-  /// Runs a link change and shows its caption. In a comparison, both clusters record an undo step
-  /// even if only one changes.
+  /// Runs a link change and shows its caption. While two clusters are compared, both record an undo
+  /// step, even if the links of only one cluster change.
   private void command(CommandGate commandGate, String words, Function<Engine, Caption> step) {
     var isTwinned = gate.snapshots().size() > 1;
     commandGate.command(
@@ -318,7 +318,6 @@ public final class LinkCommands {
     return undoable(caption);
   }
 
-  /// Replaces the addresses of external nodes with their display names.
   private static String titled(String caption, Engine cluster) {
     return Stream.of(caption.split(" "))
         .map(
@@ -369,15 +368,15 @@ public final class LinkCommands {
     return links.stream().map(NodeNames::undirected).collect(Collectors.toUnmodifiableSet());
   }
 
-  /// A selected message, which is matched by link and kind in the comparison cluster because
-  /// message keys differ between clusters. `flight` is null if the message is no longer in flight.
+  /// A message selected by the user. Message keys differ between clusters, so its counterpart in
+  /// the comparison cluster is found by link and kind. `flight` is null once it is not in flight.
   private record TwinnedFrame(
       @Nullable Engine home, FrameKey key, @Nullable InFlightMessage flight) {
     static TwinnedFrame of(FrameKey key, CommandGate gate) {
       return new TwinnedFrame(gate.find().orElse(null), key, gate.latest().flights().get(key));
     }
 
-    /// Finds this message's key or, in the comparison cluster, that of the oldest matching message.
+    /// Returns this message's key. For the comparison cluster, returns the key of the oldest match.
     Optional<FrameKey> in(Engine cluster) {
       if (cluster.equals(home)) {
         return Optional.of(key);

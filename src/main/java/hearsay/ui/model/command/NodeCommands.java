@@ -29,7 +29,7 @@ public final class NodeCommands {
         .command(TEXTS.get("crashing", node), cluster -> cluster.crash(node));
   }
 
-  /// Crashes a node, asking first if updates could be lost.
+  /// Crashes a node. If the crash could lose updates, asks the user for confirmation first.
   public void askToCrash(String node) {
     var loss = atRisk(node).filter(its -> its.durability() != Durability.KEPT);
     if (loss.isEmpty()) {

@@ -49,8 +49,8 @@ public final class OperationCommands {
     armed.amounts().bindBidirectional(others.armed.amounts());
   }
 
-  /// The reason why each node's last update was refused or has an unknown outcome. A node's entry
-  /// is removed on its next update, crash or restart.
+  /// The reason why each node's last update was refused or has an unknown outcome. A node is
+  /// removed from the map when it makes another update, crashes or restarts.
   public ObservableMap<String, Detail> refusals() {
     return refusals;
   }
@@ -76,7 +76,8 @@ public final class OperationCommands {
     }
   }
 
-  /// Queues an update on every running local node, or clears the queue if all have that update.
+  /// Queues an update on every running local node. If that update is already queued on all of them,
+  /// clears the queue instead.
   public void armAll(int amount) {
     if (gate.isOpen()) {
       armed.toggleAll(gate.latest(), amount);

@@ -28,7 +28,7 @@ public final class PaceControl {
   private long hopNanos;
   private long shownNanos = -1;
 
-  /// True while the slider is moved programmatically, which must not issue a command.
+  /// Whether the slider is being moved programmatically. Such a move must not issue a command.
   private boolean isFollowing;
 
   public PaceControl(CommandGate gate, Captions captions, long hopNanos) {
@@ -61,7 +61,7 @@ public final class PaceControl {
     change(PaceScale.hopNanos(PaceScale.position(wanted)));
   }
 
-  /// Pauses or resumes the cluster, leaving any comparison cluster in the same pause state.
+  /// Pauses or resumes the cluster together with its comparison cluster, if any.
   public void togglePause() {
     var wasPaused = new CompletableFuture<Boolean>();
     gate.command(TEXTS.get("pace.pausing"), cluster -> togglePause(cluster, wasPaused));

@@ -41,8 +41,8 @@ public final class PartitionOffers {
     lessonHalves = halves;
   }
 
-  /// Returns a partition into two halves: those that the current lesson step asks for, or else the
-  /// left and right halves of the graph.
+  /// Returns a partition into two halves. If the current lesson step specifies the halves, those
+  /// are used. Otherwise, the graph is split into left and right.
   public PartitionOffer halves() {
     var wanted = lessonHalves;
     if (!wanted.isEmpty()) {

@@ -33,7 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The owner of the window's cluster, if there is one. Commands run in order on a background
-/// thread, and their callbacks run on a later frame. Application thread only; only [#close] blocks.
+/// thread, and their callbacks run on a later UI frame. This class is confined to the application
+/// thread. No method blocks except [#close].
 public final class RunningCluster implements AutoCloseable {
   private static final Texts TEXTS = Texts.of(RunningCluster.class);
 
@@ -133,7 +134,8 @@ public final class RunningCluster implements AutoCloseable {
   }
 
   /// Queues a command for this cluster and any comparison cluster. `progressText` is shown if the
-  /// command is slow. On a later frame, `done` receives the result or `failed` the error message.
+  /// command is slow. On a later UI frame, either `done` receives the result or `failed` receives
+  /// the error message.
   public <T> void command(
       String progressText, Command<T> command, Consumer<T> done, Consumer<String> failed) {
     var restarting = restarting();
@@ -300,7 +302,7 @@ public final class RunningCluster implements AutoCloseable {
     reader.makeDue();
   }
 
-  /// Closes a cluster on its own thread, so that no command waits for the shutdown.
+  /// Closes a cluster on a separate thread, so that no command waits for the shutdown.
   private static Future<?> end(Engine cluster) {
     try (var thread = new SerialExecutor("hearsay-end")) {
       return thread.submit(
@@ -338,7 +340,8 @@ public final class RunningCluster implements AutoCloseable {
     return cluster == null ? JournalReader.NOTHING : reader.read(cluster.journal());
   }
 
-  /// Closes the cluster and any replacement that is starting, with a timeout in case a disk hangs.
+  /// Closes the cluster and any replacement that is starting. The wait is limited by a timeout,
+  /// because disk I/O could hang.
   @Override
   public void close() {
     await(closeAsync());
