@@ -82,7 +82,6 @@ public final class LabApplication extends Application {
         || environment.keySet().containsAll(Set.of("GDK_BACKEND", "IBUS_ENABLE_SYNC_MODE"));
   }
 
-  /// Runs the startup task in the background unless it has already started.
   private static void startInBackground(FutureTask<StartedLab> starting) {
     var starter = new SerialExecutor("hearsay-start");
     var _ = starter.submit(Executors.callable(starting));

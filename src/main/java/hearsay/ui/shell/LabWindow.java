@@ -186,8 +186,8 @@ public final class LabWindow {
     stage.hide();
   }
 
-  /// Returns the window title. The title includes the name of an open recording, or else the live
-  /// cluster's external discovery server and injected bug, if any.
+  /// Returns the window title. If a recording is open, the title includes its name. Otherwise the
+  /// title names the live cluster's external discovery server and injected bug, if any.
   private static String title(LabViewModel viewModel, InjectedBug bug) {
     var recording = viewModel.sessions().recordingProperty().get();
     if (!recording.isEmpty()) {
@@ -257,7 +257,6 @@ public final class LabWindow {
                 viewModel.links()));
   }
 
-  /// Loads an FXML file from this package with the given controller factories.
   static Parent load(String name, Map<Class<?>, Supplier<Object>> controllers) {
     var loader = new FXMLLoader(LabWindow.class.getResource(name));
     loader.setControllerFactory(type -> Objects.requireNonNull(controllers.get(type)).get());

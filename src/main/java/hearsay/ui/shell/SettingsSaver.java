@@ -13,8 +13,8 @@ import javafx.util.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A debounced writer that saves the settings shortly after each change, so that they survive a
-/// killed process. Create instances on the JavaFX thread.
+/// A debounced writer that saves the settings shortly after each change, so that they are not lost
+/// if the process is killed. Create instances on the JavaFX thread.
 final class SettingsSaver {
   private static final Logger LOG = LoggerFactory.getLogger(SettingsSaver.class);
   private static final Duration DELAY = Duration.seconds(1);

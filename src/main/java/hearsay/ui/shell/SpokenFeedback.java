@@ -49,8 +49,8 @@ public final class SpokenFeedback {
     }
   }
 
-  /// Announces the focused control's text when an arrow key changes that text. In charts, arrow
-  /// keys move the selection without causing a focus change that would be announced.
+  /// Announces the focused control's text when pressing an arrow key changes that text. In charts,
+  /// arrow keys move the selection but not the focus, so nothing would be announced otherwise.
   private static void followArrows(Scene scene, Consumer<String> voice) {
     var arrowTarget = new SimpleObjectProperty<@Nullable Node>();
     scene.addEventFilter(

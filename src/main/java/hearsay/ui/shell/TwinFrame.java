@@ -159,7 +159,7 @@ final class TwinFrame extends HBox {
     /// A generous estimate of the average character width, in ems.
     private static final double LETTER = 0.6;
 
-    /// Creates a heading whose cost label is left or right of the text, as given by `outside`.
+    /// Creates a heading. `outside` specifies whether the cost label is left or right of the text.
     TwinHeading(StoryLine story, String id, ContentDisplay outside) {
       setId(id);
       getStyleClass().add("twin-name");

@@ -32,7 +32,7 @@ public record UpdatesAtRisk(Tally held, boolean isTwinOnly, Durability durabilit
     }
   }
 
-  /// Finds the updates that only these nodes store. `clusters` must list the main cluster first.
+  /// Finds the updates that are stored only on `nodes`. `clusters` must start with the main one.
   public static Optional<UpdatesAtRisk> find(Set<String> nodes, List<ClusterSnapshot> clusters) {
     var losing =
         clusters.stream().filter(its -> !its.heldOnlyBy(nodes).equals(Tally.ZERO)).toList();

@@ -31,13 +31,11 @@ public final class ScaleLab {
   private static final List<Integer> SWEEP_LIMITS =
       List.of(1_000, 10_000, 100_000, ScaleSweep.MAX_NODES);
 
-  /// Cluster sizes for the mass failure simulation; the larger is that of the published experiment.
+  /// Cluster sizes for the mass failure simulation. The published experiment used the larger size.
   public static final List<Integer> FAILURE_CLUSTER_SIZES = List.of(1_000, MassFailure.NODES);
 
-  /// The percentages of nodes that fail.
   public static final List<Integer> FAILURE_PERCENTS = MassFailure.percents(10, 95);
 
-  /// A running simulation and the results that have not been displayed yet.
   private static final class Run {
     final WorkerThreads workers = new WorkerThreads();
     final Queue<Runnable> found = new ConcurrentLinkedQueue<>();
@@ -85,7 +83,7 @@ public final class ScaleLab {
     return failure.getReadOnlyProperty();
   }
 
-  /// The maximum cluster sizes offered for a sweep, omitting those that would not fit in the heap.
+  /// Returns the values offered as `maxNodes`, omitting sizes that would not fit in the heap.
   public static List<Integer> sweepLimits() {
     return fitting(Runtime.getRuntime().maxMemory()).toList();
   }

@@ -31,7 +31,8 @@ public final class Trials {
 
   private static final int MAX_ENTRIES_PER_PULSE = 20_000;
 
-  /// The real time and the maximum number of hops that one update took to reach all running nodes.
+  /// The result of one trial: the real time and the maximum number of hops that an update needed to
+  /// reach all running nodes.
   ///
   /// @param isDisturbed whether the message delay, links or nodes have changed since the first
   ///   trial
@@ -43,12 +44,12 @@ public final class Trials {
   private final ObservableList<Run> earlier = FXCollections.observableArrayList();
   private final ReadOnlyStringWrapper progress = new ReadOnlyStringWrapper("");
 
-  /// The node being incremented; empty when idle.
+  /// The name of the node whose counter the trials increment; empty when no trials are running.
   private String node = "";
 
   private @Nullable RumourQuery query;
 
-  /// Whether the next trial's increment is still to be made, as happens while history is shown.
+  /// Whether the next trial is waiting to start. Trials wait while the user views history.
   private boolean isDue;
 
   /// The journal position at which the current series of trials began.
@@ -159,7 +160,7 @@ public final class Trials {
             || event instanceof JournalEvent.NodeFailed);
   }
 
-  /// Whether the measured update will spread no further; always false for a bug-free PN-counter.
+  /// Whether the measured update has stopped spreading. Always false for a bug-free PN-counter.
   private static boolean hasEnded(ClusterSnapshot now) {
     if ((now.rule() == CounterRule.PN && now.environment().bug() == InjectedBug.NONE)
         || now.flights().values().stream().anyMatch(now::wouldChangeReceiver)) {

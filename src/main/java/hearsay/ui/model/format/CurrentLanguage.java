@@ -15,8 +15,8 @@ public final class CurrentLanguage {
       super(Language.current());
     }
 
-    /// Reads the property so that it fires again on the next change. JavaFX fires only once between
-    /// reads of a property, and the listeners read [Language] instead.
+    /// Reads the property, because JavaFX reports no further changes until a property is read. The
+    /// listeners do not read this property themselves; they read [Language].
     @Override
     protected void invalidated() {
       var _ = get();

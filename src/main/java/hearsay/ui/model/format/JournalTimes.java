@@ -4,8 +4,8 @@ import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
 import java.util.Optional;
 
-/// Conversions between journal positions, cluster time and wall-clock time. Texts such as "0:42"
-/// give the real time since the start, regardless of the cluster's clock rate.
+/// Conversions between journal positions, cluster time and wall-clock time. A formatted time such
+/// as "0:42" is the real time since the cluster started, regardless of the cluster's clock rate.
 public record JournalTimes(Journal journal) {
   private static final Texts TEXTS = Texts.of(JournalTimes.class);
 
@@ -25,7 +25,7 @@ public record JournalTimes(Journal journal) {
     return low;
   }
 
-  /// Returns a message for the user if the entries for this wall-clock time have been discarded.
+  /// Returns a message for the user if the journal has discarded its entries for the given time.
   public Optional<String> compactedMessage(long wallMillis) {
     return journal.read(0, 1).stream()
         .filter(oldest -> oldest.position() > 0 && wallMillis < oldest.wallMillis())
@@ -42,7 +42,7 @@ public record JournalTimes(Journal journal) {
     return TimeFormat.since(Math.max(0, wallMillis - journal.originMillis()), 1_000);
   }
 
-  /// The time of the entry at a position, as "0:12.4"; empty if the entry is no longer kept.
+  /// Formats the time of a journal entry, as in "0:12.4"; empty if the entry has been discarded.
   public String preciseText(long position) {
     return journal
         .find(position)

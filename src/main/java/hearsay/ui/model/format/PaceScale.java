@@ -60,7 +60,6 @@ public final class PaceScale {
     return TEXTS.get("pace.hop", seconds.replaceFirst("\\.?0*$", "").replace('.', point));
   }
 
-  /// Rounds to two significant digits.
   private static long rounded(double nanos) {
     var unit = 1L;
     while (nanos / unit >= 100) {

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// A point in a journal as users type it: real time since the cluster started, or an event number.
-/// `count` is never negative.
+/// A point in a journal, in a form that users can type. The point is either the real time since the
+/// cluster started or an event number. `count` is never negative.
 public record PointInTime(Unit unit, long count) {
   public enum Unit {
     MILLIS,
@@ -50,8 +50,8 @@ public record PointInTime(Unit unit, long count) {
     return digits == null ? 0 : Long.parseLong(digits);
   }
 
-  /// Converts a journal position to the time since the cluster started. Returns an event number if
-  /// no time identifies the position or the journal has been compacted.
+  /// Converts a journal position to the time since the cluster started. The result is an event
+  /// number instead if the journal has been compacted or if no time resolves to that position.
   public static PointInTime of(Journal journal, long position) {
     var before = journal.read(Math.max(0, position - 1), 1);
     if (journal.begin() == 0 && !before.isEmpty()) {
@@ -99,7 +99,7 @@ public record PointInTime(Unit unit, long count) {
         : times.positionAt(wallMillis);
   }
 
-  /// Whether this point is later than `other`. The journal is used only if their units differ.
+  /// Whether this point is later than `other`. `journal` is used only if the points differ in unit.
   public boolean isAfter(PointInTime other, Journal journal) {
     return unit == other.unit
         ? count > other.count

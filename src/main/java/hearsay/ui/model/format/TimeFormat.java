@@ -70,8 +70,8 @@ public final class TimeFormat {
     return whole + part.substring(1, decimals + 2);
   }
 
-  /// Formats an elapsed time, rounded down to tenths of a second: "0:12.1". Negative times show as
-  /// 0.
+  /// Formats an elapsed time, rounded down to tenths of a second, as in "0:12.1". A negative time
+  /// is treated as 0.
   public static String moment(long nanos) {
     return since(Math.max(0, nanos) / 1_000_000, 100);
   }

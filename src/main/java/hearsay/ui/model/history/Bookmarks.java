@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class Bookmarks {
   private static final Texts TEXTS = Texts.of(Bookmarks.class);
 
-  /// Maximum number of bookmarks, beyond which they would be indistinguishable on the timeline.
+  /// The maximum number of bookmarks. More would be hard to tell apart on the timeline.
   public static final int MAX_BOOKMARKS = 200;
 
   /// How long a bookmark stays visible after playback has passed it.
@@ -30,7 +30,6 @@ public final class Bookmarks {
   private final ReadOnlyLongWrapper editing = new ReadOnlyLongWrapper(-1);
   private final ReadOnlyObjectWrapper<@Nullable Bookmark> shown = new ReadOnlyObjectWrapper<>();
 
-  /// The journal position displayed in the previous frame.
   private long lastPosition;
 
   private long shownSinceNanos;
@@ -97,7 +96,7 @@ public final class Bookmarks {
     editing.set(position);
   }
 
-  /// Finishes the edit begun by [#beginEdit]. Blank text changes nothing.
+  /// Finishes the edit begun by [#beginEdit]. If `text` is blank, the bookmarks are left unchanged.
   public void finishEdit(String text) {
     var position = editing.get();
     editing.set(-1);

@@ -11,13 +11,14 @@ import java.util.List;
 /// A playback cursor that interpolates cluster time and wall-clock time between journal entries.
 /// Application thread only.
 public final class Playback {
-  /// A special speed at which every state change, cut and heal takes the same time to play.
+  /// A special speed at which each change to a node or link is played for the same length of time.
   public static final double ONE_BY_ONE = 0;
 
-  /// The maximum playback duration of a period in which the cluster was paused.
+  /// The longest time that playback spends on a period in which the cluster was paused.
   private static final double MAX_PAUSE_NANOS = 2e9;
 
-  /// Limits the work per frame, so that dense history slows playback without freezing the window.
+  /// The maximum number of journal entries played per frame. A burst of entries therefore slows
+  /// playback down instead of freezing the window.
   private static final int MAX_ENTRIES_PER_PULSE = 2_000;
 
   /// Nodes that start within this time of the first journal entry count as initial nodes.
@@ -28,18 +29,18 @@ public final class Playback {
 
   private double untilChangeNanos = CHANGE_NANOS;
 
-  /// The journal position of the latest update's last message delivery. Playback treats that
-  /// delivery as a state change, because a demonstration may be about a message with no effect.
+  /// The journal position at which the latest update is delivered for the last time. Playback
+  /// treats that delivery as a state change, because some demonstrations need to show a message
+  /// that has no effect on its receiver.
   private long lastDelivery = -1;
 
   private ClusterSnapshot snapshot = ClusterSnapshot.EMPTY;
   private double clusterNanos;
   private double wallNanos;
 
-  /// The wall-clock time set by [#setHoldTime]; 0 if none.
   private double holdNanos;
 
-  /// The wall-clock time for the next seek only; 0 if none.
+  /// The wall-clock time to use for the next seek but not for later seeks; 0 if none is set.
   private double seekNanos;
 
   long clusterNanos() {
@@ -85,13 +86,14 @@ public final class Playback {
     seekNanos = 0;
   }
 
-  /// Sets the wall-clock time of the next seek, which determines where in-flight messages are
-  /// drawn.
+  /// Sets the wall-clock time to show after the next seek. This time determines how far along their
+  /// links in-flight messages are drawn.
   public void setSeekTime(long wallMillis) {
     seekNanos = wallMillis * 1e6;
   }
 
-  /// Sets the wall-clock time to show while playback is stopped, limited by the adjacent events.
+  /// Sets the wall-clock time to show while playback is stopped. The time shown is clamped to the
+  /// interval between the previous and the next journal entry.
   public void setHoldTime(long nanos) {
     holdNanos = nanos;
   }
@@ -150,8 +152,8 @@ public final class Playback {
     return fresh;
   }
 
-  /// Returns the journal position at which the update in the first of `entries` is last delivered;
-  /// -1 if that entry is not an update or nothing is delivered.
+  /// Returns the journal position of the last delivery of an update. The update is the first
+  /// element of `entries`. Returns -1 if that element is not an update or is never delivered.
   private long lastDelivery(List<JournalEntry> entries) {
     if (entries.isEmpty()
         || !(entries.getFirst().event() instanceof JournalEvent.OperationsApplied)) {

@@ -26,9 +26,9 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.ObservableList;
 import org.jspecify.annotations.Nullable;
 
-/// Navigation through the displayed journal: live, stopped in history, or replaying. The cluster
-/// keeps running while history is shown. Snapshots are computed only once per frame, in [#onFrame],
-/// so seeking is cheap. Application thread only.
+/// The view model that navigates the displayed journal. The view is either live, stopped at a past
+/// position, or replaying. The cluster keeps running while history is shown. Seeking is cheap,
+/// because the snapshot is not computed until the next [#onFrame]. Application thread only.
 public final class Timeline {
   private static final Texts TEXTS = Texts.of(Timeline.class);
 
@@ -72,7 +72,8 @@ public final class Timeline {
     live.set(running.find().isPresent());
   }
 
-  /// The displayed journal: the open recording, else the running cluster's, else an empty one.
+  /// Returns the journal of the open recording, if any, or else that of the running cluster. If
+  /// neither exists, the result is an empty journal.
   public Journal journal() {
     return recording != null
         ? recording
@@ -170,7 +171,6 @@ public final class Timeline {
     return playback;
   }
 
-  /// Shows the state just after an entry.
   public void seekTo(JournalEntry entry) {
     seek(entry.position() + 1);
   }
@@ -183,7 +183,7 @@ public final class Timeline {
     seek(wanted.after(journal(), position.get()));
   }
 
-  /// Steps back, stopping at the cluster's start because the graph is empty before that.
+  /// Steps back, but not beyond the cluster's start, because the graph is empty before that point.
   public void stepBack(StepSize wanted) {
     var to = wanted.before(journal(), position.get());
     seek(to > journal().begin() ? to : Math.min(position.get(), Playback.start(journal())));
@@ -197,7 +197,7 @@ public final class Timeline {
     stepBack(stepSize.get());
   }
 
-  /// Starts playback, rewinding first if at the end. Does nothing in the live view.
+  /// Starts playback, rewinding first if the journal's end is shown. Does nothing in the live view.
   public void play() {
     if (live.get()) {
       return;

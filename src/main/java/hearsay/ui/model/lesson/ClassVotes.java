@@ -22,15 +22,15 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.jspecify.annotations.Nullable;
 
-/// Classroom voting on lesson questions. Hands counted by the teacher are added to votes from
-/// phones. Page and option indexes are zero-based. Application thread only.
+/// View model of classroom voting on lesson questions. The teacher's count of raised hands is added
+/// to the votes from phones. Page and option indexes are zero-based. Application thread only.
 public final class ClassVotes {
   private static final Texts TEXTS = Texts.of(ClassVotes.class);
 
   /// The maximum number of raised hands that can be entered for an option.
   public static final int MAX_HANDS = 999;
 
-  /// The votes by page, and the status of phone voting.
+  /// The class vote of each lesson page, and the status of phone voting.
   public record State(Map<Integer, ClassVote> votes, PhoneAccess phones) {
     public State {
       votes = Map.copyOf(votes);
@@ -122,7 +122,8 @@ public final class ClassVotes {
     }
   }
 
-  /// Returns the next step of the class vote. The steps `CLOSE` and `SHOW` are also performed.
+  /// Returns the next step of the class vote. If that step is `CLOSE` or `SHOW`, this method also
+  /// performs it, except that a round without votes stays open.
   ClassVote.Step advance() {
     var next = vote(page).next();
     if (next == ClassVote.Step.CLOSE && count.get() > 0) {
@@ -163,7 +164,7 @@ public final class ClassVotes {
     }
   }
 
-  /// Enables phone voting on the given local address, or on the default address if null.
+  /// Enables phone voting on the local address `at`, or on the default address if `at` is null.
   public void enablePhones(@Nullable InetAddress at) {
     if (vote(page).isOpen()) {
       isByPhone = true;

@@ -15,8 +15,8 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import org.jspecify.annotations.Nullable;
 
-/// The draft answer to a lesson question, entered in the pane, with digit keys or by clicking the
-/// graph. Application thread only.
+/// The draft answer to a lesson question. The user enters the answer in the lesson pane, with the
+/// digit keys or by clicking the graph. Application thread only.
 public final class LessonAnswer {
   private final Lessons lessons;
 
@@ -40,7 +40,8 @@ public final class LessonAnswer {
     return reason;
   }
 
-  /// The first node of a link that the user is entering as two digit keys; otherwise empty.
+  /// The first node of a link while the user enters the link by typing two node numbers. The value
+  /// is empty at all other times.
   public ReadOnlyStringProperty firstEndProperty() {
     return firstEnd.getReadOnlyProperty();
   }

@@ -27,13 +27,14 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.jspecify.annotations.Nullable;
 
-/// The cluster views that accompany a lesson page: the live cluster, its state on an earlier page,
-/// or a what-if scenario in which a wrong answer would be right. Scenarios run in the background,
-/// and their final state appears beside the real cluster. Application thread only.
+/// Chooses the cluster state to show with a lesson page: the live state, the state on an earlier
+/// page, or a what-if scenario. A what-if scenario is a simulation in which a wrong answer would be
+/// right. It runs in the background, and its final state appears beside the real cluster.
+/// Application thread only.
 public final class LessonComparison {
   private static final Texts TEXTS = Texts.of(LessonComparison.class);
 
-  /// The seed of what-if scenarios; arbitrary, because every run of a lesson has the same outcome.
+  /// The random seed of what-if scenarios. The outcome of a lesson does not depend on this seed.
   private static final long SEED = 1;
 
   private final Timeline timeline;
@@ -58,7 +59,7 @@ public final class LessonComparison {
     return shown.getReadOnlyProperty();
   }
 
-  /// Finds the most often chosen wrong answer on this page that has a what-if scenario.
+  /// Finds the most popular of this page's wrong answers that have a what-if scenario.
   public Optional<Option> find(View.Playing playing, ClassVote vote) {
     var progress = playing.progress();
     if (progress.shownPage() == playing.lesson().pages().size()) {
@@ -147,7 +148,8 @@ public final class LessonComparison {
     }
   }
 
-  /// Shows an earlier page's cluster state, as a recording if that cluster has since been replaced.
+  /// Shows the cluster state of an earlier lesson page. If that cluster has since been replaced,
+  /// its journal is opened as a recording.
   private void showAgain(Journal journal, long position) {
     if (journal.equals(timeline.journal())) {
       timeline.seek(position);

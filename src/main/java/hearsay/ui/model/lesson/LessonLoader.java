@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 final class LessonLoader {
   private static final Texts TEXTS = Texts.of(LessonLoader.class);
 
-  /// The IDs of the core lessons in teaching order, which the lesson chooser lists first.
+  /// The IDs of the core lessons, in teaching order. The lesson chooser lists these lessons first.
   private static final List<String> CORE =
       List.of(
           "one-click",

@@ -18,7 +18,7 @@ import java.util.ResourceBundle;
 
 /// The text of a lesson's pages in reading order, for screen readers.
 public record LessonSpeech(Lesson lesson, String language) {
-  /// Returns the lines that are displayed at `now` but were not at `before`.
+  /// Returns the lines that appeared when the lesson advanced from `before` to `now`.
   public List<String> newLines(Progress before, Progress now) {
     var news = new ArrayList<>(lines(now));
     if (before.shownPage() == now.shownPage()) {
@@ -27,7 +27,6 @@ public record LessonSpeech(Lesson lesson, String language) {
     return news;
   }
 
-  /// All lines of the displayed page.
   public List<String> lines(Progress progress) {
     var pages = lesson.pages();
     int shown = progress.shownPage();
@@ -109,7 +108,8 @@ public record LessonSpeech(Lesson lesson, String language) {
     lines.removeIf(String::isBlank);
   }
 
-  /// Whether no earlier question has the same answer form, so input instructions should be spoken.
+  /// Whether this is the lesson's first question with its form of answer. Instructions for entering
+  /// an answer are spoken only for such a question.
   private boolean isFirst(Task.Question question) {
     return lesson.pages().stream()
         .map(Page::task)

@@ -27,7 +27,7 @@ final class LessonStage implements LessonCluster {
   private final Captions captions;
   private String trouble = "";
 
-  /// Whether the current and the previous cluster were started for a lesson.
+  /// Whether the current cluster was started for a lesson.
   private boolean isLessonCluster;
 
   private boolean wasLessonCluster;
@@ -121,8 +121,8 @@ final class LessonStage implements LessonCluster {
     trouble = "";
   }
 
-  /// Shows a caption if the user's changes forced the lesson to restart. A normal lesson start
-  /// clears the current caption, except for an offer to restore the user's own run.
+  /// Shows a caption if the user's changes forced the lesson to restart. Otherwise this method
+  /// clears the current caption, unless that caption offers to restore the user's previous run.
   void announce() {
     if (isInvalidated) {
       captions.showText(TEXTS.phrase("lesson.meddled"));
@@ -150,7 +150,7 @@ final class LessonStage implements LessonCluster {
     return isInvalidated;
   }
 
-  /// The controls that can cause an event; empty if it is not a user action.
+  /// Returns the controls that can cause `event`; empty if the event is not a user action.
   private Set<Control> controlsFor(JournalEvent event) {
     if (event instanceof JournalEvent.OperationClicked) {
       return Set.of(Control.PLUS_MINUS);

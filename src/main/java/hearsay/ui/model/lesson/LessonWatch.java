@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// A poller for changes to a lesson file, whose thread runs from the first poll until [#close].
+/// A poller that detects changes to a lesson file. Its thread runs from the first poll to [#close].
 final class LessonWatch implements AutoCloseable {
   static final long INTERVAL_NANOS = 1_000_000_000L;
 
@@ -38,8 +38,8 @@ final class LessonWatch implements AutoCloseable {
     return LessonFile.read(file, seed);
   }
 
-  /// Reads the file's time and size; null if it is missing, as happens briefly when some editors
-  /// save.
+  /// Reads the file's modification time and size, or returns null if the file is missing. Some
+  /// editors briefly remove a file while saving it.
   private @Nullable Stamp readStamp() {
     try {
       return new Stamp(Files.getLastModifiedTime(file), Files.size(file));
@@ -48,7 +48,6 @@ final class LessonWatch implements AutoCloseable {
     }
   }
 
-  /// Reads the lesson file if its modification time or size has changed since an earlier check.
   private Optional<LessonFile.Result> readIfChanged() {
     var before = stamp;
     var present = readStamp();
@@ -59,7 +58,8 @@ final class LessonWatch implements AutoCloseable {
     return Optional.empty();
   }
 
-  /// Returns the parsed file once after each change. `nanos` is monotonic. Application thread only.
+  /// Returns the parsed lesson file once after each change to the file. `nanos` must come from a
+  /// monotonic clock. Application thread only.
   Optional<LessonFile.Result> onFrame(long nanos) {
     var present = poll;
     if (present != null && present.isDone()) {

@@ -46,13 +46,14 @@ public final class Lessons {
       }
     }
 
-    /// The cluster that a lesson needs is being started.
+    /// The state in which the lesson's cluster is starting.
     record Starting(Lesson lesson) implements View {}
 
     record Playing(Lesson lesson, Progress progress) implements View {}
   }
 
-  /// How long the Next button is ignored after an answer appears, so a double press cannot skip it.
+  /// How long the Next button is ignored after an answer is revealed. The delay prevents an
+  /// accidental double press from skipping the answer.
   public static final long REVEAL_HOLD_NANOS = 1_000_000_000L;
 
   private final RunningCluster running;
@@ -72,7 +73,6 @@ public final class Lessons {
   private @Nullable LessonPlayer player;
   private boolean isHidden;
 
-  /// The times of the last frame and of the last frame without a revealed answer.
   private long pulseNanos = System.nanoTime();
 
   private long unansweredNanos;
@@ -103,8 +103,8 @@ public final class Lessons {
     return missing.getReadOnlyProperty();
   }
 
-  /// The language tag for lessons, which is the window's so that instructions match the button
-  /// labels. Untranslated lessons fall back to English.
+  /// Returns the language tag for lessons. Lessons use the window's language, so that their
+  /// instructions match the button labels. Untranslated lessons fall back to English.
   public static String language() {
     return Language.current().getLanguage();
   }
@@ -120,7 +120,7 @@ public final class Lessons {
     }
   }
 
-  /// Whether the engine supports lessons, which need to control the message delay.
+  /// Whether the engine supports lessons. Lessons require an adjustable message delay.
   public boolean areOffered() {
     return running.abilities().supported().contains(Capability.TIME);
   }
@@ -141,12 +141,12 @@ public final class Lessons {
     return answer;
   }
 
-  /// Whether a lesson is visible and running, and so receives a presentation remote's keys.
+  /// Whether a lesson is visible and running. If so, a presentation remote controls the lesson.
   public boolean isPlaying() {
     return player != null && !isHidden;
   }
 
-  /// Whether a fault hunt lesson awaits its answer, in which case views must not reveal the fault.
+  /// Whether the user has yet to answer a fault hunt lesson. If so, views must hide the fault.
   public boolean isHunt() {
     return new ShownPage(view.get()).isHunt();
   }
@@ -280,7 +280,7 @@ public final class Lessons {
     reloader.onFrame(realNanos, view.get()).ifPresent(this::revise);
   }
 
-  /// Continues from the displayed page with a reloaded version of the lesson.
+  /// Switches to a reloaded version of the lesson and continues from the displayed page.
   private void revise(Lesson next) {
     lesson = next;
     answer.clear();
@@ -383,7 +383,7 @@ public final class Lessons {
     withPlayer(LessonPlayer::hint);
   }
 
-  /// Performs the current task's solution for the user.
+  /// Solves the current task on the user's behalf.
   public void solve() {
     withPlayer(LessonPlayer::showSolution);
   }

@@ -29,7 +29,8 @@ public final class OpenQuestion {
     return open.get();
   }
 
-  /// Whether the counter type and link faults are hidden because they would give away a fault hunt.
+  /// Whether the counter type and link faults are hidden, because they would reveal the answer to a
+  /// fault hunt lesson.
   public ReadOnlyBooleanProperty setupHiddenProperty() {
     return setupHidden.getReadOnlyProperty();
   }

@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.util.List;
 
-/// The status of the server on which phones vote.
+/// The status of the server that receives votes from phones.
 public sealed interface PhoneAccess {
   PhoneAccess OFF = new Off();
 
@@ -12,16 +12,16 @@ public sealed interface PhoneAccess {
 
   record Opening() implements PhoneAccess {}
 
-  /// The server is listening on `at`, one of the local addresses in `choices`.
+  /// The status when the server is listening on `at`, one of the local addresses in `choices`.
   record Open(URI url, InetAddress at, List<InetAddress> choices) implements PhoneAccess {
     public Open {
       choices = List.copyOf(choices);
     }
   }
 
-  /// This machine is not connected to a local network.
+  /// The status when this machine is not connected to a local network.
   record NoNetwork() implements PhoneAccess {}
 
-  /// The server failed to start, with a user-facing reason.
+  /// The status when the server failed to start. `reason` is a message for the user.
   record Failed(String reason) implements PhoneAccess {}
 }

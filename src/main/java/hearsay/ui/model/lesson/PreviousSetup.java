@@ -32,7 +32,7 @@ final class PreviousSetup {
     this.notices = notices;
   }
 
-  /// Saves the current settings, unless they belong to another lesson.
+  /// Saves the current cluster settings, unless another lesson chose them.
   void save() {
     state = State.KEPT;
     if (saved == null) {
@@ -40,7 +40,7 @@ final class PreviousSetup {
     }
   }
 
-  /// Saves the default settings if the window opened on a lesson and had no earlier cluster.
+  /// Saves the default settings if the application started with a lesson, before any other cluster.
   void saveDefaultIfAbsent() {
     if (saved == null) {
       var first = LabSettings.DEFAULT.start().cluster();

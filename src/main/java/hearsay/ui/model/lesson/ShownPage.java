@@ -25,8 +25,9 @@ public record ShownPage(View view) {
         : Optional.empty();
   }
 
-  /// The two halves into which the current task asks the user to split the cluster. The list is
-  /// empty if the task asks for no such split, or in a challenge, which must not give the answer.
+  /// Returns the two halves into which the current task asks the user to split the cluster. The
+  /// list is empty if the task asks for no such split. It is also empty in a challenge, where the
+  /// halves would reveal the answer.
   public List<Set<String>> halves() {
     if (view instanceof View.Playing(var playing, var progress)
         && playing.kind() == Lesson.Kind.LESSON
@@ -43,7 +44,7 @@ public record ShownPage(View view) {
     return List.of();
   }
 
-  /// The controls that the lesson has unlocked so far; all of them outside a lesson.
+  /// The controls that the lesson has unlocked so far, or all controls if no lesson is running.
   public Set<Control> unlocked() {
     return view instanceof View.Playing(var lesson, var progress)
         ? progress.unlocked(lesson)

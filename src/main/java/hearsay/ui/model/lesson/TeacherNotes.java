@@ -11,7 +11,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import org.jspecify.annotations.Nullable;
 
-/// View model of the teacher notes window, which is not projected. Application thread only.
+/// View model of the teacher notes window, which the class does not see. Application thread only.
 public final class TeacherNotes {
   private static final long SECOND_NANOS = 1_000_000_000L;
 

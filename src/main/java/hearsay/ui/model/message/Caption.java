@@ -24,12 +24,12 @@ public record Caption(Object content, Action action) {
 
   public record StartDiscovery() implements Action {}
 
-  /// Reopens the run that has just ended.
+  /// The action that reopens the run that has just ended.
   public record RestoreRun() implements Action {}
 
   public record Copy(String text) implements Action {}
 
-  /// Restores the automatic layout of the nodes.
+  /// The action that restores the automatic layout of the nodes.
   public record Arrange() implements Action {}
 
   public record ShowFile(Path file) implements Action {}

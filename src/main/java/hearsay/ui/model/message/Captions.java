@@ -6,7 +6,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /// The current caption, which stays until it expires or is replaced. Application thread only.
 public final class Captions {
-  /// Display time of a caption, long enough to read it from the back row.
+  /// The display time of a caption, which gives a lecture audience enough time to read it.
   static final long SHOWN_NANOS = 4_000_000_000L;
 
   /// Display time of a caption with a button, long enough for the user to click the button.
@@ -45,15 +45,15 @@ public final class Captions {
     }
   }
 
-  /// Clears the caption if it has this text.
   public void withdraw(String text) {
     if (current.get().text().equals(text)) {
       clear();
     }
   }
 
-  /// Clears a caption that offers Undo or Restart. An old Undo button would seem to apply to the
-  /// user's newer action. A Restart caption would hide the narration, and node cards offer Restart.
+  /// Clears the caption if it has an Undo or Restart button. After the user has acted again, an old
+  /// Undo button would seem to undo the newer action. A Restart caption would hide the narration
+  /// and is not needed, because node cards have their own Restart button.
   public void withdrawOutdated() {
     if (current.get().action() instanceof Caption.Undo
         || current.get().action() instanceof Caption.Restart) {

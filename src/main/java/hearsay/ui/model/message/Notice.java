@@ -2,21 +2,19 @@ package hearsay.ui.model.message;
 
 import hearsay.base.text.Phrase;
 
-/// A warning or information that does not belong to a single node or link.
+/// A warning or informational message that is not about a single node or link.
 ///
-/// @param problem a [Phrase] or a literal string
-/// @param advice the remedy in the same form; the button's label if there is an action
+/// @param problem the message, as a [Phrase] or a literal string
+/// @param advice the remedy, or the button's label if there is an action; also a phrase or string
 /// @param isInfo whether the notice is only informational
 public record Notice(Object problem, Object advice, Runnable action, boolean isInfo) {
   @SuppressWarnings("UnnecessaryLambda") // a sentinel, compared by identity
   private static final Runnable NOTHING = () -> {};
 
-  /// Creates a warning with an action button.
   public Notice(Object problem, Object advice, Runnable action) {
     this(problem, advice, action, false);
   }
 
-  /// Creates a warning without a button.
   public static Notice warning(Object problem, Object advice) {
     return new Notice(problem, advice, NOTHING);
   }

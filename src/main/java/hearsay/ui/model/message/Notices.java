@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 public final class Notices {
   private static final Texts TEXTS = Texts.of(Notices.class);
 
-  /// Maximum number of stored notices, beyond which the oldest is dropped.
+  /// The maximum number of stored notices. Adding another notice drops the oldest.
   public static final int MAX_NOTICES = 3;
 
   /// How long a protocol violation notice stays after the last violation.
   static final long PROTOCOL_ERROR_SHOWN_NANOS = 15_000_000_000L;
 
-  /// The rejection code for a laptop that the teacher has removed, which needs no notice.
+  /// The rejection code for a laptop that the teacher has removed. Such rejections show no notice.
   private static final String REMOVED_BY_HAND = "TLS_WITHDRAWN";
 
   private final ObservableList<Notice> shown = FXCollections.observableArrayList();
@@ -53,7 +53,7 @@ public final class Notices {
     shown.add(notice);
   }
 
-  /// Reports a failed cluster change, replacing the previous such report.
+  /// Shows a notice that a cluster change failed, replacing any earlier notice of that kind.
   public void refuse(Notice notice) {
     withdrawRefusal();
     refusal = notice;
@@ -92,7 +92,7 @@ public final class Notices {
     }
   }
 
-  /// Expires the notices of hosts that have stopped violating the protocol.
+  /// Removes the notices about hosts that have stopped violating the protocol.
   public void onFrame(long realNanos) {
     nowNanos = realNanos;
     while (!protocolErrors.isEmpty()
@@ -115,7 +115,7 @@ public final class Notices {
       nodes = Set.copyOf(nodes);
     }
 
-    /// The remote address without its port, which differs for every connection.
+    /// Returns the remote address without the port, because the port differs for every connection.
     static String sourceOf(BytesRejected rejected) {
       int port = rejected.remote().lastIndexOf(':');
       return port < 0 ? rejected.remote() : rejected.remote().substring(0, port);

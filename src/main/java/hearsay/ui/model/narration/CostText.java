@@ -15,7 +15,8 @@ public record CostText(String text, String brief) {
   static final CostText NONE = new CostText("", "");
 
   /// Describes the cost of an update, excluding time in which the cluster was paused. Returns
-  /// [#NONE] unless `updates` holds exactly one update, which has reached all running nodes.
+  /// [#NONE] unless `updates` holds exactly one update and that update has reached all running
+  /// nodes.
   static CostText of(List<Spread> updates, ClusterSnapshot now) {
     if (updates.size() != 1 || !isOver(updates.getFirst().cost())) {
       return NONE;

@@ -16,7 +16,7 @@ public final class ExternalReports {
 
   private final Captions captions;
 
-  /// Display names of the external nodes that are present, keyed by their journal names.
+  /// The display names of the current external nodes, keyed by the node names used in the journal.
   private Map<String, String> titles = Map.of();
 
   private int links;
@@ -65,7 +65,7 @@ public final class ExternalReports {
     }
   }
 
-  /// Whether an external node uses a PN-counter, as its digests show, while this cluster does not.
+  /// Whether an external node sends PN-counter digests while this cluster uses another type.
   private static boolean usesOtherRule(ClusterSnapshot snapshot, String node) {
     return snapshot.rule() != CounterRule.PN
         && snapshot.node(node).filter(it -> it.reported() != null).isPresent();

@@ -6,11 +6,12 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import java.util.Comparator;
 
-/// Describes a network partition by the value that each side shows.
+/// Describes a network partition by listing the counter value on each side.
 final class PartitionStatus {
   private static final Texts TEXTS = Texts.of(PartitionStatus.class);
 
-  /// Maximum number of partition sides that fit in the status bar; above it, only a count is shown.
+  /// The maximum number of partition sides listed in the status bar. If there are more sides, only
+  /// their number is shown.
   private static final int MAX_LISTED_SIDES = 3;
 
   private PartitionStatus() {}
@@ -32,7 +33,6 @@ final class PartitionStatus {
         isUnknown ? "verdict.bridged" : "verdict.partitioned", String.join(", ", parts));
   }
 
-  /// Describes a partition side's counter value, or its range of values if its nodes disagree.
   private static String describe(Group side, ClusterSnapshot snapshot) {
     var values =
         side.members().stream()

@@ -82,7 +82,6 @@ public final class RestartReports {
         : TEXTS.phrase("back.new", node, isFilled);
   }
 
-  /// Whether any node on the same side of the partition has state to share.
   private static boolean canRecoverFromPeers(String node, ClusterSnapshot snapshot) {
     return snapshot.groups().stream()
         .map(Group::members)

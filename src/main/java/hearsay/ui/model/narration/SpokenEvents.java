@@ -26,7 +26,7 @@ public final class SpokenEvents {
   /// The sentences to announce, formatted lazily because only the last few are spoken.
   private final List<Supplier<String>> lines = new ArrayList<>();
 
-  /// Consecutively changed links, grouped by their new faults.
+  /// The links changed by a series of consecutive events, grouped by their new fault settings.
   private final Map<LinkFaults, Set<Link>> changed = new LinkedHashMap<>();
 
   /// The receivers in a run of consecutive deliveries, grouped by sender and resulting value.

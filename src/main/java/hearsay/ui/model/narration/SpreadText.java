@@ -59,7 +59,6 @@ final class SpreadText {
         groups.stream().flatMap(group -> group.members().stream()).collect(Collectors.toSet()));
   }
 
-  /// The nodes that the update can reach by any path.
   private Set<String> reachable() {
     var knowing = new HashSet<>(spread.receipts().keySet());
     now.external().holders().stream()
@@ -133,7 +132,7 @@ final class SpreadText {
         .anyMatch(node -> !lineages.heldBy(node.name()).containsAll(applied.numbers()));
   }
 
-  /// Whether the origin has sent the update directly to every node that is still waiting.
+  /// Whether the originating node has sent the update directly to every node that still lacks it.
   private boolean isOnlyFromOrigin() {
     return others.stream()
         .filter(node -> !received.contains(node) && !unreachable.contains(node))
@@ -213,14 +212,14 @@ final class SpreadText {
             cutOff());
   }
 
-  /// Whether the update is certainly not in flight. Traffic between external nodes is invisible, so
-  /// the result is false if any exist.
+  /// Whether it is certain that no message is carrying the update. The result is false if the
+  /// cluster has external nodes, because traffic between them cannot be observed.
   private boolean isStalled() {
     return spread.cost().inFlight() == 0
         && now.nodes().values().stream().noneMatch(NodeSnapshot::isExternal);
   }
 
-  /// Whether a node has the update, judging an external node also by its anti-entropy digests.
+  /// Whether a node has the update. An external node's anti-entropy digests are also checked.
   private boolean hasUpdate(String node) {
     var totals = PnOperations.totals(spread.operation());
     return received.contains(node)
@@ -243,7 +242,7 @@ final class SpreadText {
             .isPresent();
   }
 
-  /// Whether a versioned counter ignores the update because its own version is at least as high.
+  /// Whether the node ignores the update because the node's own version is at least as high.
   private boolean hasRefused(String node) {
     var after = spread.operation().after();
     return after.rule() == CounterRule.PART0
@@ -267,7 +266,7 @@ final class SpreadText {
     return Objects.requireNonNull(spread.receipts().get(node));
   }
 
-  /// Returns the count for the wording "all 4 others", or 0 if the nodes should be named.
+  /// Returns the number for a phrase such as "all 4 others", or 0 to list the nodes by name.
   private int all(Set<String> nodes) {
     return nodes.size() == others.size() && nodes.size() > 2 ? nodes.size() : 0;
   }

@@ -22,7 +22,7 @@ public final class StoryLine {
     return text.getReadOnlyProperty();
   }
 
-  /// The cost of the latest update; empty until it has reached all nodes.
+  /// The cost of spreading the latest update; empty until the update has reached all nodes.
   public ReadOnlyObjectProperty<CostText> costProperty() {
     return cost.getReadOnlyProperty();
   }

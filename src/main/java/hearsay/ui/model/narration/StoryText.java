@@ -32,7 +32,7 @@ public record StoryText(String text, String more) {
     return new StoryText(TEXTS.get(key, arguments), "");
   }
 
-  /// Narrates the latest update, which must be last in `updates`, after those concurrent with it.
+  /// Narrates the latest update. It must be last in `updates`, after any concurrent updates.
   static StoryText of(List<Spread> updates, ClusterSnapshot now) {
     return switch (updates.size()) {
       case 0 -> massUpdate(now);
@@ -121,7 +121,6 @@ public record StoryText(String text, String more) {
     return !lost(List.of(spread), now).isEmpty();
   }
 
-  /// The updates that were permanently lost in a crash or overwritten by a merge.
   private static List<Spread> lost(List<Spread> updates, ClusterSnapshot now) {
     if (now.rule() == CounterRule.PART0) {
       var lost = now.operations().lineages().lost();
@@ -150,7 +149,7 @@ public record StoryText(String text, String more) {
     return applied != null && !applied.numbers().isEmpty() && lost.containsAll(applied.numbers());
   }
 
-  /// Returns a suffix such as ": 5 → 7", or nothing if other updates contributed to the change.
+  /// Formats the value change, as in ": 5 → 7"; empty if other updates contributed to the change.
   private static String sum(List<Spread> updates, ClusterSnapshot now) {
     var before = updates.getFirst().operation().before().value();
     var after =

@@ -110,7 +110,8 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     };
   }
 
-  /// Adds a description of external nodes that disagree, if any, and makes a good status neutral.
+  /// Appends `dissent`, which describes the external nodes that disagree. If `dissent` is not
+  /// empty, the tone `GOOD` becomes `NEUTRAL`.
   VerdictText withDissent(String dissent) {
     if (dissent.isEmpty()) {
       return this;
@@ -131,7 +132,8 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     return TEXTS.get("verdict.broken", InjectedBugText.name(bug));
   }
 
-  /// Replaces the advice to restart a crashed node if its peers would ignore its older version.
+  /// Replaces the advice to restart a crashed node when a restart would not help. That is the case
+  /// if the running nodes would ignore the crashed node's counter because of its version.
   VerdictText unlessOutranked(Verdict verdict, ClusterSnapshot snapshot) {
     if (!(verdict instanceof Verdict.HeldOnlyByCrashed(var held, _))
         || !(snapshot.running().getFirst().state() instanceof VersionedCounter agreed)) {
@@ -145,7 +147,8 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     return isAnyHigher ? this : new VerdictText(shape, tone, text, why, heal);
   }
 
-  /// Attributes lost updates to node removal instead of a crash if their node is not in `present`.
+  /// Names node removal instead of a crash as the cause of lost updates, if the node that held the
+  /// updates is not in `present`.
   VerdictText withRemovals(Verdict verdict, Set<String> present) {
     if (!(verdict instanceof Verdict.LostWithCrash(var lost))
         || present.containsAll(lost.keySet())) {
@@ -156,8 +159,9 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     return new VerdictText(shape, tone, said, detail, heal);
   }
 
-  /// Describes a partition by its sides. If all local nodes are connected, the text names the links
-  /// to heal, which lead to external nodes or are needed because nodes do not forward updates.
+  /// Describes the sides of a partition. If all local nodes are connected, the text names the links
+  /// to heal instead. Those links either lead to external nodes, or are needed because the nodes do
+  /// not forward updates.
   VerdictText withPartition(ClusterSnapshot snapshot) {
     if (shape == Shape.SLASHES && snapshot.groups().size() > 1) {
       return new VerdictText(shape, tone, PartitionStatus.of(snapshot), detail, heal);
@@ -172,7 +176,8 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     return new VerdictText(shape, tone, named.text(), detail, heal);
   }
 
-  /// Adds the mean counter value to show progress while no node has all updates of a large batch.
+  /// Adds the mean counter value while no node has received all updates of a large batch. The mean
+  /// shows how far the batch has spread.
   VerdictText withMean(Verdict verdict, ClusterSnapshot snapshot) {
     if (!(verdict instanceof Verdict.Spreading(var heard, var nodes))
         || heard > 0
@@ -253,7 +258,7 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(" · "));
   }
 
-  /// Describes the lost updates; empty if there are none or they were too many to track.
+  /// Describes the lost updates; empty if none were lost or there were too many to track.
   private static String lost(Map<String, Tally> lost) {
     return lost.isEmpty() ? "" : TEXTS.get("verdict.lost", byNodeText(lost));
   }

@@ -29,7 +29,7 @@ public final class VerdictViewModel {
   private final ReadOnlyObjectWrapper<WhyText> why = new ReadOnlyObjectWrapper<>(WhyText.NONE);
   private final BooleanProperty whyShown = new SimpleBooleanProperty();
 
-  /// Minimum interval between updates of the status explanation, which take milliseconds each.
+  /// The minimum interval between refreshes of the explanation. Each refresh takes milliseconds.
   private static final long EXPLAIN_INTERVAL_NANOS = 250_000_000;
 
   private long judgedPosition = -1;
@@ -109,7 +109,7 @@ public final class VerdictViewModel {
         .withBug(snapshot.environment().bug());
   }
 
-  /// Includes agreeing external nodes in the number of converged nodes.
+  /// Returns the verdict, counting external nodes as converged if they agree with the local nodes.
   private static Verdict verdict(ClusterSnapshot snapshot) {
     var own = Verdict.of(snapshot);
     return own instanceof Verdict.Converged(var nodes, var value)
@@ -133,8 +133,8 @@ public final class VerdictViewModel {
     return lost;
   }
 
-  /// Whether to refresh the explanation: after a seek, and periodically because it shows elapsed
-  /// times.
+  /// Whether the explanation needs a refresh. It is refreshed after a seek, and also periodically
+  /// because it contains elapsed times.
   private boolean isExplanationDue(ShownMoment showing) {
     return explainedPosition < 0
         || showing.isJump()

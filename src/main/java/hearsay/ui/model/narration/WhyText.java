@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// An explanation of the convergence status, most important line first. The [#MAX_LINES] limit
-/// excludes the lines that explain the merge rule or suggest a remedy.
+/// An explanation of the convergence status, with the most important line first. Lines that explain
+/// the merge rule or suggest a remedy do not count toward [#MAX_LINES].
 public record WhyText(List<String> lines) {
   static final int MAX_LINES = 8;
 
@@ -99,7 +99,7 @@ public record WhyText(List<String> lines) {
     return new WhyText(lines);
   }
 
-  /// Explains PN-counter losses that the description of the injected bug does not cover.
+  /// Explains why a PN-counter lost updates, if the injected bug's description does not say why.
   private static List<String> causes(ClusterSnapshot snapshot) {
     if (snapshot.rule() != CounterRule.PN || !isAnyLost(snapshot)) {
       return List.of();
@@ -204,7 +204,7 @@ public record WhyText(List<String> lines) {
         : TEXTS.get("ago.minutes", "%d:%02d".formatted(seconds / 60, seconds % 60));
   }
 
-  /// Explains why the agreed value may correctly differ from the acknowledged total.
+  /// Explains why the agreed value can be correct yet differ from the sum of acknowledged updates.
   private static Optional<String> unacknowledgedText(Verdict verdict, ClusterSnapshot snapshot) {
     var acknowledged = snapshot.operations().value();
     return verdict instanceof Verdict.Converged(_, var value) && !value.equals(acknowledged)

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 public final class JournalReader implements AutoCloseable {
   public static final Reading NOTHING = new Reading(ClusterSnapshot.EMPTY, List.of(), false);
 
-  /// Limits the work per frame, so that a burst delays the display without freezing the window.
+  /// The maximum number of journal entries read per frame. A burst of entries therefore delays the
+  /// display instead of freezing the window.
   private static final int MAX_ENTRIES_PER_PULSE = 20_000;
 
   private final EntryCollector collector = new EntryCollector();
@@ -53,7 +54,8 @@ public final class JournalReader implements AutoCloseable {
     }
   }
 
-  /// Reads new entries if the rate limit allows. After a change of journal, reading starts over.
+  /// Reads new journal entries if the rate limit allows. If `journal` differs from the instance
+  /// last read, reading restarts from the beginning.
   public Reading read(Journal journal) {
     if (!rate.isDue(System.nanoTime())) {
       return collector.drain(lastRead);

@@ -35,7 +35,7 @@ public final class PulseListeners {
     registrations.add(new Registration(isVisible, listener));
   }
 
-  /// Whether this frame's time budget is spent, so that expensive work should wait for the next.
+  /// Whether this frame's time budget is used up. If so, expensive work should wait one frame.
   public boolean isLate() {
     return System.nanoTime() - frameStartNanos > BUDGET_NANOS;
   }

@@ -7,8 +7,9 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
 
-/// Chooses between two frame rates: the screen's while the user acts or an update spreads, and an
-/// idle rate otherwise. Idle frames that would change nothing are skipped. Application thread only.
+/// Chooses the frame rate. The screen's refresh rate is used while the user acts or an update
+/// spreads, and a lower idle rate is used otherwise. Idle frames that would change nothing are
+/// skipped. Application thread only.
 public final class PulseRate {
   /// The idle frame interval. At twelve frames a second, routine messages still appear to move.
   static final int IDLE_MILLIS = 1000 / 12;
@@ -22,15 +23,14 @@ public final class PulseRate {
   /// Maximum number of unread journal entries to inspect; a backlog of this size forces a redraw.
   public static final int MAX_UNREAD = 64;
 
-  /// Above this many directed links, opening and closing sockets is routine traffic.
+  /// The number of directed links above which opening or closing a socket counts as routine.
   static final int MANY_LINKS = 300;
 
-  /// The number of journal entries per read that indicates that the nodes are saturating the CPU.
+  /// If one read returns this many journal entries, the nodes are assumed to be saturating the CPU.
   static final int FLOOD_ENTRIES = 1_000;
 
   private static final long SECOND_NANOS = 1_000_000_000L;
 
-  /// The wall-clock second of the last frame.
   private long shownSecond;
 
   private boolean isServerSeen;
@@ -54,8 +54,8 @@ public final class PulseRate {
     return realNanos - activeUntilNanos < 0 && realNanos - floodedUntilNanos >= 0 ? 0 : IDLE_MILLIS;
   }
 
-  /// Whether a frame is needed: after a visible event, during animations, and once a second for
-  /// time labels. `unread` must have at most [#MAX_UNREAD] entries.
+  /// Whether a frame is needed. Frames are needed after a visible event, during animations, and
+  /// once a second to update time labels. `unread` must have at most [#MAX_UNREAD] entries.
   public boolean isDue(long realNanos, List<JournalEntry> unread) {
     return realNanos - activeUntilNanos < 0
         || realNanos - fadedAtNanos < 0
@@ -106,7 +106,6 @@ public final class PulseRate {
     }
   }
 
-  /// Whether an entry is more than routine traffic between nodes.
   private static boolean isSignificant(JournalEntry entry, ClusterSnapshot snapshot) {
     return switch (entry.event()) {
       case JournalEvent.SocketOpened _, JournalEvent.SocketClosed _ ->

@@ -1,12 +1,13 @@
 package hearsay.ui.model.pulse;
 
-/// A rate limit for reading the journal of a large cluster, because every read makes the views
-/// visit all nodes and messages. Frames between reads only animate. Application thread only.
+/// A rate limit for reading the journal of a large cluster. Reads are expensive, because each one
+/// makes the views iterate over all nodes and messages. The frames between reads only advance
+/// animations. Application thread only.
 final class ReadingRate {
   /// The node count below which the journal is read on every frame.
   private static final int MANY_NODES = 100;
 
-  /// The interval between journal reads per node, which gives 100 ms for 1,000 nodes.
+  /// The time that each node adds to the interval between reads. For 1,000 nodes it totals 100 ms.
   private static final long INTERVAL_NANOS_PER_NODE = 100_000;
 
   private long shownAtNanos;

@@ -4,14 +4,14 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
 
-/// The state displayed in one frame, which is the views' only input so that drawing is
-/// reproducible.
+/// The state displayed in one frame. Views have no other input, so drawing is reproducible.
 ///
 /// @param fresh the journal entries from `before` to `snapshot`, oldest first; if `isJump` is set,
 ///   the entries of the preceding few seconds
-/// @param isJump whether this frame does not continue the last, so views must discard cached state
-/// @param clusterNanos cluster time, which positions the messages in flight
-/// @param wallNanos wall-clock time since the epoch, which drives fade animations
+/// @param isJump whether views must discard cached state because this frame does not follow on from
+///   the previous frame
+/// @param clusterNanos the cluster time, which determines where in-flight messages are drawn
+/// @param wallNanos the wall-clock time since the epoch, which drives fade animations
 public record ShownMoment(
     ClusterSnapshot before,
     ClusterSnapshot snapshot,
@@ -20,8 +20,8 @@ public record ShownMoment(
     boolean isLive,
     long clusterNanos,
     long wallNanos) {
-  /// Wall-clock time in whole seconds. All displayed timers advance on the same second, so an idle
-  /// view redraws only once a second.
+  /// Returns the wall-clock time in whole seconds. All displayed timers advance together when this
+  /// value changes, so an idle view redraws only once a second.
   public long second() {
     return wallNanos / 1_000_000_000;
   }

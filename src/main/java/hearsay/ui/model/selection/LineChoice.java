@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.function.Supplier;
 
-/// The order of the lines in the space–time diagram, with undo. Each journal has its own order,
-/// because different clusters reuse node names. Application thread only.
+/// The row order of the space–time diagram, with undo support. Each journal has its own order,
+/// because the same name can denote different nodes in different journals. Application thread only.
 public final class LineChoice {
   private static final int MAX_STEPS = 100;
 
@@ -57,12 +57,12 @@ public final class LineChoice {
     }
   }
 
-  /// Returns false if there is nothing to undo.
+  /// Undoes the last change to the row order; returns false if there is nothing to undo.
   public boolean undo() {
     return go(history().before, history().after);
   }
 
-  /// Returns false if there is nothing to redo.
+  /// Redoes the last undone change; returns false if there is nothing to redo.
   public boolean redo() {
     return go(history().after, history().before);
   }

@@ -14,8 +14,9 @@ public final class NodeFinder {
 
   private NodeFinder() {}
 
-  /// Finds the nodes whose name or title contains the text, ignoring case. Exact matches come first
-  /// ("3" matches "n3"), then prefix matches, each in natural order. Empty text matches nothing.
+  /// Finds the nodes whose name or title contains the text, ignoring case. Exact matches come
+  /// first, followed by prefix matches, and each group is in natural order. The text "3" counts as
+  /// an exact match for "n3". Empty text matches nothing.
   public static List<String> find(
       Collection<String> nodes, UnaryOperator<String> title, String text) {
     var wanted = text.strip().toLowerCase(Locale.ROOT);

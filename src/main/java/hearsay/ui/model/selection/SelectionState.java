@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The selection, highlight and measurement that all views share. Application thread only.
 public final class SelectionState {
-  /// A highlight in the graph and the space–time diagram, which grows as new events arrive.
+  /// A highlight in the graph and the space–time diagram. The highlight grows as new events arrive.
   public sealed interface Highlight {
     Highlight NONE = new None();
 
@@ -34,7 +34,8 @@ public final class SelectionState {
     record Trace(Rumour rumour) implements Highlight {}
   }
 
-  /// Limits a highlight query to a few milliseconds per frame with 100 nodes.
+  /// The maximum number of journal entries examined per frame to extend a highlight. With 100
+  /// nodes, this many entries take a few milliseconds.
   private static final int MAX_ENTRIES_PER_PULSE = 2_000;
 
   private record HighlightQuery<T>(IncrementalQuery<T> query, Function<T, Highlight> toHighlight) {
@@ -76,7 +77,7 @@ public final class SelectionState {
     return selection;
   }
 
-  /// Sets the selection so that it is kept even if the displayed journal has just changed.
+  /// Sets the selection. The new selection is kept even if the displayed journal has just changed.
   public void select(Selection wanted) {
     onFrame();
     selection.set(wanted);

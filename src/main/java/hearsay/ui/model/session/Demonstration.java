@@ -23,8 +23,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Demonstrates an injected bug by showing a minimal simulated counterexample as a recording, which
-/// the user can repeat on real nodes. Application thread only.
+/// Demonstrates an injected bug by showing a minimal simulated counterexample as a recording. The
+/// user can then repeat the counterexample on real nodes. Application thread only.
 public final class Demonstration {
   private static final Texts TEXTS = Texts.of(Demonstration.class);
 
@@ -32,7 +32,6 @@ public final class Demonstration {
   private final Sessions sessions;
   private final Captions captions;
 
-  /// The title of the counterexample being computed or shown.
   private Supplier<String> shownTitle = () -> "";
 
   /// The playback speed to restore when the recording closes; null if unchanged.
@@ -40,7 +39,6 @@ public final class Demonstration {
 
   private StepSize savedStep = StepSize.MESSAGE;
 
-  /// Whether the displayed counterexample has not been played yet.
   private boolean isUnplayed;
 
   public Demonstration(Timeline timeline, Sessions sessions, Captions captions) {
@@ -54,7 +52,8 @@ public final class Demonstration {
     timeline.playingProperty().subscribe(this::rewind);
   }
 
-  /// Rewinds a counterexample when it is first played, because it opens at the invariant violation.
+  /// Rewinds a counterexample the first time it is played. A counterexample opens at the invariant
+  /// violation, so playback would otherwise skip the events that caused the violation.
   private void rewind(boolean isPlaying) {
     if (!isPlaying || !isUnplayed) {
       return;

@@ -28,8 +28,8 @@ public final class RecentRuns {
 
   /// A run that can be restored.
   ///
-  /// @param session builds the recording on any thread; may be slow
-  /// @param note the name of its first unsaved bookmark; empty if none
+  /// @param session a supplier of the recording, which may be slow and may be called on any thread
+  /// @param note the name of the run's first unsaved bookmark; empty if there is none
   public record Item(Supplier<String> title, Supplier<Session> session, String note) {
     boolean hasUnsavedBookmarks() {
       return !note.isEmpty();
@@ -42,7 +42,7 @@ public final class RecentRuns {
 
   private final List<Item> others = new ArrayList<>();
 
-  /// The bookmarks of each journal that are saved in a file.
+  /// For each journal, the bookmarks that have been saved to a file.
   private final Map<Journal, List<Bookmark>> savedBookmarks = new WeakHashMap<>();
 
   private @Nullable Item lastRun;
@@ -81,7 +81,6 @@ public final class RecentRuns {
     return !firstUnsavedBookmark(journal, bookmarks).isEmpty();
   }
 
-  /// The name of the first unsaved bookmark; empty if all are saved.
   String firstUnsavedBookmark(Journal journal, List<Bookmark> bookmarks) {
     var saved = savedBookmarks.getOrDefault(journal, List.of());
     return bookmarks.stream()
@@ -118,15 +117,15 @@ public final class RecentRuns {
     isRestoredSaved = false;
   }
 
-  /// Marks an unsaved recording as the source of a fork, so that it is kept when it closes.
+  /// Marks an unsaved recording as the source of a fork. Such a recording is kept after it closes.
   void forkedFrom(Journal shown) {
     isLastRunRestored = isLastRun(shown);
     restored = new WeakReference<>(shown);
     isRestoredSaved = false;
   }
 
-  /// Stores a closing recording if it has unsaved bookmarks, or was restored and not saved. Returns
-  /// whether the recording has unsaved bookmarks.
+  /// Stores a recording that is being closed, if it has unsaved bookmarks or is a restored run that
+  /// was never saved. Returns whether the recording has unsaved bookmarks.
   boolean onClosed(Supplier<String> title, Session session) {
     var item =
         new Item(
@@ -141,11 +140,11 @@ public final class RecentRuns {
     return item.hasUnsavedBookmarks();
   }
 
-  /// Stores a run that has just ended, replacing the previous last run.
+  /// Stores a run that has just ended as the new last run.
   ///
-  /// @param isShownKept the result of [#onClosed] for `shown`; false if that is the run's own
+  /// @param isShownKept the result of [#onClosed] for `shown`; false if `shown` is the run's
   ///   journal
-  /// @param isFork whether the run continued an earlier one, which is then kept too
+  /// @param isFork whether the run was forked from an earlier run; if so, both runs are kept
   void onEnded(
       Supplier<Session> run, String note, Journal shown, boolean isShownKept, boolean isFork) {
     latest = isShownKept ? latest : null;

@@ -42,7 +42,6 @@ import org.jspecify.annotations.Nullable;
 public final class Sessions {
   private static final Texts TEXTS = Texts.of(Sessions.class);
 
-  /// The file dialog's pattern for recordings.
   public static final String FILE_PATTERN = "*" + SessionFile.EXTENSION;
 
   private final Timeline timeline;
@@ -101,7 +100,7 @@ public final class Sessions {
     return shown.current();
   }
 
-  /// Stores this value of `--seed` in recordings of the running cluster, for grading.
+  /// Sets the `--seed` value that is saved in recordings of the running cluster for use in grading.
   public void labelWith(String seed) {
     seedLabel = seed;
   }
@@ -133,7 +132,7 @@ public final class Sessions {
         TEXTS.get("session.unsaved.remedy"));
   }
 
-  /// Whether the displayed journal can be saved as a lesson. A refusal is explained in a caption.
+  /// Whether the displayed journal can be saved as a lesson. If not, a caption shows the reason.
   public boolean canSaveAsLesson() {
     var obstacle = LessonRecorder.unsuitableReason(timeline.journal());
     obstacle.ifPresent(why -> captions.showText(TEXTS.get("session.lesson.failed") + ": " + why));
@@ -177,7 +176,7 @@ public final class Sessions {
     savedFile.set(file, session.journal(), session.journal().end());
   }
 
-  /// The file that contains this position of the displayed journal, if it has been saved.
+  /// Returns the file to which the displayed journal was saved, if that file includes `position`.
   public Optional<Path> fileOf(long position) {
     return savedFile.find(timeline.journal(), position);
   }
@@ -341,7 +340,7 @@ public final class Sessions {
         TEXTS.get("session.unsaved.remedy"));
   }
 
-  /// Defers quitting until all writes finish, or returns false if there are none.
+  /// Defers `quit` until all file writes finish. Returns false if no write is pending.
   public boolean deferQuit(Runnable quit) {
     return work.deferQuit(quit);
   }
@@ -362,8 +361,8 @@ public final class Sessions {
     }
   }
 
-  /// Queues a file write even if another task is running, as the user has already chosen a file
-  /// name.
+  /// Queues a file write. The write is accepted even while another task is running, so that the
+  /// user does not have to choose the file name again.
   private void write(String message, BackgroundWork.Task task, String failure, String remedy) {
     work.write(message, task, errorReporter(failure, remedy));
   }
@@ -390,7 +389,7 @@ public final class Sessions {
     return String.valueOf(file.getFileName());
   }
 
-  /// The file that a journal was last saved to or loaded from, with the file's end position.
+  /// The file that a journal was last saved to or loaded from, and the journal's end position then.
   private static final class SavedFile {
     /// A weak reference, because journals are large.
     private WeakReference<Journal> journal = new WeakReference<>(null);

@@ -78,7 +78,7 @@ public final class ShownSession {
     return places;
   }
 
-  /// Adds an ended run, with its layout, and any open recording to the recent runs.
+  /// Adds an ended run and its layout to the recent runs, and closes any open recording.
   void ended(EndedRun run, List<Bookmark> bookmarks) {
     var own = recording.property().get().isEmpty() ? positions : stashedPositions;
     var session = run.sessionSupplier(bookmarks, places(own), lines);
@@ -105,7 +105,7 @@ public final class ShownSession {
     recording.set(title);
   }
 
-  /// Switches from the Lecture detail level, which has no timeline, to Explore.
+  /// Switches to the Explore detail level if the current level is Lecture, which has no timeline.
   void ensureTimelineVisible() {
     if (appearance.levelProperty().get() == DetailLevel.LECTURE) {
       appearance.levelProperty().set(DetailLevel.EXPLORE);

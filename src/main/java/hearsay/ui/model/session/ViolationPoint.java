@@ -12,7 +12,7 @@ import java.util.Optional;
 record ViolationPoint(Journal journal, long position) {
   private static final Texts TEXTS = Texts.of(ViolationPoint.class);
 
-  /// The number of later state changes beyond which a violation scrolls out of the diagram.
+  /// If more state changes than this follow a violation, the violation scrolls out of the diagram.
   private static final int MAX_FOLLOWING = 12;
 
   /// Finds an invariant violation by binary search of the journal; empty if the final state is

@@ -109,7 +109,7 @@ public final class Appearance {
     reducedMotion.choose(null);
   }
 
-  /// The user's choice of dark mode; null if it follows the operating system.
+  /// Whether the user chose dark mode; null if the theme follows the operating system.
   public @Nullable Boolean chosenDark() {
     return dark.chosen.get();
   }
@@ -151,7 +151,7 @@ public final class Appearance {
     hidden.set(preset.hidden());
   }
 
-  /// The window's size relative to its default size, which limits the font size in projector mode.
+  /// The ratio of the window's size to its default size. It limits the font size in projector mode.
   public DoubleProperty windowScaleProperty() {
     return windowScale;
   }
@@ -185,7 +185,6 @@ public final class Appearance {
     return textSize;
   }
 
-  /// The font size in projector mode, which shrinks with the window down to `LECTURE_TEXT`.
   private double projectorText() {
     return Math.clamp(PROJECTOR_TEXT * windowScale.get(), LECTURE_TEXT, PROJECTOR_TEXT);
   }

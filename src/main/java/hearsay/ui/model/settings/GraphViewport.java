@@ -14,7 +14,7 @@ public record GraphViewport(double zoom, double x, double y) {
   /// Zoom factors below this snap to 1.
   private static final double SNAP_ZOOM = 1.03;
 
-  /// Throws [IllegalArgumentException] for values out of range, which a settings file may contain.
+  /// Throws [IllegalArgumentException] for out-of-range values, which a settings file may contain.
   public GraphViewport {
     if (!(zoom >= 1 && zoom <= MAX_ZOOM && x >= 0 && x <= 1 && y >= 0 && y <= 1)) {
       throw new IllegalArgumentException(
@@ -25,7 +25,8 @@ public record GraphViewport(double zoom, double x, double y) {
   /// The fraction of the view that may extend beyond the graph at high zoom.
   private static final double MAX_OVERSCROLL = 0.5;
 
-  /// Clamps a viewport, leaving enough margin to pan corner nodes out from under the overlays.
+  /// Creates a viewport that is clamped to the graph plus a margin. The margin lets the user pan to
+  /// nodes in the corners that overlays would otherwise cover.
   private static GraphViewport clamped(double zoom, double x, double y) {
     if (zoom < SNAP_ZOOM) {
       return ALL;
@@ -39,7 +40,7 @@ public record GraphViewport(double zoom, double x, double y) {
     return zoom == 1;
   }
 
-  /// Zooms around a fixed point, given in fractions (0 to 1) of the view.
+  /// Zooms around a fixed point, whose coordinates are fractions (0 to 1) of the view's size.
   public GraphViewport zoomed(double factor, double atX, double atY) {
     var next = Math.clamp(zoom * factor, 1, MAX_ZOOM);
     return clamped(
@@ -59,7 +60,7 @@ public record GraphViewport(double zoom, double x, double y) {
     return zoom <= maxZoom ? this : clamped(maxZoom, x, y);
   }
 
-  /// Interpolates between this viewport (0) and another (1).
+  /// Interpolates from this viewport to `other` as `part` goes from 0 to 1.
   public GraphViewport toward(GraphViewport other, double part) {
     // Interpolate the size instead of the zoom, so that the view's edges move linearly.
     var side = 1 / zoom + (1 / other.zoom - 1 / zoom) * part;

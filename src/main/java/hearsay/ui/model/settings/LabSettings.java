@@ -9,8 +9,8 @@ import hearsay.ui.model.format.PaceScale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The settings saved between launches. [Start] changes only on request, so that yesterday's
-/// experiment does not affect today's lecture.
+/// The settings saved between launches. The [Start] settings change only when the user asks to save
+/// them, so that a temporary experiment does not affect the next launch.
 ///
 /// @param arePanesKnown whether the introduction to the panes has been shown
 /// @param areLessonsKnown whether the user has seen the initial lesson chooser
@@ -27,7 +27,7 @@ public record LabSettings(
   public static final double MIN_WIDTH = 800;
   public static final double MIN_HEIGHT = 600;
 
-  /// The limit for window sizes and coordinates in pixels, which exceeds any screen.
+  /// The upper limit for window sizes and coordinates, in pixels. No screen is this large.
   private static final double MAX_SIDE = 20_000;
 
   /// The defaults: a small cluster with messages slow enough to follow.
@@ -46,7 +46,8 @@ public record LabSettings(
           false,
           null);
 
-  /// Start-up settings, which the command line can override. A null `isDark` follows the system.
+  /// The start-up settings, which the command line can override. If `isDark` is null, the theme
+  /// follows the operating system.
   public record Start(
       DetailLevel level,
       @Nullable Boolean isDark,

@@ -42,7 +42,7 @@ public final class PaneChoice {
     NONE,
     GRAPH,
     BOTTOM,
-    /// The right pane, shown even though it leaves too little space for the graph.
+    /// The right pane is shown even if it leaves too little space for the graph.
     RIGHT
   }
 
@@ -103,12 +103,12 @@ public final class PaneChoice {
     return bottomHeight;
   }
 
-  /// The zero-based index of the right pane's selected tab, which is not saved between launches.
+  /// The zero-based index of the right pane's selected tab. It is not saved between launches.
   public IntegerProperty rightTabProperty() {
     return rightTab;
   }
 
-  /// The zero-based index of the bottom pane's tab.
+  /// The zero-based index of the bottom pane's selected tab.
   public IntegerProperty bottomTabProperty() {
     return bottomTab;
   }

@@ -15,7 +15,7 @@ public record PaneSizes(double rightWidth, double bottomHeight) {
 
   static final double MIN_TAB_HEIGHT = 84;
 
-  /// Divides the area below the toolbar. A preferred size of 0 hides that pane.
+  /// Divides the area below the toolbar among the panes. A pane with preferred size 0 is hidden.
   ///
   /// @param scrubber the height of the part of the bottom pane that never collapses
   /// @param zoom the text scale
@@ -43,8 +43,8 @@ public record PaneSizes(double rightWidth, double bottomHeight) {
     return given < MIN_RIGHT_WIDTH * zoom ? 0 : Math.floor(given);
   }
 
-  /// The graph's minimum height, which grows more slowly than the text size because node cards can
-  /// shrink but the charts below them cannot.
+  /// Returns the graph's minimum height. The height grows more slowly than the text size in order
+  /// to leave room for the charts, which cannot shrink as node cards can.
   private static double minHeight(double zoom) {
     return MIN_GRAPH_HEIGHT * Math.min(zoom, (1 + zoom) / 2);
   }

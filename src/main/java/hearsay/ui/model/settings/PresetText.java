@@ -100,8 +100,8 @@ record PresetText(Map<String, Line> entries) {
           .orElseThrow(() -> error("preset.number", "hop", "0", "" + (long) LONGEST_HOP, value));
     }
 
-    /// Parses yes or no. Errors offer no spelling suggestion, which could have the opposite
-    /// meaning.
+    /// Parses a yes-or-no value. The error message for a misspelled value suggests no correction,
+    /// because the most similar word could have the opposite meaning.
     boolean isOn() {
       return Quantities.flag(value).orElseThrow(() -> error("preset.choice", value, "yes, no"));
     }
@@ -132,7 +132,6 @@ record PresetText(Map<String, Line> entries) {
     }
   }
 
-  /// Removes quotes and a trailing comment.
   private static String bareValue(String written) {
     var quoted = QUOTED.matcher(written);
     return quoted.matches() ? quoted.group(1) : COMMENT.matcher(written).replaceFirst("").strip();

@@ -15,7 +15,7 @@ public record SettingsFile(Path path) {
   private static final Texts TEXTS = Texts.of(SettingsFile.class);
   private static final int MAX_BYTES = 1 << 20;
 
-  /// The loaded settings and an error message, which is empty on success.
+  /// The result of loading the settings. `error` is empty if loading succeeded.
   public record Loaded(LabSettings settings, String error) {}
 
   /// The current user's settings file, in the platform's configuration directory.
@@ -28,7 +28,7 @@ public record SettingsFile(Path path) {
     return new SettingsFile(directory(environment, osName, home).resolve("settings.json"));
   }
 
-  /// The directory of the presets that can be opened by name, which need not exist.
+  /// Returns the directory in which presets are looked up by name. The directory need not exist.
   public Path presets() {
     return path.resolveSibling("presets");
   }
@@ -46,7 +46,7 @@ public record SettingsFile(Path path) {
     return (xdg.isAbsolute() ? xdg : home.resolve(".config")).resolve("hearsay");
   }
 
-  /// Loads the settings, using defaults for missing ones. An invalid file is renamed to `.bad`.
+  /// Loads the settings, using defaults for missing ones. An invalid file gets the suffix `.bad`.
   public Loaded load() {
     if (!Files.exists(path)) {
       return new Loaded(LabSettings.DEFAULT, "");

@@ -62,8 +62,8 @@ public record WindowPreset(
     }
   }
 
-  /// Resolves a lesson name to a built-in lesson, or a file beside the preset or in the working
-  /// directory.
+  /// Resolves a lesson name. The name may denote a built-in lesson, a file in the preset's
+  /// directory or a file in the working directory.
   private static String resolveLesson(String lesson, Path preset) {
     if (lesson.isEmpty() || LessonLibrary.open().ids().contains(lesson)) {
       return lesson;

@@ -39,7 +39,7 @@ public final class ClassNetwork {
     this.notices = notices;
   }
 
-  /// Hosts a classroom, which the caller remains responsible for closing.
+  /// Hosts a classroom. The caller remains responsible for closing it.
   public void host(Classroom opened) {
     classroom.set(Optional.of(opened));
   }

@@ -49,7 +49,6 @@ public final class ClusterChoice {
       new ReadOnlyObjectWrapper<>(InjectedBug.NONE);
   private final ReadOnlyObjectWrapper<GossipSettings> gossip = new ReadOnlyObjectWrapper<>();
 
-  /// The caption to show once the new cluster has started.
   private String startCaption = "";
 
   /// The settings that can be changed only by starting a fresh cluster.
@@ -160,7 +159,7 @@ public final class ClusterChoice {
     }
   }
 
-  /// Ends the comparison, after confirmation if a running cluster's history would be discarded.
+  /// Ends the comparison. Asks for confirmation first if a running cluster's history would be lost.
   public void askToEndTwin() {
     if (twin.isRunning()) {
       gate.confirmation()
@@ -170,13 +169,13 @@ public final class ClusterChoice {
     }
   }
 
-  /// Whether the current lesson allows replacing the cluster. A refusal is explained in a caption.
+  /// Whether the current lesson allows replacing the cluster. If not, a caption shows the reason.
   private boolean isReplaceable() {
     captions.showText(gate.refusal());
     return gate.refusal().isEmpty();
   }
 
-  /// Asks whether to replace the cluster with a fork of a past state, labelled with `time`.
+  /// Asks whether to replace the cluster with a fork of a past state. `time` is that state's label.
   public void askForFork(ClusterSnapshot moment, String time) {
     var isOurs = running.abilities().isBuiltIn();
     Supplier<String> source = () -> isOurs ? time : TEXTS.get("choice.heirs", time);
@@ -187,7 +186,7 @@ public final class ClusterChoice {
         () -> fork(moment, source.get()));
   }
 
-  /// Adds a warning about updates that exist only in messages in flight, which a fork drops.
+  /// Adds a warning that a fork loses the updates that exist only in in-flight messages.
   private static String warning(String question, Tally inFlight) {
     return inFlight.equals(Tally.ZERO)
         ? question
@@ -262,7 +261,8 @@ public final class ClusterChoice {
     }
   }
 
-  /// Starts a cluster with the same discovery server; returns false if another is already starting.
+  /// Starts a cluster that uses the current discovery server. Returns false if another cluster is
+  /// already starting.
   public boolean start(LabSettings.Nodes wanted) {
     dismissConfirmation();
     pace.setHopNanos(wanted.hopNanos());
@@ -280,7 +280,6 @@ public final class ClusterChoice {
     return reportStart(running.replace(next, notices::failedToStart), "");
   }
 
-  /// The current settings with the given changes applied.
   public ClusterSettings settings(CounterSetup wanted) {
     var settings = running.settings();
     var nodes = shape.nodesProperty().get();
@@ -294,8 +293,8 @@ public final class ClusterChoice {
         .withBug(wanted.bug());
   }
 
-  /// Restarts the nodes with new gossip settings, keeping their state. The restart is refused while
-  /// an update exists only in in-flight messages, which would be dropped.
+  /// Restarts the nodes with new gossip settings, keeping their state. A restart drops in-flight
+  /// messages, so it is refused while an update exists only in such messages.
   public void gossip(GossipSettings wanted) {
     if (gate.isOpen()) {
       gate.snapshots().stream()

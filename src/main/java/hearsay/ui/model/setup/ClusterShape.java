@@ -46,7 +46,7 @@ public final class ClusterShape {
 
   private static final long MAX_WAIT_MILLIS = 500;
 
-  /// The maximum wait for the comparison cluster before a resize, in case its disk hangs.
+  /// How long a resize waits for the comparison cluster. The limit guards against a hung disk.
   private static final long TWIN_WAIT_SECONDS = 5;
 
   private final RunningCluster running;
@@ -57,7 +57,7 @@ public final class ClusterShape {
   private final ReadOnlyObjectWrapper<Topology> topology;
   private final ReadOnlyIntegerWrapper nodes;
 
-  /// Released once the caption that announces a resize is visible.
+  /// A latch that is released when the caption that announces a resize has become visible.
   private CountDownLatch announced = new CountDownLatch(0);
 
   /// An upper bound on the node count after all queued removals.
@@ -84,8 +84,8 @@ public final class ClusterShape {
     return nodes.getReadOnlyProperty();
   }
 
-  /// Changes the topology of the cluster, and of a comparison cluster with the same initial
-  /// topology.
+  /// Changes the main cluster's topology. A comparison cluster is changed too if both clusters
+  /// started with the same topology.
   public void setTopology(Topology wanted) {
     if (wanted == topology.get()) {
       return;
@@ -173,7 +173,6 @@ public final class ClusterShape {
     confirmIfLossy(wanted, () -> change(wanted));
   }
 
-  /// Runs the change, asking first if the nodes to be removed store unreplicated updates.
   private void confirmIfLossy(int wanted, Runnable change) {
     var leaving = NodeNames.sorted(ownNodes()).stream().skip(wanted).collect(Collectors.toSet());
     var held =
@@ -212,7 +211,8 @@ public final class ClusterShape {
     resize(words, present -> wanted, its -> its.grownTo(wanted));
   }
 
-  /// Resizes the cluster to a typed node count. Invalid text shows a caption and returns false.
+  /// Resizes the cluster to the node count that the user typed. If the text is invalid, this method
+  /// shows a caption and returns false.
   public boolean setNodes(String written) {
     var text = written.strip();
     var wanted = text.matches("[0-9]{1,4}") ? Integer.parseInt(text) : 0;

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /// A second cluster or a recording, shown beside the main cluster. Application thread only.
 public interface Comparison {
-  /// The comparison cluster; empty if a recording or nothing is being compared.
+  /// Returns the comparison cluster; empty if there is no comparison or it shows a recording.
   Optional<Engine> engine();
 
   default boolean isRunning() {
@@ -24,7 +24,8 @@ public interface Comparison {
   /// The heading of the comparison view.
   String otherTitle();
 
-  /// Shows a recording's final state, headed `there`, beside the main view, headed `here`.
+  /// Shows a recording's final state beside the main view. `here` supplies the heading of the main
+  /// view, and `there` supplies the heading of the recording.
   void compare(Journal recording, Supplier<String> here, Supplier<String> there);
 
   /// Closes the comparison view. The main cluster keeps running.

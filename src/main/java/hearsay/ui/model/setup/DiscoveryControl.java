@@ -39,13 +39,12 @@ public final class DiscoveryControl {
   /// Whether the user wants the discovery server drawn, even while the detail level hides it.
   private boolean isWanted;
 
-  /// Whether the user asked to stop or start the discovery server, and so expects a caption.
+  /// Whether the user asked to stop or start the discovery server. If so, a caption is shown.
   private boolean isUserRequested;
 
   /// The last discovery status note shown, remembered so that a dismissed note does not reappear.
   private Detail lastNote = Detail.NONE;
 
-  /// The current notice about an unresponsive external server, if any.
   private @Nullable Notice unreachableNotice;
 
   public DiscoveryControl(
@@ -74,7 +73,7 @@ public final class DiscoveryControl {
     return shown;
   }
 
-  /// Shows or hides the discovery server, except at the Lecture detail level, which shows a hint.
+  /// Shows or hides the discovery server. At the Lecture detail level, only a hint is shown.
   public void toggle() {
     if (isAllowed()) {
       shown.set(!shown.get());
@@ -166,7 +165,6 @@ public final class DiscoveryControl {
     }
   }
 
-  /// Shows a notice for as long as an external discovery server does not respond.
   private void reportUnreachable(@Nullable DiscoverySnapshot discovery) {
     var isSilent = discovery != null && discovery.isUnreachable() && !network.hasJoined();
     if (discovery != null && isSilent && unreachableNotice == null) {

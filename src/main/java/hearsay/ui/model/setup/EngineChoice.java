@@ -47,8 +47,8 @@ public final class EngineChoice {
     return abilities.map(each -> each.supported().contains(ability));
   }
 
-  /// Describes a third-party engine's options and how its links are cut; empty for the built-in
-  /// one.
+  /// Describes a third-party engine's options and how its links are cut. The text is empty for the
+  /// built-in engine.
   public String text() {
     var engine = abilities.get();
     return engine.isBuiltIn()
@@ -72,7 +72,7 @@ public final class EngineChoice {
                     TEXTS.phrase("engine.failed", reason), TEXTS.phrase("engine.remedy"))));
   }
 
-  /// Asks whether to start over with another setting of the engine.
+  /// Asks whether to start over with the engine option `tuning` set to `value`.
   public void askFor(EngineOption tuning, String value) {
     askFor(() -> tuning.label() + " " + value, Map.of(tuning.key(), value));
   }

@@ -38,7 +38,7 @@ public final class TwinLauncher implements AutoCloseable {
     wanted = variant;
   }
 
-  /// Whether the comparison cluster's injected bug needs a different write-ahead log setting.
+  /// Whether the write-ahead log option in `settings` conflicts with the comparison cluster's bug.
   boolean forbidsLog(ClusterSettings settings) {
     return wanted != null && wanted.mainSettings(settings).isLogged() != settings.isLogged();
   }
@@ -104,7 +104,7 @@ public final class TwinLauncher implements AutoCloseable {
     wanted = null;
   }
 
-  /// Hands over the newly started comparison cluster, if any, which the caller must close.
+  /// Returns the newly started comparison cluster, or null. The caller must close the cluster.
   public @Nullable Started takeStarted() {
     var engine = arriving.getAndSet(null);
     if (engine != null && wanted == null) { // cancelled while it was starting

@@ -84,7 +84,8 @@ public record TwinVariant(
         : wanted;
   }
 
-  /// The heading of one compared cluster, based on its displayed rather than its initial topology.
+  /// Returns the heading of one of the compared clusters. The heading uses the topology in `shown`,
+  /// which may differ from the cluster's initial topology.
   public String name(Engine cluster, ClusterSnapshot shown) {
     return engine == null
         ? aspect.apply(rewired(cluster.settings(), shown))
@@ -119,8 +120,9 @@ public record TwinVariant(
     return new TwinVariant(Aspect.TOPOLOGY, settings -> settings.withTopology(topology));
   }
 
-  /// Toggles the write-ahead log, dropping an injected bug that cannot occur with the new setting.
-  /// Nothing changes if a merge bug would be dropped, since the log would appear to fix that bug.
+  /// Toggles the write-ahead log, and removes an injected bug that cannot occur with the new
+  /// setting. If that bug affects merging, the settings are returned unchanged instead. Otherwise
+  /// the comparison would wrongly suggest that the log setting fixes the bug.
   private static ClusterSettings withOtherLog(ClusterSettings own) {
     var isKept = own.bug().appliesTo(own.rule(), !own.isLogged());
     if (!isKept && own.bug().affectsMerge()) {

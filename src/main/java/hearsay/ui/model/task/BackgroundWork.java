@@ -66,7 +66,6 @@ public final class BackgroundWork {
   /// The running task, followed by the waiting ones.
   private final Deque<Job> jobs = new ConcurrentLinkedDeque<>();
 
-  /// The quit action that is waiting for writes to finish, if any.
   private @Nullable Runnable quit;
 
   /// Progress text, such as "Saving lesson.hearsay … 40 %"; empty when idle.
@@ -83,14 +82,14 @@ public final class BackgroundWork {
     return true;
   }
 
-  /// Queues a file write. The queue needs no bound, because each write comes from a file dialog.
+  /// Queues a file write. The queue cannot grow large, because the user starts each write by hand.
   public void write(String what, Task task, Consumer<Throwable> failed) {
     add(what, task, failed);
     jobs.getLast().isWriting = true;
   }
 
-  /// Defers quitting until all writes finish, or returns false if there are none. A failed or
-  /// cancelled write cancels the quit.
+  /// Defers quitting until all file writes finish. Returns false if no write is pending. If a write
+  /// fails or is cancelled, the application does not quit.
   public boolean deferQuit(Runnable quitting) {
     var isWriting = jobs.stream().anyMatch(job -> job.isWriting && !job.isCancelled);
     quit = isWriting ? quitting : null;
@@ -104,8 +103,9 @@ public final class BackgroundWork {
     }
   }
 
-  /// Cancels the running task at its next progress report. If an already cancelled task still
-  /// blocks quitting, the disk is assumed to hang and all tasks are cancelled.
+  /// Cancels the running task when it next reports progress. If the task was already cancelled and
+  /// still prevents quitting, this method assumes that the disk is unresponsive and cancels all
+  /// tasks.
   public void cancel() {
     var isStuck = quit != null && jobs.getFirst().isCancelled;
     jobs.stream().limit(isStuck ? jobs.size() : 1).forEach(job -> job.isCancelled = true);

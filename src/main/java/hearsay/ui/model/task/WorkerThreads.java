@@ -20,7 +20,7 @@ public final class WorkerThreads implements Workers, AutoCloseable {
           .toList();
   private volatile boolean isCancelled;
 
-  /// Runs all tasks, or throws [CancellationException] after [#cancel].
+  /// Runs all tasks. Throws [CancellationException] if [#cancel] has been called.
   @Override
   public void run(List<Runnable> tasks) {
     var begun = new AtomicInteger();
@@ -51,7 +51,7 @@ public final class WorkerThreads implements Workers, AutoCloseable {
     return begun.get();
   }
 
-  /// Stops the work before the next task. Thread-safe.
+  /// Prevents any further task from starting. Thread-safe.
   public void cancel() {
     isCancelled = true;
   }

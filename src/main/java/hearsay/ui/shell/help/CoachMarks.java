@@ -54,7 +54,7 @@ public final class CoachMarks extends Pane {
     setMouseTransparent(true);
   }
 
-  /// Shows the hints the first time the user is at a detail level above Lecture.
+  /// Shows the hints the first time that a detail level other than Lecture is selected.
   public static void onFirstVisit(
       PaneChoice panes, Appearance appearance, Timeline timeline, Pane window) {
     var known = panes.knownProperty();
@@ -139,7 +139,6 @@ public final class CoachMarks extends Pane {
         getScene().lookup("#timeline .pane-tabs").getBoundsInParent().getMaxX());
   }
 
-  /// Places a hint at the bottom of a pane, or hides the hint if the pane is hidden.
   private void beside(Label mark, String id, double indent) {
     var pane = getScene().lookup(id);
     mark.setVisible(Visibility.isShowing(pane));

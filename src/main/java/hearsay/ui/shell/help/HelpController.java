@@ -87,7 +87,6 @@ public final class HelpController {
             });
   }
 
-  /// Rebuilds the shortcut list and restores the focus to the shortcut being edited.
   private void rebuild() {
     Visibility.set(reset, !KeyChoice.current().changed().isEmpty());
     var owner = root.getScene() == null ? null : root.getScene().getFocusOwner();
@@ -178,7 +177,6 @@ public final class HelpController {
     return rows;
   }
 
-  /// Creates a button for a rebindable key, or a label for any other text.
   private Labeled key(String part) {
     var command =
         Stream.of(KeyCommand.values())

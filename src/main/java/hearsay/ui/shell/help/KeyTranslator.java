@@ -6,7 +6,8 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
 /// A translator from key events on any keyboard layout to Latin key codes. The typed character
-/// overrides the JavaFX key code, and non-Latin letters map to the QWERTY key in the same place.
+/// takes precedence over the JavaFX key code. A non-Latin letter maps to the key at the same
+/// position on a QWERTY keyboard.
 public final class KeyTranslator {
   private static final String LATIN = "qwertyuiopasdfghjklzxcvbnm";
 
@@ -20,8 +21,8 @@ public final class KeyTranslator {
           "/'קראטוןםפשדגכעיחלךזסבהנמצ",
           "ضصثقفغعهخحشسيبلاتنمئءؤرﻻىة");
 
-  /// The unshifted digit row of a French keyboard, which JavaFX reports as digits only on Windows
-  /// and macOS.
+  /// The characters that the digit keys of a French keyboard produce without Shift. Only on Windows
+  /// and macOS does JavaFX report these keys as digits.
   private static final String FRENCH_DIGITS = "&é\"'(-è_çà";
 
   /// The characters that various keyboard layouts produce with the key to the left of the 1 key.

@@ -66,7 +66,7 @@ public final class Overlays {
     partitionShown.set(!partitionShown.get());
   }
 
-  /// Closes the topmost panel and returns whether one was open.
+  /// Closes the topmost overlay and returns whether one was open.
   public boolean closeTopmost() {
     var wasShown = helpShown.get() || partitionShown.get();
     if (helpShown.get()) {

@@ -13,8 +13,9 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import org.jspecify.annotations.Nullable;
 
-/// A guard that returns the keyboard focus to the graph. When a clicked button becomes disabled,
-/// JavaFX focuses the next button, so Enter after "Heal all" could trigger "Start over".
+/// A guard that moves the keyboard focus back to the graph. When a clicked button becomes disabled,
+/// JavaFX focuses the next button. Without this guard, pressing Enter after clicking "Heal all"
+/// could activate "Start over".
 public final class FocusGuard {
   private final Scene scene;
   private final Node graph;
@@ -43,8 +44,8 @@ public final class FocusGuard {
     }
   }
 
-  /// Returns the focus to the graph after a button click. Buttons on node cards keep the focus, so
-  /// that Enter repeats their action.
+  /// Moves the focus back to the graph after a button click. Buttons on node cards keep the focus,
+  /// so that pressing Enter repeats their action.
   private void clicked(MouseEvent click) {
     if (scene.getFocusOwner() instanceof Button button
         && click.getTarget() instanceof Node target
@@ -54,7 +55,7 @@ public final class FocusGuard {
     }
   }
 
-  /// Returns the focus to the graph when a menu that was opened with the mouse closes.
+  /// Moves the focus back to the graph when a menu that was opened with the mouse closes.
   private void closed(Event hidden) {
     if (scene.getFocusOwner() instanceof MenuButton menu
         && menu.equals(hidden.getTarget())

@@ -18,7 +18,8 @@ import javafx.stage.Stage;
 record KeyActions(LabViewModel lab, Overlays panels, TeacherPen pen, Stage stage) {
   private static final Texts TEXTS = Texts.of(KeyActions.class);
 
-  /// Returns the command's action, or empty if it does not apply and the key should propagate.
+  /// Returns the command's action. If the command does not currently apply, the result is empty and
+  /// the key event should not be consumed.
   Optional<Runnable> of(KeyCommand command, Scene scene, boolean isShiftDown) {
     var timeline = lab.timeline();
     var hasPast = lab.panes().allowed().get();
@@ -98,7 +99,6 @@ record KeyActions(LabViewModel lab, Overlays panels, TeacherPen pen, Stage stage
     }
   }
 
-  /// Switches between the live cluster and history, if the timeline is available.
   void flip() {
     if (lab.panes().allowed().get()) {
       lab.timeline().toggleLive();
@@ -124,7 +124,6 @@ record KeyActions(LabViewModel lab, Overlays panels, TeacherPen pen, Stage stage
     }
   }
 
-  /// Toggles the lesson pane and moves the keyboard focus into it.
   private void toggleLessons(Scene scene) {
     lab.lessons().toggle();
     scene.getRoot().applyCss(); // creates the skins, which the lookup needs

@@ -55,7 +55,7 @@ public final class LabKeys {
   private final KeyTranslator reader = new KeyTranslator();
   private final KeyActions actions;
 
-  /// The keys being held, mapped from their JavaFX codes to their translated codes.
+  /// A map from the JavaFX code of each key being held down to its translated code.
   private final Map<KeyCode, KeyCode> down = new EnumMap<>(KeyCode.class);
 
   public LabKeys(
@@ -124,7 +124,6 @@ public final class LabKeys {
     }
   }
 
-  /// Whether a menu is open, in which case key presses must not trigger shortcuts.
   private static boolean isMenuOpen() {
     return Window.getWindows().stream().anyMatch(ContextMenu.class::isInstance);
   }
@@ -146,8 +145,8 @@ public final class LabKeys {
     };
   }
 
-  /// Whether the key acts as a shortcut even while a text field has the focus. Presentation remote
-  /// keys always bypass text input, and letters bypass the numeric fields for vote counts.
+  /// Whether the key acts as a shortcut even while a text field has the focus. The keys of a
+  /// presentation remote always do. Letter keys do so if the focused field is for a vote count.
   private static boolean bypassesTextInput(Scene scene, KeyCode code) {
     return switch (code) {
       case PAGE_DOWN, PAGE_UP, F5, F11 -> true;
@@ -157,7 +156,7 @@ public final class LabKeys {
     };
   }
 
-  /// Handles a key release. Space is consumed, because releasing it would fire the focused button.
+  /// Handles a key release. A release of Space is consumed, or it would fire the focused button.
   private void released(Scene scene, KeyEvent event) {
     var code = down.remove(event.getCode());
     if (code != null && command(code).filter(KeyCommand.FLIP::equals).isPresent()) {
@@ -280,7 +279,8 @@ public final class LabKeys {
     return number <= viewModel.question().optionCount() ? number : 0;
   }
 
-  /// Updates the node numbered `digit`, or answers with that node if a lesson asks for a node.
+  /// Updates the node numbered `digit`. If a lesson question asks for a node, that node is chosen
+  /// as the answer instead.
   private void handleDigit(Scene scene, int digit, int amount) {
     if (amount < 0
         || viewModel.lessons().answer().isAskedFor(Form.CHOICE)
@@ -289,7 +289,8 @@ public final class LabKeys {
     }
   }
 
-  /// Chooses a lesson answer, focuses the confirm button and returns true if `number` is accepted.
+  /// Chooses answer `number` and focuses the confirm button. Returns whether the number was
+  /// accepted.
   private boolean answer(Scene scene, int number) {
     var isAccepted = viewModel.lessons().answer().press(number);
     if (isAccepted) {

@@ -47,7 +47,7 @@ public final class BarController {
   private final FileMenu fileMenu;
   private final ViewMenu viewMenu;
 
-  /// Whether Shift was down when Step was clicked.
+  /// Whether Shift was held down when the Step button was clicked.
   private boolean isFrameStep;
 
   @FXML private FoldingBar bar;

@@ -40,7 +40,6 @@ public record ClusterMenus(
   private static final List<Integer> NODE_COUNTS =
       List.of(1, 2, 3, 5, 8, 10, 20, 30, 60, 100, 150, 300);
 
-  /// Lists the counter types and, at Expert level, the injected bugs.
   List<MenuItem> rules() {
     var activeBug = choice.bugProperty().get();
     var items = new ArrayList<MenuItem>();

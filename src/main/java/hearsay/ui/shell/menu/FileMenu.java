@@ -55,10 +55,8 @@ public final class FileMenu {
   private final MomentLinks links;
   private final SideBySide beside;
 
-  /// Whether exported images include a caption with the title and time.
   private final BooleanProperty includeCaption = new SimpleBooleanProperty(true);
 
-  /// The initial directory of file dialogs, taken from the file that was last chosen.
   private @Nullable File directory;
 
   public FileMenu(
@@ -107,7 +105,7 @@ public final class FileMenu {
     return items;
   }
 
-  /// Returns the menu items for the displayed point in time, such as copying a link to it.
+  /// Returns the menu items for actions on the displayed point in time, such as copying a link.
   public List<MenuItem> momentItems(@Nullable Window owner) {
     var compare =
         beside.isComparing()
@@ -148,9 +146,10 @@ public final class FileMenu {
     }
   }
 
-  /// Returns the session with a large cluster's current node positions, so that an export matches
-  /// the window. For an animation, node positions are included only if the cluster is already
-  /// partitioned, because a later partition must be able to move the nodes apart.
+  /// Returns the session to export. For a large cluster, the session includes the current node
+  /// positions, so that the export matches the window. An animation gets these positions only if
+  /// the cluster is already partitioned, because fixed nodes could not move apart in a later
+  /// partition.
   Session sessionForExport(@Nullable Window owner, boolean isAnimation) {
     var session = sessions.current();
     var shown = session.journal().snapshotAt(timeline.positionProperty().get());

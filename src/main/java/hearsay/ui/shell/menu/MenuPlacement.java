@@ -8,8 +8,8 @@ import javafx.scene.control.ContextMenu;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 
-/// A helper that keeps menus within the window's right edge. JavaFX only respects the screen edge,
-/// but a screen share may show just the window. JavaFX thread only.
+/// A helper that keeps menus from extending past the window's right edge. JavaFX only keeps menus
+/// on the screen, so they could be cut off when just the window is shared. JavaFX thread only.
 public final class MenuPlacement {
   private MenuPlacement() {}
 

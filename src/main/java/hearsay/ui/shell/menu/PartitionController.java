@@ -72,7 +72,6 @@ public final class PartitionController {
     shown.addListener((property, before, now) -> opened(now));
   }
 
-  /// Positions the menu below its button and inside the window.
   private void place() {
     var corner = panels.partitionCornerProperty().get();
     var room = root.getScene().getRoot().getLayoutBounds().getWidth() - root.getWidth() - MARGIN;

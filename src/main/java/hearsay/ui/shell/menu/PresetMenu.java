@@ -45,7 +45,6 @@ record PresetMenu(StartChoice start, Appearance appearance, Stage stage) {
         && bar.offers(part.equals("pace") ? "paceBox" : part);
   }
 
-  /// Returns a show/hide check item for each toolbar button of the current detail level.
   private List<MenuItem> buttons() {
     var hidden = appearance.hiddenProperty();
     return WindowPreset.PARTS.stream()
@@ -65,7 +64,7 @@ record PresetMenu(StartChoice start, Appearance appearance, Stage stage) {
         .toList();
   }
 
-  /// Whether a toolbar control is hidden, given the hidden subset of [WindowPreset#PARTS].
+  /// Whether a toolbar control is hidden. `hidden` holds the hidden IDs from [WindowPreset#PARTS].
   static boolean isHidden(String id, Set<String> hidden) {
     return switch (id) {
       case "paceBox" -> hidden.contains("pace");

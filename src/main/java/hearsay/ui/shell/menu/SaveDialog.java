@@ -19,8 +19,8 @@ final class SaveDialog {
 
   private SaveDialog() {}
 
-  /// Returns a path that is new or confirmed for overwriting, or empty if the user cancels. The
-  /// suggested `name` determines the extension.
+  /// Returns the chosen path, or empty if the user cancels. If the file exists, the user has agreed
+  /// to overwrite it. The suggested `name` determines the extension.
   static Optional<Path> show(FileChooser dialog, String name, @Nullable Window owner) {
     return ask(dialog, name, () -> dialog.showSaveDialog(owner));
   }

@@ -5,8 +5,8 @@ import hearsay.ui.model.lesson.Lessons;
 import javafx.scene.layout.BorderPane;
 import org.jspecify.annotations.Nullable;
 
-/// The host of the lesson pane, which is created on first use and takes at most about a third of
-/// the window's width. JavaFX thread only.
+/// The container of the lesson pane. The pane is created on first use and takes up to about a third
+/// of the window's width. JavaFX thread only.
 public final class LessonPaneHost {
   private static final double MAX_WIDTH_FRACTION = 0.34;
 

@@ -135,7 +135,6 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
         side.nodes(), side.links(), side.selection(), side.timeline(), side.twin(), side.pulses());
   }
 
-  /// Creates the right pane, whose tab header appears only at the Expert detail level.
   private Region right() {
     var isExpert = model.appearance().levelProperty().map(level -> level == DetailLevel.EXPERT);
     var hasFaults = model.engine().offers(Capability.FAULTS);

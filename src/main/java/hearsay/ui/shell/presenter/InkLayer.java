@@ -11,8 +11,8 @@ import javafx.scene.shape.MoveTo;
 import javafx.scene.shape.Path;
 import javafx.scene.shape.QuadCurveTo;
 
-/// A transparent overlay for freehand drawing that captures all mouse input while the pen is
-/// active. JavaFX thread only.
+/// A transparent overlay for freehand drawing. While the pen is active, the overlay captures all
+/// mouse input. JavaFX thread only.
 final class InkLayer extends Pane {
   private Path line = new Path();
   private double lastX;

@@ -23,7 +23,7 @@ public final class KeyStrip {
   private static final Map<KeyCode, String> WITH_CTRL =
       Map.of(KeyCode.Z, "name.undo", KeyCode.Y, "name.redo", KeyCode.A, "pressed.all");
 
-  /// The resource keys of the descriptions of fixed shortcuts that do not use Ctrl.
+  /// The resource key of the description for each fixed shortcut that does not use Ctrl.
   private static final Map<KeyCode, String> WITHOUT_CTRL =
       Map.of(KeyCode.ENTER, "pressed.enter", KeyCode.ESCAPE, "pressed.close");
 

@@ -112,7 +112,6 @@ public final class KioskGuard {
     }
   }
 
-  /// Allows only the keys that update nodes, move the focus or activate a control.
   private static boolean isAllowed(KeyEvent key) {
     var code = key.getCode();
     return !key.isShortcutDown()

@@ -42,7 +42,7 @@ public final class NotesWindow {
   private final Stage main;
   private final KeyTranslator reader = new KeyTranslator();
 
-  /// Defers repositioning until the window manager has handled the screen change.
+  /// A listener that repositions this window after the window manager has handled a screen change.
   private final InvalidationListener screens = changed -> Platform.runLater(this::onScreensChanged);
 
   private @Nullable Stage stage;
