@@ -149,7 +149,6 @@ final class DiagramControls extends HBox {
     }
   }
 
-  /// Returns the legend entries used when nothing is highlighted.
   static List<Label> defaultLegend() {
     return List.of(
         legendEntry(TEXTS.get("legend.taught"), "news"),

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Mouse, touch and keyboard handlers for the space–time diagram.
 final class DiagramGestures {
-  /// The distance in pixels that the pressed mouse must move for a click to become a drag.
+  /// The distance in pixels that the mouse must move, with a button held down, to start a drag.
   private static final double DRAG_THRESHOLD = 4;
 
   /// The wheel sensitivity: scrolling n pixels zooms by a factor of `exp(n * WHEEL_ZOOM)`.

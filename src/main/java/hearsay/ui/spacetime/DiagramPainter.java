@@ -105,13 +105,12 @@ public final class DiagramPainter {
     }
   }
 
-  /// Marks the end of an arrow whose node is not visible.
+  /// Draws a diamond where an arrow to or from an invisible node is cut off.
   private void looseEnd(LooseEnd end) {
     surface.diamond(
         end.x(), end.y(), Math.clamp(0.16 * frame.lanes().pitch(), 1.5, 4), colors.muted());
   }
 
-  /// Marks the lines of pinned nodes and draws a separator below them.
   private void pins() {
     var lanes = frame.lanes();
     for (var row = 0; row < lanes.pinned(); row++) {
@@ -123,7 +122,6 @@ public final class DiagramPainter {
     }
   }
 
-  /// Draws the bracket that spans two measured events or a measured range of the time axis.
   private void bracket(Bracket bracket) {
     var y = 1.45 * plot.em();
     var x1 = Math.max(plot.left(), bracket.x1());
@@ -300,7 +298,7 @@ public final class DiagramPainter {
     }
   }
 
-  /// Draws a bookmark flag, lowered if a caption is in the way.
+  /// Draws a bookmark flag. The flag is moved down if it would overlap a caption.
   private void flag(double x) {
     var em = plot.em();
     var isCovered =

@@ -8,7 +8,7 @@ import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.spacetime.layout.DiagramHits;
 
-/// The diagram's measuring tool, which measures between two events or over a range of the axis.
+/// The tool that measures the interval between two events, or a selected range of the axis.
 final class DiagramRuler {
   private final Timeline timeline;
   private final SelectionState selectionState;
@@ -74,7 +74,8 @@ final class DiagramRuler {
     clicked = position;
   }
 
-  /// Moves the selection or the end of the measurement to the next (1) or previous (-1) event.
+  /// Moves the selection, or the end of the measurement if `isMeasuring` is true. `step` is 1 for
+  /// the next event and -1 for the previous event.
   void step(int step, boolean isMeasuring) {
     var from = isMeasuring ? movingEnd() : anchor();
     var journal = timeline.journal();

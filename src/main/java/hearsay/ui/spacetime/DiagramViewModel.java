@@ -28,8 +28,8 @@ final class DiagramViewModel {
 
   private static final int REUSE_PULSES_IDLE = 30;
 
-  /// The largest fraction of the viewport that idle time may fill, so that the last event stays
-  /// visible.
+  /// The largest fraction of the viewport that the idle time after the last event may fill. This
+  /// limit keeps the last event from scrolling out of view.
   private static final double MAX_IDLE_FRACTION = 0.75;
 
   private static final double MAX_SPACING = 40;
@@ -43,10 +43,10 @@ final class DiagramViewModel {
 
   private double scroll;
 
-  /// Whether the user has chosen an axis or zoom level, which turns off automatic zooming.
+  /// Whether the user has chosen an axis or zoom level. If so, automatic zooming is turned off.
   private boolean isUserAdjusted;
 
-  /// Whether the mouse is over the diagram, which suspends automatic scrolling.
+  /// Whether the mouse is over the diagram. If so, automatic scrolling is suspended.
   private boolean isHovered;
 
   private long laidOutEnd;
@@ -348,7 +348,6 @@ final class DiagramViewModel {
     return frame;
   }
 
-  /// Scrolls the entry at this journal position into view.
   void show(long position) {
     if (index != null) {
       isDirty = true;

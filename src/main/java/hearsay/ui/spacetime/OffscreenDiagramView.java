@@ -22,8 +22,8 @@ import java.util.List;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 
-/// An offscreen space–time diagram of a journal range, for export. Put [#region] in its own scene.
-/// JavaFX thread only.
+/// An offscreen space–time diagram for exporting a range of the journal. The caller must place
+/// [#region] in a separate scene. Must be used on the JavaFX application thread.
 public final class OffscreenDiagramView {
   private static final Texts TEXTS = Texts.of(OffscreenDiagramView.class);
 

@@ -56,7 +56,7 @@ public final class SpaceTimeView extends StackPane {
   private final DiagramControls controls;
   private final DiagramTooltip tip = new DiagramTooltip();
 
-  /// The diagram index of the open recording once all its entries are read, otherwise null.
+  /// The index of the open recording, or null unless all of the recording's entries have been read.
   private @Nullable DiagramIndex recording;
 
   private final StringProperty description = new SimpleStringProperty("");
@@ -102,7 +102,7 @@ public final class SpaceTimeView extends StackPane {
     pulses.add(this::onFrame);
   }
 
-  /// The journal positions `from` (inclusive) to `to` (exclusive), with their display options.
+  /// A journal range, `from` (inclusive) to `to` (exclusive), and the options used to display it.
   public record VisibleRange(long from, long to, OffscreenDiagramView.DisplayOptions options) {}
 
   /// Returns the visible range of the journal, or null while the view is hidden.
@@ -190,7 +190,6 @@ public final class SpaceTimeView extends StackPane {
     tip.show(text, event.getX(), event.getY() + top, getWidth(), getHeight());
   }
 
-  /// A tooltip that describes the diagram element under the mouse.
   private static final class DiagramTooltip extends Label {
     private static final double OFFSET = 14;
 
@@ -201,7 +200,6 @@ public final class SpaceTimeView extends StackPane {
       setVisible(false);
     }
 
-    /// Shows the tooltip near (`x`, `y`), within an area of the given width and height.
     void show(String text, double x, double y, double width, double height) {
       setText(text);
       applyCss();
@@ -217,7 +215,7 @@ public final class SpaceTimeView extends StackPane {
       setVisible(false);
     }
 
-    /// Describes a diagram element; empty if the journal no longer has its entry.
+    /// Describes a diagram element. Returns an empty string if its journal entry no longer exists.
     static String text(Timeline timeline, DiagramHits.Hit hit) {
       if (hit.selection() instanceof Selection.Node(var name)) {
         return name;

@@ -20,8 +20,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
-/// The display and editor for the bookmark at the current time, used on the JavaFX thread only. A
-/// multi-line bookmark overlaps the graph, so that the layout does not shift.
+/// A control that shows and edits the bookmark at the current time. Multi-line text overlaps the
+/// graph instead of shifting the layout. Must be used on the JavaFX application thread.
 public final class BookmarkEditor extends Region {
   private static final Texts TEXTS = Texts.of(BookmarkEditor.class);
 

@@ -16,7 +16,7 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 
-/// The menu for adding, visiting, editing and deleting bookmarks. Application thread only.
+/// The menu for adding, visiting, editing and deleting bookmarks. JavaFX thread only.
 final class BookmarkMenu {
   private static final Texts TEXTS = Texts.of(BookmarkMenu.class);
 

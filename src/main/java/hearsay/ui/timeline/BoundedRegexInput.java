@@ -2,7 +2,8 @@ package hearsay.ui.timeline;
 
 import java.util.regex.Pattern;
 
-/// A character sequence that limits reads, so that regex backtracking cannot freeze the window.
+/// A character sequence that limits how many times its characters can be read, so that a
+/// backtracking regular expression cannot freeze the window.
 final class BoundedRegexInput implements CharSequence {
   /// The limit on character reads per search. Ordinary patterns read each character once or twice.
   private static final int MAX_READS = 10_000;
@@ -22,7 +23,7 @@ final class BoundedRegexInput implements CharSequence {
     this.text = text;
   }
 
-  /// Whether the pattern occurs in the text. Exceeding the read limit counts as no match.
+  /// Whether the pattern occurs in the text. Returns false if the search exceeds the read limit.
   static boolean find(String text, Pattern pattern) {
     try {
       return pattern.matcher(new BoundedRegexInput(text)).find();

@@ -17,7 +17,7 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
-/// The controls that filter events by kind, node and text. Application thread only.
+/// The controls that filter events by kind, node and text. JavaFX thread only.
 final class EventFilterBar extends HBox {
   private static final Texts TEXTS = Texts.of(EventFilterBar.class);
 

@@ -7,7 +7,8 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// An incremental index of the positions of uncompacted journal entries that match a filter.
+/// An incremental index of the positions of the journal entries that match a filter. Entries that
+/// journal compaction has removed are not included.
 final class EventIndex implements JournalCursor.Reader {
   /// Limits the work per frame, so that a long journal does not freeze the window.
   private static final int MAX_ENTRIES_PER_READ = 4_000;
@@ -42,7 +43,8 @@ final class EventIndex implements JournalCursor.Reader {
     return end - first;
   }
 
-  /// Returns a row's journal entry, or the oldest retained entry if compaction removed the row's.
+  /// Returns the journal entry for a row. If compaction has removed that entry, returns the oldest
+  /// remaining entry instead.
   JournalEntry entry(int index) {
     var source = journal;
     if (source == null) {

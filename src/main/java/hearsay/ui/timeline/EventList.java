@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class EventList extends VBox {
   private static final Texts TEXTS = Texts.of(EventList.class);
 
-  /// A fixed row height keeps the layout cost independent of the number of rows.
+  /// The row height, which is fixed so that the layout cost does not grow with the number of rows.
   private static final double ROW_EM = 1.75;
 
   private final SelectionState selection;
@@ -123,7 +123,7 @@ public final class EventList extends VBox {
     }
   }
 
-  /// Whether the list is empty or scrolled to the end, and so should auto-scroll to new events.
+  /// Whether the list is empty or scrolled to the end. If so, it should scroll to show new events.
   private boolean isAtEnd() {
     return !(list.lookup(".virtual-flow") instanceof VirtualFlow<?> flow)
         || flow.getLastVisibleCell() == null
@@ -147,7 +147,6 @@ public final class EventList extends VBox {
     }
   }
 
-  /// Selects and scrolls to the last row at or before a journal position.
   private void show(long position) {
     var row = index.indexAt(position);
     if (row < 0 || row == list.getSelectionModel().getSelectedIndex()) {
@@ -185,7 +184,6 @@ public final class EventList extends VBox {
             EventText.line(entry, timeline.journal()::latest));
   }
 
-  /// A row of the event list, with the event's time, number, kind and description.
   private static final class EventCell extends ListCell<JournalEntry> {
 
     private final Timeline timeline;
@@ -256,7 +254,8 @@ public final class EventList extends VBox {
       return true;
     }
 
-    /// The placeholder for removed entries in change notifications, which no listener inspects.
+    /// The placeholder for removed entries in change notifications. No listener reads removed
+    /// entries.
     private static final JournalEntry REMOVED =
         new JournalEntry(0, 0, 0, new JournalEvent.Paused());
 

@@ -32,7 +32,8 @@ record EventQuery(List<Predicate<ListedEvent>> terms, boolean hasKind) {
               + "|(?<word>\"[^\"]*\"?|\\S+))",
           Pattern.CASE_INSENSITIVE);
 
-  /// Matches an operator with spaces, as in `value > 3`, outside quotes and regular expressions.
+  /// Matches an operator that has spaces around it, as in `value > 3`. Operators inside quotes or
+  /// regular expressions are not matched.
   private static final Pattern SPACED_SIGN =
       Pattern.compile("(?<=[a-zA-Z]) +([<>!]=|[=<>]) *(?![^\"/]*[\"/](?:\\s|$))");
 
@@ -82,7 +83,6 @@ record EventQuery(List<Predicate<ListedEvent>> terms, boolean hasKind) {
     return quoted.replace("\"", "").toLowerCase(Locale.ROOT);
   }
 
-  /// Finds a field by an unambiguous prefix of its name.
   private static Field field(String name) {
     var prefix = name.toUpperCase(Locale.ROOT);
     var fields = Stream.of(Field.values()).filter(it -> it.name().startsWith(prefix)).toList();
@@ -140,13 +140,11 @@ record EventQuery(List<Predicate<ListedEvent>> terms, boolean hasKind) {
     return sign.equals("!=") ? condition.negate() : condition;
   }
 
-  /// Whether any of the nodes has one of the comma-separated names.
   private static boolean isAny(String names, List<String> nodes, ListedEvent listed) {
     return List.of(names.split(",")).stream()
         .anyMatch(name -> nodes.stream().anyMatch(node -> listed.hasName(node, name)));
   }
 
-  /// Returns the event's sending node if `isFrom` is true, and otherwise its receiving nodes.
   private static List<String> ends(JournalEvent event, boolean isFrom) {
     var nodes = EventText.nodes(event);
     return nodes.size() < 2
@@ -154,7 +152,6 @@ record EventQuery(List<Predicate<ListedEvent>> terms, boolean hasKind) {
         : isFrom ? nodes.subList(0, 1) : nodes.subList(1, nodes.size());
   }
 
-  /// Matches an event kind by a prefix of its English or translated name.
   private static Predicate<ListedEvent> kind(String value) {
     // Saved filters may use these aliases.
     var wanted =

@@ -19,7 +19,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
 
-/// The event search field and its menu of examples and saved filters. Application thread only.
+/// The event search field and its menu of examples and saved filters. JavaFX thread only.
 final class EventSearch {
   private static final Texts TEXTS = Texts.of(EventSearch.class);
 
@@ -32,7 +32,8 @@ final class EventSearch {
   private final ReadOnlyStringWrapper problem = new ReadOnlyStringWrapper("");
   private EventQuery query = EventQuery.ALL;
 
-  /// The query to save while the search field prompts for a filter name, or null at other times.
+  /// The query that is about to be saved, or null unless the search field is prompting for its
+  /// name.
   private @Nullable String queryToSave;
 
   EventSearch(PaneChoice panes) {
@@ -127,7 +128,6 @@ final class EventSearch {
     field.requestFocus();
   }
 
-  /// Handles Enter and Escape. Escape clears the search field, or unfocuses an empty field.
   private void onKeyPressed(KeyEvent event) {
     var waiting = queryToSave;
     if (waiting != null

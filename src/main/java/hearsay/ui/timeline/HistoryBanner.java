@@ -12,12 +12,12 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 
-/// The banner shown while the graph displays a past state or a recording, placed in the margin to
-/// avoid covering the graph. Must be used on the JavaFX application thread.
+/// The banner shown while the graph displays a past state or a recording. The banner is placed in
+/// the margin so that it does not cover the graph. Must be used on the JavaFX application thread.
 public final class HistoryBanner extends HBox {
   private static final Texts TEXTS = Texts.of(HistoryBanner.class);
 
-  /// The banner's maximum width as a fraction of its parent's, leaving room for the graph legend.
+  /// The maximum fraction of the parent's width to use, which leaves room for the graph legend.
   private static final double MAX_WIDTH_FRACTION = 0.45;
 
   private static final String BEFORE_DATE = " · ";
@@ -69,7 +69,6 @@ public final class HistoryBanner extends HBox {
     }
   }
 
-  /// Shortens the banner to fit, first changing the button text to "×" and then omitting the date.
   private void fit() {
     var name = TEXTS.get(timeline.isRecording() ? "past.close" : "live.back");
     leave.setAccessibleText(name);

@@ -7,7 +7,8 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.function.Supplier;
 
-/// An event with a lazily fetched snapshot that supplies the display names of external nodes.
+/// An event in the event list. `names` lazily supplies a snapshot, which is used to look up the
+/// display names of external nodes.
 record ListedEvent(JournalEntry entry, Supplier<ClusterSnapshot> names) {
   JournalEvent event() {
     return entry.event();

@@ -7,7 +7,7 @@ import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.pulse.PulseListeners;
 import javafx.scene.control.Button;
 
-/// The large play button shown over a newly opened recording. Application thread only.
+/// The large play button shown over a newly opened recording. JavaFX thread only.
 public final class PlayButton extends Button {
   private static final Texts TEXTS = Texts.of(PlayButton.class);
 

@@ -29,17 +29,16 @@ import javafx.scene.layout.Region;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
-/// The timeline slider, with event markers and a draggable playhead on a real-time axis. The slider
-/// repaints only when its content moves by a pixel, and is confined to the JavaFX thread.
+/// The timeline slider, which shows event markers and a draggable playhead on a wall-clock axis.
+/// The slider repaints only when its content moves by at least one pixel. JavaFX thread only.
 final class Scrubber extends Region {
   private static final Texts TEXTS = Texts.of(Scrubber.class);
 
   private static final double MARGIN = 14;
 
-  /// The size of labels relative to the base font size.
   private static final double LABEL_SCALE = 0.82;
 
-  /// The hit tolerance around a bookmark flag, in pixels.
+  /// The maximum distance in pixels at which the mouse pointer hits a bookmark flag.
   private static final double FLAG_REACH = 5;
 
   /// The width at which the hover hint wraps.
@@ -210,7 +209,6 @@ final class Scrubber extends Region {
     }
   }
 
-  /// Moves the playhead to the mouse pointer and opens the context menu for that point in time.
   private void showMenu(ContextMenuEvent event, Supplier<List<MenuItem>> items) {
     if (!event.isKeyboardTrigger()) {
       seek(event.getX());

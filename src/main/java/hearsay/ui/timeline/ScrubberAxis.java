@@ -5,7 +5,8 @@ import hearsay.ui.model.format.TimeFormat;
 /// The linear mapping between epoch milliseconds and scrubber pixels. The time range must not be
 /// empty, and the width must be at least 1.
 record ScrubberAxis(long fromMillis, long toMillis, double left, double width) {
-  /// The minimum time span of a live timeline, so that early event markers do not move rapidly.
+  /// The minimum time span of a live timeline. Without a minimum, event markers would move rapidly
+  /// as the axis grows at the start of a run.
   static final long MIN_SPAN_MILLIS = 20_000;
 
   /// The minimum spacing that keeps labels from overlapping, in label widths.
@@ -13,7 +14,8 @@ record ScrubberAxis(long fromMillis, long toMillis, double left, double width) {
 
   private static final double MILLI_NANOS = 1e6;
 
-  /// Creates an axis of at least `minMillis`, with the end rounded up to make rescaling rare.
+  /// Creates an axis that spans at least `minMillis`. The end time is rounded up, so that the axis
+  /// rarely needs to be rescaled.
   static ScrubberAxis of(
       long beginMillis, long nowMillis, long minMillis, double left, double width) {
     var span = Math.max(minMillis, nowMillis - beginMillis);
@@ -34,7 +36,7 @@ record ScrubberAxis(long fromMillis, long toMillis, double left, double width) {
     return fromMillis + Math.round(fraction * (toMillis - fromMillis));
   }
 
-  /// Returns a round label interval in milliseconds, given the widest label in pixels.
+  /// Returns a round number of milliseconds between labels, given the widest label's pixel width.
   long labelStep(double labelWidth) {
     var maxLabels = Math.max(1, width / (LABEL_WIDTHS * labelWidth));
     var minMillis = Math.max(1_000, (toMillis - fromMillis) / maxLabels);

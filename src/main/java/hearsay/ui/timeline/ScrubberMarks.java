@@ -29,7 +29,7 @@ final class ScrubberMarks implements JournalCursor.Reader {
   /// while the period is ongoing.
   record Band(boolean isPause, long fromMillis, long toMillis) {}
 
-  /// Consecutive markers of one kind within this interval are merged.
+  /// The interval within which consecutive markers of the same kind are merged.
   private static final long MERGED_MILLIS = 60;
 
   /// Limits the work per frame, so that a long recording does not freeze the window.
@@ -153,7 +153,6 @@ final class ScrubberMarks implements JournalCursor.Reader {
     }
   }
 
-  /// Rebuilds the entries at the end of `bands` that represent an ongoing pause or link cut.
   private void updateOpenBands() {
     bands.removeIf(band -> band.toMillis() == Long.MAX_VALUE);
     if (!severed.isEmpty()) {

@@ -21,7 +21,7 @@ import javafx.scene.text.TextAlignment;
 
 /// The drawing routines for the layers of the scrubber. `em` is the font size in pixels.
 record ScrubberPainter(GraphicsContext pen, Palette colors, ScrubberAxis axis, double em) {
-  /// The width at which bookmark names are truncated, so that they cover few event markers.
+  /// The maximum width of a bookmark name. Longer names would cover too many event markers.
   private static final double MAX_NAME_EMS = 14;
 
   /// The total height of the markers, track and labels.
@@ -44,7 +44,6 @@ record ScrubberPainter(GraphicsContext pen, Palette colors, ScrubberAxis axis, d
     pen.setFont(Font.font("Inter", em));
   }
 
-  /// Draws periods with cut links as tinted bands, and pauses as hatched bands.
   void bands(Iterable<ScrubberMarks.Band> bands, long endMillis) {
     for (var band : bands) {
       var from = Math.max(axis.left(), axis.x(band.fromMillis()));
@@ -130,7 +129,6 @@ record ScrubberPainter(GraphicsContext pen, Palette colors, ScrubberAxis axis, d
     }
   }
 
-  /// Draws the bookmark flags and as much of their names as fits.
   void flags(List<Bookmark> bookmarks, LongUnaryOperator when) {
     pen.setTextAlign(TextAlignment.LEFT);
     pen.setTextBaseline(VPos.TOP);

@@ -29,8 +29,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.text.Text;
 
-/// The playback toolbar, used on the JavaFX thread only. The time label grows away from the
-/// buttons, so that the buttons stay in place. Controls that do not fit move to an overflow menu.
+/// The playback toolbar. The buttons stay in place when the time label becomes wider. Controls that
+/// do not fit move to an overflow menu. Must be used on the JavaFX application thread.
 final class TimeBar extends FoldingBar {
   private static final Texts TEXTS = Texts.of(TimeBar.class);
 
@@ -210,7 +210,6 @@ final class TimeBar extends FoldingBar {
     updateLiveButton();
   }
 
-  /// Updates the time label, including the event number only if the label has room for it.
   private void updateClock() {
     ruler.setFont(clock.getFont());
     ruler.setText(timeAndEvent);

@@ -18,8 +18,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 
-/// The pane below the graph, with the playback toolbar, the scrubber and the selected tab.
-/// Application thread only.
+/// The pane below the graph that contains the playback toolbar, the scrubber and the selected tab.
+/// Must be used on the JavaFX application thread.
 public final class TimelinePane extends VBox {
   /// The height in pixels below which the tab's content is hidden.
   private static final double MIN_TAB_HEIGHT = 60;

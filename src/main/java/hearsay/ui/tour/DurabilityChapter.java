@@ -78,7 +78,6 @@ record DurabilityChapter(TourDriver driver) {
         now -> TourDriver.isConverged(now, 3) && isHeartbeatFresh(now));
   }
 
-  /// Whether all nodes are registered with discovery, and some node's last request was a heartbeat.
   private static boolean isHeartbeatFresh(ClusterSnapshot now) {
     var contacts =
         Optional.ofNullable(now.environment().discovery()).stream()

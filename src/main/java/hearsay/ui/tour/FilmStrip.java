@@ -10,7 +10,7 @@ import javafx.scene.SnapshotParameters;
 import javafx.scene.image.WritableImage;
 import javafx.scene.transform.Scale;
 
-/// A grid of six consecutive screenshots that shows an animation in print.
+/// A grid of six consecutive screenshots that presents an animation as a still image.
 record FilmStrip(Scene scene) {
   private static final int IMAGES = 6;
   private static final int COLUMNS = 3;

@@ -128,7 +128,6 @@ public final class LessonTour {
     return false;
   }
 
-  /// Returns an arbitrary valid answer.
   private static Value guess(Lessons lessons, Task.Question question) {
     return switch (question.form()) {
       case CHOICE, NUMBER -> new Value.Count(BigInteger.ONE);

@@ -19,7 +19,7 @@ import javafx.scene.Scene;
 import javafx.scene.SnapshotParameters;
 import javafx.scene.image.Image;
 
-/// The writer of the tour's screenshots. Call [#prepare] on the directory first.
+/// Saves the tour's screenshots in a directory, which must first be passed to [#prepare].
 record Screenshots(LabWindow window, Path directory) {
   /// Creates the directory and checks that it is writable. Errors have user-facing messages.
   static void prepare(Path directory) throws IOException {

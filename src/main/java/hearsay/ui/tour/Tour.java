@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// An automated demonstration of the main features that produces screenshots and a report. The tour
 /// takes under two minutes and needs a display or the headless JavaFX platform.
 public final class Tour {
-  /// A partition in the tour needs at least two nodes on each side.
+  /// The minimum cluster size. The tour's partition needs at least two nodes on each side.
   public static final int MIN_NODES = 4;
 
   /// The largest cluster for which the graph still shows the node buttons that the tour clicks.
@@ -49,9 +49,9 @@ public final class Tour {
     this.out = out;
   }
 
-  /// Plays the tour, exits JavaFX and returns whether all checks passed. Each counter type in
-  /// `rules` has a chapter, and the general chapters run only if `rules` lists every type. Call
-  /// this method only once per process, and not on the JavaFX application thread.
+  /// Plays the tour, exits JavaFX and returns whether all checks passed. One chapter is played for
+  /// each counter type in `rules`. The remaining chapters are played only if `rules` lists every
+  /// type. Call this method only once per process, and not on the JavaFX application thread.
   public boolean play(List<CounterRule> rules) throws IOException {
     return play(rules.getFirst(), (driver, window) -> playAll(rules, driver, window.viewModel()));
   }

@@ -21,10 +21,10 @@ import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.input.KeyCode;
 
-/// The shared driver of the tour chapters, which waits for conditions and reports each step.
+/// The helper that all tour chapters use to wait for conditions and to report their steps.
 final class TourDriver {
-  /// Twice the message delay used in lectures, so that a busy machine can capture messages in
-  /// flight.
+  /// A message delay twice as long as the one used in lectures. The long delay gives even a busy
+  /// machine time to take screenshots of messages in flight.
   private static final long SLOW_NANOS = 2 * PaceScale.LECTURE_NANOS;
 
   private final LabWindow window;
@@ -48,7 +48,7 @@ final class TourDriver {
     return isAllAsExpected;
   }
 
-  /// Waits for a condition, takes a screenshot and reports whether the captured state satisfies it.
+  /// Waits for a condition, takes a screenshot and reports whether the condition still held then.
   void checkAndCapture(String picture, String done, Predicate<ClusterSnapshot> expected) {
     until(done, expected);
     var step =
@@ -169,7 +169,8 @@ final class TourDriver {
     robot.slide("pace", PaceScale.position(PaceScale.LIVELY_NANOS));
   }
 
-  /// Sets a long message delay, first setting a short one so the click misses the slider's thumb.
+  /// Sets a long message delay by clicking the slider's track. A short delay is set first, to move
+  /// the slider's thumb away from the point that will be clicked.
   void useLongDelay() {
     useShortDelay();
     robot.slide("pace", PaceScale.position(SLOW_NANOS));
@@ -193,7 +194,6 @@ final class TourDriver {
         .allMatch(link -> viewModel().cluster().openSockets(link.link()) == 0);
   }
 
-  /// Counts the open sockets from and to a node.
   int socketsOf(String node) {
     return viewModel().snapshotProperty().get().links().keySet().stream()
         .filter(link -> link.from().equals(node) || link.to().equals(node))

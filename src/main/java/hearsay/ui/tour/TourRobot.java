@@ -37,7 +37,6 @@ final class TourRobot {
     resetMouse();
   }
 
-  /// Holds the mouse button down on a control until the condition is true.
   void hold(String id, BooleanSupplier shows) {
     moveTo(id);
     act(input -> input.mousePress(MouseButton.PRIMARY));
@@ -46,7 +45,7 @@ final class TourRobot {
     resetMouse();
   }
 
-  /// Moves a slider by clicking at a fraction of its track.
+  /// Moves a slider by clicking its track. `position` is a fraction of the track's length.
   void slide(String id, double position) {
     var target =
         FxThread.get(
@@ -61,7 +60,7 @@ final class TourRobot {
     resetMouse();
   }
 
-  /// Clicks a control at a fraction of its width.
+  /// Clicks a control at a horizontal position given as a fraction of the control's width.
   void clickAt(String id, double fraction) {
     var target =
         FxThread.get(
@@ -105,7 +104,6 @@ final class TourRobot {
         .findFirst();
   }
 
-  /// Opens a menu and clicks the item with this text.
   void choose(String menuId, String text) {
     moveTo(menuId);
     press(MouseButton.PRIMARY);

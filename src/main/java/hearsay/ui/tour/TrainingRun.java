@@ -8,8 +8,8 @@ import hearsay.ui.shell.LabWindow;
 import java.io.IOException;
 import javafx.scene.input.KeyCode;
 
-/// A script of typical first actions in the UI, run during packaging to record which classes to
-/// preload. The script makes no assertions and needs a display or the headless JavaFX platform.
+/// A script of the actions that a user typically performs first. It runs during packaging to record
+/// which classes to preload. The script checks nothing and needs a display or headless JavaFX.
 public final class TrainingRun {
   private TrainingRun() {}
 

@@ -41,7 +41,6 @@ record TwinChapter(TourDriver driver, LabViewModel viewModel) {
     showCounterexample();
   }
 
-  /// Shows the simulator's minimal counterexample for an injected bug.
   private void showCounterexample() {
     FxThread.run(
         () -> {

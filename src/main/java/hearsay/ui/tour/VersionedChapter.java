@@ -8,7 +8,8 @@ import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.shell.LabWindow;
 import javafx.scene.input.KeyCode;
 
-/// The tour chapter on the versioned counter: a lost update, then divergence at equal versions.
+/// The tour chapter on the versioned counter. It shows a lost update, and then nodes that have the
+/// same version but different values.
 record VersionedChapter(TourDriver driver) {
   void play() {
     chooseRule();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Fixture for one conformance case, which owns and closes its fake peers and connections.
+/// Fixture for one conformance case. The fixture owns and closes its fake peers and connections.
 final class CaseContext implements Closeable {
   /// Initial retry interval, much longer than a local node needs to reply.
   static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -72,7 +72,7 @@ final class CaseContext implements Closeable {
     return newPeer;
   }
 
-  /// Returns the connection used to query the node, which must carry only valid frames.
+  /// Returns the connection used to query the node. Callers must send only valid frames on it.
   TestConnection connection() throws IOException {
     if (connection == null) {
       connection = dial();

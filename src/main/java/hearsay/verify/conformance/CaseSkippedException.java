@@ -1,6 +1,7 @@
 package hearsay.verify.conformance;
 
-/// Exception that skips a case because it needs a missing option or an optional node feature.
+/// Thrown to skip a case that needs an option that was not given, or an optional feature that the
+/// node does not implement.
 final class CaseSkippedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

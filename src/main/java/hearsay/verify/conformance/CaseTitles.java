@@ -18,7 +18,8 @@ public final class CaseTitles {
     return TITLES.getOrDefault(key(name), name);
   }
 
-  /// Strips spaces and punctuation from a case name, because number formats vary by locale.
+  /// Strips spaces and punctuation from a case name. Names may contain numbers, whose separators
+  /// vary by locale.
   private static String key(String name) {
     return name.replaceAll("\\W", "");
   }

@@ -24,7 +24,8 @@ public record ConformanceReport(
     return count(results, Outcome.FAILED) == 0 && count(results, Outcome.PASSED) > 0;
   }
 
-  /// Formats the failures and then the scores. With `isVerbose`, includes every case that ran.
+  /// Formats the failed cases and then the scores. If `isVerbose` is true, lists all cases that
+  /// ran.
   public List<String> lines(boolean isVerbose) {
     var lines = new ArrayList<String>();
     for (var result : results) {

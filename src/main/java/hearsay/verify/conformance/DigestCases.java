@@ -12,7 +12,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.function.Function;
 
-/// Conformance cases for digest exchange, during which the node must receive no other updates.
+/// Conformance cases for digest exchange. The node must receive no other updates while they run.
 final class DigestCases {
   private static final String SUMMARY =
       "A digest contains the sender's replica ID (actor), value, version and state hash.";
@@ -91,7 +91,6 @@ final class DigestCases {
     }
   }
 
-  /// Checks that the node's digest can report a negative counter value.
   private static void reportsNegativeValue(CaseContext context)
       throws IOException, InterruptedException {
     var pn = context.pn();

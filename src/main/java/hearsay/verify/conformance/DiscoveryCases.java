@@ -115,7 +115,7 @@ final class DiscoveryCases {
     }
   }
 
-  /// Waits until the discovery server lists the node, which may register late.
+  /// Waits until the discovery server lists the node, since the node may not have registered yet.
   private static Instant awaitListed(CaseContext context) throws InterruptedException {
     long end = System.nanoTime() + timeoutNanos(context);
     while (true) {

@@ -66,7 +66,6 @@ final class LivenessCases {
             LivenessCases::handlesBurst));
   }
 
-  /// Creates a case that runs `trouble` and then checks that the node still applies updates.
   private static Case survives(String name, Case.Check trouble) {
     return new Case(
         LIVENESS,
@@ -78,7 +77,6 @@ final class LivenessCases {
         });
   }
 
-  /// Sends queries whose replies must go to `sender`.
   private static void sendQueries(CaseContext context, PeerAddress sender)
       throws IOException, InterruptedException {
     var query =

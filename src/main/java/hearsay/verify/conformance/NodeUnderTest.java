@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// The node under test.
 ///
 /// @param discovery the node's discovery server, or null if it has none
-/// @param restart null if the node cannot be restarted
+/// @param restart the action that restarts the node, or null if the node cannot be restarted
 /// @param identity the fake peers' TLS credentials, or null for plain TCP
 /// @param timeout how long the node may take to reply or to close a connection
 public record NodeUnderTest(

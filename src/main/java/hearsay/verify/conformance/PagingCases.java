@@ -24,7 +24,7 @@ final class PagingCases {
       "A node answers a REQUEST with a STATE containing only the entries that the sender is missing"
           + " in that range.";
 
-  /// Number of entries with 255-byte names that almost fills the 1 MiB body limit.
+  /// The number of entries, each with a 255-byte name, needed to almost fill a 1 MiB frame body.
   private static final int LARGEST = 3_800;
 
   /// Number of entries added to `LARGEST` so that the state no longer fits in one frame.
@@ -98,8 +98,8 @@ final class PagingCases {
         });
   }
 
-  /// Sends `entries`, requests a range as a peer that has only `shown` of them, and checks the
-  /// reply.
+  /// Sends `entries`, requests a range of them and checks the reply. The request claims that the
+  /// peer has only `shown` of the entries.
   private static void expect(
       CaseContext context,
       @Nullable ActorId after,

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// Test oracle for the PN-counter. Each test case uses its own range of replica IDs, so cases can
 /// run in parallel. The oracle reads a case's entries from the node with a REQUEST message.
 final class PnOracle implements Oracle {
-  /// Timeout multiplier for a full anti-entropy exchange.
   private static final int EXCHANGE_TIMEOUT_FACTOR = 4;
 
   private final String prefix;
@@ -97,8 +96,8 @@ final class PnOracle implements Oracle {
     expectOnly(PnCounter.empty());
   }
 
-  /// Checks that the node's entries for this test case equal `expected`. A marker update is sent
-  /// first to confirm that the node has processed all earlier updates.
+  /// Checks that the node's entries for this test case equal `expected`. An extra update, called a
+  /// marker, is sent first. Once the node reports the marker, it has processed all earlier updates.
   void expectOnly(PnCounter expected) throws IOException, InterruptedException {
     var witness = new ActorId(prefix + "/~%03d".formatted(++actors), incarnation);
     var proof = PnCounter.of(witness, new Tally(1, 0));
@@ -147,7 +146,7 @@ final class PnOracle implements Oracle {
     return receiveUntil(isDone, silenceNanos);
   }
 
-  /// Receives messages until the condition holds. Returns false after `silenceNanos` of silence.
+  /// Receives messages until `isDone` holds. Returns false if nothing arrives for `silenceNanos`.
   boolean receiveUntil(BooleanSupplier isDone, long silenceNanos) throws InterruptedException {
     for (var frame = peer.next(silenceNanos); frame != null; frame = peer.next(silenceNanos)) {
       take(frame.message());

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Conformance cases for restarts with or without durable state.
 final class RestartCases {
-  /// Maximum wait for the node to listen again, which allows for starting a virtual machine.
+  /// The maximum wait for a restarted node to listen, long enough for a virtual machine to start.
   private static final long START_SECONDS = 20;
 
   private RestartCases() {}
@@ -93,7 +93,6 @@ final class RestartCases {
     return restart;
   }
 
-  /// Restarts the node and waits until it accepts connections.
   private static void restart(CaseContext context) throws IOException, InterruptedException {
     try {
       needsRestart(context).run();

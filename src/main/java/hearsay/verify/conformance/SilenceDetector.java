@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 
 /// Detects a node that never answers, so that the suite need not wait for every case to time out.
 ///
-/// A node counts as silent only after ignoring every kind of query, because an unfinished node may
-/// support just one kind. A node that has already sent a message is never probed, because an
-/// unsupported query might crash the node. Thread-safe.
+/// The detector probes the node with every kind of query, because a partly implemented node may
+/// support only one kind. A node that answers none counts as silent. A node that has already sent a
+/// message is never probed, because an unsupported query might crash the node. Thread-safe.
 final class SilenceDetector {
   private final NodeUnderTest target;
   private final InetAddress own;
@@ -42,7 +42,8 @@ final class SilenceDetector {
     return isSilent;
   }
 
-  /// Returns whether the node is silent, probing once if nothing has arrived within the timeout.
+  /// Returns whether the node is silent. If the node has sent nothing within the timeout and has
+  /// not been probed yet, this method probes it first.
   synchronized boolean confirmSilence() throws InterruptedException {
     boolean isOverdue = System.nanoTime() - startNanos >= target.timeout().toNanos();
     if (isOverdue && !wasProbed && answered.getCount() > 0) {

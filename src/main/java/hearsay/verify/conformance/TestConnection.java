@@ -16,7 +16,8 @@ import javax.net.ssl.SSLSocket;
 final class TestConnection implements Closeable {
   private static final long PAUSE_MILLIS = 3;
 
-  /// Read limit, far above what a correct node writes to an incoming connection.
+  /// The maximum number of bytes to read. A correct node writes far fewer to an incoming
+  /// connection.
   private static final int MAX_ANSWER_BYTES = 4_096;
 
   private final Socket wire = new Socket();
@@ -28,7 +29,7 @@ final class TestConnection implements Closeable {
   private final Duration timeout;
   private final ByteArrayOutputStream answer = new ByteArrayOutputStream();
 
-  /// The node accepted the connection but did not complete the TLS handshake in time.
+  /// Thrown if the node accepts the connection but does not complete the TLS handshake in time.
   static final class HandshakeTimeoutException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -78,7 +79,7 @@ final class TestConnection implements Closeable {
     socket.getOutputStream().write(all.toByteArray());
   }
 
-  /// Sends a frame in pieces, pausing briefly at each of the ascending offsets.
+  /// Sends a frame in pieces, pausing briefly at each offset in `cuts`. The offsets must ascend.
   void sendInPieces(byte[] frame, int... cuts) throws IOException, InterruptedException {
     transcript.add(true, frame);
     int from = 0;
@@ -94,7 +95,6 @@ final class TestConnection implements Closeable {
     socket.shutdownOutput();
   }
 
-  /// Aborts the connection with a TCP reset.
   void reset() throws IOException {
     wire.setSoLinger(true, 0);
     wire.close();

@@ -2,7 +2,8 @@ package hearsay.verify.conformance;
 
 import java.util.Locale;
 
-/// A group of conformance cases, in the recommended order for building and grading a node.
+/// A group of conformance cases. The topics are declared in the recommended order for implementing
+/// and grading a node.
 public enum Topic {
   /// Frame boundaries and sender addresses.
   FRAMING,

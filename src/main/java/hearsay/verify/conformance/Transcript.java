@@ -17,7 +17,7 @@ final class Transcript {
     this(() -> {});
   }
 
-  /// Calls `onReceived` whenever the node sends bytes, valid or not.
+  /// Creates a transcript that calls `onReceived` whenever the node sends bytes, even invalid ones.
   Transcript(Runnable onReceived) {
     this.onReceived = onReceived;
   }

@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 /// A transcript entry: bytes sent to or received from the node under test.
 ///
 /// @param isSent whether the suite sent the bytes
-/// @param bytes not copied
+/// @param bytes the bytes that were sent or received; the array is not copied
 /// @param times the number of consecutive repetitions
-/// @param millis time from the start of the case to the first occurrence
+/// @param millis the time from the start of the case to the first occurrence
 @SuppressWarnings("ArrayRecordComponent") // entries are never compared with equals
 public record TranscriptEntry(boolean isSent, byte[] bytes, int times, long millis) {
   private static final int MAX_SHOWN_BYTES = 96;

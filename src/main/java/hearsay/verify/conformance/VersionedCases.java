@@ -66,7 +66,8 @@ final class VersionedCases {
     context.sendAndExpectApplied(VersionedOracle.push(context.peer().address(), state));
   }
 
-  /// Creates a case that sends a stale state, which the node must ignore, between two newer ones.
+  /// Creates a case that sends a new state, a stale state and then another new state. The node must
+  /// ignore the stale state.
   private static Case refuses(String name, int versions) {
     return new Case(
         COUNTING,

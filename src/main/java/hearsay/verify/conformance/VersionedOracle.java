@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/// Test oracle for the versioned counter, which reads the node's state with PULL. The node has a
-/// single version, so cases must run one at a time.
+/// Test oracle for the versioned counter. The oracle reads the node's state with PULL messages.
+/// Cases must run one at a time, because they all change the node's single version number.
 final class VersionedOracle implements Oracle {
   private final FakePeer peer;
   private final TestConnection connection;
@@ -70,7 +70,8 @@ final class VersionedOracle implements Oracle {
     last = expected;
   }
 
-  /// Checks that the node ignored `updates` by sending a version that it would otherwise reject.
+  /// Checks that the node ignored `updates`. The check sends a version that the node would reject
+  /// as stale if it had applied them.
   @Override
   public void expectIgnored(TestUpdate... updates) throws IOException, InterruptedException {
     var proof = push(peer.address(), after(lastReported, 1));

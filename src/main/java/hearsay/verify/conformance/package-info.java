@@ -1,6 +1,7 @@
-/// The black-box conformance suite behind `hearsay check-node`. The suite acts as a node's peers,
-/// sends valid and malformed frames, and checks the replies.
+/// The black-box conformance suite that `hearsay check-node` runs. The suite acts as a node's
+/// peers, sends valid and malformed frames, and checks the replies.
 ///
-/// Cases that expect input to be ignored also send a valid update, so an unresponsive node fails.
-/// Start with [ConformanceSuite] and [Case]. The protocol is defined in `hearsay.engine.protocol`.
+/// A case that expects the node to ignore some input also sends a valid update, so that a node
+/// cannot pass by ignoring everything. Start with [ConformanceSuite] and [Case]. The protocol is
+/// defined in `hearsay.engine.protocol`.
 package hearsay.verify.conformance;

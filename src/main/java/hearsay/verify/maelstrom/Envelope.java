@@ -29,7 +29,7 @@ record Envelope(String source, String destination, ObjectNode body) {
     return body.path("msg_id");
   }
 
-  /// Sets `in_reply_to` in `answer` and addresses it to this message's sender.
+  /// Returns a reply to this message's sender. The body is `answer`, with `in_reply_to` filled in.
   Envelope reply(ObjectNode answer) {
     answer.set("in_reply_to", id());
     return new Envelope(/* source= */ destination, /* destination= */ source, answer);

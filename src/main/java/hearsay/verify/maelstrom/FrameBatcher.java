@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Packs the frames for one peer into one Maelstrom message, because Maelstrom counts messages
-/// regardless of size. The message body contains the encoded frames in Base64. The body's `type`
-/// field lists the frame kinds, such as "state graft", to label Maelstrom's diagrams.
+/// Packs the frames for one peer into one Maelstrom message, because Maelstrom measures traffic by
+/// message count and not by size. The message body contains the encoded frames in Base64. Its
+/// `type` field lists the frame kinds, such as "state graft", and appears in Maelstrom's diagrams.
 final class FrameBatcher {
   private static final String FRAMES = "frames";
 
@@ -54,7 +54,7 @@ final class FrameBatcher {
     batch.frames.writeBytes(Codec.encode(frame));
   }
 
-  /// Returns when the next batch is due, or [Long#MAX_VALUE] if there is none.
+  /// Returns the time at which the next batch is due, or [Long#MAX_VALUE] if there is no batch.
   long nextDueNanos() {
     return waiting.isEmpty() ? Long.MAX_VALUE : waiting.values().iterator().next().dueNanos;
   }

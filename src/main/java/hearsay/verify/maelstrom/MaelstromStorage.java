@@ -7,7 +7,7 @@ import hearsay.engine.wal.WriteAheadLog;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/// Opens the write-ahead log of a node under Maelstrom.
+/// Opens the write-ahead log of a node that is run by Maelstrom.
 public final class MaelstromStorage {
   private static final Texts TEXTS = Texts.of(MaelstromStorage.class);
 

@@ -89,7 +89,7 @@ final class Replica {
     send(nowNanos);
   }
 
-  /// Returns when [#wake] is next due, or [Long#MAX_VALUE] for never.
+  /// Returns the time at which [#wake] must next be called, or [Long#MAX_VALUE] if no call is due.
   long nextWakeNanos() {
     return Math.min(core.nextWakeNanos(), batcher.nextDueNanos());
   }

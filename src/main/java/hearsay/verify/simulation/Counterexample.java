@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/// A minimal schedule that exposes an injected bug. The exhaustive search prefers fewer actions,
-/// then fewer nodes, then a mesh over a line.
+/// A minimal schedule that exposes an injected bug. It is found by an exhaustive search that
+/// prefers fewer actions, then fewer nodes, and finally a mesh topology to a line topology.
 ///
 /// @param steps descriptions of the actions, such as "n1 increments"
 public record Counterexample(List<String> steps, Schedule schedule, Violation violation) {
@@ -40,7 +40,7 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
     steps = List.copyOf(steps);
   }
 
-  /// Describes the broken property, the steps and the result in English.
+  /// Returns an English description of the violated invariant, the steps and the result.
   public List<String> lines() {
     var settings = schedule.settings();
     var lines = new ArrayList<String>();

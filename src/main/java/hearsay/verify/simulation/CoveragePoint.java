@@ -1,6 +1,7 @@
 package hearsay.verify.simulation;
 
-/// A rare condition that a batch of simulations must reach often enough to be meaningful.
+/// A rare condition that simulations should exercise. A batch of simulations is meaningful only if
+/// it reaches each of these conditions often enough.
 public enum CoveragePoint {
   TORN_LOG(45, "a log ended in a torn write"),
   DAMAGED_LOG(170, "a damaged log was partly recovered"),

@@ -30,10 +30,11 @@ final class InvariantChecker {
   private static final class Account {
     Tally acknowledged = Tally.ZERO;
 
-    /// Operations that may have been replicated: those applied or, on a durable node, persisted.
+    /// The operations that peers may have received. An operation counts once it is applied or, on a
+    /// durable node, once it is persisted.
     Tally published = Tally.ZERO;
 
-    /// Operations ever submitted to the disk.
+    /// All operations that have been submitted for writing to the disk.
     Tally submitted = Tally.ZERO;
 
     /// Acknowledged operations that the node has lost and only its peers still store.
@@ -43,14 +44,13 @@ final class InvariantChecker {
     boolean mayBeLost;
   }
 
-  /// Maximum number of state entries printed in a message.
   private static final int MAX_QUOTED = 6;
 
   private final TreeMap<ActorId, Account> accounts = new TreeMap<>();
 
   private final boolean isEnforced;
 
-  /// Total operations requested, which bounds the version of a versioned counter.
+  /// The number of operations requested so far. A versioned counter's version cannot exceed it.
   private long operations;
 
   InvariantChecker(boolean isEnforced) {
@@ -97,8 +97,8 @@ final class InvariantChecker {
         });
   }
 
-  /// Records acknowledged operations. If `isLogged`, [#durable] has already counted them as
-  /// published.
+  /// Records acknowledged operations. `isLogged` is true if [#durable] has already added them to
+  /// the `published` total.
   void acknowledged(ActorId actor, Tally more, boolean isLogged) {
     var account = account(actor);
     account.acknowledged = sum(account.acknowledged, more);
@@ -152,7 +152,7 @@ final class InvariantChecker {
     account.mayBeLost = false;
   }
 
-  /// Records that a node lost its state, including any operations of which it held the last copy.
+  /// Records that a node lost its state. Operations that no other node stored are lost as well.
   void stateLost(String node) {
     accounts.forEach(
         (actor, account) -> {
@@ -165,7 +165,6 @@ final class InvariantChecker {
         });
   }
 
-  /// Checks the state that a restarted node recovered from its log.
   void checkRecovered(String node, CounterState state) {
     if (state instanceof PnCounter entries) {
       accounts.forEach(
@@ -210,7 +209,7 @@ final class InvariantChecker {
     }
   }
 
-  /// Checks that a merge left a node's own entry unchanged, given that the node kept its replica
+  /// Checks that a merge did not change the node's own entry, unless the node took a new replica
   /// ID.
   void checkMerge(ActorId actor, CounterState before, CounterState after) {
     if (before instanceof PnCounter then && after instanceof PnCounter now) {
@@ -297,8 +296,8 @@ final class InvariantChecker {
 
   /// Checks the converged state against the model.
   ///
-  /// @param known the merge of all replicas when the faults were healed
-  /// @return the number of acknowledged operations that were lost with all their copies
+  /// @param known the merged state of all replicas at the time when the faults were healed
+  /// @return the number of acknowledged operations of which every copy was lost
   long checkTotal(PnCounter known, PnCounter agreed) {
     checkCovered(
         Invariant.TOTAL,

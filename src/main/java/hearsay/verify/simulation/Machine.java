@@ -55,7 +55,7 @@ final class Machine {
 
   private record Waiting(Event event, @Nullable VirtualFrame cause) {}
 
-  /// Creates the host of the node with this number, counting from 1.
+  /// Creates the host of the node with the given number. Node numbers start at 1.
   Machine(VirtualWorld world, int number) {
     var settings = world.settings();
     this.world = world;
@@ -79,7 +79,7 @@ final class Machine {
     return address;
   }
 
-  /// Returns a number that increases on every start and stop, used to discard stale events.
+  /// Returns a number that increases on every start and stop, so that stale events can be detected.
   int epoch() {
     return epoch;
   }
@@ -173,7 +173,7 @@ final class Machine {
     }
   }
 
-  /// Journals an injected fault that a real node could not report.
+  /// Records an injected fault in the journal. A real node would be unable to report such a fault.
   void recordFault(Detail what) {
     world.recorder().add(() -> new JournalEvent.Warned(name, what));
   }
@@ -311,7 +311,6 @@ final class Machine {
     return world.settings().bug() == InjectedBug.AMNESIA;
   }
 
-  /// Returns whether operations are persisted before they are acknowledged.
   private boolean persistsBeforeAck() {
     return world.settings().isLogged() && world.settings().bug() != InjectedBug.HASTE;
   }

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/// A simulated machine's write-ahead log. Writes take virtual time, and a crash may tear them.
+/// A simulated machine's write-ahead log. Writes take virtual time, and a crash may interrupt them.
 final class MachineLog {
   /// Delay before remote updates are persisted, as in the real runtime.
   private static final long REMOTE_WRITE_DELAY_NANOS = 1_000_000_000L;
@@ -40,7 +40,8 @@ final class MachineLog {
   /// Whether a backup was restored in a way that log recovery cannot detect.
   private boolean isRolledBack;
 
-  /// The disk faults injected so far. `ROT` stays in the set, because a backup may be corrupt too.
+  /// The disk faults injected so far. `ROT` is never removed from the set, because even a restored
+  /// backup may be corrupt.
   private final Set<ScheduledAction.DiskFault> injectedFaults =
       EnumSet.noneOf(ScheduledAction.DiskFault.class);
 
@@ -154,7 +155,6 @@ final class MachineLog {
     }
   }
 
-  /// Schedules a write and reports its outcome to the node.
   void commit(ActorId as, CounterState promised, CounterState now) {
     world.invariants().promised(as, promised);
     pendingWrite = new PendingWrite(as, promised, now);
@@ -191,7 +191,8 @@ final class MachineLog {
     return answer;
   }
 
-  /// Persists an idle node's state: a new replica ID immediately, and remote updates after a delay.
+  /// Persists the state of an idle node. A new replica ID is written immediately, whereas updates
+  /// from other nodes are written after a delay.
   @SuppressWarnings("ReferenceEquality") // an unchanged state is the same instance
   void persistWhenIdle(ActorId as, CounterState now) {
     if (!as.equals(actor)) {

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The simulated network. Links deliver in FIFO order unless a fault reorders messages. A broken
-/// link notifies its sender unless [SimulationSettings#failsSilently] is set.
+/// The simulated network. Links deliver messages in FIFO order unless a fault reorders them. When a
+/// link breaks, the sending node is notified unless [SimulationSettings#failsSilently] is set.
 final class Network {
   /// Minimum size of the range from which a reordered message's extra delay is drawn.
   private static final long MIN_REORDER_WINDOW_NANOS = 2_000_000L;
@@ -38,7 +38,6 @@ final class Network {
   private long connections;
   private long sent;
 
-  /// The state of one directed link.
   private static final class Channel {
     final Link link;
     final long seed;
@@ -85,7 +84,7 @@ final class Network {
     return machines.stream().filter(Machine::isRunning).map(Machine::state).toList();
   }
 
-  /// Returns the merge of all running PN-counter replicas; empty for the versioned counter.
+  /// Returns the merged state of all running nodes, or an empty state with the versioned counter.
   PnCounter mergedState() {
     return states().stream()
         .filter(PnCounter.class::isInstance)
@@ -266,7 +265,6 @@ final class Network {
     recorder.add(() -> new JournalEvent.FrameLost(flight.key(), flight.link(), reason));
   }
 
-  /// Replays a recent message with a forged sender.
   void replay(Machine to, Machine forgedSender) {
     @Nullable Message message = recentMessages[(int) (sent * 7 % REPLAY_CAPACITY)];
     if (message != null && to != forgedSender && to.isRunning()) {

@@ -10,8 +10,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Recorder that journals a simulation like a real cluster, so that the window can replay it.
-/// Events are built lazily, because most runs are not recorded.
+/// Records a simulation in the same journal format as a real cluster, so that the application can
+/// replay it. Events are built lazily, because most runs are not recorded.
 final class Recorder {
   private final EventQueue eventQueue;
   private final boolean isOn;

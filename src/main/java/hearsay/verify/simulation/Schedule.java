@@ -27,8 +27,8 @@ public record Schedule(SimulationSettings settings, List<Planned> actions) {
 
   /// Constraints on a generated schedule.
   ///
-  /// @param minNodes 0 for the default distribution, mostly 3 to 7 nodes
-  /// @param maxNodes at least `minNodes`
+  /// @param minNodes the minimum cluster size, or 0 for the default sizes (mostly 3 to 7 nodes)
+  /// @param maxNodes the maximum cluster size, which must be at least `minNodes`
   /// @param rule the counter type, or null for a random one
   public record Constraints(
       int minNodes, int maxNodes, @Nullable CounterRule rule, InjectedBug bug) {

@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// An operation or fault applied to a simulated cluster. An inapplicable action, such as crashing a
-/// stopped node, does nothing, so any action can be removed from a schedule.
+/// stopped node, does nothing. A schedule therefore stays valid when any action is removed.
 public sealed interface ScheduledAction {
   default String text() {
     return switch (this) {
@@ -76,7 +76,8 @@ public sealed interface ScheduledAction {
   /// Sets the same faults on all links. Cut links stay cut.
   record DisturbAll(LinkFaults faults) implements ScheduledAction {}
 
-  /// Partitions these nodes from the others and heals the cuts within each side.
+  /// Partitions the nodes in `apart` from the other nodes, and heals the cut links within each
+  /// side.
   record Split(Set<String> apart) implements ScheduledAction {
     public Split {
       apart = Set.copyOf(apart);
@@ -103,7 +104,7 @@ public sealed interface ScheduledAction {
 
   record InjectDiskFault(String node, DiskFault fault) implements ScheduledAction {}
 
-  /// Replays an earlier message to a node with a forged sender.
+  /// Sends an earlier message to `node`, pretending that the message comes from `forgedSender`.
   record Replay(String node, String forgedSender) implements ScheduledAction {}
 
   /// A disk fault. `ROT`, `LOSS` and `RESTORED` apply only while the node is down.

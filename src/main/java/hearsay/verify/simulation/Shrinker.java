@@ -29,10 +29,11 @@ public final class Shrinker {
     this.isCancelled = isCancelled;
   }
 
-  /// Shrinks a schedule while it still violates the same invariant. A passing schedule is
-  /// unchanged.
+  /// Shrinks a schedule for as long as it still violates the same invariant. A schedule that
+  /// violates no invariant is returned unchanged.
   ///
-  /// @param isCancelled polled between runs; cancelling returns the smallest schedule so far
+  /// @param isCancelled polled between runs; if true, the smallest schedule found so far is
+  ///   returned
   public static Schedule shrink(Schedule failing, BooleanSupplier isCancelled) {
     return Simulation.run(failing)
         .violation()
@@ -52,7 +53,6 @@ public final class Shrinker {
     return smallest;
   }
 
-  /// Runs the candidate and keeps it as the smallest schedule if it violates the same invariant.
   private boolean tryCandidate(Schedule candidate) {
     if (candidate.equals(smallest) || runs >= MAX_RUNS || isCancelled.getAsBoolean()) {
       return false;
@@ -100,7 +100,6 @@ public final class Shrinker {
     }
   }
 
-  /// Tries replacing the first `Join` action with a node that is present from the start.
   private void tryWithoutJoin() {
     var settings = smallest.settings();
     int first =
@@ -171,7 +170,6 @@ public final class Shrinker {
     };
   }
 
-  /// Tries to make a schedule more readable by simplifying one action and its timing.
   private void simplify(int index) {
     var planned = smallest.actions().get(index);
     for (var simpler : simpler(planned.action())) {

@@ -27,11 +27,12 @@ import java.util.stream.Stream;
 /// One deterministic run of a schedule. After the last action, all faults are healed, crashed nodes
 /// restart, and the cluster must converge.
 public final class Simulation {
-  /// Maximum number of anti-entropy intervals allowed for convergence. Detecting a silently healed
-  /// link can take 50 intervals, because an idle node probes dead peers only that often.
+  /// The maximum number of anti-entropy intervals allowed for convergence. An idle node probes dead
+  /// peers only every 50 intervals, so it can take that long to notice that a link has healed.
   public static final int MAX_INTERVALS = 100;
 
-  /// Anti-entropy intervals recorded after the last action, enough for every node to run a round.
+  /// The number of anti-entropy intervals for which recording continues after the last action. This
+  /// is long enough for every node to run a round of anti-entropy.
   private static final int DEMO_INTERVALS = 20;
 
   private final Schedule schedule;
@@ -42,9 +43,9 @@ public final class Simulation {
   /// The result of a simulation.
   ///
   /// @param violation the first invariant violation, if any
-  /// @param intervals anti-entropy intervals needed to converge
-  /// @param lost acknowledged operations that were lost with all their copies
-  /// @param entries the journal; empty unless the run was recorded
+  /// @param intervals the number of anti-entropy intervals that the cluster needed to converge
+  /// @param lost the number of acknowledged operations of which every copy was lost
+  /// @param entries the journal entries; empty unless the run was recorded
   public record Outcome(
       Optional<Violation> violation,
       Map<CoveragePoint, Integer> coverage,
@@ -206,7 +207,6 @@ public final class Simulation {
     world.recorder().add(() -> new JournalEvent.TopologyChanged(settings.topology().text(), links));
   }
 
-  /// Finds the named machine if it has not left and its running state equals `isRunning`.
   private Optional<Machine> machine(String name, boolean isRunning) {
     int number = Integer.parseInt(name.substring(1));
     return number > machines().size()
@@ -275,7 +275,6 @@ public final class Simulation {
     }
   }
 
-  /// Removes a node unless it is the last running node.
   private void leave(Machine leaver) {
     if (others(leaver).anyMatch(Machine::isRunning)) {
       leaver.leave();

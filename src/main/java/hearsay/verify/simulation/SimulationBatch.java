@@ -6,8 +6,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/// Aggregator for a batch of simulations with one seed each. Seeds may run in any order and in
-/// parallel. Thread-safe.
+/// Collects the results of a batch of simulations, each of which has its own seed. The simulations
+/// may run in any order and in parallel. Thread-safe.
 public final class SimulationBatch {
   private static final int MAX_FAILURES = 100;
 
@@ -26,11 +26,11 @@ public final class SimulationBatch {
 
   /// The results of the simulations run so far.
   ///
-  /// @param intervals the most anti-entropy intervals that any run needed to converge
-  /// @param withLosses runs that lost an acknowledged operation together with all its copies
-  /// @param versionedRuns runs with the versioned counter, which is expected to lose operations
+  /// @param intervals the largest number of anti-entropy intervals that any run needed to converge
+  /// @param withLosses the number of runs that lost every copy of an acknowledged operation
+  /// @param versionedRuns how many runs used the versioned counter, where losses are expected
   /// @param coverage the number of runs that reached each coverage point
-  /// @param failures invariant violations, sorted by seed
+  /// @param failures the invariant violations, sorted by seed
   public record Report(
       long schedules,
       long virtualNanos,
@@ -39,8 +39,8 @@ public final class SimulationBatch {
       long versionedRuns,
       Map<CoveragePoint, Long> coverage,
       List<Failure> failures) {
-    /// Returns the coverage points below their required count, ignoring those that need a larger
-    /// batch.
+    /// Returns the coverage points that were reached less often than required. Points that are too
+    /// rare to be expected in a batch of this size are ignored.
     public List<CoveragePoint> missed() {
       return List.of(CoveragePoint.values()).stream().filter(this::isMissed).toList();
     }

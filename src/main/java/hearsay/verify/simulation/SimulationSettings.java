@@ -9,14 +9,14 @@ import hearsay.journal.event.Topology;
 
 /// The initial configuration of a simulated cluster.
 ///
-/// @param seed determines all randomness in nodes, network and disks
-/// @param topology nodes join and leave only in a mesh
-/// @param hopNanos minimum message latency; jitter adds up to 25 %
-/// @param failsSilently whether connections fail and recover silently, so only timeouts detect
-///   failures
-/// @param maxDrift maximum clock drift as a fraction of elapsed time, 0 to 0.5
-/// @param diskNanos maximum latency of a log write
-/// @param historicalActors number of entries of former replicas in every node's initial state
+/// @param seed the seed for all random choices of the nodes, the network and the disks
+/// @param topology how the nodes are linked; nodes can join and leave only in a mesh
+/// @param hopNanos the minimum message latency; jitter adds up to 25 %
+/// @param failsSilently whether connections fail and recover without notifying the nodes, which can
+///   then detect failures only by timeouts
+/// @param maxDrift the maximum clock drift as a fraction of elapsed time, from 0 to 0.5
+/// @param diskNanos the maximum latency of a log write
+/// @param historicalActors how many former replicas have an entry in every node's initial state
 public record SimulationSettings(
     long seed,
     int nodes,

@@ -16,8 +16,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
-/// In-memory disk with injectable faults: lack of space, writes torn at sector boundaries, loss of
-/// unforced writes, bit flips and rollback to a backup.
+/// An in-memory disk with injectable faults. It can run out of space, interrupt a write at a sector
+/// boundary, lose writes that were not forced to disk, flip bits and roll back to a backup.
 final class VirtualDisk implements Disk {
   private static final int SECTOR_BYTES = 512;
 
@@ -27,7 +27,8 @@ final class VirtualDisk implements Disk {
   private final LongSupplier clock;
   private final SplittableRandom random;
 
-  /// Whether files have no IDs, as on some file systems, so a copy looks like the original.
+  /// Whether files have no IDs, as on some file systems. Without IDs, a copy of a file cannot be
+  /// distinguished from the original.
   private final boolean lacksFileIds;
 
   private SortedMap<String, Content> files = new TreeMap<>();
@@ -77,7 +78,8 @@ final class VirtualDisk implements Disk {
     isFull = full;
   }
 
-  /// Makes the next write fail partway. If `isDying`, later writes also fail until [#restarted].
+  /// Makes the next write fail partway through. If `isDying` is true, later writes also fail until
+  /// [#restarted] is called.
   void tearNextWrite(boolean isDying) {
     isTearing = true;
     this.isDying = isDying;
@@ -89,7 +91,7 @@ final class VirtualDisk implements Disk {
     isCorrupted = false;
   }
 
-  /// Simulates a power failure, randomly keeping or reverting each unforced sector.
+  /// Simulates a power failure. Each sector not yet forced to disk is randomly kept or reverted.
   void losePower() {
     for (var file : files.values()) {
       for (var write : file.unforced.reversed()) {

@@ -15,7 +15,6 @@ import javafx.scene.layout.StackPane;
 public final class StatusOverlay extends StackPane {
   private final Label label = new Label();
 
-  /// Creates an overlay whose label has the given CSS ID and icon style class.
   public StatusOverlay(
       String id,
       Supplier<String> text,

@@ -19,13 +19,12 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 
-/// The presenter's drawing pen and mouse pointer highlight, which are added to the scene only while
-/// in use. JavaFX thread only.
+/// The presenter's drawing pen and the ring that highlights the mouse pointer. Each is part of the
+/// scene only while it is in use. Must be used on the JavaFX application thread.
 public final class TeacherPen {
   private static final Texts TEXTS = Texts.of(TeacherPen.class);
   private static final PseudoClass TAKEN = PseudoClass.getPseudoClass("taken");
 
-  /// The CSS classes of the pen colours.
   private static final List<String> COLOURS = List.of("ink-warm", "ink-cool", "ink-plain");
 
   private final BooleanProperty writing = new SimpleBooleanProperty();

@@ -125,7 +125,6 @@ public final class QuestionController {
     confirmation.dismiss();
   }
 
-  /// Saves the run as a recording and leaves the confirmation prompt open.
   @FXML
   private void saveFirst() {
     files.save(root.getScene().getWindow());

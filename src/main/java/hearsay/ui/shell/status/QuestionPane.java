@@ -52,7 +52,8 @@ final class QuestionPane extends Region {
     }
   }
 
-  /// Centres the background around content of this width and returns the content's left edge.
+  /// Centres the prompt's background around content of the given width. Returns the x coordinate of
+  /// the content's left edge.
   private double layOutCard(double width, double top, double margin) {
     var left = snapPositionX((getWidth() - width) / 2);
     card.resizeRelocate(left - margin, top, width + 2 * margin, getHeight() - top);

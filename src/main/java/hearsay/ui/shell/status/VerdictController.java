@@ -37,7 +37,7 @@ import javafx.scene.text.Text;
 public final class VerdictController {
   private static final Texts TEXTS = Texts.of(VerdictController.class);
 
-  /// The minimum width at which the label with the last update's cost fits on three lines.
+  /// The minimum width at which the text about the last update's cost fits on three lines.
   private static final int MIN_COST_EM = 12;
 
   /// The minimum width at which the convergence status shows its icon and detail text.
@@ -192,7 +192,6 @@ public final class VerdictController {
     return line.getLayoutBounds().getWidth();
   }
 
-  /// Switches to a smaller font if the caption would wrap.
   private void fit(Caption shownCaption) {
     double characters = BOLD * (shownCaption.text().length() + shownCaption.actionText().length());
     caption.pseudoClassStateChanged(
@@ -261,7 +260,6 @@ public final class VerdictController {
     return VerdictFit.LARGEST.headline() * viewModel.appearance().textSize().get();
   }
 
-  /// Limits a status label to the width not taken by the status icon and the "Why?" button.
   private void limitWidth(Label label, BooleanBinding isWide) {
     label
         .maxWidthProperty()
@@ -284,7 +282,6 @@ public final class VerdictController {
     selectPseudoClass(shape, VerdictText.Shape.values(), verdict.shape());
   }
 
-  /// Activates the CSS pseudo-class of one enum constant, such as `:good`, and clears the others.
   private static void selectPseudoClass(Node node, Enum<?>[] values, Enum<?> present) {
     for (var value : values) {
       var name = value.name().toLowerCase(Locale.ROOT).replace('_', '-');

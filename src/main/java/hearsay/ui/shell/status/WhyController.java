@@ -29,7 +29,6 @@ public final class WhyController {
   /// The minimum width at which the panel's buttons stay beside the explanation text.
   private static final int MIN_BESIDE_EM = 28;
 
-  /// The additional width needed by the heal button.
   private static final int HEAL_EM = 12;
 
   private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");

@@ -8,7 +8,8 @@ final class AccentColor {
   /// The minimum contrast ratio for text (WCAG 2.2, criterion 1.4.3).
   static final double MIN_CONTRAST = 4.5;
 
-  /// The background of a hovered button, which has the lowest contrast in the light theme.
+  /// The background colour of a hovered button. Of all backgrounds in the light theme, this one
+  /// gives the lowest contrast.
   private static final Color LIGHT_BACKGROUND = Color.web("#E2E7EC");
 
   private static final Color DARK_BACKGROUND = Color.web("#36404D");

@@ -13,7 +13,7 @@ import javafx.application.Application;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
 
-/// The binding of a scene's style sheets, colours and font size to the [Appearance] settings.
+/// Keeps a scene's style sheets, colours and font size in sync with the [Appearance] settings.
 public record LabTheme(Appearance appearance, Parent root) {
   private static final List<String> SHEETS =
       List.of(

@@ -4,7 +4,7 @@ import hearsay.ui.model.settings.Appearance;
 import javafx.application.ColorScheme;
 import javafx.application.Platform;
 
-/// The binding of [Appearance] to the system's colour scheme, motion and accent colour preferences.
+/// Keeps [Appearance] in sync with the system's colour scheme, motion and accent colour settings.
 public final class SystemAppearance {
   private SystemAppearance() {}
 

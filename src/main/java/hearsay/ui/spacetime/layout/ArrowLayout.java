@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// The layout of the visible message arrows. A [Density] histogram replaces the arrows when there
 /// are too many to draw.
 final class ArrowLayout {
-  /// Above this number of arrows per pixel of width, individual arrows are unreadable.
+  /// The number of arrows per pixel of plot width above which individual arrows are unreadable.
   private static final double MAX_PER_PIXEL = 0.6;
 
   /// The minimum distance between the tip of a lost message's arrow and either node's line, as a
@@ -133,8 +133,8 @@ final class ArrowLayout {
     return plot.x(viewport, at);
   }
 
-  /// Returns the axis coordinate of the send event. On the event-order axis, a filtered-out send
-  /// event is placed half a step after the previous event.
+  /// Returns the axis coordinate of the send event. On the event-order axis, a send event that the
+  /// filter hides is placed half a step after the previous event.
   private double sentAt(Arrow arrow) {
     var at =
         index.coordinate(
@@ -200,7 +200,8 @@ final class ArrowLayout {
     return lanes.y(row) + Math.min(0.42 * lanes.pitch(), LOOSE_EM * plot.em());
   }
 
-  /// Returns the fraction of the arrow to draw, which is half for a message lost without delay.
+  /// Returns the fraction of the arrow to draw. The fraction is 0.5 for a message that was lost as
+  /// soon as it was sent.
   private double drawnFraction(Arrow arrow) {
     return switch (arrow.outcome()) {
       case CHANGED, REDUNDANT, REFUSED, UNKNOWN -> 1;
@@ -218,7 +219,7 @@ final class ArrowLayout {
   }
 
   /// A line segment clipped to the plot (Liang and Barsky, "A new concept and method for line
-  /// clipping", 1984). `hasStart` and `hasEnd` indicate which original endpoints are inside.
+  /// clipping", 1984). `hasStart` and `hasEnd` tell which original endpoints lie inside the plot.
   private record LineClipping(
       double x1, double y1, double x2, double y2, boolean hasStart, boolean hasEnd) {
     /// Clips a segment, or returns null if it is entirely outside the plot.

@@ -11,18 +11,19 @@ public final class DefaultSpan {
   /// The minimum default width of the viewport on the event-order axis, in events.
   public static final double STEPS = 60;
 
-  /// The default number of visible events per node, since an update causes events at every node.
+  /// The default number of visible events per node. The span grows with the number of nodes,
+  /// because each update causes events at every node.
   private static final double STEPS_PER_NODE = 12;
 
-  /// Beyond this multiple of the default span, arrows are too dense to read.
+  /// The multiple of the default span beyond which arrows are too dense to read.
   private static final double MAX_FACTOR = 3;
 
-  /// The number of events that the viewport may widen to for a burst of updates, however small the
-  /// cluster. Showing 600 events leaves about two pixels per event.
+  /// The span, in events, up to which the viewport may grow to show a burst of updates, even in a
+  /// small cluster. Showing 600 events leaves about two pixels per event.
   private static final double BURST_STEPS = 600;
 
-  /// The cluster time within which consecutive updates count as one burst, set to a quarter of the
-  /// longest hop latency.
+  /// The maximum gap in cluster time between consecutive updates of the same burst. The value is a
+  /// quarter of the maximum latency of one message hop.
   private static final long BURST_NANOS = 10_000_000;
 
   private DefaultSpan() {}

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The immutable layout of the diagram, in pixels. Equal layouts produce identical images.
 ///
-/// @param arrows the visible arrows; only selected or highlighted ones if there is a `density`
+/// @param arrows the visible arrows, or only selected and highlighted ones if `density` is not null
 /// @param looseEnds the ends of arrows to or from hidden nodes
 /// @param density the histogram that replaces the arrows when there are too many, or null
-/// @param cursorX the displayed time, or NaN if it is out of view
-/// @param dimFromX the start of the dimmed future, or NaN if nothing is dimmed
-/// @param bracket the current measurement, or null
+/// @param cursorX the x coordinate of the time cursor, or NaN if the cursor is out of view
+/// @param dimFromX the x coordinate from which events are dimmed, or NaN if nothing is dimmed
+/// @param bracket the bracket that marks the current measurement, or null
 public record DiagramFrame(
     Plot plot,
     Lanes lanes,

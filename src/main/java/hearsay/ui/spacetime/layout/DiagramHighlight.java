@@ -57,7 +57,8 @@ record DiagramHighlight(SelectionState.Highlight highlight) {
     };
   }
 
-  /// Returns the node's last journal position in the chosen event's causal past, or -1 if none.
+  /// Returns the journal position of the node's last event in the causal past of the chosen event,
+  /// or -1 if there is none.
   long pastUpTo(String node) {
     return highlight instanceof SelectionState.Highlight.Cone(var causality)
         ? causality.pastUpTo().getOrDefault(node, -1L)
@@ -83,8 +84,8 @@ record DiagramHighlight(SelectionState.Highlight highlight) {
     return highlight instanceof SelectionState.Highlight.Trace ? Emphasis.TRACED : Emphasis.FUTURE;
   }
 
-  /// Returns the hop count if this message first brought the traced operation to its receiver, or
-  /// else 0.
+  /// Returns the hop count if this message was the first to deliver the traced operation to the
+  /// receiving node. Otherwise, returns 0.
   int hop(Arrow arrow) {
     return highlight instanceof SelectionState.Highlight.Trace(var rumour) ? hop(arrow, rumour) : 0;
   }

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A single layout pass, which turns the visible part of a [DiagramIndex] into a [DiagramFrame].
 public final class DiagramLayout {
-  /// The minimum width of a shaded band in pixels, so that a pause is visible even though cluster
-  /// time stops during it.
+  /// The minimum width of a shaded band, in pixels. Without a minimum, a pause would have zero
+  /// width, because cluster time stops during a pause.
   private static final double NARROWEST_BAND = 4;
 
   private final DiagramIndex index;

@@ -9,10 +9,10 @@ import hearsay.ui.model.selection.SelectionState.Highlight;
 import hearsay.ui.spacetime.model.DiagramIndex;
 import java.util.List;
 
-/// The displayed point in time, with the selection and bookmarks.
+/// The displayed point in time, together with the current selection and the bookmarks.
 ///
-/// @param nanos cluster time
-/// @param wallMillis wall-clock time since the epoch
+/// @param nanos the displayed time on the cluster clock
+/// @param wallMillis the displayed time on the wall clock, measured from the epoch
 /// @param originMillis the wall-clock time displayed as 0:00
 /// @param isJump whether this time was reached by seeking
 public record DiagramMoment(

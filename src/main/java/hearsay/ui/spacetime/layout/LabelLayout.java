@@ -23,8 +23,8 @@ final class LabelLayout {
 
   private static final int MAX_LABELS = 160;
 
-  /// The maximum number of visible updates that are still labelled when the nodes' lines are closer
-  /// together than the text height.
+  /// The number of visible updates above which updates are not labelled. The limit applies only
+  /// when the distance between the nodes' lines is less than the text height.
   private static final int MAX_CLOSE_OPERATIONS = 24;
 
   /// The y coordinate, in ems, of the text baseline of pause, partition and bookmark captions.
@@ -56,7 +56,7 @@ final class LabelLayout {
     this.em = plot.em();
   }
 
-  /// Returns the placed labels. Labels right of `dimFromX` are grey unless on the time axis.
+  /// Returns the placed labels. Labels to the right of `dimFromX` are grey, except for time labels.
   List<DiagramLabel> placed(double dimFromX) {
     return placed.stream()
         .map(
@@ -81,7 +81,7 @@ final class LabelLayout {
     return placed.add(candidate);
   }
 
-  /// Adds the node names, skipping rows at regular intervals if they do not all fit.
+  /// Adds the node names. If the names do not all fit, only every nth row is labelled.
   void names(@Nullable String selected, UnaryOperator<String> titles) {
     var labels =
         ShortNames.of(
@@ -145,7 +145,6 @@ final class LabelLayout {
     }
   }
 
-  /// Centres the longest fitting label above the visible part of the measurement bracket.
   void bracket(@Nullable Bracket bracket) {
     if (bracket == null) {
       return;
@@ -219,7 +218,6 @@ final class LabelLayout {
     }
   }
 
-  /// Whether the marker's label would cover another marker.
   private boolean wouldCover(MarkShape shape, List<MarkShape> marks) {
     var candidate = beside(shape, Role.MUTED);
     return marks.stream().anyMatch(other -> candidate.covers(other.x(), other.y(), MARK_EM * em));
@@ -269,7 +267,8 @@ final class LabelLayout {
     return shape.x() < plot.left() + 3 * em;
   }
 
-  /// Labels each first delivery of the traced operation with its hop count.
+  /// Adds a hop count to each arrow that delivers the traced operation to a node for the first
+  /// time.
   void hops(List<ArrowShape> arrows) {
     for (var shape : arrows) {
       var hop = highlight.hop(shape.arrow());

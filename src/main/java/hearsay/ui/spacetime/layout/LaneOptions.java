@@ -2,8 +2,8 @@ package hearsay.ui.spacetime.layout;
 
 import hearsay.journal.RowOrder;
 
-/// The requested order, spacing (a multiple of the default) and scroll offset (pixels) of the
-/// nodes' lines.
+/// The requested order, spacing and scroll offset of the nodes' lines. The spacing is a multiple of
+/// the default spacing, and the scroll offset is in pixels.
 public record LaneOptions(RowOrder order, double spacing, double scroll) {
   public static final LaneOptions DEFAULT = new LaneOptions(RowOrder.DEFAULT, 1, 0);
 }

@@ -4,13 +4,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The vertical layout of the nodes' lines. A short diagram squeezes them together; a tall one
-/// keeps them readable and scrolls.
+/// The vertical layout of the nodes' lines. If the lines do not fit, a diagram with little height
+/// moves them closer together, whereas a tall diagram scrolls.
 ///
 /// @param pitch the distance between lines, in pixels
 /// @param scroll the vertical scroll offset, in pixels
-/// @param pinned the number of leading lines that do not scroll
-/// @param minSpacing the smallest effective spacing factor
+/// @param pinned the number of lines at the top that do not scroll
+/// @param minSpacing the spacing factor below which the lines move no closer together
 public record Lanes(
     List<String> nodes,
     Map<String, Integer> rows,
@@ -27,17 +27,18 @@ public record Lanes(
   /// The smallest distance between lines at which every node name is readable.
   private static final double READABLE_EM = 1.4;
 
-  /// The number of readable lines that must fit before the diagram scrolls rather than shrinks.
+  /// The minimum height of a scrolling diagram, in rows of readable size. A diagram with less
+  /// height moves its lines closer together instead of scrolling.
   private static final int MIN_ROWS_TO_SCROLL = 16;
 
   /// The maximum number of external nodes fitted into the view. Further external nodes require
   /// scrolling, so that the names of local nodes stay readable.
   private static final int MAX_EXTERNAL = 4;
 
-  /// The smallest line spacing rounded to whole pixels; rounding smaller spacings wastes space.
+  /// The minimum line spacing that is rounded to whole pixels. Rounding a smaller spacing would
+  /// waste too much space.
   private static final double MIN_SNAPPED_PITCH = 8;
 
-  /// Lays out the lines of all unhidden nodes. `externalCount` is the number of external nodes.
   static Lanes of(List<String> all, int externalCount, Plot plot, LaneOptions options) {
     var nodes = options.order().shown(all);
     var height = plot.bottom() - plot.top();

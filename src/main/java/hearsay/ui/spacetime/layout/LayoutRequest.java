@@ -7,11 +7,11 @@ import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.spacetime.model.FrameFilter;
 import java.util.List;
 
-/// The inputs of a layout pass. The times have the same meaning as in [DiagramMoment].
+/// The inputs of a layout pass. The time components have the same meaning as in [DiagramMoment].
 ///
 /// @param em the font size in pixels
-/// @param position the first journal position that has not happened yet
-/// @param isPast whether later events are dimmed
+/// @param position the journal position of the first event after the displayed time
+/// @param isPast whether the events after the displayed time are dimmed
 public record LayoutRequest(
     double width,
     double height,

@@ -90,7 +90,7 @@ public final class StrokeStyles {
     };
   }
 
-  /// Returns the radius of an arrow's end circles, or 0 if the lines are too close for circles.
+  /// Returns the radius of the circles at an arrow's ends, or 0 if the nodes' lines are too close.
   public double radius(ArrowShape arrow) {
     return pitch < DENSE_PITCH
         ? 0

@@ -76,7 +76,8 @@ record TimeScale(List<Tick> ticks, String origin) {
       return index.wallMillis(Math.min(last, index.firstAt(Axis.ORDER, request.filter(), place)));
     }
 
-    /// Spaces ticks evenly on the event-order axis, so that they scroll with their events.
+    /// Creates evenly spaced ticks for the event-order axis. The ticks scroll along with the
+    /// events.
     private TimeScale eventOrderScale(double millis) {
       var step = Math.max(1, Math.ceil(viewport.span() / maxTicks));
       var last = index.coordinate(Axis.ORDER, request.filter(), index.end());
@@ -95,7 +96,6 @@ record TimeScale(List<Tick> ticks, String origin) {
       return new TimeScale(ticks, "");
     }
 
-    /// Adds ticks at round wall-clock times between `from` and `to`.
     private void addRoundTicks(double from, double to, double maxCount) {
       var origin = request.originMillis();
       var step = Math.max(1, TimeFormat.step((to - from) * MILLI_NANOS / maxCount) / MILLI_NANOS);
@@ -170,7 +170,6 @@ record TimeScale(List<Tick> ticks, String origin) {
           ticks, ticks.isEmpty() ? "" : TEXTS.get("from", TimeFormat.since(since, 1)));
     }
 
-    /// Adds a tick unless it is outside the plot or too close to the previous tick.
     private void add(Tick tick) {
       var x = plot.x(viewport, tick.at());
       var isFree =

@@ -15,7 +15,8 @@ public record Viewport(Axis axis, double from, double span, boolean isFollowing)
 
   private static final double SMALLEST_ORDER = 2;
 
-  /// The largest viewport width: about 100 days in nanoseconds, or more events than any journal.
+  /// The maximum span. On a time axis, the value is about 100 days in nanoseconds. On the
+  /// event-order axis, it exceeds the number of events in any journal.
   private static final double LARGEST = 9e15;
 
   public Viewport {
@@ -58,8 +59,8 @@ public record Viewport(Axis axis, double from, double span, boolean isFollowing)
     return new Viewport(axis, from, span, follows);
   }
 
-  /// Returns a viewport with the coordinate `moment` at its right edge, but not scrolled further
-  /// left than the coordinate `first`.
+  /// Returns a viewport with the coordinate `moment` near its right edge. The viewport never
+  /// scrolls further left than is needed to show the coordinate `first`.
   public Viewport at(double moment, double first) {
     var left = Math.max(moment - span * (1 - LEAD), first - LEAD * span);
     return new Viewport(axis, left, span, isFollowing);

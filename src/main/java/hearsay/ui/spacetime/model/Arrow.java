@@ -8,7 +8,7 @@ import hearsay.journal.event.Link;
 /// A message in the space–time diagram. The arrow's end point is set when the journal records the
 /// message's outcome.
 public final class Arrow {
-  /// The placeholder for the journal position of the outcome while a message is in flight.
+  /// The value used as the arrow's end position while the message is still in flight.
   static final long OPEN = Long.MAX_VALUE;
 
   public enum Outcome {
@@ -120,7 +120,7 @@ public final class Arrow {
     return link;
   }
 
-  /// Returns the journal position at which this message, or the original of a duplicate, was sent.
+  /// Returns the journal position of the send event. A duplicate shares the original's send event.
   public long sentPosition() {
     return sentPosition;
   }
@@ -150,7 +150,7 @@ public final class Arrow {
     return endPosition;
   }
 
-  /// Returns the cluster time of the message's outcome; undefined while it is in flight.
+  /// Returns the cluster time of the outcome, which is undefined while the message is in flight.
   public long endNanos() {
     return endNanos;
   }

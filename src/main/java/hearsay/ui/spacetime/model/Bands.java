@@ -10,10 +10,11 @@ import java.util.function.LongFunction;
 
 /// The pauses and network partitions in a journal, drawn as bands across all nodes.
 ///
-/// A partition produces one journal entry per cut link, so link changes in quick succession form
-/// one batch. Batch boundaries do not depend on when the journal is read.
+/// A single partition produces one journal entry for each cut link. To draw it as one band, this
+/// class groups link changes that occur in quick succession into a batch. The grouping does not
+/// depend on when the journal is read.
 public final class Bands {
-  /// Link changes at most this far apart in wall-clock time are treated as one batch.
+  /// The maximum gap in wall-clock time within one batch of link changes.
   private static final long CHANGE_MILLIS = 100;
 
   /// The maximum gap in cluster time within one batch of link changes. A wall-clock limit alone is
@@ -79,7 +80,6 @@ public final class Bands {
     }
   }
 
-  /// Whether this entry starts a new batch of link changes.
   boolean beginsChange(JournalEntry entry) {
     return entry.event() instanceof JournalEvent.LinkFaultsChanged
         && (changeFrom < 0 || isSeparateChange(entry));

@@ -14,7 +14,8 @@ import java.util.function.LongFunction;
 /// A tracker that interrupts an external node's line in the diagram while the node is away. The
 /// journal has no departure event, so a departure is inferred when the node's last socket closes.
 final class DepartureTracker {
-  /// The minimum time between departure checks, each of which has to compute a snapshot.
+  /// The minimum time between departure checks. Checks are limited because each computes a
+  /// snapshot.
   private static final long CHECK_INTERVAL_MILLIS = 250;
 
   private final NodeLifetimes lifetimes;
@@ -56,7 +57,8 @@ final class DepartureTracker {
         .filter(node -> lifetimes.isExternal(node) && !lifetimes.of(node).isEmpty());
   }
 
-  /// Postpones the departure check, because a node can seem gone while its links are being cut.
+  /// Postpones the departure check, because a node may appear to have left while its links are
+  /// being cut.
   private void cut(String node, JournalEntry entry) {
     connections.computeIfAbsent(node, any -> new Connections()).nextCheckMillis =
         entry.wallMillis() + CHECK_INTERVAL_MILLIS;

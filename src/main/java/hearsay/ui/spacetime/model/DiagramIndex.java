@@ -15,13 +15,15 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// An incremental index of the diagram's arrows, markers and bands, by journal position. The index
-/// is split into blocks that record where their last arrow ends, so range queries can skip most
-/// blocks. Not thread-safe.
+/// is split into blocks. Each block records where its last arrow ends, which lets a range query
+/// skip the blocks whose arrows all end before the range. Not thread-safe.
 public final class DiagramIndex {
-  /// The shortest duration measured with the wall clock, which has only millisecond resolution.
+  /// The shortest duration that is measured with the wall clock. The wall clock's millisecond
+  /// resolution is too coarse for shorter durations.
   public static final double MIN_WALL_MILLIS = 20;
 
-  /// The maximum hop latency in cluster time; longer delays are made by slowing the cluster clock.
+  /// The maximum latency of one message hop, in cluster time. Longer message delays are produced by
+  /// slowing down the cluster clock.
   private static final long LONGEST_HOP_NANOS = 40_000_000L;
 
   /// The width of the default viewport, as a multiple of the latency of one message hop.
@@ -46,7 +48,6 @@ public final class DiagramIndex {
   private long end;
   private final RedundantReplies redundantReplies = new RedundantReplies();
 
-  /// Whether [RedundantReplies] classified the current entry as redundant.
   private boolean isRedundant;
 
   private long updateSteps;
@@ -126,8 +127,9 @@ public final class DiagramIndex {
         .forEach(arrow -> ended(arrow, Arrow.Outcome.UNKNOWN, entry.position(), arrow.dueNanos()));
   }
 
-  /// Updates the idle periods and returns whether the entry advances the event-order axis. Cutting
-  /// or healing a link advances the axis, to separate the change from the previous event.
+  /// Updates the idle periods and returns whether the journal entry takes up a step on the
+  /// event-order axis. Cutting or healing a link takes up a step, so that it is drawn apart from
+  /// the previous event.
   private boolean recordActivity(JournalEntry entry, FrameFilter filter) {
     var isShown = filter.isShown(entry.event());
     if (isShown || entry.event() instanceof JournalEvent.LinkFaultsChanged) {
@@ -358,7 +360,7 @@ public final class DiagramIndex {
     return firstAtLeast(millis, this::wallMillis);
   }
 
-  /// Returns the journal position of the last entry that advances the event-order axis.
+  /// Returns the position of the last journal entry that takes up a step on the event-order axis.
   public long lastShown(FrameFilter filter) {
     return firstAt(Axis.ORDER, filter, rank(filter, end - 1));
   }

@@ -6,7 +6,7 @@ import java.util.List;
 /// The long idle periods of a run, and a time axis that compresses them. Axis coordinates increase
 /// strictly with time, and adding an idle period does not move earlier events.
 public final class IdlePeriods {
-  /// Idle periods shorter than this in wall-clock time are not compressed.
+  /// The minimum wall-clock duration that an idle period must have to be compressed.
   private static final long MIN_MILLIS = 5_000;
 
   /// The length of a compressed idle period, as a fraction of the default viewport width.
@@ -38,7 +38,8 @@ public final class IdlePeriods {
     }
   }
 
-  /// Records an event's time. Only gaps between events above `defaultSpanNanos` are compressed.
+  /// Records the time of an event. The gap since the previous event is compressed only if it is
+  /// longer than `defaultSpanNanos`.
   void recordEvent(long nanos, long wallMillis, double defaultSpanNanos) {
     if (lastNanos >= 0
         && nanos - lastNanos > defaultSpanNanos

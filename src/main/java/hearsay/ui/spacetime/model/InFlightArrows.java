@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The messages in flight, plus recently completed messages whose duplicates may still arrive.
 final class InFlightArrows {
-  /// The number of completed messages kept, which is small because duplicates arrive promptly.
+  /// The number of completed messages to keep. A few suffice, because duplicates arrive promptly.
   private static final int MAX_RECENT = 512;
 
-  /// A message that is overdue by this long is no longer considered in flight.
+  /// How long a message may be overdue before it is no longer considered to be in flight.
   private static final long LINGER_NANOS = 60_000_000_000L;
 
   /// The minimum interval between scans for overdue messages.
@@ -38,7 +38,8 @@ final class InFlightArrows {
     return inFlight.get(key);
   }
 
-  /// Returns the original message of the duplicate `key`; null if unknown or not a duplicate.
+  /// Returns the original of a duplicated message. Returns null if `key` does not identify a
+  /// duplicate or the original is unknown.
   @Nullable Arrow original(FrameKey key) {
     if (key.copy() == 0) {
       return null;
@@ -52,8 +53,9 @@ final class InFlightArrows {
     recent.put(arrow.key(), arrow);
   }
 
-  /// Returns messages whose outcome will never be recorded, because they are long overdue or were
-  /// due at an external node. Calls within `SWEEP_NANOS` of the last scan return an empty list.
+  /// Returns the messages whose outcome will never be recorded. These messages are either long
+  /// overdue or should already have arrived at an external node. Returns an empty list if less than
+  /// `SWEEP_NANOS` has passed since the last scan.
   List<Arrow> overdue(JournalEntry entry) {
     if (entry.atNanos() - sweptNanos < SWEEP_NANOS || inFlight.isEmpty()) {
       return List.of();

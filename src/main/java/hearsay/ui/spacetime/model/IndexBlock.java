@@ -4,8 +4,8 @@ import hearsay.journal.event.JournalEntry;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The diagram data for a fixed-size run of journal entries. An arrow is stored in the block of its
-/// send event.
+/// The diagram data for a fixed number of consecutive journal entries. Each arrow is stored in the
+/// block that contains its send event.
 final class IndexBlock {
   static final int SIZE = 1_024;
 

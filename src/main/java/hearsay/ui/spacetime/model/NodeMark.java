@@ -17,7 +17,6 @@ public record NodeMark(
     long position, long atNanos, String node, Kind kind, Tally tally, @Nullable TraceNote note) {
   private static final Texts TEXTS = Texts.of(NodeMark.class);
 
-  /// The maximum displayed length of an annotation from an imported trace.
   private static final int MAX_CHARACTERS = 24;
 
   public enum Kind {

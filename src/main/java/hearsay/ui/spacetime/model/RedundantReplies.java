@@ -22,16 +22,15 @@ import java.util.Set;
 /// A detector for messages that carry state but are redundant and may repeat indefinitely:
 ///
 /// - a versioned counter's reply to a `PULL` from a node that is up to date;
-/// - state sent to an external node that has already reported it;
-/// - an external node's full state, which it sends whenever a reply is late.
+/// - state sent to an external node that has already reported the same state;
+/// - the full state that an external node sends whenever a reply is late.
 final class RedundantReplies {
-  /// The maximum number of tracked messages, needed because lost messages would accumulate.
+  /// The maximum number of tracked messages. Without a limit, lost messages would accumulate.
   private static final int MAX_IN_FLIGHT = 4_096;
 
   private final Set<Link> expectedReplies = new HashSet<>();
   private final SequencedSet<FrameKey> inFlight = new LinkedHashSet<>();
 
-  /// The state that each external node has reported so far.
   private final Map<String, CounterState> reportedStates = new HashMap<>();
 
   /// Processes an event and returns whether it sends or delivers a redundant message.

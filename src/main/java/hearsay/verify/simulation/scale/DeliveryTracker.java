@@ -5,7 +5,8 @@ import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import java.util.Arrays;
 
-/// Records an update's hop count per node. Each shard's thread writes only its own nodes' counts.
+/// Records how many hops an update took to reach each node. The thread that runs a shard writes
+/// only the counts of that shard's nodes.
 final class DeliveryTracker {
   private static final int NEVER = -1;
 

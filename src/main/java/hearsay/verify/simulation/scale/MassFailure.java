@@ -8,9 +8,9 @@ import java.util.stream.IntStream;
 /// (Leitão, Pereira, Rodrigues: Epidemic Broadcast Trees, 2007, section 5).
 ///
 /// @param percent the percentage of nodes killed
-/// @param first coverage of the first rumour after the failure, by push alone
-/// @param repaired coverage of that rumour after up to [#REPAIR_NANOS] of anti-entropy
-/// @param last coverage of the last of [#RUMOURS] rumours, by push alone
+/// @param first how far the first rumour after the failure spread without anti-entropy
+/// @param repaired how far that rumour had spread after up to [#REPAIR_NANOS] of anti-entropy
+/// @param last how far the last of the [#RUMOURS] rumours spread without anti-entropy
 public record MassFailure(int percent, Reach first, Reach repaired, Reach last) {
   /// The cluster size used in the Plumtree paper.
   public static final int NODES = 10_000;
@@ -32,14 +32,15 @@ public record MassFailure(int percent, Reach first, Reach repaired, Reach last) 
     return repaired.reached() == repaired.nodes();
   }
 
-  /// Returns the percentages from `from` in steps of ten, always ending with `to`.
+  /// Returns percentages that start at `from` and increase in steps of ten. The last is always
+  /// `to`.
   public static List<Integer> percents(int from, int to) {
     return IntStream.concat(IntStream.iterate(from, it -> it < to, it -> it + 10), IntStream.of(to))
         .boxed()
         .toList();
   }
 
-  /// Runs the experiment, killing 1 to 99 percent of the nodes.
+  /// Runs the experiment. `percent` is the percentage of nodes to kill, from 1 to 99.
   public static MassFailure run(int percent, int nodes, long seed, Workers workers) {
     var simulation =
         new ScaleSimulation(nodes, CYCLES, new SplittableRandom(seed).nextLong(), workers);

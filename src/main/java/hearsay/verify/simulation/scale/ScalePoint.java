@@ -4,13 +4,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/// Measurements for one cluster size, averaged over several runs for small sizes.
+/// The measurements for one cluster size. For small clusters, they are averaged over several runs.
 ///
-/// @param rounds rounds to reach every node; for Hearsay, hops on the longest path
-/// @param deltas deltas per node for the first rumour
-/// @param nextDeltas deltas per node for the second rumour, which uses the broadcast tree
-/// @param bytes bytes sent per node while the first rumour spread
-/// @param blindShare fraction of runs in which a fanout of [#BLIND_FANOUT] reached every node
+/// @param rounds the rounds needed to reach every node or, for Hearsay, the hops on the longest
+///   path
+/// @param deltas the number of deltas per node for the first rumour
+/// @param nextDeltas the same figure for the second rumour, which uses the broadcast tree
+/// @param bytes the number of bytes sent per node while the first rumour spread
+/// @param blindShare the fraction of runs in which a fanout of [#BLIND_FANOUT] reached every node
 public record ScalePoint(
     int nodes,
     Map<Dissemination, Double> rounds,
@@ -45,7 +46,8 @@ public record ScalePoint(
     return Math.abs(rounds(strategy) - strategy.theory(nodes)) <= TOLERANCE_ROUNDS;
   }
 
-  /// Returns the cluster size from which all results match theory. `points` must be sorted by size.
+  /// Returns the smallest cluster size at and above which all results match the theoretical values.
+  /// `points` must be sorted by size.
   public static OptionalInt matchesTheoryFrom(List<ScalePoint> points, Dissemination strategy) {
     var from = OptionalInt.empty();
     for (var point : points.reversed()) {

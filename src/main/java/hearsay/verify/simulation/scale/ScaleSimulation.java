@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.ToLongFunction;
 
-/// Simulation of up to a million nodes in virtual time. All messages have the same latency, so only
-/// the previous hop's messages are queued and the run fits in a laptop's memory. Results do not
-/// depend on the number of threads.
+/// A simulation of up to a million nodes in virtual time. All messages have the same latency, so
+/// only the messages sent in the previous hop need to be queued. This keeps the memory use low
+/// enough for a laptop. Results do not depend on the number of threads.
 final class ScaleSimulation {
   /// Latency of every message, typical of a data centre and far below the anti-entropy interval.
   static final long HOP_NANOS = 1_000_000L;
@@ -20,8 +20,8 @@ final class ScaleSimulation {
   /// The index of the node that makes all updates and is never killed.
   private static final int ORIGIN = 0;
 
-  /// Number of hops without a delta that ends a broadcast, chosen to outlast a node's batching
-  /// delay.
+  /// A broadcast is considered finished when no delta has been sent for this many hops. This period
+  /// is longer than a node's batching delay.
   private static final int QUIET_HOPS = 25;
 
   private final List<Shard> shards = new ArrayList<>();

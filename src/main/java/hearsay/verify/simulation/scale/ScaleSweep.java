@@ -21,13 +21,13 @@ public record ScaleSweep(List<Integer> sizes, long seed) {
   /// Upper bound on heap use per node, including messages in flight and headroom.
   public static final long BYTES_PER_NODE = 6_000;
 
-  /// Target for cluster size times run count, which determines how often small sizes are repeated.
+  /// The total number of nodes to simulate for each cluster size. Small clusters are simulated
+  /// repeatedly to approach this total.
   private static final int NODES_IN_ALL_RUNS = 10_000;
 
   private static final int MAX_RUNS = 20;
 
-  /// Total nodes simulated per cluster size for uniform random gossip, which is much cheaper to
-  /// run.
+  /// The equivalent of `NODES_IN_ALL_RUNS` for uniform random gossip, which is much cheaper to run.
   private static final int NODES_IN_ALL_BLIND_RUNS = 500_000;
 
   private static final int MAX_BLIND_RUNS = 1_000;

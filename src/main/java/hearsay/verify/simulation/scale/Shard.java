@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// A contiguous range of simulated nodes. A hop depends only on the messages of the previous hop,
 /// so shards can run in parallel.
 final class Shard {
-  /// Nodes per shard, few enough to balance the load across threads and to cancel promptly.
+  /// The maximum number of nodes per shard. Small shards balance the load across threads and allow
+  /// a simulation to be cancelled promptly.
   static final int MAX_NODES = 5_000;
 
   private static final Event TICK = new Event.Tick();
@@ -147,13 +148,14 @@ final class Shard {
   private static final class Delivery {
     private final int first;
 
-    /// The offset of each receiver's first message, followed by the total count.
+    /// The offset of each receiver's first message. The last element is the total number of
+    /// messages.
     private final int[] starts;
 
     private final int[] senders;
     private final @Nullable Message[] messages;
 
-    /// Moves the messages out of the batches and sorts them by receiver, starting at node `first`.
+    /// Moves the messages out of the batches and sorts them. `first` is the lowest receiver index.
     Delivery(List<FrameBatch> batches, int first, int nodes) {
       this.first = first;
       starts = new int[nodes + 1];
@@ -184,7 +186,8 @@ final class Shard {
     }
   }
 
-  /// Messages that arrive in the same hop, in send order, stored in parallel arrays to save memory.
+  /// The messages that arrive in the same hop, in the order in which they were sent. They are
+  /// stored in parallel arrays to save memory.
   static final class FrameBatch {
     private int[] senders = new int[16];
     private int[] receivers = new int[16];

@@ -27,7 +27,7 @@ record UniformGossip(int nodes, SplittableRandom random) {
     return round;
   }
 
-  /// Returns whether a rumour reaches every node if each forwards it once to `fanout` peers.
+  /// Returns whether a rumour reaches all nodes when each node forwards it once to `fanout` peers.
   boolean reachesAll(int fanout) {
     var senders = new int[nodes];
     var isInformed = new boolean[nodes];
