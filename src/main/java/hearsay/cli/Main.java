@@ -12,7 +12,8 @@ import hearsay.ui.model.LabOptions;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 
-/// The entry point, which runs [RootCommand], or opens the window if there are no arguments.
+/// The entry point. It opens the window if there are no arguments, and otherwise runs
+/// [RootCommand].
 public final class Main {
   private static final int BAD_USAGE = 2;
 

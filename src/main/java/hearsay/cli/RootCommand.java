@@ -66,7 +66,7 @@ public final class RootCommand implements Callable<Integer> {
 
   @Mixin private LabArguments lab;
 
-  /// A root command without the window's options, used when a subcommand is given.
+  /// The root command that is used when a subcommand is given. It omits the window's options.
   @Command(
       name = "hearsay",
       mixinStandardHelpOptions = true,

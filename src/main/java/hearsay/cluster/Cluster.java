@@ -41,7 +41,7 @@ public final class Cluster implements Engine {
   /// Above this many nodes, only a sample of the discovery heartbeats is journalled.
   private static final int LARGE_CLUSTER_NODES = 100;
 
-  /// Executor that compacts the journal later, so that the thread appending events is not slowed.
+  /// Compacts the journal in the background, so that the thread that appends events is not delayed.
   private static final Executor JOURNAL_COMPACTOR =
       CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
 
@@ -182,7 +182,7 @@ public final class Cluster implements Engine {
     return members.names();
   }
 
-  /// Returns all directed links, including those with external nodes.
+  /// Returns all directed links, including links to and from external nodes.
   @Override
   public Set<Link> links() {
     return links.links();
@@ -286,7 +286,8 @@ public final class Cluster implements Engine {
     return membership.topology();
   }
 
-  /// Changes the topology of the running cluster. Links that remain keep their faults.
+  /// Changes the topology of the running cluster. Links present in both topologies keep their
+  /// faults.
   ///
   /// @throws IllegalArgumentException if the topology would exceed the open-file limit
   public void setTopology(Topology next) {
@@ -298,7 +299,7 @@ public final class Cluster implements Engine {
     members.get(node).offer(new Event.RoundRequested());
   }
 
-  /// Sets whether a node without a log wrongly reuses its replica ID after a restart.
+  /// Sets whether a node that has no write-ahead log wrongly reuses its replica ID after a restart.
   public void setAmnesia(boolean isOn) {
     commands.run(() -> members.recovery().setAmnesia(isOn));
   }

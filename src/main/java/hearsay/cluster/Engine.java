@@ -15,7 +15,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/// The interface through which the UI and lessons control a cluster of any node implementation.
+/// The interface through which the UI and lessons control a cluster, however its nodes are
+/// implemented.
 ///
 /// Commands may be called from any thread and block until done. All engines record the same types
 /// of journal events. Passing an unknown node or link throws [IllegalArgumentException] with a
@@ -26,7 +27,6 @@ public interface Engine extends AutoCloseable {
   /// Returns the settings that the cluster started with.
   ClusterSettings settings();
 
-  /// Starts another cluster with the same engine.
   Engine startAnother(ClusterSettings settings) throws IOException;
 
   /// Returns a factory for clusters that use this engine with the `chosen` option values.
@@ -55,7 +55,7 @@ public interface Engine extends AutoCloseable {
   /// @throws IllegalArgumentException if the amount is 0 or does not fit in 32 bits
   CompletableFuture<Outcome> operate(String node, long amount);
 
-  /// Applies one operation per node concurrently, before any node receives another's update.
+  /// Applies one operation per node. No node receives another's update until all are applied.
   CompletableFuture<Map<String, Outcome>> operateConcurrently(Map<String, Long> amounts);
 
   /// Adds a node and returns its name.

@@ -4,7 +4,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Background thread that runs a maintenance task periodically, and immediately when woken.
+/// A background thread that runs a maintenance task periodically and on request.
 final class Housekeeping {
   /// Real time between runs of the maintenance task.
   private static final long PERIOD_NANOS = 1_000_000_000L;

@@ -8,8 +8,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Runs several paused clusters for the same length of time, so that their propagation speeds can
-/// be compared. This time step ends once a message changes a replica in any cluster. Thread-safe.
+/// A time step shared by several paused clusters. Each cluster runs for the same length of time, so
+/// that their propagation speeds can be compared. The step ends as soon as a message changes a
+/// replica in any cluster. Thread-safe.
 public final class Lockstep {
   /// Extra time at the end of a step, as a fraction of the message delay. The extra time lets
   /// messages that were sent together arrive in the same step.
@@ -22,8 +23,8 @@ public final class Lockstep {
 
   private @Nullable Boolean shouldRun;
 
-  /// Creates a shared time step for clusters with the same message delay. Pass the new instance to
-  /// [TimeControl#step(Lockstep)] of each cluster.
+  /// Creates a time step for `clusters`, which must all have the same message delay. Pass the new
+  /// instance to [TimeControl#step(Lockstep)] of each cluster.
   public Lockstep(List<Engine> clusters) {
     this.clusters = List.copyOf(clusters);
   }

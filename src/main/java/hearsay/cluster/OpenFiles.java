@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 
 /// Checks that a cluster will stay within the process's file descriptor limit.
 ///
-/// When descriptors run out, the JVM cannot even load classes and fails with obscure errors. Nodes
-/// connect lazily, so the checks estimate peak demand instead of counting open sockets.
+/// When descriptors run out, the JVM cannot even load classes and fails with obscure errors. The
+/// checks estimate peak demand. A count of open sockets would be too low, as nodes connect lazily.
 public final class OpenFiles {
   private static final Texts TEXTS = Texts.of(OpenFiles.class);
   private static final Path LIMITS = Path.of("/proc/self/limits");

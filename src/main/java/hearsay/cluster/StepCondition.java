@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /// The condition that ends a time step: a message has changed a replica, or no update can spread.
 record StepCondition(ClusterClock clock, Members members, FrameMatcher matcher) {
-  /// Maximum length of a step in cluster time: two anti-entropy rounds at the longest back-off.
+  /// Maximum length of a step in cluster time. It allows for two anti-entropy rounds, even when the
+  /// interval between rounds has backed off to its maximum.
   static final long LIMIT_NANOS = 4_000_000_000L;
 
   /// Maximum wait for a node that is handling a delivered message on another thread.

@@ -22,7 +22,7 @@ public final class TimeControl {
   private final Members members;
   private final StepCondition stepCondition;
 
-  /// Supplies the links that can currently carry messages. Also called on the clock thread.
+  /// Supplies the links that can currently carry messages. It may be called on the clock thread.
   private final Supplier<Stream<Link>> passable;
 
   TimeControl(
@@ -77,7 +77,7 @@ public final class TimeControl {
         () -> runIf(canPropagate(), () -> stepCondition.untilStateChange(this::canPropagate)));
   }
 
-  /// Runs the clock for the same length of time as in the other clusters that share the [Lockstep].
+  /// Runs this cluster's clock for as long as the other clusters that share `together` run theirs.
   ///
   /// @return false if no update can spread in any of the clusters
   public boolean step(Lockstep together) {
@@ -121,7 +121,8 @@ public final class TimeControl {
         });
   }
 
-  /// Advances time by 1 ns, even when paused, so that the next operation has a later timestamp.
+  /// Adds 1 ns to the clock, even if it is paused, so that the next operation has a later
+  /// timestamp.
   public void advanceOneNano() {
     clock.advanceOneNano();
   }

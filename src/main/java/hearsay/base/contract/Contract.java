@@ -2,7 +2,7 @@ package hearsay.base.contract;
 
 import java.util.function.Supplier;
 
-/// Precondition checks that are always enabled and throw [ContractViolation].
+/// Precondition checks that are always enabled. A failed check throws [ContractViolation].
 public final class Contract {
   private static final StackWalker STACK = StackWalker.getInstance();
 
@@ -14,7 +14,7 @@ public final class Contract {
     }
   }
 
-  /// Checks a precondition, building the message only if it fails.
+  /// Checks a precondition. The message is built only if the check fails.
   public static void require(boolean condition, Supplier<String> text) {
     if (!condition) {
       throw violation(text.get());

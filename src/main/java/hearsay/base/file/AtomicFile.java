@@ -32,11 +32,11 @@ public final class AtomicFile {
 
   private static final int BUFFER_BYTES = 1 << 16;
 
-  /// The name prefix of temporary files. Adding a suffix to the target's name instead could exceed
-  /// the maximum length of a file name.
+  /// The name prefix of temporary files. They are not named after the target file, because its name
+  /// plus a suffix could exceed the maximum length of a file name.
   private static final String TEMPORARY_PREFIX = ".hearsay-";
 
-  /// Maximum depth of symbolic links, the same as on Linux.
+  /// The maximum number of chained symbolic links to follow. Linux has the same limit.
   private static final int MAX_LINKS = 40;
 
   /// The directory that contains links to open file descriptors. `/dev/stdout` points into it.
@@ -166,7 +166,7 @@ public final class AtomicFile {
     out.flush();
   }
 
-  /// Copies the owner, group and mode of `old` to `fresh`, or returns false if not permitted.
+  /// Copies the owner, group and mode of `old` to `fresh`. Returns false if permission is denied.
   private static boolean copyPermissions(Path fresh, Path old) throws IOException {
     var mine = Files.getFileAttributeView(fresh, PosixFileAttributeView.class);
     if (mine == null) {

@@ -32,7 +32,7 @@ public final class TextLines {
     NONE,
     /// Marks a line that is not valid UTF-8. Its non-ASCII characters may be decoded wrongly.
     GUESSED_ENCODING,
-    /// A line that exceeds the length limit and is returned with empty text.
+    /// Marks a line that exceeds the length limit. Such a line is returned with empty text.
     TOO_LONG
   }
 

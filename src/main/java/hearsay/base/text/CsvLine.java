@@ -11,7 +11,7 @@ public final class CsvLine {
   /// Prefixes that spreadsheets treat as formulas (CWE-1236), including their full-width forms.
   private static final Pattern FORMULA = Pattern.compile("\\s*[=+@＝＋－＠-]");
 
-  /// Matches a formula after a semicolon. German and Turkish spreadsheets split cells there.
+  /// Matches a formula after a semicolon, the cell separator in German and Turkish spreadsheets.
   private static final Pattern FORMULA_AFTER_SEMICOLON = Pattern.compile(";(?=\"*[=+@＝＋－＠-])");
 
   private CsvLine() {}

@@ -74,13 +74,12 @@ public sealed interface Detail {
     return text.isEmpty() ? NONE : new Literal(text);
   }
 
-  /// Returns the failure's message as a literal, or its class name if it has no message.
+  /// Returns a literal containing the failure's message or, if there is none, its class name.
   static Detail messageOf(Throwable failure) {
     var message = failure.getMessage();
     return literal(message == null ? failure.getClass().getSimpleName() : message);
   }
 
-  /// Whether `details.properties` contains the key.
   static boolean isKnown(String key) {
     return ResourceBundle.getBundle("hearsay.base.text.details").containsKey(key);
   }

@@ -12,7 +12,7 @@ public final class Language {
   public static final List<Locale> ALL =
       Stream.of("en", "de", "tr").map(Locale::forLanguageTag).toList();
 
-  /// A pseudo-locale for finding untranslated or clipped text. It displays English text that is
+  /// A pseudo-locale for finding untranslated or clipped text. In this locale, the English text is
   /// lengthened, accented and enclosed in brackets.
   public static final Locale PSEUDO = Locale.forLanguageTag("en-XA");
 
@@ -50,8 +50,8 @@ public final class Language {
     return IN_ENGLISH.isBound() ? Locale.ENGLISH : current;
   }
 
-  /// Runs an action with this thread's language set to English, as exports and stored text require.
-  /// The action's result must not contain text that is formatted after this method returns.
+  /// Runs an action with this thread's language set to English, the language of exports and stored
+  /// text. The action must format all of its text before it returns.
   public static <T, X extends Throwable> T inEnglish(ScopedValue.CallableOp<T, X> action) throws X {
     return ScopedValue.where(IN_ENGLISH, true).call(action);
   }

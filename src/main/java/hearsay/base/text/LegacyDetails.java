@@ -19,7 +19,8 @@ public final class LegacyDetails {
       ResourceBundle.getBundle("hearsay.base.text.legacy-details");
 
   /// The sentence templates in the order they are tried, longest first. Templates that start with a
-  /// placeholder come last, because they could also match text in another template's argument.
+  /// placeholder come last. Otherwise, one of them could wrongly match a sentence of another
+  /// template, if its wording appeared in an argument of that sentence.
   private static final List<Template> TEMPLATES =
       TABLE.keySet().stream()
           .sorted()

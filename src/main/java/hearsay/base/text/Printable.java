@@ -43,7 +43,8 @@ public final class Printable {
                 match.group().chars().mapToObj("\\\\u%04x"::formatted).reduce("", String::concat));
   }
 
-  /// Returns whether the text is printable ASCII. A regex would be too slow for long peer lists.
+  /// Whether the text is printable ASCII. A regex would be too slow on long text such as peer
+  /// lists.
   private static boolean isVisibleAscii(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) < ' ' || text.charAt(i) > '~') {

@@ -10,7 +10,7 @@ final class PseudoText {
 
   private PseudoText() {}
 
-  /// Accents, lengthens and brackets the text, leaving placeholders such as `{0}` unchanged.
+  /// Lengthens the text and adds accents and brackets. Placeholders such as `{0}` are unchanged.
   static String of(String text) {
     var pseudo = new StringBuilder("[");
     int depth = 0;

@@ -12,7 +12,7 @@ public final class ShellWord {
   private static final Pattern POWERSHELL_EXPANSION =
       Pattern.compile("`|\\$(?=[\\p{L}\\p{Nd}_({?^$:])");
 
-  /// Matches characters that need double quotes, because `cmd.exe` ignores single quotes.
+  /// Matches characters that need quoting in `cmd.exe`, which recognizes only double quotes.
   private static final Pattern NEEDS_DOUBLE_QUOTES = Pattern.compile("[&|<>%\"\\p{Cntrl}]|\\\\$");
 
   private ShellWord() {}

@@ -60,7 +60,6 @@ public final class ShortNames {
     return labels;
   }
 
-  /// Leaves out the middle of a name that is longer than `width`.
   public static String withoutMiddle(String name, int width) {
     return name.length() <= width
         ? name

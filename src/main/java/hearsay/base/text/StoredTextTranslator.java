@@ -20,8 +20,8 @@ public final class StoredTextTranslator {
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d}");
 
-  /// An English template as a regex with one group per placeholder. Placeholders must be in numeric
-  /// order.
+  /// An English message template, compiled to a regex with one group per placeholder. The
+  /// placeholders must appear in numeric order.
   private record Template(String key, Pattern english) {}
 
   private record Cache(Locale language, Map<String, String> translations) {}

@@ -14,7 +14,7 @@ public final class Texts {
   private record Localized(
       Locale language, ResourceBundle texts, Map<String, MessageFormat> formats) {}
 
-  /// The only instance for each bundle. Phrases are equal only if they share this instance.
+  /// Holds one instance per bundle, because phrases from different instances are never equal.
   private static final Map<String, Texts> INSTANCES = new ConcurrentHashMap<>();
 
   private final String bundle;

@@ -71,7 +71,7 @@ final class LessonRunCommand implements Callable<Integer> {
     return Stream.of(Stream.of(head), answers, claims).flatMap(lines -> lines);
   }
 
-  /// Returns the correct answer: an option's text for a multiple-choice question, or else a value.
+  /// Returns the correct answer. For a multiple-choice question, this is the correct option's text.
   private static String answer(Lesson lesson, RunReport.QuestionResult answered) {
     int option = answered.key().rightOptions().indexOf(true);
     return option >= 0

@@ -21,7 +21,8 @@ public final class EngineOptions {
   @Option(names = "--tune", paramLabel = "KEY=VALUE")
   private Map<String, String> tuning = Map.of();
 
-  /// Returns the selected external engine, or null for none. Throws if the engine is not installed.
+  /// Returns the selected external engine, or null if none is selected. Throws if the selected
+  /// engine is not installed.
   public @Nullable EngineHome find(CommandSpec spec) throws IOException {
     if (name == null) {
       if (home != null || !tuning.isEmpty()) {

@@ -20,7 +20,7 @@ public final class EnumConverters {
         .registerConverter(InjectedBug.class, EnumConverters::toBug);
   }
 
-  /// Returns the value of `--bug` that selects this bug.
+  /// Returns the value of the `--bug` option that selects `bug`.
   public static String keyword(InjectedBug bug) {
     return bug == InjectedBug.HASTE ? "early-ack" : bug.name().toLowerCase(Locale.ROOT);
   }

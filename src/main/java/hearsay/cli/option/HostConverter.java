@@ -9,7 +9,7 @@ import java.net.UnknownHostException;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// Converter for `--host`, the local address at which other machines reach this one.
+/// Converter for `--host`, the address that other machines use to reach this machine.
 public final class HostConverter implements ITypeConverter<InetAddress> {
   @Override
   public InetAddress convert(String text) {
@@ -31,7 +31,7 @@ public final class HostConverter implements ITypeConverter<InetAddress> {
     }
   }
 
-  /// Returns the address as text, or throws if it does not belong to this machine.
+  /// Returns the address as text, or throws if it is not one of this machine's addresses.
   public static String requireLocal(InetAddress address) throws IOException {
     var text = address.getHostAddress();
     try (var probe = new ServerSocket(0, 1, address)) {

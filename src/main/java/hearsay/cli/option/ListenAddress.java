@@ -43,7 +43,7 @@ public record ListenAddress(String host, int port) {
     }
   }
 
-  /// Returns this machine's host name if this is a wildcard address, and otherwise an empty set.
+  /// Returns a set with this machine's host name, or an empty set if `host` is not a wildcard.
   public Set<String> alsoKnownAs() {
     try {
       return isWildcard() ? Set.of(InetAddress.getLocalHost().getHostName()) : Set.of();

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// An inclusive range given on the command line, such as `10..1000` or a single number.
+/// An inclusive range, given on the command line in the form `10..1000` or as a single number.
 public record NumberRange(int from, int to) {
   private static final Pattern SEPARATOR = Pattern.compile("\\.{2,3}|[-–…]");
 

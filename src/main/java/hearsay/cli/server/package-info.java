@@ -1,2 +1,2 @@
-/// Commands that run a standalone node or a discovery server, or create their certificates.
+/// Commands that run a standalone node, run a discovery server or create TLS certificates.
 package hearsay.cli.server;

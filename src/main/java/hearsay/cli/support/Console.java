@@ -30,8 +30,8 @@ public final class Console {
     return args.length > command && SERVERS.contains(args[command]);
   }
 
-  /// Suppresses the error output of the selected thread during shutdown. Otherwise JavaFX would
-  /// print drawing errors after stopping its own renderer.
+  /// During shutdown, suppresses error output from any thread on which `isThatThread` returns true.
+  /// Otherwise JavaFX would print drawing errors after stopping its own renderer.
   public static void muteDuringShutdown(BooleanSupplier isThatThread) {
     var original = System.err;
     var filter =

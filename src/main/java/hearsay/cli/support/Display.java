@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 public final class Display {
   private Display() {}
 
-  /// Returns whether a display is configured, without testing it. Always true on Windows and macOS.
+  /// Whether a display is configured. No connection is attempted. Always true on Windows and macOS.
   public static boolean isConfigured() {
     return isConfigured(System.getenv(), System.getProperty("os.name"));
   }

@@ -7,7 +7,8 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The leading `--lang TAG` option, parsed first so that help and usage errors are localised.
+/// The `--lang TAG` option at the start of a command line. It is parsed before the other arguments,
+/// so that the help and any usage errors are localised.
 public final class LanguageArgument {
   public static final String NAME = "--lang";
 

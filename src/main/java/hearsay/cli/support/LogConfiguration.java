@@ -77,7 +77,7 @@ public final class LogConfiguration extends ContextAwareBase implements Configur
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 
-  /// Turns off logging for a package whose errors are expected.
+  /// Turns off logging for a package that is expected to log errors.
   public static void silence(String packageName) {
     if (LoggerFactory.getLogger(packageName) instanceof Logger logger) {
       logger.setLevel(Level.OFF);

@@ -2,7 +2,7 @@ package hearsay.cli.support;
 
 import java.io.PrintWriter;
 
-/// A progress percentage that is updated in place. Prints nothing unless run in a terminal.
+/// A progress percentage that is updated in place. It is printed only in a terminal.
 public final class ProgressLine {
   private final PrintWriter err;
 

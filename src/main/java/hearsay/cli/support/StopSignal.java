@@ -8,7 +8,8 @@ import java.util.function.IntSupplier;
 public final class StopSignal {
   private StopSignal() {}
 
-  /// Runs `end` on shutdown and exits with the code it returns. By default, SIGTERM exits with 143.
+  /// Runs `end` on shutdown and uses its result as the exit code. Without this hook, the exit code
+  /// after SIGTERM would be 143.
   public static Runnable exitWith(IntSupplier end) {
     return ShutdownHooks.add(
         () -> {

@@ -12,7 +12,7 @@ public final class Usage {
     return new ParameterException(spec.commandLine(), CommandTexts.get(key, parts));
   }
 
-  /// Throws a usage error if the option has a value outside `min` to `max`, inclusive.
+  /// Throws a usage error if the option's value is less than `min` or greater than `max`.
   public static void checkRange(
       CommandSpec spec, String option, int min, int max, @Nullable Integer value) {
     if (value != null && (value < min || value > max)) {

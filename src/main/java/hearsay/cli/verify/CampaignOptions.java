@@ -85,7 +85,8 @@ final class CampaignOptions {
   @Option(names = "--json")
   private boolean isJson;
 
-  /// Handles `--least`, an alias of `--minimal`. A separate declaration keeps it out of the help.
+  /// Handles `--least`, an alias of `--minimal`. It is declared separately to hide it from the
+  /// help.
   @Option(names = "--least", hidden = true)
   void setLeast(boolean value) {
     isMinimal |= value;
@@ -158,8 +159,8 @@ final class CampaignOptions {
     return result.json(missed, failure -> withAliases(command(failure.seed(), nodes)) + " --open");
   }
 
-  /// Rewrites a command for JSON output, using the older option spellings that every release
-  /// accepts.
+  /// Rewrites a command line to use the older option names, which every release accepts. The result
+  /// is included in the JSON output.
   private static String withAliases(String command) {
     return command
         .replace("--bug", "--mistake")

@@ -69,8 +69,8 @@ record CampaignResult(long first, long count, long next, double seconds, Report 
     return report.versionedRuns() > 0 ? Stream.of(speed, held, excused) : Stream.of(speed, held);
   }
 
-  /// Summarises the coverage targets reached. Missing a target is acceptable if command-line
-  /// options restricted the fault schedules, in which case `isUnconstrained` is false.
+  /// Summarises which coverage targets were reached. `isUnconstrained` is false if command-line
+  /// options restricted the fault schedules. In that case, missing a target is acceptable.
   String coverageText(boolean isUnconstrained) {
     var rarest =
         report.coverage().entrySet().stream()

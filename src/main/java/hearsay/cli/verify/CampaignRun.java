@@ -15,7 +15,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// Parallel runner for a batch of simulations, which stops at the first invariant violation.
+/// Runs a batch of simulations in parallel and stops at the first invariant violation.
 final class CampaignRun {
   private static final long PROGRESS_MILLIS = 1_000;
   private static final long NONE = -1;

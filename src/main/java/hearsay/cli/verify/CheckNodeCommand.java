@@ -91,8 +91,8 @@ public final class CheckNodeCommand implements Callable<Integer> {
     }
   }
 
-  /// Runs the `--restart` command. Its output is discarded, because the restarted node would
-  /// inherit an output pipe and keep it open.
+  /// Runs the `--restart` command and discards its output. If the output were read through a pipe,
+  /// the restarted node would inherit the pipe and keep it open.
   private void restart() throws IOException, InterruptedException {
     int code =
         new ProcessBuilder("sh", "-c", restart)

@@ -61,7 +61,7 @@ public final class SimulateCommand implements Callable<Integer> {
   record ReportedSeed(long number, String commit) {
     private static final Pattern PATTERN = Pattern.compile("(-?[0-9]{1,19})(?:@(\\S+))?");
 
-    /// Returns whether another build reported the seed. A seed's fault schedule can vary by build.
+    /// Whether another build reported the seed. If so, it may produce a different fault schedule.
     boolean isFromOtherBuild(String ownCommit) {
       return !ownCommit.startsWith(commit) && !commit.startsWith(ownCommit);
     }

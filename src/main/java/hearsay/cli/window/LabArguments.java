@@ -99,7 +99,7 @@ public final class LabArguments {
 
   @Mixin private EngineOptions engine;
 
-  /// The default node count for an external engine, kept low because its processes start slowly.
+  /// The default node count for an external engine. It is low because the nodes are slow to start.
   private static final int EXTERNAL_NODES = 3;
 
   /// Minimum number of nodes that the kiosk demo needs to show divergence during a partition.

@@ -36,10 +36,10 @@ final class SpeechOutput implements Consumer<String> {
     this.err = err;
   }
 
-  /// Returns a thread-safe consumer of lines to speak.
+  /// Returns a thread-safe consumer that speaks each line.
   ///
-  /// @param command the speech command, which receives each line as its last argument; or `-` to
-  ///   print the lines for a terminal screen reader or braille display
+  /// @param command the speech command, which receives each line as its last argument. If it is
+  ///   `-`, the lines are printed instead, for a terminal screen reader or braille display
   /// @throws ParameterException if the command is not installed
   static Consumer<String> of(CommandLine line, String command) {
     if (command.equals("-")) {

@@ -4,15 +4,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/// A real-time clock that stalls when the process is overloaded. While earlier input is unhandled,
-/// the clock advances by at most [#MAX_AHEAD_NANOS]. When a thousand nodes share a process, replies
-/// can take seconds. Without stalling, failure detectors would suspect healthy nodes. Thread-safe.
+/// A real-time clock that stalls when the process is overloaded. While input is waiting to be
+/// handled, the clock advances by at most [#MAX_AHEAD_NANOS]. Without this limit, failure detectors
+/// would suspect healthy nodes, because replies can take seconds when a thousand nodes share a
+/// process. Thread-safe.
 final class BackpressureClock {
   static final long MAX_AHEAD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /// How far cluster time may advance while an overloaded process has unhandled input. The limit
-  /// doubles each time the process catches up without stalling the clock. With a larger value, a
-  /// busy node's batching timer would expire after every message, which would increase traffic.
+  /// is reset to this value after a stall, and doubles each time the process catches up without
+  /// stalling the clock. If this value were larger, a busy node's batching timer would expire
+  /// after every message, which would increase traffic.
   static final long BUSY_AHEAD_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   /// Maximum time that the clock stalls, so that a hung node cannot stop the other nodes forever.

@@ -123,8 +123,8 @@ public final class ClusterClock implements Clock, AutoCloseable {
 
   /// Resumes the clock and cancels any pending [#resumeUntil] request.
   ///
-  /// @param onResumed called if the clock was paused, with the clock's lock held, before time
-  ///   advances
+  /// @param onResumed called only if the clock was paused. It runs under the clock's lock before
+  ///   time advances
   public void resume(Runnable onResumed) {
     change(
         () -> {
@@ -166,8 +166,8 @@ public final class ClusterClock implements Clock, AutoCloseable {
     change(() -> freezes--);
   }
 
-  /// Asynchronously advances a paused clock until one message is delivered, firing earlier timers
-  /// first. If no message is in flight, the clock advances to the next timer.
+  /// Asynchronously advances a paused clock until one message is delivered. Timers due before that
+  /// message fire first. If no message is in flight, the clock advances to the next timer.
   public void stepManually() {
     change(() -> manualSteps += isPaused ? 1 : 0);
   }

@@ -5,7 +5,7 @@ import hearsay.engine.protocol.PeerAddress;
 import java.util.Comparator;
 import java.util.List;
 
-/// Policy that selects the local nodes to link with a discovered external node.
+/// Policy that selects which local nodes are linked to a discovered external node.
 final class ExternalLinkPolicy {
   /// Every local node is linked to every external node if neither group is larger than this limit.
   static final int MAX_FULLY_LINKED = 10;
@@ -34,8 +34,7 @@ final class ExternalLinkPolicy {
         .toList();
   }
 
-  /// Hashes a node pair, using the MurmurHash3 finalizer so that adjacent ports get unrelated
-  /// weights.
+  /// Hashes a pair of nodes. The MurmurHash3 finalizer gives adjacent ports unrelated hashes.
   private static long weight(PeerAddress external, String node) {
     long mixed = 31L * external.toString().hashCode() + node.hashCode();
     mixed = (mixed ^ (mixed >>> 33)) * 0xff51afd7ed558ccdL;

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /// User-facing description of a change to link faults, computed before the change is applied.
 ///
-/// @param caption name of the change; empty if it has no effect
+/// @param caption the name of the change, or an empty string if the change has no effect
 public record FaultsPreview(String caption, List<String> lines) {
   private static final Texts TEXTS = Texts.of(FaultsPreview.class);
 

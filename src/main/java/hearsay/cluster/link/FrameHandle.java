@@ -4,7 +4,8 @@ import hearsay.engine.net.transport.HeldFrame;
 import hearsay.journal.analysis.FrameText;
 import hearsay.journal.event.Link;
 
-/// Handle to the latest copy of a message that the user dropped or duplicated. Not thread-safe.
+/// A handle to a message that the user dropped or duplicated. After the message is resent, the
+/// handle refers to the latest copy. Not thread-safe.
 public final class FrameHandle {
   private final Link link;
   private HeldFrame last;

@@ -106,7 +106,7 @@ public final class LinkControl implements LinkTable {
         });
   }
 
-  /// Installs faults on links with external nodes that have not reconnected yet.
+  /// Installs faults on the links of external nodes that have not reconnected yet.
   public void expectExternal(
       Map<PeerAddress, Map<Link, LinkFaults>> initialFaults, Collection<Members.Prepared> nodes) {
     initialFaults.forEach(
@@ -173,7 +173,7 @@ public final class LinkControl implements LinkTable {
     }
   }
 
-  /// Notifies the given node and its neighbours that the links between them are open, unless cut.
+  /// Notifies the node and its neighbours that their links are open. Cut links are skipped.
   public void announceLinks(String node) {
     for (var neighbour : neighbours(node)) {
       notifyOpened(new Link(neighbour, node));
@@ -181,7 +181,7 @@ public final class LinkControl implements LinkTable {
     }
   }
 
-  /// Links newly discovered external nodes and removes those that have left.
+  /// Links newly discovered external nodes, and removes external nodes that have left.
   public void refreshExternal(long realNanos) {
     externalNodes.removeDeparted(realNanos, link -> faults(link).isSevered()).forEach(this::forget);
     var chosenFor = List.<Object>of(externalNodes.listed(), members.names());

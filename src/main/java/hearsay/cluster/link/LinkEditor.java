@@ -136,9 +136,8 @@ public final class LinkEditor {
     return frame.isPresent();
   }
 
-  /// Runs an action and adds an empty undo step if the action recorded none. Two clusters that are
-  /// being compared thus keep the same number of undo steps. No other link edit may run
-  /// concurrently.
+  /// Runs an action. If it records no undo step, an empty step is added, so that two clusters being
+  /// compared keep the same number of undo steps. No other link edit may run concurrently.
   public <T> T asOneStep(String caption, Supplier<T> action) {
     var before = history.added();
     try {
@@ -150,7 +149,7 @@ public final class LinkEditor {
     }
   }
 
-  /// Copies the undo history to a new cluster with the same links.
+  /// Copies the undo history to a new cluster that has the same links as this one.
   public void copyHistoryTo(LinkEditor successor) {
     history.copyTo(successor.history);
     links.dormant().forEach(successor.links::setDormant);

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// Thread-safe undo and redo stacks for changes to links and messages.
 final class LinkHistory {
-  /// Maximum undo depth, limited because a single step can store thousands of links.
+  /// Maximum number of undo steps. A limit is needed because one step can store thousands of links.
   static final int MAX_STEPS = 200;
 
   private final Deque<LinkStep> done = new ArrayDeque<>();

@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
 public final class Partitions {
   private static final Texts TEXTS = Texts.of(Partitions.class);
 
-  /// Limits how many nodes change sides when a cluster is split in half. Nodes with no neighbour in
-  /// their own half are moved only if at most one in this many nodes is affected. A star topology,
-  /// for example, exceeds the limit.
+  /// Limits how many nodes change sides when a cluster is split in half. A node is stranded if it
+  /// has no neighbour in its own half. Stranded nodes change sides only if there is at most one per
+  /// `NODES_PER_STRANDED` nodes. A star topology, for example, has too many.
   private static final int NODES_PER_STRANDED = 50;
 
   private Partitions() {}
@@ -37,7 +37,6 @@ public final class Partitions {
       this(links, caption, Set.copyOf(links)::contains);
     }
 
-    /// Applies this cut's predicate to a different set of links.
     public Cut among(Collection<Link> others) {
       return cut(others, rule, caption);
     }

@@ -41,7 +41,7 @@ public final class DemoNode implements AutoCloseable {
     discovery = DiscoveryClient.start(server, identity, self, new DiscoveryListener());
   }
 
-  /// Starts a node on loopback and registers it with the server. A null identity disables TLS.
+  /// Starts a node on loopback and registers it with discovery. A null `identity` disables TLS.
   public static DemoNode start(URI server, @Nullable Identity identity) throws IOException {
     var loopback = InetAddress.ofLiteral(ClusterSettings.LOOPBACK);
     return new DemoNode(new ServerSocket(0, 0, loopback), server, identity);

@@ -34,11 +34,11 @@ public final class Discovery {
   /// Maximum time to wait for all nodes to deregister from a remote discovery server.
   private static final long DEREGISTER_TIMEOUT_MILLIS = 300;
 
-  /// Lifetime of a registration, doubled from the default to reduce heartbeat load.
+  /// Lifetime of a registration. It is twice the default, so that fewer heartbeats are needed.
   private static final Duration TTL = DiscoveryServer.DEFAULT_TTL.multipliedBy(2);
 
-  /// Multiplied by the number of nodes, gives the registration lifetime in a large cluster. Scaling
-  /// the lifetime limits the whole cluster to about 50 heartbeats per second.
+  /// In a large cluster, the registration lifetime is this value times the number of nodes. This
+  /// limits the whole cluster to about 50 heartbeats per second.
   private static final Duration TTL_PER_NODE = Duration.ofMillis(60);
 
   /// Number of ports to try before falling back to an ephemeral port. An ephemeral port is the last
@@ -218,9 +218,9 @@ public final class Discovery {
     close(); // not journalled, or a fork would start with its server stopped
   }
 
-  /// Restarts the embedded server if it was running before [#retire], and registers the nodes.
+  /// Registers the nodes. Also restarts the embedded server if it was running before [#retire].
   ///
-  /// @throws IOException if the server's port is in use; the nodes keep retrying
+  /// @throws IOException if the server's port is in use; the nodes keep trying to register
   public void reactivate(Collection<Member> running) throws IOException {
     try {
       if (wasServing) {

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSnapshot> nodes) {
   private static final Texts TEXTS = Texts.of(ForkPoint.class);
 
-  /// Matches node names that are safe as directory names and whose number fits in an int.
+  /// Matches a node name that is safe as a directory name and has a number that fits in an int.
   private static final Pattern NAME = Pattern.compile("n[1-9][0-9]{0,8}");
 
   public ForkPoint {
@@ -165,7 +165,7 @@ public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSn
         .filter(link -> names.contains(link.link().from()) && names.contains(link.link().to()));
   }
 
-  /// Returns the highest node number among current nodes and removed nodes that made updates.
+  /// Returns the highest node number. Removed nodes are included if they made any updates.
   int lastNumber() {
     return Stream.concat(
             nodes.stream().map(NodeSnapshot::name),

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Temporary directory with one write-ahead log per node, created on first use and deleted with the
-/// cluster. Callers must hold the `CommandLock`.
+/// A temporary directory that holds one write-ahead log per node. The directory is created on first
+/// use and deleted when the cluster closes. Callers must hold the `CommandLock`.
 public final class LogDirectory {
   private static final Logger LOG = LoggerFactory.getLogger(LogDirectory.class);
 

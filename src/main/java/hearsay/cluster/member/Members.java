@@ -138,8 +138,8 @@ public final class Members {
     return prepared;
   }
 
-  /// Prepares the nodes of a forked cluster on new ports, with their previous replica IDs and
-  /// states. If this method fails, call [#closeAll] to release the nodes already prepared.
+  /// Prepares the nodes of a forked cluster. Each node gets a new port but keeps its replica ID and
+  /// state. If this method fails, call [#closeAll] to release the nodes already prepared.
   public Map<String, Prepared> prepare(ForkPoint fork) throws IOException {
     PortPicker.SHARED.keepAscending(fork.nodes().size());
     var prepared = new LinkedHashMap<String, Prepared>();
@@ -302,7 +302,7 @@ public final class Members {
             .allMatch(member -> member.runner().awaitHandled(deadline - System.nanoTime()));
   }
 
-  /// Stops all nodes abruptly and deletes their logs. Deletions block, so they run in parallel.
+  /// Stops all nodes abruptly and deletes their logs. The deletions run in parallel to save time.
   public void closeAll() {
     waiting.forEach(Prepared::abandon);
     waiting.clear();

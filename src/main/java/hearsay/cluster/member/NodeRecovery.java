@@ -65,8 +65,8 @@ public final class NodeRecovery {
     return new InitialState(newActor(node), RecoveredState.none(rule), null);
   }
 
-  /// Restores a node's replica ID and state from a snapshot. The node later takes a new replica ID
-  /// if a peer reports higher totals for the restored ID.
+  /// Restores a node's replica ID and state from a snapshot. If a peer later reports higher totals
+  /// for that ID than the node has, the node switches to a new ID.
   InitialState resume(NodeSnapshot past, ForkPoint point) throws IOException {
     if (logs != null) {
       return begin(logs.open(past.name()), past.actor(), past.state(), false);

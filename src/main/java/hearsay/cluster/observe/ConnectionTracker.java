@@ -26,7 +26,7 @@ final class ConnectionTracker {
     this.link = link;
   }
 
-  /// Creates a tracker for a closed connection. The user can still resend that connection's frames.
+  /// Creates a tracker for a closed connection, whose frames the user can still resend.
   static ConnectionTracker ofClosed(Link link) {
     var ledger = new ConnectionTracker(link);
     ledger.hasDiallerEnded = true;

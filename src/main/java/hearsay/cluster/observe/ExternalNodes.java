@@ -32,7 +32,8 @@ public final class ExternalNodes {
   /// memory or the journal. Nodes beyond the limit can still exchange messages with local nodes.
   static final int MAX = 512;
 
-  /// Maximum number of not yet opened directed links to external nodes that a partition can cut.
+  /// Maximum number of potential links that a partition can cut. A potential link is a directed
+  /// link between a local and an external node that has not been opened yet.
   private static final int MAX_POTENTIAL_LINKS = 8_192;
 
   /// Real time that an absent external node is given to reconnect before it is removed.
@@ -163,7 +164,7 @@ public final class ExternalNodes {
     }
   }
 
-  /// Warns that there are too many external nodes, but only once, to avoid flooding the journal.
+  /// Warns that there are too many external nodes. It warns only once, to keep the journal small.
   private void warnOfLimit() {
     if (!hasWarnedOfLimit) {
       hasWarnedOfLimit = true;
@@ -182,8 +183,8 @@ public final class ExternalNodes {
     }
   }
 
-  /// Creates and returns the links between local and discovered external nodes that match the link
-  /// filter `kind`. Unused links are included, because an external node could otherwise bypass a
+  /// Creates and returns every link that matches `kind` and joins a local node to a discovered
+  /// external node. Unused links are included, because an external node could otherwise bypass a
   /// partition by connecting to a different local node.
   public synchronized Set<Link> addPotentialLinks(List<String> localNodes, Predicate<Link> kind) {
     var found = new LinkedHashSet<Link>();

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// frame from an external node counts as sent when it is read. Whether a frame reaches an external
 /// node is unknown.
 public final class FrameMatcher {
-  /// Real time until frames count as lost if their connection closed before being accepted.
+  /// If a connection closes before it is accepted, its frames count as lost after this real time.
   static final long ABANDONED_AFTER_NANOS = 3_000_000_000L;
 
   private final Journal journal;
@@ -36,9 +36,9 @@ public final class FrameMatcher {
     this.journal = journal;
   }
 
-  /// Records that one end has opened a connection. A local sender always reports before the
-  /// receiver. If a receiver reports an unknown local connection, the report is therefore stale and
-  /// is ignored.
+  /// Records that one end has opened a connection. A local sender always reports a connection
+  /// before the receiver does. So if a receiver reports a local connection that is not being
+  /// tracked, the report is stale and is ignored.
   ///
   /// @param provenPeer the authenticated peer name, or null without TLS
   void opened(
@@ -58,8 +58,8 @@ public final class FrameMatcher {
     }
   }
 
-  /// Journals a resent frame as a `FrameSent` event with a size of zero bytes. No other event type
-  /// stores a message's content. The frame's original connection may already be closed.
+  /// Journals a resent frame with a size of zero bytes. `FrameSent` is used because no other event
+  /// type stores a message's content. The frame's original connection may already be closed.
   void sentAgain(FrameId id, Link link, Message message) {
     journal.append(new JournalEvent.FrameSent(key(id), link, message, 0));
     connections.compute(

@@ -147,7 +147,7 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
     matcher.sent(id, to(to), message, bytes, !names.isLocal(to));
   }
 
-  /// Journals a send event for a frame from an external node, which cannot report its own sends.
+  /// Journals a send event if the frame is from an external node. Such nodes cannot report sends.
   @Override
   public void received(FrameId id, Frame frame, int bytes) {
     if (isExternal(id.connection()) && externalNodes.isPresent(frame.sender())) {

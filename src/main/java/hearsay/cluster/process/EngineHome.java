@@ -35,7 +35,7 @@ public record EngineHome(Path launcher, Capabilities capabilities) implements Cl
 
   private static final Path DEFAULT_DIRECTORY = Path.of("target", "engines");
 
-  /// Reads the description of the engine with the given command-line name, such as "pekko".
+  /// Reads an engine's description. `name` is the engine's command-line name, such as "pekko".
   ///
   /// @param wanted the engine's directory, or null for the build's output directory
   /// @throws IOException if the description is missing or invalid

@@ -83,7 +83,7 @@ final class NodeProcess {
     }
   }
 
-  /// Kills the process if it does not start in time, to unblock the thread that reads its output.
+  /// Kills the process if its start-up times out. This unblocks the thread that reads its output.
   private static void killAfterTimeout(Process process) {
     try {
       Thread.sleep(START_LIMIT);

@@ -5,7 +5,8 @@ import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.engine.protocol.PeerAddress;
 
-/// An event reported by a third-party node. Its replica IDs identify nodes by listening address.
+/// An event reported by a third-party node. Replica IDs in a report name nodes by listening
+/// address.
 public sealed interface NodeReport {
   /// A report that the node sent a message.
   ///
@@ -19,7 +20,7 @@ public sealed interface NodeReport {
   record Received(long message, PeerAddress from, MessageKind kind, int bytes, PnCounter entries)
       implements NodeReport {}
 
-  /// A report that the node applied local operations, issued before the operations are replicated.
+  /// A report that the node applied local operations. It is issued before they are replicated.
   record Applied(long increments, long decrements, PnCounter state) implements NodeReport {}
 
   /// A report that a new state became visible to the node's clients.

@@ -58,7 +58,7 @@ final class ProcessCluster implements Engine {
   private final AtomicLong batches = new AtomicLong();
   private final @Nullable LogDirectory data;
 
-  /// The latest process of each node, including crashed nodes.
+  /// The most recent process of each node, even if the node has crashed.
   private final Map<String, Member> members = new ConcurrentHashMap<>();
 
   private final Map<String, NodeProcess> running = new ConcurrentHashMap<>();
@@ -327,8 +327,8 @@ final class ProcessCluster implements Engine {
   }
 
   /// Asynchronously asks a node to join the cluster, preferably through a reachable peer. An
-  /// isolated node waits for a link to heal. If it started its own cluster, the two would never
-  /// merge.
+  /// isolated node waits for a link to heal. If the node started its own cluster instead, the two
+  /// clusters would never merge.
   private void joinOthers(String node, NodeProcess process) {
     var contact =
         names.stream()

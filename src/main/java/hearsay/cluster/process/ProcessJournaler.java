@@ -210,7 +210,8 @@ final class ProcessJournaler {
     instance.visible = after;
   }
 
-  /// Updates a node's client-visible state. Messages merged into it are journalled as delivered.
+  /// Updates the state that a node's clients see. Messages whose updates are now visible are
+  /// journalled as delivered.
   private void makeVisible(String node, Instance instance, PnCounter state) {
     for (var each = instance.waiting.iterator(); each.hasNext(); ) {
       var receipt = each.next();

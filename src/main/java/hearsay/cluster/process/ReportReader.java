@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Background reader that polls one node's reports until its process exits.
+/// Background reader that polls one node for reports until the node's process exits.
 final class ReportReader {
   private static final Logger LOG = LoggerFactory.getLogger(ReportReader.class);
 

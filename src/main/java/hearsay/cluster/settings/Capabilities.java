@@ -37,7 +37,7 @@ public record Capabilities(
     return name.equals(BUILT_IN.name);
   }
 
-  /// Returns a copy restricted to the features that both engines support.
+  /// Returns a copy restricted to the features that both this engine and `other` support.
   public Capabilities intersect(Capabilities other) {
     var both = new HashSet<>(supported);
     both.retainAll(other.supported);

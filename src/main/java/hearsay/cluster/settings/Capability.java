@@ -11,7 +11,7 @@ public enum Capability {
   RULES,
   /// Support for cutting one direction of a link and for delaying, losing or duplicating messages.
   FAULTS,
-  /// Adjustable gossip settings and manual anti-entropy rounds.
+  /// Support for adjusting gossip settings and for starting anti-entropy rounds manually.
   GOSSIP,
   /// Support for finding peers through a discovery server.
   DISCOVERY

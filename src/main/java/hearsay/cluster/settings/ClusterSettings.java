@@ -80,8 +80,8 @@ public record ClusterSettings(
         nodes, rule, topology, hopNanos, seed, isLogged, discovery, listenConfig, other, bug);
   }
 
-  /// Returns a copy with the given bug injected. The counter type and the write-ahead log setting
-  /// are changed if the bug requires different values.
+  /// Returns a copy with the given bug injected. If the bug requires a particular counter type or
+  /// write-ahead log setting, the copy uses it.
   public ClusterSettings withBug(InjectedBug other) {
     boolean needsLog = other.appliesTo(CounterRule.PN, isLogged) ? isLogged : !isLogged;
     return new ClusterSettings(

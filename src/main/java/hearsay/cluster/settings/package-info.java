@@ -1,2 +1,2 @@
-/// Cluster configuration, engine features, and the lock and errors that all commands share.
+/// Cluster configuration and engine features. Also contains the lock and errors used by commands.
 package hearsay.cluster.settings;

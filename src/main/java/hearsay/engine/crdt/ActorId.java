@@ -52,7 +52,7 @@ public final class ActorId implements Comparable<ActorId> {
     return search(ascending, from, ascending.length);
   }
 
-  /// Searches like the two-argument overload, but only below the index `to`.
+  /// Searches like the two-argument overload, but only at indexes less than `to`.
   @SuppressWarnings("ReferenceEquality") // fast path for interned actors
   public int search(ActorId[] ascending, int from, int to) {
     int low = from;
@@ -118,7 +118,7 @@ public final class ActorId implements Comparable<ActorId> {
     return Integer.compare(left.length(), right.length());
   }
 
-  /// Returns the length in UTF-8, or -1 if the text has an unpaired surrogate.
+  /// Returns the text's length in UTF-8 bytes, or -1 if it has an unpaired surrogate.
   private static int utf8Length(String text) {
     int bytes = 0;
     for (int i = 0; i < text.length(); i++) {

@@ -11,7 +11,7 @@ public enum CounterRule {
   /// Versioned counter: the highest version wins, so concurrent operations can be lost.
   PART0;
 
-  /// Parses `pn`, `versioned` or its alias `part0`, ignoring case.
+  /// Parses `pn`, `versioned` or `part0` (an alias of `versioned`), ignoring case.
   public static Optional<CounterRule> parse(String text) {
     return Stream.of(values())
         .filter(rule -> rule.keyword().equalsIgnoreCase(text) || rule.name().equalsIgnoreCase(text))

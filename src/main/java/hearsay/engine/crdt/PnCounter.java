@@ -121,9 +121,9 @@ public final class PnCounter implements CounterState {
     return both;
   }
 
-  /// Returns a delta with the entries that `known` lacks or has lower totals for.
-  /// `known.merge(delta)` equals `known.merge(this)`. If the delta would contain every entry,
-  /// `this` is returned.
+  /// Returns a delta containing the entries that are missing from `known` or have a lower total
+  /// there. `known.merge(delta)` equals `known.merge(this)`. If the delta would contain every
+  /// entry, `this` is returned.
   public PnCounter deltaSince(PnCounter known) {
     if (known.isEmpty()) {
       return this;
@@ -185,7 +185,7 @@ public final class PnCounter implements CounterState {
     return known;
   }
 
-  /// Whether merging `other` would change nothing.
+  /// Whether this counter already includes every update in `other`.
   public boolean covers(PnCounter other) {
     if (other.size() > size()) {
       return false;
@@ -290,7 +290,7 @@ public final class PnCounter implements CounterState {
     return Long.hashCode(hash().low());
   }
 
-  /// Formats the state as in `{n1#a1: +3 -0, n2#b2: +0 -1}`.
+  /// Returns the state in the format `{n1#a1: +3 -0, n2#b2: +0 -1}`.
   @Override
   public String toString() {
     var text = new StringBuilder("{");

@@ -15,7 +15,7 @@ public final class PnCounterBuilder {
     totals = new Totals(expectedSize, 1);
   }
 
-  /// Appends an entry whose totals must be in 0..[Tally#MAX] and must not both be 0.
+  /// Appends an entry. Each total must be in 0..[Tally#MAX], and at least one must be positive.
   public PnCounterBuilder add(ActorId actor, long actorIncrements, long actorDecrements) {
     require(
         size == 0 || actors[size - 1].compareTo(actor) < 0,

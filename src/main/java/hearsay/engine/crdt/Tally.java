@@ -7,7 +7,8 @@ public record Tally(long increments, long decrements) {
   /// The maximum total. The sum of two totals still fits in an unsigned 64-bit number.
   public static final long MAX = 1L << 62;
 
-  /// The maximum amount per user request, so that a typo cannot permanently raise a total to `MAX`.
+  /// The maximum amount per user request. It stops a typo from permanently raising a total to
+  /// `MAX`.
   public static final long MAX_PER_REQUEST = 1_000_000_000L;
 
   public static final Tally ZERO = new Tally(0, 0);

@@ -3,8 +3,8 @@ package hearsay.engine.crdt;
 import java.util.Arrays;
 
 /// A packed array of increment and decrement totals, each stored in as many bytes as the largest
-/// total needs. A total usually takes one or two bytes instead of eight, which matters because the
-/// journal retains every state. The array must not be modified once a [PnCounter] owns it.
+/// total needs. A total usually takes one or two bytes instead of eight. This saves much memory,
+/// because the journal retains every state. Do not modify the array once a [PnCounter] uses it.
 final class Totals {
   /// Alternating increments and decrements, little-endian.
   private final byte[] bytes;

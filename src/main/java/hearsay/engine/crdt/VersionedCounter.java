@@ -3,9 +3,9 @@ package hearsay.engine.crdt;
 import hearsay.base.text.Detail;
 import java.math.BigInteger;
 
-/// A counter in which the state with the highest version wins. This counter is not a CRDT.
-/// Concurrent operations produce the same version, so an operation is lost or the replicas diverge.
-/// It exists for teaching and for compatibility with external nodes. Both fields are unsigned.
+/// A counter in which the state with the highest version wins. It exists for teaching and for
+/// compatibility with external nodes. It is not a CRDT: concurrent operations produce the same
+/// version, so an operation is lost or the replicas diverge. Both fields are unsigned.
 public record VersionedCounter(int versionBits, long counter) implements CounterState {
   public static final VersionedCounter ZERO = new VersionedCounter(0, 0);
 

@@ -31,7 +31,7 @@ public final class DiscoveryClient implements AutoCloseable {
     thread = Thread.ofVirtual().name("hearsay-discovery-" + self).unstarted(this::run);
   }
 
-  /// Starts the client in the background. The listener receives all errors, even an invalid URI.
+  /// Starts the client in the background. All errors, even for an invalid URI, go to the listener.
   ///
   /// @param identity the TLS identity, or null to use only plain HTTP
   public static DiscoveryClient start(
