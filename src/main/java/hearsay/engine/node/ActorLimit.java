@@ -13,8 +13,8 @@ import hearsay.engine.node.peer.PeerTable;
 /// publishes [NodeObservation.StateFilled] and runs anti-entropy less often ([UnrepairableDiffs]).
 /// Well-behaved clusters stay far below the limit.
 public final class ActorLimit {
-  /// The maximum number of replica IDs in a counter, which allows four for each possible peer. A
-  /// full counter takes about 1 MB, or nine frames.
+  /// The maximum number of replica IDs in a counter, four times the maximum number of peers. A full
+  /// counter takes about 1 MB, or nine frames.
   public static final int MAX_ACTORS = 4 * PeerTable.MAX_PEERS;
 
   static final Detail REASON = Detail.of("full", MAX_ACTORS);

@@ -7,16 +7,17 @@ import java.util.BitSet;
 import java.util.List;
 
 /// A mapping of replica IDs to consecutive integers, so that per-replica data fits in arrays and
-/// bit sets. With hash maps, 1,000 updating nodes would hold millions of objects.
+/// bit sets. With hash maps, a cluster in which 1,000 nodes make updates would hold millions of
+/// objects.
 ///
-/// Lookup searches a sorted array, because a peer could craft hash collisions. Lookups are fastest
-/// when the IDs are requested in ascending order, as they appear in messages.
+/// Lookups use a sorted array instead of a hash table, because a peer could craft hash collisions.
+/// They are fastest when IDs are requested in ascending order, which is the order used in messages.
 final class ActorNumbers {
   private ActorId[] byNumber = new ActorId[1];
 
   private ActorId[] sorted = new ActorId[1];
 
-  /// The number assigned to the replica ID at the same index of `sorted`.
+  /// The assigned numbers: `ascending[i]` is the number of the replica ID `sorted[i]`.
   private int[] ascending = new int[1];
 
   private int size;
@@ -71,7 +72,8 @@ final class ActorNumbers {
     cursor = 0;
   }
 
-  /// Moves [#cursor] to the replica ID's index or insertion point, and returns true on a match.
+  /// Moves [#cursor] to the replica ID's index or insertion point. Returns whether the ID was
+  /// found.
   private boolean seek(ActorId actor) {
     int from = cursor > 0 && actor.compareTo(sorted[cursor - 1]) > 0 ? cursor : 0;
     int found = actor.search(sorted, from, size);

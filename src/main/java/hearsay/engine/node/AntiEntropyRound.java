@@ -16,13 +16,15 @@ final class AntiEntropyRound {
   static final int PROBE_EVERY_ROUNDS = 5;
 
   /// The number of rounds between contacts with a peer outside the `PeerView`. Each contact opens
-  /// two connections, and is needed only if a partition has left groups that no view connects.
+  /// two connections. Such contacts are needed only if a partition has split the nodes into groups
+  /// whose views do not include each other's nodes.
   static final int OUTSIDE_VIEW_EVERY_ROUNDS = 10;
 
   /// Maximum random deviation of the interval between rounds, as a fraction of that interval.
   private static final double JITTER = 0.1;
 
-  /// The first round with new peers starts within the sync interval divided by this value.
+  /// The sync interval is divided by this value to get the maximum delay before the first round
+  /// with new peers.
   private static final int START_DIVISOR = 4;
 
   private final long syncIntervalNanos;

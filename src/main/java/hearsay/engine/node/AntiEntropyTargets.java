@@ -20,8 +20,8 @@ final class AntiEntropyTargets {
   }
 
   /// Returns a mutable random sample of the active `PeerView` members and the suspected peers. The
-  /// sample includes an active member if possible, because during a partition most peers may be
-  /// suspected.
+  /// sample includes an active member if possible. During a partition, a purely random sample might
+  /// contain only suspected peers.
   List<Peer> regular(int maxSyncPeers) {
     int count = round.isAtMaxBackoff() ? 1 : maxSyncPeers;
     var members = view.members();

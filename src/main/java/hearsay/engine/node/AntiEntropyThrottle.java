@@ -28,7 +28,6 @@ final class AntiEntropyThrottle {
   private long lastChangeNanos = Peer.NEVER;
   private long lastTurnNanos = Peer.NEVER;
 
-  /// The time of the last state exchange with each peer.
   private final Map<Peer, Long> exchanges = new HashMap<>();
 
   private final SequencedSet<Peer> waiting = new LinkedHashSet<>();

@@ -43,8 +43,8 @@ final class Broadcast {
     }
   }
 
-  /// Records that these replicas' updates arrived first from `peer`. Must not be called for an
-  /// anti-entropy message, because its sender does not necessarily push deltas to this node.
+  /// Records that `peer` was the first to deliver these replicas' updates. Must not be called for
+  /// an anti-entropy message, because its sender does not necessarily push deltas to this node.
   void onFirstDelivery(List<ActorId> actors, Peer peer, long nowNanos) {
     actors.forEach(actor -> tree.onFirstDelivery(actor, peer, nowNanos));
   }
@@ -132,7 +132,7 @@ final class Broadcast {
     }
   }
 
-  /// A sender that reuses one delta for consecutive peers that need the same entries.
+  /// A sender that reuses a delta when consecutive recipients need the same counter entries.
   private final class DeltaSender implements BiConsumer<Peer, List<ActorId>> {
     private final PnCounter state;
     private List<ActorId> lastActors = List.of();

@@ -37,7 +37,7 @@ public final class BroadcastTree {
   private final NewActorBurstDetector burst = new NewActorBurstDetector();
 
   /// Maps each replica ID to a *branch*: the index of its broadcast tree in the per-tree arrays and
-  /// lists. One object per tree would mean a million objects for 1,000 updating nodes.
+  /// lists. Using one object per tree would take a million objects if 1,000 nodes made updates.
   private final ActorNumbers branches = new ActorNumbers();
 
   /// For each broadcast tree, an immutable, shared list of at most [Long#SIZE] outgoing links.
@@ -64,7 +64,7 @@ public final class BroadcastTree {
     this.fanout = fanout;
   }
 
-  /// Creates the trees of all new replica IDs at once, because a message may list hundreds of IDs.
+  /// Creates the trees of all new replica IDs in one batch. A message may list hundreds of IDs.
   void begin(List<ActorId> actors, long nowNanos) {
     var fresh = new ArrayList<ActorId>();
     for (var actor : actors) {
@@ -99,8 +99,9 @@ public final class BroadcastTree {
     return eager;
   }
 
-  /// Makes the first peer to deliver an update this node's parent in the broadcast tree. A peer
-  /// that was just sent a prune message cannot become the parent, because it will stop pushing.
+  /// Sets this node's parent in the replica's tree to `peer`, which delivered an update first. A
+  /// peer that was just sent a prune message cannot become the parent, because it will stop
+  /// pushing.
   void onFirstDelivery(ActorId actor, Peer peer, long nowNanos) {
     var branch = branch(actor);
     if (nowNanos - pruneSentNanos[branch] >= PRUNE_GRACE_NANOS) {

@@ -10,9 +10,9 @@ import hearsay.engine.protocol.StateDigest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// PN-counter replication with an [InjectedBug], kept separate so that [PnReplication] stays
-/// readable. This class simply floods full states and compares digests in each anti-entropy round.
-/// The injected bugs are confined to [BuggyState#merge] and [#entriesToSend].
+/// PN-counter replication with an [InjectedBug]. It is a separate class so that [PnReplication]
+/// stays readable. It floods full states, and each anti-entropy round compares digests. The
+/// injected bugs are confined to [BuggyState#merge] and [#entriesToSend].
 final class BuggyReplication implements Replication {
   private final InjectedBug bug;
   private final PeerView view;
@@ -90,7 +90,7 @@ final class BuggyReplication implements Replication {
     };
   }
 
-  /// Merges a received state, and forwards the result only if that state contained new updates.
+  /// Merges a received state, and forwards the result only if the received state had new updates.
   /// With the `ADDITION` bug, even a duplicate changes the local state. If every change were
   /// forwarded, nodes would keep sending until a total reached its limit.
   private ReceiveResult merge(PnCounter sent, Peer from, long nowNanos) {

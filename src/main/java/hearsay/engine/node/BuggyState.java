@@ -19,7 +19,6 @@ public record BuggyState(PnCounter counter, long writtenNanos) {
     return new BuggyState(sent.deltaSince(ANY_TIME), sent.tally(CLOCK).increments());
   }
 
-  /// Returns the counter with an extra entry that encodes `writtenNanos`.
   PnCounter stamped() {
     return writtenNanos > 0 ? counter.plus(CLOCK, writtenNanos, writtenNanos) : counter;
   }
@@ -29,7 +28,7 @@ public record BuggyState(PnCounter counter, long writtenNanos) {
     return new BuggyState(after, Math.max(nowNanos, writtenNanos + 1));
   }
 
-  /// Merges two states with the injected bug's merge function in place of [PnCounter#merge].
+  /// Merges two states, using the injected bug's merge function instead of [PnCounter#merge].
   public BuggyState merge(BuggyState other, InjectedBug bug) {
     var theirs = ActorLimit.admitted(counter, other.counter);
     var merged =

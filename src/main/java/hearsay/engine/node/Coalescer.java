@@ -12,9 +12,9 @@ import java.util.function.BiConsumer;
 /// Adaptive per-peer batching of outgoing deltas. An isolated update is sent immediately. A stream
 /// of updates is batched in a time window that doubles whenever it collects several updates.
 ///
-/// Batching would only slow down a client that waits for each update to propagate before making the
-/// next. When updates arrive one at a time, only an occasional update is therefore delayed, to test
-/// whether more updates follow.
+/// Some clients wait for each update to propagate before making the next, and batching would only
+/// slow them down. Updates that arrive one at a time are therefore usually sent immediately.
+/// Occasionally, one is delayed to test whether more updates follow.
 ///
 /// A batch stores only replica IDs. Their counter entries are read when the delta is sent.
 final class Coalescer {
@@ -25,16 +25,16 @@ final class Coalescer {
   /// Initial batching window, long enough to catch the rest of a typical burst.
   static final long FIRST_WINDOW_NANOS = 1_000_000L;
 
-  /// Maximum batching window, which limits each peer to 50 deltas per second with no visible delay.
-  /// An update that follows an idle period of this length is sent immediately.
+  /// The maximum batching window. At this length, a peer is sent at most 50 deltas per second, and
+  /// users notice no delay. An update that follows an idle period this long is sent immediately.
   static final long MAX_WINDOW_NANOS = 20_000_000L;
 
   /// Number of queued replica IDs at which a peer's batch is sent early, to bound memory and
   /// message size.
   static final int MAX_WAITING_ACTORS = 1_000;
 
-  /// The size of `numbers` at which all batches are sent early. Every flush scans `numbers`, so it
-  /// must stay small, but it can be cleared only when no batch is pending.
+  /// The size of `numbers` at which all batches are sent early. `numbers` must stay small because
+  /// every flush scans it. It can be cleared only after all pending batches have been sent.
   static final int MAX_NUMBERED_ACTORS = 2 * MAX_WAITING_ACTORS;
 
   /// The initial number of updates that are sent unbatched before one is delayed to test whether
@@ -46,10 +46,9 @@ final class Coalescer {
 
   private static final int PROBE_GAP_GROWTH = 4;
 
-  /// An empty bit set that is shared to save memory and must not be modified.
+  /// An empty bit set that is shared to save memory. It must not be modified.
   private static final BitSet NONE = new BitSet(0);
 
-  /// The pending updates and batching window of one peer.
   private static final class Lane {
     final Peer peer;
     long sentNanos;
@@ -78,8 +77,8 @@ final class Coalescer {
       return sentNanos + windowNanos;
     }
 
-    /// Returns whether this batch may be sent early, together with another peer's batch. Otherwise,
-    /// the peer that is served first would forward updates that this node is about to send anyway.
+    /// Returns whether this batch may be sent early, together with another peer's batch. If the two
+    /// were sent apart, the first recipient would forward updates that this node is about to send.
     boolean isNearlyDue(long nowNanos) {
       return nowNanos - sentNanos >= windowNanos / 2;
     }
@@ -123,7 +122,7 @@ final class Coalescer {
     }
   }
 
-  /// The replica IDs queued since the last time that no peer had a pending update.
+  /// The replica IDs that have been queued since all batches were last empty.
   private final ActorNumbers numbers = new ActorNumbers();
 
   private final Map<Peer, Lane> lanes = new HashMap<>();

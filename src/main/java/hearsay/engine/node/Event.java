@@ -46,7 +46,7 @@ public sealed interface Event {
     }
   }
 
-  /// The address `alias` turned out to belong to the node `name`, which may be this node.
+  /// `alias` and `name` turned out to be addresses of the same node, which may be the local node.
   record PeerRenamed(PeerAddress alias, PeerAddress name) implements Event {}
 
   /// A connection attempt failed, or the link was cut.
@@ -60,10 +60,11 @@ public sealed interface Event {
   record ConnectionOpened(PeerAddress peer) implements Event {}
 
   /// A connection ended unexpectedly. The node reconnects only to a configured or discovered peer.
-  /// It waits for any other peer to reconnect, since another program may now own that address.
+  /// Any other peer must reconnect by itself, since another program may now have the peer's
+  /// address.
   record ConnectionLost(PeerAddress peer) implements Event {}
 
-  /// A link was healed or reconnected after a failure, which triggers anti-entropy. This event
+  /// A link was healed, or it reconnected after a failure. This event triggers anti-entropy and
   /// restores pruned broadcast links, so do not send it when an idle connection reopens.
   record LinkOpened(PeerAddress peer) implements Event {}
 
@@ -73,7 +74,7 @@ public sealed interface Event {
   /// The last [Effect.Persist] is on disk.
   record Persisted() implements Event {}
 
-  /// The last [Effect.Persist] failed. If `isUnknown` is true, the record may still be on disk.
+  /// The last [Effect.Persist] failed. If `isUnknown` is true, the record may be on disk anyway.
   record PersistFailed(Detail reason, boolean isUnknown) implements Event {
     public PersistFailed(String message, boolean isUnknown) {
       this(Detail.literal(message), isUnknown);

@@ -63,7 +63,7 @@ final class Incarnation {
     };
   }
 
-  /// Records a peer's copy of this node's totals, which must not exceed the local totals.
+  /// Records a peer's copy of this node's totals. The copy must not exceed the local totals.
   void confirm(Tally theirs) {
     if (confirmed != null) {
       confirmed = confirmed.max(theirs);

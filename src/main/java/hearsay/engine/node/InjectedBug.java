@@ -20,7 +20,7 @@ public enum InjectedBug {
   AMNESIA;
 
   /// Whether this injected bug has a visible effect with the given counter type and log setting.
-  /// Some bugs need a node without a log, because recovery would restore the updates they drop.
+  /// Some bugs are visible only without a log, because log recovery would restore the lost updates.
   public boolean appliesTo(CounterRule rule, boolean isLogged) {
     return switch (this) {
       case NONE -> true;

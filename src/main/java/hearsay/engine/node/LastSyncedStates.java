@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Each saved state is used for one anti-entropy exchange. A failed exchange is followed by an
 /// exchange of full states, so correctness does not depend on this cache.
 final class LastSyncedStates {
-  /// The number of entries (about 1 KB) up to which a state is always sent in full.
+  /// A state that has at most this many entries (about 1 KB) is always sent in full.
   static final int FEW_ENTRIES = 20;
 
   /// Maximum number of saved states, enough for one per member of the `PeerView`.

@@ -24,7 +24,7 @@ final class LocalOperations {
   private final boolean isLogged;
   private @Nullable PendingWrite pending;
 
-  /// A log write in progress; `tries` includes this attempt.
+  /// A log write in progress. `tries` is the number of attempts so far, including this one.
   private record PendingWrite(Event.Operate operation, CounterState result, int tries) {
     boolean hasStaleRecord() {
       return tries > 1;

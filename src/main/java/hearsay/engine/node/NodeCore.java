@@ -165,7 +165,8 @@ public final class NodeCore {
     return replication.receive(admitSender(frame.sender(), nowNanos), frame.message(), nowNanos);
   }
 
-  /// Probes an unknown sender on its first message, and adds it as a peer on its second message.
+  /// Handles an unknown sender. The sender's first message triggers a probe, and its second message
+  /// makes it a peer.
   private Peer admitSender(PeerAddress address, long nowNanos) {
     var sender = unconfirmed.find(address);
     if (sender == null) {

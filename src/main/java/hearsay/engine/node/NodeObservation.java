@@ -58,8 +58,8 @@ public sealed interface NodeObservation {
     }
   }
 
-  /// The node rejected a new replica ID for the first time because of the [ActorLimit], and may now
-  /// diverge permanently from other nodes.
+  /// The [ActorLimit] caused the node to reject a new replica ID. The node may now diverge
+  /// permanently from other nodes. Only the first rejection is reported.
   record StateFilled(int actors) implements NodeObservation {}
 
   /// The node took a new replica ID because a peer held higher totals for the old ID.

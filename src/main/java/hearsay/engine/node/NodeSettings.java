@@ -29,11 +29,11 @@ public record NodeSettings(
   public static final int DEFAULT_FANOUT = 3;
   public static final int DEFAULT_MAX_SYNC_PEERS = 2;
 
-  /// The maximum number of reachable peers for which a node gossips with every peer.
+  /// A node gossips with every reachable peer if there are at most this many.
   public static final int FEW_PEERS = 16;
 
-  /// Number of replica IDs that can appear at once before new broadcast trees are limited to
-  /// `fanout` links.
+  /// If more than this many replica IDs appear at once, new broadcast trees are limited to `fanout`
+  /// links.
   public static final int MAX_FLOODS = 64;
 
   public NodeSettings {
@@ -73,7 +73,7 @@ public record NodeSettings(
         actor, address, rule, syncIntervalNanos, fanout, maxSyncPeers, other, bug);
   }
 
-  /// Returns a user-facing reason why the address cannot be a peer, or empty if it can.
+  /// Returns a user-facing reason for refusing the address as a peer, or empty if it is acceptable.
   public Optional<String> refusal(PeerAddress peer) {
     return Optional.ofNullable(Loopback.refusal(address, peer)).map(Detail::toString);
   }

@@ -21,15 +21,15 @@ import org.jspecify.annotations.Nullable;
 /// Sampling is not mutual. A node also answers the nodes that sampled it, so it communicates with
 /// about 2 × [#SIZE] peers.
 final class PeerSample {
-  /// The number of sampled peers: enough to tolerate failures, while keeping a node well below its
-  /// limit of 32 outgoing connections.
+  /// The number of sampled peers. It is high enough to tolerate failures, and low enough to keep a
+  /// node well below its limit of 32 outgoing connections.
   static final int SIZE = 8;
 
   private final PeerTable peers;
   private final boolean areKnown;
   private final RandomGenerator random;
 
-  /// The sampled peers, chosen lazily because small clusters rarely need a sample.
+  /// The sampled peers. They are chosen on first use, because small clusters rarely need a sample.
   private final List<Peer> sample = new ArrayList<>(SIZE);
 
   /// Creates a sample of either the known peers ([Peer#isKnown]) or the self-announced ones.

@@ -35,7 +35,7 @@ final class PeerView {
     return joined(known.randomLinks(fanout), claimed.randomLinks(fanout));
   }
 
-  /// Returns whether the sample responsible for `peer` includes all of its reachable candidates.
+  /// Returns whether all reachable peers of the same kind as `peer` are in the view.
   boolean isComplete(Peer peer) {
     return sampleOf(peer).isComplete();
   }
@@ -44,7 +44,7 @@ final class PeerView {
     return sampleOf(peer).contains(peer);
   }
 
-  /// Considers a newly reachable peer for the view, and returns whether it is now a member.
+  /// Offers a newly reachable peer to the view, and returns whether the peer is now a member.
   boolean offer(Peer peer) {
     if (peer.isKnown()) {
       claimed.drop(peer); // its provenance may have changed

@@ -238,8 +238,8 @@ final class PnReplication implements Replication {
     return exchange(reply, theirs.entries(), from, nowNanos);
   }
 
-  /// Merges a peer's state message. If an earlier state is known that both nodes had in common,
-  /// replies with the local changes made since that state.
+  /// Merges a peer's state message. If this node remembers an earlier state that it had in common
+  /// with the peer, it replies with the local changes made since then.
   private ReceiveResult onState(PnCounter theirs, Peer from, long nowNanos) {
     var delta = lastSynced.takeDelta(from, state);
     if (delta == null) {

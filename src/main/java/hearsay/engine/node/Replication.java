@@ -14,7 +14,7 @@ sealed interface Replication permits PnReplication, VersionedReplication, BuggyR
 
   /// Returns the result to log for these operations, without applying them; see [Effect.Persist].
   ///
-  /// @throws hearsay.engine.crdt.CounterLimitException if they would exceed a limit
+  /// @throws hearsay.engine.crdt.CounterLimitException if the operations would exceed a limit
   CounterState outcome(Event.Operate operation);
 
   /// Applies, broadcasts and acknowledges local operations.

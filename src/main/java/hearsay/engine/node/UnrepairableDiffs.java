@@ -7,7 +7,7 @@ import java.util.Map;
 
 /// Exponential backoff for differences that anti-entropy cannot repair. Nodes that reach the
 /// [ActorLimit] with different replica IDs never converge, so exchanging full states after every
-/// digest would be wasted. The backoff is reset when either node's state changes.
+/// digest would be pointless. The backoff is reset when this node's or the peer's state changes.
 final class UnrepairableDiffs {
   /// The initial backoff in sync intervals (5 s by default). It is long because each exchange can
   /// transfer megabytes.

@@ -61,9 +61,8 @@ final class DiscoveryProtocol {
     token = token(this.server, self);
   }
 
-  /// Derives a secret deregistration token that differs for each server. A node that restarts
-  /// within this process gets the same token, because a server keeps only the first token for each
-  /// address.
+  /// Derives a secret deregistration token that differs for each server. A server keeps only the
+  /// first token for each address, so a node that restarts in this process must get the same token.
   private static String token(String server, PeerAddress self) {
     try {
       var digest = MessageDigest.getInstance("SHA-256");

@@ -20,7 +20,7 @@ final class DiscoveryRoutes {
   private static final String TOKEN_FIELD = "token";
   private static final int MAX_TOKEN_CHARS = 100;
 
-  /// How long the serialised peer list is cached, since all nodes request it after a change.
+  /// How long the serialised peer list is cached. Every node requests the list when it changes.
   private static final long CACHE_NANOS = 1_000_000_000L;
 
   private record CachedList(long version, long atNanos, Response response) {}
@@ -29,7 +29,7 @@ final class DiscoveryRoutes {
   private final Registry registry;
   private final LongSupplier nanoClock;
 
-  /// An ID that is included in every ETag, because a restarted server reuses list version numbers.
+  /// An ID included in every ETag. Without it, a restarted server would reuse earlier ETags.
   private final String instanceId;
 
   DiscoveryRoutes(Registry registry, LongSupplier nanoClock, String instanceId) {

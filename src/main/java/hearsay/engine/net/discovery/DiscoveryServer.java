@@ -75,7 +75,7 @@ public final class DiscoveryServer implements AutoCloseable {
     return HexFormat.of().toHexDigits(new SecureRandom().nextLong());
   }
 
-  /// Returns the server's URL. The host is a loopback address if all interfaces are bound.
+  /// Returns the server's URL, with a loopback host if the server listens on all interfaces.
   public URI url() {
     return http.url();
   }

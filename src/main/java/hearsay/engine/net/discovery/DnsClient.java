@@ -90,7 +90,7 @@ public final class DnsClient implements AutoCloseable {
     /// the local node.
     void peers(List<PeerAddress> peers);
 
-    /// Called when a lookup fails, unless the previous one failed for the same reason.
+    /// Called when a lookup fails, unless the previous lookup failed for the same reason.
     void failed(String reason);
   }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// Cache of parsed peer lists, shared so that a process parses each list only once. Thread-safe.
 final class ListingCache {
-  /// The number of list versions to cache, since clients may be reading different versions.
+  /// The number of peer list versions to cache. Clients may read different versions at once.
   private static final int CAPACITY = 8;
 
   private final Map<Key, PeerListing> listings =

@@ -45,7 +45,7 @@ final class SharedConnections {
     return listings;
   }
 
-  /// Waits up to the call's timeout for a free connection, then sends the call.
+  /// Waits for a free connection, then sends the call. The call's timeout limits the wait.
   CallResult send(Call call) throws InterruptedException {
     return send(call, callPermits);
   }

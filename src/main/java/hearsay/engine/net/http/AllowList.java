@@ -18,7 +18,7 @@ record AllowList(Set<String> names, LocalHostNames ownNames) {
       Pattern.compile("(?<host>\\[[^\\]]{1,64}\\]|[^:\\[\\]/@?#\\s]{1,255})(:(?<port>\\d{1,5}))?");
   private static final int DEFAULT_PORT = 80;
 
-  /// Names that cannot be registered in the public DNS.
+  /// Matches host names that cannot be registered in the public DNS.
   private static final Pattern LOCAL_NAME = Pattern.compile("[^.]+|.+\\.(local|internal)");
 
   private record Authority(String host, boolean isAddress, int port) {}

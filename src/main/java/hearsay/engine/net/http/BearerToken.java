@@ -16,8 +16,8 @@ public final class BearerToken {
   private static final String SCHEME = "bearer ";
   private static final int MAX_FILE_BYTES = 8 * 1024;
 
-  /// The token syntax: at least 16 characters to resist guessing, and at most 1,024 to fit in a
-  /// header.
+  /// The token syntax. A token has at least 16 characters so that it is hard to guess, and at most
+  /// 1,024 so that it fits in a header.
   private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/-]{16,1024}=*");
 
   private final byte[] secret;

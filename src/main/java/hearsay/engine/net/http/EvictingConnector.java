@@ -22,9 +22,10 @@ import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 
-/// A Jetty connector that evicts slow clients. When a client connects at the connection limit, the
-/// connection that has waited longest for its client is closed. Jetty's built-in limit would stop
-/// accepting connections instead, which lets slow clients lock out all others. Thread-safe.
+/// A Jetty connector that evicts slow clients. If the connection limit has been reached when a new
+/// client connects, the connection that has waited longest for its client is closed. Jetty's
+/// built-in limit would stop accepting connections instead, which would let slow clients lock out
+/// all others. Thread-safe.
 final class EvictingConnector extends ServerConnector {
   /// The total time that a client has to read a response and send its next request. The timeout
   /// exceeds the 30 s for which the JDK's HTTP client keeps an idle connection.
@@ -34,7 +35,7 @@ final class EvictingConnector extends ServerConnector {
   private static final long RESPONSE_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /// The maximum total size of all incomplete requests. Jetty does not limit the number of headers,
-  /// and very short headers take about 30 times their size in memory.
+  /// and a very short header takes about 30 times as many bytes in memory as on the wire.
   static final int MAX_INCOMPLETE_BYTES = 512 * 1024;
 
   /// The number of connections to evict when the process runs out of file descriptors.
@@ -58,7 +59,7 @@ final class EvictingConnector extends ServerConnector {
     EVICTED
   }
 
-  /// A snapshot of a connection's state. Unlike the live state, it cannot change during a sort.
+  /// A snapshot of a connection's state, used for sorting. The live state could change mid-sort.
   private record WaitingClient(
       ClientEndPoint endPoint, ClientPhase phase, long waitedNanos, long incompleteBytes) {
     /// Closes the connection unless its `ClientPhase` has changed since this snapshot.

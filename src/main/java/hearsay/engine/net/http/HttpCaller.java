@@ -88,7 +88,8 @@ public final class HttpCaller {
     return client;
   }
 
-  /// Sends the call and waits up to its timeout. A failed `POST` may still have taken effect.
+  /// Sends the call and waits for the response until the call times out. A failed `POST` may still
+  /// have taken effect.
   public CallResult send(Call call) throws InterruptedException {
     // HttpClient's timeout covers only the headers, and a server could trickle the body forever.
     var task = new FutureTask<>(() -> execute(call));
@@ -118,8 +119,8 @@ public final class HttpCaller {
     throw Objects.requireNonNull(unreached, "the host has no address");
   }
 
-  /// Returns the target URL and one fallback URL for each further IP address of its host. A host
-  /// name with an underscore, which [URI] rejects, is always replaced by its IP addresses.
+  /// Returns the target URL and one fallback URL for each additional IP address of its host. [URI]
+  /// rejects host names that contain an underscore, so those are always replaced by IP addresses.
   private List<URI> targets(URI target) throws UnknownHostException {
     var parts = SERVER.matcher(target.toString());
     if (!parts.matches()) {

@@ -135,7 +135,7 @@ public final class HttpService implements AutoCloseable {
     return (host.contains(":") ? "[" + host + "]:" : host + ":") + port;
   }
 
-  /// Returns the server's URL. The host is a loopback address if all interfaces are bound.
+  /// Returns the server's URL, with a loopback host if the server listens on all interfaces.
   public URI url() {
     return url;
   }

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// The host names of this machine's addresses. The names come from reverse DNS and the hosts file,
-/// because a DNS rebinding attacker controls neither source. Thread-safe.
+/// because an attacker who uses DNS rebinding controls neither source. Thread-safe.
 final class LocalHostNames {
   private static final Path HOSTS_FILE =
       System.getProperty("os.name").startsWith("Windows")

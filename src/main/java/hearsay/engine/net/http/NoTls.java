@@ -12,8 +12,8 @@ import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
-/// A placeholder SSL context for clients that use plain HTTP. The default context loads every
-/// certificate and cipher of the JDK, which delays start-up.
+/// A placeholder SSL context for clients that use plain HTTP. The default context would delay
+/// start-up by loading all of the JDK's certificates and ciphers.
 final class NoTls extends SSLContext {
   NoTls() {
     super(new Unsupported(), null, "none");

@@ -24,7 +24,8 @@ public final class Request {
     this.remoteAddress = remoteAddress;
   }
 
-  /// Returns the client's address, or that of the proxy or tunnel it connects through.
+  /// Returns the client's address. If the client uses a proxy or tunnel, returns the address of
+  /// that proxy or tunnel instead.
   public InetAddress remoteAddress() {
     return remoteAddress;
   }
@@ -41,7 +42,7 @@ public final class Request {
     return body.length > 0;
   }
 
-  /// Looks up a header by its lower-case name. Repeated headers are joined with commas.
+  /// Looks up a header by its lower-case name. A repeated header's values are joined with commas.
   public Optional<String> header(String name) {
     return Optional.ofNullable(headers.get(name));
   }

@@ -17,7 +17,7 @@ public record Route(String method, String path, Handler handler) {
     return new Route("POST", path, handler);
   }
 
-  /// A request handler, which may run concurrently, block and throw [HttpStatusException].
+  /// A request handler. Calls may run concurrently, may block and may throw [HttpStatusException].
   @FunctionalInterface
   public interface Handler {
     Response handle(Request request) throws InterruptedException;

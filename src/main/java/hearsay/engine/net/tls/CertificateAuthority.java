@@ -29,8 +29,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A minimal certificate authority (CA) for classrooms and tests, which issues P-256 certificates
-/// (RFC 5280). The CA's private key can impersonate any node and must stay with the teacher.
+/// A minimal certificate authority (CA) for classrooms and tests. It issues P-256 certificates (RFC
+/// 5280). Only the teacher may hold its private key, which can be used to impersonate any node.
 public final class CertificateAuthority {
   private static final byte[] ECDSA_WITH_SHA256 =
       Der.sequence(Der.identifier("1.2.840.10045.4.3.2"));
@@ -54,7 +54,7 @@ public final class CertificateAuthority {
   private final PrivateKey key;
 
   public record Issued(X509Certificate certificate, PrivateKey key) {
-    /// Creates `tls.crt` and an owner-only `tls.key`, failing if either file exists.
+    /// Creates `tls.crt` and `tls.key` (readable only by its owner). Fails if either file exists.
     public void write(Path directory) throws IOException {
       Pem.write(directory.resolve("tls.key"), key);
       Pem.write(directory.resolve("tls.crt"), certificate);
@@ -97,7 +97,7 @@ public final class CertificateAuthority {
     return new CertificateAuthority(certificate, Pem.key(keyFile, Pem.bytes(keyFile), "EC"));
   }
 
-  /// Creates `ca.crt` and an owner-only `ca.key`, failing if either file exists.
+  /// Creates `ca.crt` and `ca.key` (readable only by its owner). Fails if either file exists.
   public void write(Path directory) throws IOException {
     Pem.write(directory.resolve("ca.key"), key);
     Pem.write(directory.resolve("ca.crt"), certificate);

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class ClusterTrustManager extends X509ExtendedTrustManager {
   private final X509ExtendedTrustManager delegate;
 
-  /// A predicate that is true for a certificate's serial number unless the certificate is revoked.
+  /// Tests a certificate's serial number. The result is false if the certificate is revoked.
   private final Predicate<BigInteger> members;
 
   ClusterTrustManager(List<X509Certificate> authorities, Predicate<BigInteger> members)
@@ -84,8 +84,8 @@ final class ClusterTrustManager extends X509ExtendedTrustManager {
     }
   }
 
-  /// Returns whether the failure was caused by an untrusted CA. This includes an invalid signature,
-  /// which indicates that the issuer only has the same name as a trusted CA.
+  /// Returns whether the failure was caused by an untrusted CA. An invalid signature counts too,
+  /// because it indicates an untrusted CA that has the same name as a trusted CA.
   private static boolean isUnknownAuthority(CertificateException failure) {
     return failure.getCause() instanceof CertPathBuilderException
         || (failure.getCause() instanceof CertPathValidatorException invalid

@@ -23,7 +23,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/// A validated SSL context for clients and servers, and the names in its certificate.
+/// A validated SSL context for both clients and servers, paired with its certificate's names.
 record Credentials(SSLContext context, PeerNames names) {
   private static final Texts TEXTS = Texts.of(Credentials.class);
   private static final String ANY_USAGE = "2.5.29.37.0";
@@ -32,9 +32,9 @@ record Credentials(SSLContext context, PeerNames names) {
   private static final PSSParameterSpec DEFAULT_PSS =
       new PSSParameterSpec("SHA-256", "MGF1", MGF1ParameterSpec.SHA256, 32, 1);
 
-  /// A session timeout that disables session tickets, because it exceeds their seven-day limit (RFC
-  /// 8446, section 4.6.1). A ticket would let a client resume a session without a certificate
-  /// check. Also, closing a socket that holds an unread ticket causes a TCP reset.
+  /// A session timeout that disables session tickets by exceeding their maximum lifetime of seven
+  /// days (RFC 8446, section 4.6.1). A ticket would let a client resume a session without a
+  /// certificate check. Also, closing a socket that holds an unread ticket causes a TCP reset.
   private static final int NO_TICKETS_SECONDS = 8 * 24 * 60 * 60;
 
   @SuppressWarnings("ArrayRecordComponent") // compared by fingerprint
@@ -106,7 +106,8 @@ record Credentials(SSLContext context, PeerNames names) {
     return context;
   }
 
-  /// Fails early if peers that trust the same CAs would reject this node's certificate.
+  /// Checks this node's own certificate. Throws if peers that trust the same CAs as this node would
+  /// reject the certificate.
   private static void checkOwn(TlsFiles files, X509Certificate[] chain, ClusterTrustManager trust)
       throws IOException, GeneralSecurityException {
     var usages = chain[0].getExtendedKeyUsage();

@@ -43,8 +43,8 @@ final class Der {
     return value.toByteArray();
   }
 
-  /// Returns the content of the first field with this tag; empty if there is none or the sequence
-  /// is malformed.
+  /// Returns the content of the first field with the given tag. Returns empty if there is no such
+  /// field or the sequence is malformed.
   static Optional<byte[]> field(byte[] sequence, int tag) {
     return find(sequence, SEQUENCE).flatMap(fields -> find(fields, tag));
   }

@@ -72,7 +72,8 @@ public final class Identity {
     return new Identity(files, nanoClock);
   }
 
-  /// Revokes every certificate whose serial number the predicate rejects, even for connected peers.
+  /// Revokes every certificate whose serial number the predicate rejects. The revocation also
+  /// applies to peers that are already connected.
   public void trustOnly(Predicate<BigInteger> serials) {
     members = serials;
   }
@@ -81,7 +82,7 @@ public final class Identity {
     return members.test(serial);
   }
 
-  /// Returns false if the certificate of an authenticated peer has since been revoked.
+  /// Returns true unless the peer's certificate was revoked after the peer authenticated.
   public boolean trusts(PeerNames peer) {
     return isMember(peer.serial());
   }

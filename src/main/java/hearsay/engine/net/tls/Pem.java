@@ -49,9 +49,9 @@ final class Pem {
 
   private Pem() {}
 
-  /// Returns the file's text as ASCII, whichever encoding it was saved in.
+  /// Returns the file's text as ASCII, whichever encoding the file was saved in.
   ///
-  /// @throws IOException if it is unreadable, too large or not text
+  /// @throws IOException if the file is unreadable, too large or not text
   static byte[] bytes(Path file) throws IOException {
     try {
       return TextFile.read(file, MAX_BYTES).text().getBytes(StandardCharsets.US_ASCII);

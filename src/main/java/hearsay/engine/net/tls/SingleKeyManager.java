@@ -8,8 +8,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/// Key manager that presents its only certificate regardless of the CAs that the peer accepts, so
-/// that the peer can report why it rejects the certificate.
+/// A key manager that always presents its single certificate, even if the peer does not trust the
+/// issuing CA. The peer can then report why it rejects the certificate.
 final class SingleKeyManager extends X509ExtendedKeyManager {
   private static final String ALIAS = "own";
 

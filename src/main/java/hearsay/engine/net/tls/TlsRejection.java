@@ -19,7 +19,7 @@ public record TlsRejection(Reason reason, String text) {
     EXPIRED,
     /// The peer's certificate was revoked.
     WITHDRAWN,
-    /// The peer's certificate does not match its advertised host or the host that was dialled.
+    /// The peer's certificate is not valid for the host that the peer advertised or was dialled at.
     NAME,
     NO_CERTIFICATE,
     /// Only one end of the connection uses TLS.

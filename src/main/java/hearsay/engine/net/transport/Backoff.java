@@ -4,7 +4,8 @@ import static hearsay.base.contract.Contract.require;
 
 import java.util.random.RandomGenerator;
 
-/// Exponential backoff for failed connection attempts. Jitter stops nodes from retrying together.
+/// Exponential backoff for failed connection attempts. Random jitter keeps nodes from all retrying
+/// at the same time.
 final class Backoff {
   static final long FIRST_MILLIS = 50;
 

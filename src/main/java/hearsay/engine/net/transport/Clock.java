@@ -14,12 +14,12 @@ public interface Clock {
     return false;
   }
 
-  /// Handle that cancels a task unless it has already started. Cancelling is idempotent.
+  /// A handle for cancelling a task that has not started yet. Cancelling is idempotent.
   interface Timer {
     void cancel();
   }
 
-  /// The kind of a scheduled task. It is used to tell message deliveries from node timers when the
+  /// The kind of a scheduled task. It distinguishes message deliveries from node timers when the
   /// user steps the clock manually.
   enum TimerKind {
     DELIVERY,

@@ -12,17 +12,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Process-wide registry that gives both ends of a connection the same number. The connecting node
-/// registers the connection's two ports before writing, and the accepting node looks them up on the
-/// first frame. Connections from other processes get negative numbers.
+/// registers the connection's two ports before writing. The accepting node looks up those ports
+/// when the first frame arrives. Connections from other processes get negative numbers.
 ///
 /// [#register] fails for a connection that is already closed, because frames written to that
-/// connection would be lost without a report.
+/// connection would be lost silently.
 final class ConnectionNumbers {
   static final ConnectionNumbers SHARED = new ConnectionNumbers();
 
-  /// The maximum number of registered connections. Far fewer connections can be waiting to be
-  /// accepted in one process. Connections to other processes are never looked up, so they stay
-  /// registered until this limit evicts them, oldest first.
+  /// The maximum number of registered connections. It far exceeds the number of connections that
+  /// can be waiting to be accepted in one process. Connections to other processes are never looked
+  /// up, so they stay registered until the limit is reached and are then evicted, oldest first.
   static final int MAX_ENTRIES = 65_536;
 
   /// The maximum number of entries in `earlyEnds`, which records connections that closed before

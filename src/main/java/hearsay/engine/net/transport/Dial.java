@@ -128,7 +128,7 @@ final class Dial implements Runnable {
     }
   }
 
-  /// Connects from a local port that the OS picks, because binding a port explicitly takes
+  /// Connects to the host, letting the OS pick the local port. Binding a port explicitly takes
   /// milliseconds when thousands of ports are in use.
   private OutgoingConnection connect(InetAddress host) throws IOException {
     var channel = SocketChannel.open();
@@ -147,7 +147,7 @@ final class Dial implements Runnable {
     return new OutgoingConnection(number, stream, peer, links);
   }
 
-  /// Disables Nagle's algorithm, which can delay a frame by 40 ms.
+  /// Disables Nagle's algorithm, because that algorithm can delay a frame by 40 ms.
   static void prepare(SocketChannel channel) throws IOException {
     channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
     channel.setOption(StandardSocketOptions.SO_SNDBUF, SEND_BUFFER_BYTES);
@@ -191,7 +191,6 @@ final class Dial implements Runnable {
     }
   }
 
-  /// A failure that this class detects itself, as opposed to one that the OS reports.
   private static final class DialException extends IOException {
     private static final long serialVersionUID = 1;
 

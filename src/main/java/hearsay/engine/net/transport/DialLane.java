@@ -24,7 +24,8 @@ final class DialLane {
     return permits.hasQueuedThreads();
   }
 
-  /// Runs the attempt when the limit allows. Returns false on a full queue or a timeout.
+  /// Runs a connection attempt as soon as the concurrency limit allows. Returns false if the queue
+  /// is full or the wait times out.
   boolean run(Runnable dial) {
     if (!tryAcquire()) {
       return false;

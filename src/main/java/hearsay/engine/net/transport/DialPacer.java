@@ -7,7 +7,8 @@ import java.util.concurrent.Semaphore;
 /// closed socket is released only on the selector's next pass, so unthrottled attempts in a large
 /// cluster would exhaust the file descriptors.
 final class DialPacer {
-  /// Process-wide limit on connection attempts that are running or await the selector's next pass.
+  /// The process-wide limit on pending connection attempts. An attempt is pending while it runs or
+  /// waits for the selector's next pass.
   static final int MAX_PENDING = 128;
 
   static final DialPacer SHARED = new DialPacer();
@@ -16,7 +17,7 @@ final class DialPacer {
 
   private DialPacer() {}
 
-  /// Runs the attempt when the limit allows. Each link has at most one waiting attempt.
+  /// Runs a connection attempt once the throttle allows it. At most one attempt per link waits.
   void run(Runnable dial) {
     permits.acquireUninterruptibly();
     try {

@@ -10,20 +10,20 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// Fault injection for the link from one peer to this node: delays, drops, reorders and duplicates
-/// frames.
+/// The fault injector for the link from one peer to this node. It delays, drops, reorders and
+/// duplicates frames.
 ///
-/// Thread-safe. Frames are delivered by one thread at a time without holding this link's lock, so
-/// that cutting the link never waits for the receiving node.
+/// Thread-safe. Only one thread delivers frames at a time. That thread does not hold this link's
+/// lock, so cutting the link never waits for the receiving node.
 final class FaultyLink {
-  /// The fraction of its transit time after which a lost frame is dropped.
+  /// The point at which a lost frame is dropped, as a fraction of the frame's transit time.
   private static final double LOSS_AT = 0.6;
 
-  /// A reordered frame is delayed by up to its transit time or this value, whichever is larger.
+  /// A reordered frame's maximum extra delay is the larger of this value and its transit time.
   private static final long MIN_REORDER_NANOS = 2_000_000L;
 
-  /// A duplicate that the user creates trails its original by the base latency divided by this
-  /// value, so that both frames are visible.
+  /// The base latency is divided by this value to get the delay between a frame and a duplicate
+  /// that the user creates. The delay keeps the two frames visibly apart.
   private static final long COPY_DELAY_DIVISOR = 4;
 
   private final PeerAddress peer;

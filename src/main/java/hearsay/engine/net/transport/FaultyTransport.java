@@ -16,8 +16,9 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /// Transport decorator that injects network faults. Each incoming frame is delayed by the base
-/// latency plus the link's latency and jitter, then delivered, lost or duplicated by a seeded
-/// random decision. Cutting a link closes its sockets and drops its in-flight frames.
+/// latency plus the link's latency and jitter. A seeded random generator decides whether the frame
+/// is delivered, lost or duplicated. Cutting a link closes its sockets and drops its in-flight
+/// frames.
 ///
 /// Delaying frames never blocks socket reads, and the number of delayed frames is bounded. A frame
 /// with no delay is delivered on the thread that read it, unless the cluster clock is paused.
@@ -186,7 +187,8 @@ public final class FaultyTransport implements Transport {
     links.values().forEach(link -> link.loseAll(LossReason.NODE_DOWN));
   }
 
-  /// Returns or creates the link from `peer`. Returns empty if that would exceed [#MAX_LINKS].
+  /// Returns the link from `peer`, creating it if necessary. Returns empty if a new link would
+  /// exceed [#MAX_LINKS].
   private Optional<FaultyLink> link(PeerAddress peer) {
     var known = links.get(peer);
     if (known != null) {

@@ -22,8 +22,8 @@ final class FrameQueue {
     this.lost = lost;
   }
 
-  /// Adds a message, dropping older ones if necessary. A message that exceeds the memory budget on
-  /// its own is accepted only if the peer is connected.
+  /// Adds a message, dropping older ones if necessary. A message that is larger than the queue's
+  /// whole memory budget is accepted only if the peer is connected.
   void add(Message message, boolean isConnected) {
     var size = SendQueueBudget.sizeOf(message);
     while (!messages.isEmpty() && !hasCapacity(size)) {

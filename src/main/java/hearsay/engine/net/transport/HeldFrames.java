@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 /// The state that a node's incoming [FaultyLink]s share: the clock, the receiver and the limit on
 /// delayed frames.
 final class HeldFrames {
-  /// The capacity for delayed frames, in slots of about 1 KB, enough for 30 s of heavy traffic.
+  /// The number of slots (about 1 KB each) for delayed frames. They hold 30 s of heavy traffic.
   static final int MAX_HELD = 20_000;
 
-  /// A delayed frame uses one slot, plus one for each group of this many counter entries.
+  /// The number of counter entries per slot. A delayed frame also uses one slot for itself.
   private static final int ACTORS_PER_SLOT = 8;
 
   private final Clock clock;

@@ -81,7 +81,7 @@ final class IncomingConnection implements SelectorLoop.Handler {
     return from;
   }
 
-  /// Returns the time since the last frame, or [Long#MAX_VALUE] if there was none. Thread-safe.
+  /// Returns the time since the last frame, or [Long#MAX_VALUE] if no frame arrived. Thread-safe.
   long idleNanos(long nowNanos) {
     var last = lastFrameNanos;
     return last == NEVER ? Long.MAX_VALUE : nowNanos - last;
@@ -91,7 +91,7 @@ final class IncomingConnection implements SelectorLoop.Handler {
     return channel.isOpen();
   }
 
-  /// Starts reading, after the TLS handshake if any. Each handshake runs on its own thread.
+  /// Starts reading frames. If TLS is enabled, the handshake runs first, on its own thread.
   void start() {
     var identity = listener.own().identity();
     if (identity == null) {

@@ -21,7 +21,7 @@ record LocalEndpoint(
     return cluster.isEmpty() ? new byte[0] : introduction();
   }
 
-  /// Encodes the [Introduction], which is also the reply that rejects a peer from another cluster.
+  /// Encodes this node's [Introduction]. It is also sent to reject a peer from another cluster.
   byte[] introduction() {
     return Codec.encode(new Introduction(address, cluster));
   }

@@ -38,7 +38,7 @@ final class OutgoingConnection {
 
   private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
-  /// Timeout of [#awaitClosed], which normally returns within microseconds.
+  /// The timeout of [#awaitClosed]. That method normally returns within microseconds.
   private static final long CLOSE_WAIT_NANOS = 1_000_000_000L;
 
   private final long number;
@@ -90,7 +90,8 @@ final class OutgoingConnection {
     key = loop.register(stream.channel(), newHandler);
   }
 
-  /// Writes queued messages. If the socket fills up, requests a callback for when it is writable.
+  /// Writes queued messages. If the socket's buffer fills up, asks the selector to report when the
+  /// socket is writable again.
   void flush(FrameQueue queue) throws IOException {
     do {
       if (!batch.hasRemaining()) {
@@ -152,8 +153,9 @@ final class OutgoingConnection {
     observer.unsent(peer, unencodable, LossReason.UNENCODABLE);
   }
 
-  /// Reads the peer's address acknowledgement or rejection and discards any other input, since
-  /// frames travel in one direction only. Returns true at the end of the stream.
+  /// Reads the peer's reply, which acknowledges this node's address or rejects the connection.
+  /// Other input is discarded, since frames travel in one direction only. Returns true at end of
+  /// stream.
   boolean read(ByteBuffer buffer) throws IOException {
     try {
       var count = stream.read(buffer);

@@ -132,7 +132,7 @@ final class OutgoingLinks {
     existing(peer).ifPresent(PeerLink::unblock);
   }
 
-  /// Called on the first frame of an incoming connection from this peer.
+  /// Called when the first frame arrives on an incoming connection from `peer`.
   void onReceivedFrom(PeerAddress peer) {
     withLink(peer, PeerLink::onReceived);
     existing(peer).ifPresent(this::findAliases);
@@ -147,7 +147,7 @@ final class OutgoingLinks {
     slots.release();
   }
 
-  /// Checks whether another link leads to the same peer under a different address. If so,
+  /// Checks whether `link` and another link reach the same peer at different addresses. If so,
   /// disconnects the redundant link and notifies the node. The caller must not hold a link's lock.
   void findAliases(PeerLink link) {
     for (var other : open) {

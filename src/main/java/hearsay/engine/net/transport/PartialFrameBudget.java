@@ -5,10 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Memory limit for the partially received frames of one node, which could otherwise fill the heap.
-/// Confined to the selector thread, except for [#bytes].
+/// The memory limit for one node's partially received frames. Without a limit, these frames could
+/// fill the heap. Confined to the selector thread, except for [#bytes].
 final class PartialFrameBudget {
-  /// The memory limit. It fits eight maximum-size frames, each in a buffer of twice its size.
+  /// The memory limit. It fits eight maximum-size frames, each in a buffer twice the frame's size.
   static final int MAX_BYTES = 16 * 1024 * 1024;
 
   /// Buffer sizes, ordered from the oldest partial frame to the newest.

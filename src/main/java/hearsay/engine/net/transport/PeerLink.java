@@ -30,7 +30,7 @@ final class PeerLink {
   private @Nullable OutgoingConnection closing;
   private @Nullable Dial dial;
 
-  /// Whether a frame was ever received whose sender address is this link's peer address.
+  /// Whether any received frame has named this link's peer address as its sender.
   private volatile boolean hasReceived;
 
   /// The resolved address of the last connection, or null if there was none.
@@ -192,7 +192,7 @@ final class PeerLink {
   }
 
   /// Closes a connection that may be dead. The next message then opens a new connection instead of
-  /// waiting for TCP to retransmit, which takes longer after each failure.
+  /// waiting for TCP to retransmit. TCP's retransmission delay grows after each failure.
   synchronized void disconnect() {
     if (connection != null) {
       closeConnection(connection, Detail.of("closed.locally"), LossReason.CONNECTION_CLOSED, false);
@@ -332,7 +332,7 @@ final class PeerLink {
     return connection == null ? 0 : 1;
   }
 
-  /// Marks this link as discarded if it is idle and not cut, and returns true on success.
+  /// Marks this link as discarded if it is idle and not cut. Returns whether it was marked.
   synchronized boolean retire() {
     isRetired = connection == null && dial == null && !isBlocked;
     return isRetired;

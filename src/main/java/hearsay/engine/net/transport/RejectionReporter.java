@@ -9,7 +9,8 @@ import java.util.Map;
 final class RejectionReporter {
   static final long INTERVAL_NANOS = 1_000_000_000L;
 
-  /// The maximum number of hosts tracked. An attacker with more hosts evades the rate limit.
+  /// The maximum number of hosts to track. An attacker who uses more hosts than this can evade the
+  /// rate limit.
   static final int MAX_HOSTS = 256;
 
   private final TransportObserver observer;

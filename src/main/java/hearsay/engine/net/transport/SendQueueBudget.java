@@ -4,8 +4,8 @@ import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageWeight;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Memory budget for a node's queued outgoing messages, so that an attacker cannot fill the heap by
-/// requesting full states and never reading them. Thread-safe.
+/// The memory budget for a node's queued outgoing messages. It stops an attacker from filling the
+/// heap by requesting full states and never reading them. Thread-safe.
 final class SendQueueBudget {
   static final long MAX_BYTES = 16 << 20;
 

@@ -26,7 +26,6 @@ final class TcpListener {
   /// Connections that never sent a frame are evicted first, so they cannot lock peers out.
   static final int MAX_INCOMING = 1_024;
 
-  /// The number of ports to try before letting the OS choose one.
   private static final int MAX_PORT_TRIES = 200;
 
   private static final int BACKLOG = 1_024;

@@ -25,10 +25,9 @@ public final class TcpTransport implements Transport {
   /// [#MAX_OUTGOING] peers. Replacing one connection briefly takes four sockets, two at each end.
   public static final int CHURN_SOCKETS = 4 * DialPacer.MAX_PENDING;
 
-  /// How long [#close] waits for pending writes.
   static final long CLOSE_TIMEOUT_NANOS = 100_000_000L;
 
-  /// How long a disconnect is postponed while the selector threads are behind with their reading.
+  /// How long a disconnect is postponed while the selector threads have a backlog of unread input.
   private static final long RECHECK_MILLIS = 500;
 
   private final PeerAddress address;
@@ -119,7 +118,7 @@ public final class TcpTransport implements Transport {
     disconnect(peer, System.nanoTime());
   }
 
-  /// Disconnects an unresponsive peer. If the selector threads are behind, the disconnect is
+  /// Disconnects an unresponsive peer. If the selector threads have a backlog, the disconnect is
   /// postponed: the peer's reply may be waiting to be read, and reconnecting would add load.
   private void disconnect(PeerAddress peer, long silentSinceNanos) {
     if (!SelectorLoops.SHARED.isLagging()) {

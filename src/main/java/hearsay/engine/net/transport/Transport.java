@@ -19,7 +19,7 @@ public interface Transport extends AutoCloseable {
   /// Queues a message for the peer. Thread-safe; never blocks or throws.
   void send(PeerAddress to, Message message);
 
-  /// Adds configured peers, which get their own queue of connection attempts. Thread-safe.
+  /// Adds configured peers. Connection attempts to these peers have their own queue. Thread-safe.
   default void configured(List<PeerAddress> peers) {}
 
   /// Replaces the set of discovered peers. Connection attempts to these peers are queued separately
@@ -42,7 +42,8 @@ public interface Transport extends AutoCloseable {
   /// Allows connections with the peer in this direction again, but does not connect.
   void unblock(PeerAddress peer, Direction direction);
 
-  /// Returns the approximate size of all queued outgoing messages, which is bounded. Thread-safe.
+  /// Returns the approximate size of all queued outgoing messages. The size is bounded.
+  /// Thread-safe.
   default long waitingBytes() {
     return 0;
   }
@@ -70,19 +71,19 @@ public interface Transport extends AutoCloseable {
     /// blocked link. May run on the sending thread.
     void peerUnreachable(PeerAddress peer, Detail reason);
 
-    /// Called when a connection opens after a failed attempt, or by `unblock` when a link heals.
+    /// Called when a connection opens after a failed attempt, or when `unblock` heals a link.
     void linkOpened(PeerAddress peer);
 
     /// Called when a connection opens at the first attempt. Only socket transports call this
     /// method.
     default void connectionOpened(PeerAddress peer) {}
 
-    /// Called when `alias` turns out to be another address of the node `name`, which may be this
-    /// node. No more messages need to be sent to the alias.
+    /// Called when `alias` and `name` turn out to be addresses of the same node, which may be the
+    /// local node. No more messages need to be sent to `alias`.
     default void aliasFound(PeerAddress alias, PeerAddress name) {}
 
-    /// Called when the peer or the network closes an outgoing connection. The next message redials,
-    /// and may reach a different node at the same address.
+    /// Called when the peer or the network closes an outgoing connection. The next message opens a
+    /// new connection, which may reach a different node at the same address.
     default void connectionLost(PeerAddress peer) {}
   }
 }

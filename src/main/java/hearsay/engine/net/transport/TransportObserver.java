@@ -45,8 +45,8 @@ public interface TransportObserver {
 
   default void outgoingEnded(long connection, PeerAddress to, Detail reason) {}
 
-  /// Called when an incoming connection closes. Any frame sent after the first `frames` frames is
-  /// lost. `from` is null if no frame arrived.
+  /// Called when an incoming connection closes. `frames` is the number of frames that arrived; any
+  /// later frames are lost. `from` is null if no frame arrived.
   default void incomingEnded(
       long connection, @Nullable PeerAddress from, long frames, Detail reason) {}
 
@@ -59,6 +59,7 @@ public interface TransportObserver {
   /// Called for every connection that is closed for a protocol violation.
   default void protocolViolated(String rule) {}
 
-  /// Called at a limited rate with the `count` of protocol violations since the previous report.
+  /// Called at a limited rate to report protocol violations. `count` is the number of violations
+  /// since the previous report.
   default void rejected(String remote, String rule, Detail text, long count) {}
 }

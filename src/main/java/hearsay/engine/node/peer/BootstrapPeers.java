@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /// The order in which a new node contacts discovered peers until one answers. The node follows the
-/// order of the discovery list, which puts the oldest registrations first. A random choice might
-/// rarely find a real peer, because anyone can register thousands of fake addresses.
+/// order of the discovery list, which puts the oldest registrations first. Anyone can register
+/// thousands of fake addresses, so a random order could take a long time to reach a real peer.
 public final class BootstrapPeers {
   /// The number of peers to contact per round, even if earlier connection attempts are pending.
   static final int PEERS_PER_ROUND = 8;

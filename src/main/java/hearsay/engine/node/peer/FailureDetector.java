@@ -10,7 +10,7 @@ import java.util.List;
 public final class FailureDetector {
   static final int FAILURES_UNTIL_GONE = 3;
 
-  /// The probe timeout in sync intervals, which allows for a round trip on a slow link.
+  /// The probe timeout, in sync intervals. It is long enough for a round trip on a slow link.
   private static final int TIMEOUT_INTERVALS = 2;
 
   private final PeerTable peers;
@@ -37,8 +37,8 @@ public final class FailureDetector {
 
   /// Records a failed connection attempt or a timeout, and returns whether the `PeerState` changed.
   /// Failures within one sync interval count once, because one broken connection can lose many
-  /// messages. An unreachable peer is declared gone at once if it is self-announced, or discovered
-  /// but never heard from, because its address may belong to an unrelated program.
+  /// messages. An unreachable peer is declared gone at once if it is self-announced, or if it was
+  /// discovered but never heard from. Such a peer's address may belong to an unrelated program.
   public boolean recordFailure(Peer peer, long nowNanos) {
     peer.probedNanos = Peer.NEVER;
     boolean isLast = (!peer.isKnown() || peer.isOnlyListed()) && !peer.isReachable;

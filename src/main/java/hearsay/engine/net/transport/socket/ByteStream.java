@@ -19,8 +19,7 @@ public interface ByteStream {
   /// Returns whether the peer has sent a TLS `close_notify`; the socket may still be open.
   boolean isEnded();
 
-  /// Writes as much as the socket accepts. Any unwritten bytes must be passed first in the next
-  /// call.
+  /// Writes as many bytes as the socket accepts. The next call must start with any unwritten bytes.
   void write(ByteBuffer bytes) throws IOException;
 
   /// Sends `close_notify` if the stream uses TLS and can do so without blocking.

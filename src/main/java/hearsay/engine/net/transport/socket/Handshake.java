@@ -23,7 +23,6 @@ public final class Handshake {
   /// Timeout for the whole handshake, long enough for a machine that is starting 1,000 nodes.
   private static final int TIMEOUT_MILLIS = 5_000;
 
-  /// The maximum number of bytes to read and discard from a rejected peer.
   private static final int DRAIN_BYTES = 64 * 1024;
 
   private static final int DRAIN_MILLIS = 500;
@@ -103,8 +102,8 @@ public final class Handshake {
     void send() throws IOException;
   }
 
-  /// Sends an alert and drains the input. Closing a socket with unread input resets the connection,
-  /// and the peer would lose the alert.
+  /// Sends a TLS alert and drains the input. Closing the socket with unread input would reset the
+  /// connection, and the peer would lose the alert.
   private void abort(AlertSender alert) {
     try {
       alert.send();

@@ -9,10 +9,11 @@ public final class PortPicker {
   public static final int FIRST_PORT = 20_000;
   static final int PORTS = 32_768 - FIRST_PORT;
 
-  /// The number of extra ports to allow for, since some are in use and nodes may be added later.
+  /// The number of extra ports to allow for. Some ports are in use, and nodes may be added later.
   private static final int SPARE_PORTS = 256;
 
-  /// The shared allocator. Its first port depends on the PID, so that processes rarely collide.
+  /// The shared allocator. Its first port depends on the PID, so processes rarely try the same
+  /// port.
   public static final PortPicker SHARED =
       new PortPicker((int) Math.floorMod(ProcessHandle.current().pid() * 7_919, (long) PORTS));
 
@@ -32,8 +33,8 @@ public final class PortPicker {
   }
 
   /// Restarts at the first port if the next `count` ports might otherwise wrap around. Nodes sort
-  /// peers by address before picking at random, so a seeded run is reproducible only if ports
-  /// ascend with the node numbers.
+  /// their peers by address before choosing among them at random. A seeded run is therefore
+  /// reproducible only if higher-numbered nodes get higher ports.
   public void keepAscending(int count) {
     next.updateAndGet(at -> Math.floorMod(at, PORTS) + count + SPARE_PORTS > PORTS ? 0 : at);
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class PortReservation {
   private @Nullable DatagramChannel marker;
 
-  /// Tries to reserve the port, unless this object already holds a reservation.
+  /// Tries to reserve the port. Does nothing if this object already holds a reservation.
   public synchronized void hold(int port) {
     try {
       marker = marker == null ? bind(port) : marker;
@@ -32,7 +32,7 @@ public final class PortReservation {
     }
   }
 
-  /// Returns whether any process has reserved the port, or false if the check fails.
+  /// Returns whether any process has reserved the port. Returns false if this cannot be determined.
   static boolean isHeld(int port) {
     try (var _ = bind(port)) {
       return false;

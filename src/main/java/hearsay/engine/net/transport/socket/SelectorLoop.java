@@ -42,8 +42,8 @@ public final class SelectorLoop {
   /// The start time of the current pass over the ready sockets, or 0 while the selector is idle.
   private volatile long roundBegunNanos;
 
-  /// The time until which the selector is considered to be lagging. After a slow pass ends, this
-  /// state lasts for as long as the pass took.
+  /// The time until which the selector counts as lagging. It is the end time of the last slow pass
+  /// plus the duration of that pass.
   private volatile long lateUntilNanos = System.nanoTime();
 
   /// Callbacks for one socket, all invoked on the selector thread.
@@ -193,7 +193,7 @@ public final class SelectorLoop {
     }
   }
 
-  /// Reports a failure, even an out-of-memory error, without ending the loop for other connections.
+  /// Reports any failure, even an out-of-memory error. The loop keeps serving other connections.
   private void report(Throwable e) {
     try {
       thread.getUncaughtExceptionHandler().uncaughtException(thread, e);

@@ -56,7 +56,7 @@ public final class SelectorLoops {
     return loops.stream().anyMatch(loop -> loop.isLagging(nowNanos));
   }
 
-  /// Returns whether the caller is a selector thread, which must never wait for a selector.
+  /// Returns whether the caller is a selector thread. Such a thread must never wait for a selector.
   public boolean isOwnThread() {
     return loops.stream().anyMatch(SelectorLoop::isOwnThread);
   }

@@ -103,7 +103,7 @@ public final class TlsStream implements ByteStream {
     }
   }
 
-  /// Encrypts the bytes into records, preceded by any pending TLS control messages.
+  /// Encrypts the bytes into TLS records. The result starts with any pending TLS control messages.
   private ByteBuffer encrypt(ByteBuffer bytes) throws IOException {
     var recordBytes = engine.getSession().getPacketBufferSize();
     var to = ByteBuffer.allocate(recordBytes * (1 + bytes.remaining() / RECORD_BYTES));
