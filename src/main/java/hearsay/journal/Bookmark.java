@@ -11,7 +11,7 @@ public record Bookmark(long position, String name, @Nullable String note) {
   /// Maximum name length, chosen to fit beside a marker on the timeline.
   public static final int MAX_NAME = 80;
 
-  /// Maximum note length, chosen so that a note can be read aloud in class.
+  /// The maximum note length, which keeps a note short enough to read aloud in class.
   public static final int MAX_NOTE = 1_000;
 
   public Bookmark {
@@ -28,7 +28,7 @@ public record Bookmark(long position, String name, @Nullable String note) {
     this(position, name, null);
   }
 
-  /// Creates a bookmark from non-blank text, truncated to [#MAX_NOTE] characters.
+  /// Creates a bookmark from non-blank text. The text is truncated to [#MAX_NOTE] characters.
   public static Bookmark of(long position, String text) {
     var whole = text.strip();
     if (whole.length() <= MAX_NAME) {

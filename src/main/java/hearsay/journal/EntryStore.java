@@ -30,7 +30,7 @@ final class EntryStore {
   private long end;
   private long bytes;
 
-  /// Creates a store that retains at least `capacity` entries, unless they exceed `maxBytes`.
+  /// Creates a store that keeps at least `capacity` entries, provided that they fit in `maxBytes`.
   EntryStore(long begin, int capacity, long maxBytes) {
     this.begin = begin;
     this.end = begin;

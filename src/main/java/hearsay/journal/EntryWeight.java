@@ -15,8 +15,9 @@ final class EntryWeight {
 
   private EntryWeight() {}
 
-  /// Estimates an event's heap size, excluding counter states shared with an earlier entry. The
-  /// estimate can be too high, because replica IDs that several states share are counted each time.
+  /// Estimates an event's heap size, excluding counter states shared with an earlier journal entry.
+  /// The estimate can be too high, because a shared replica ID is counted once per state that uses
+  /// it.
   @SuppressWarnings("ReferenceEquality") // a shared instance uses no extra memory
   static long bytes(JournalEvent event) {
     return BASE_BYTES

@@ -24,8 +24,9 @@ public final class Journal {
   public static final int DEFAULT_CAPACITY = 200_000;
 
   /// The memory limit for the journal's entries, as estimated by [EntryWeight]. A 5-node cluster
-  /// reaches the default entry limit first, at about 50 MB of heap including snapshots. A 100-node
-  /// cluster reaches the memory limit at about 100,000 entries and 70 MB.
+  /// reaches the default entry limit first, and its journal then uses about 50 MB including
+  /// snapshots. A 100-node cluster reaches the memory limit first, at about 100,000 entries and 70
+  /// MB of heap.
   public static final long MAX_BYTES = 64L << 20;
 
   /// The maximum number of entries in a recording, equivalent to about 400 MB of heap.
@@ -51,8 +52,8 @@ public final class Journal {
 
   private boolean isCompactionPending;
 
-  /// Guards [#history], and must be acquired before [#appendLock]. This lock is fair, so readers
-  /// and compaction block each other only for the time needed to process one segment of entries.
+  /// Guards [#history], and must be acquired before [#appendLock]. Readers and compaction hold this
+  /// lock for one segment of entries at a time. The lock is fair, so they take turns.
   private final ReentrantLock foldLock = new ReentrantLock(true);
 
   private final SnapshotHistory history;
@@ -101,7 +102,8 @@ public final class Journal {
     entries.forEach(store::append);
   }
 
-  /// Returns a read-only copy of the entries before `end`, with its snapshots computed up front.
+  /// Returns a read-only copy of this journal up to position `end` (exclusive). The copy's
+  /// snapshots are computed up front.
   public Journal recordedUntil(long end) {
     var first = base();
     return recorded(
@@ -239,8 +241,8 @@ public final class Journal {
     }
   }
 
-  /// Whether the journal is over capacity. A false result also clears [#isCompactionPending], so
-  /// that compaction can be scheduled again.
+  /// Whether the journal is over capacity. If it is not, this method also clears
+  /// [#isCompactionPending], so that compaction can be scheduled again.
   private boolean isFull() {
     synchronized (appendLock) {
       isCompactionPending = store.fillRatio() > 1;
@@ -268,7 +270,7 @@ public final class Journal {
     }
   }
 
-  /// Returns up to `max` entries in order, from `position` or [#begin], whichever is later.
+  /// Returns up to `max` entries in order, starting at `position` or [#begin], whichever is later.
   public List<JournalEntry> read(long position, int max) {
     require(max >= 0, "the entry count must not be negative");
     synchronized (appendLock) {
@@ -293,7 +295,7 @@ public final class Journal {
     return reached;
   }
 
-  /// Returns the current snapshot, applying only the entries that have not been applied before.
+  /// Returns the current snapshot. Entries that were applied earlier are not replayed.
   public ClusterSnapshot latest() {
     return snapshotAt(end());
   }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// replaced.
 public final class JournalCursor {
   public interface Reader {
-    /// Resets the reader to `base`. `wallMillis` is the epoch time of the next entry.
+    /// Resets the reader to the snapshot `base`. `wallMillis` is the epoch time of the next entry.
     void begin(ClusterSnapshot base, long wallMillis);
 
     void accept(JournalEntry entry);

@@ -35,15 +35,15 @@ final class SnapshotHistory {
     return base;
   }
 
-  /// Advances a snapshot towards `position` by at most one segment of entries. Starts from
-  /// `reached`, unless a cached snapshot is closer. `position` must not precede the base snapshot.
+  /// Advances a snapshot towards `position` by at most one segment of entries. Starts from the
+  /// snapshot `reached`, unless a cached snapshot is closer to `position`. The position must not
+  /// precede the base snapshot.
   ClusterSnapshot towards(long position, ClusterSnapshot reached, Source source) {
     var nearest = nearest(position);
     var start = reached.position() > nearest.position() ? reached : nearest;
     return foldSegment(start, position, source);
   }
 
-  /// Moves the base snapshot to `position` and drops earlier checkpoints.
   void evictBefore(long position, Source source) {
     var newBase = nearest(position);
     while (newBase.position() < position) {
@@ -94,7 +94,8 @@ final class SnapshotHistory {
     }
   }
 
-  /// Logs and skips entries that cannot be applied, so that one failure does not hide later events.
+  /// Applies entries to a snapshot. An entry that cannot be applied is logged and skipped, so that
+  /// one failure does not hide later events.
   private static ClusterSnapshot foldSkippingFailures(
       ClusterSnapshot start, List<JournalEntry> entries) {
     var snapshot = start;

@@ -41,7 +41,7 @@ final class ByteReader {
     return new BigInteger(bytes, advance(Wire.I128_BYTES), Wire.I128_BYTES);
   }
 
-  /// Reads a minimally encoded LEB128 number in 0..2^63 - 1.
+  /// Reads a LEB128 number between 0 and 2^63 - 1, which must use its shortest encoding.
   long varint() {
     long value = 0;
     for (int i = 0; i < Wire.MAX_VARINT_BYTES; i++) {

@@ -9,9 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
-/// The frame encoder, and the inverse of [FrameDecoder]. See `docs/protocol.md` for the format.
+/// Encodes the frames that [FrameDecoder] decodes. See `docs/protocol.md` for the format.
 public final class Codec {
-  /// Maximum body size, which bounds the memory that a peer can make a node buffer.
+  /// The maximum size of a message body. It limits how much data a peer can force a node to hold.
   public static final int MAX_BODY_BYTES = 1 << 20;
 
   /// Number of counter entries or replica IDs guaranteed to fit in one frame.

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// and at most one partial frame is buffered. The buffer grows with the bytes received, not with
 /// the length that the peer declares. Not thread-safe.
 public final class FrameDecoder {
-  /// Maximum buffer size retained between frames, so that one large frame does not pin memory.
+  /// The maximum buffer size kept between frames. A larger buffer is released to free its memory.
   private static final int KEPT_BUFFER_BYTES = 4_096;
 
   private static final int FIRST_BUFFER_BYTES = 64;
@@ -27,8 +27,8 @@ public final class FrameDecoder {
   private @Nullable Introduction introduction;
   private @Nullable MalformedFrameException failure;
 
-  /// Decodes bytes and passes each completed frame to `frames`, which must not throw. The decoder
-  /// keeps no reference to `bytes`.
+  /// Decodes bytes and passes each completed frame to the callback `frames`, which must not throw.
+  /// The decoder keeps no reference to `bytes`.
   ///
   /// @throws MalformedFrameException if this call or an earlier call found a protocol violation.
   ///   Frames that precede the violation are still delivered.
@@ -75,7 +75,6 @@ public final class FrameDecoder {
     return frameBytes;
   }
 
-  /// Returns the number of bytes allocated to buffer a partial frame.
   public int bufferBytes() {
     return pending.length;
   }

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// An incremental parser for a frame's sender address, message kind and body length. The error
 /// reported for invalid input does not depend on how the stream is fragmented.
 final class FrameHeader {
-  /// The last sender address with its length byte, cached to avoid parsing it for every frame.
+  /// The most recent sender address, including its length byte. It is cached so that an unchanged
+  /// address is not parsed again for every frame.
   private byte[] senderBytes = {};
 
   private @Nullable PeerAddress sender;

@@ -21,8 +21,8 @@ public record Introduction(PeerAddress sender, String cluster) {
     require(cluster.isEmpty() || isName(cluster), "a cluster name must be short and printable");
   }
 
-  /// Whether a cluster may have this name: 1 to 64 bytes of visible text in UTF-8, without a space
-  /// at either end.
+  /// Whether the text is a valid cluster name. A valid name consists of visible characters, takes 1
+  /// to 64 bytes in UTF-8, and has no space at either end.
   public static boolean isName(String text) {
     return VISIBLE.matcher(text).matches()
         && text.equals(text.strip())

@@ -1,7 +1,7 @@
 package hearsay.engine.protocol;
 
-/// Thrown when received bytes violate the wire protocol. The message is safe to log: it quotes at
-/// most the sender address, with unprintable characters masked.
+/// Thrown when received bytes violate the wire protocol. The exception message is safe to log. The
+/// only received text that it may quote is the sender address, with unprintable characters masked.
 public final class MalformedFrameException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -24,7 +24,7 @@ public sealed interface Message {
     };
   }
 
-  /// The sender's versioned counter, with a request to reply with a [Push].
+  /// A message that carries the sender's versioned counter and asks for a [Push] in reply.
   record Pull(VersionedCounter state) implements Message {
     @Override
     public MessageKind kind() {
@@ -32,7 +32,7 @@ public sealed interface Message {
     }
   }
 
-  /// The sender's versioned counter.
+  /// A message that carries the sender's versioned counter.
   record Push(VersionedCounter state) implements Message {
     @Override
     public MessageKind kind() {
@@ -60,7 +60,7 @@ public sealed interface Message {
 
   /// A request for missing counter entries in the range `after < replica ID <= upTo`, where a null
   /// bound means no limit. The request carries the sender's entries in that range. The receiver
-  /// merges them and replies with a [State] that contains the entries that the sender is missing.
+  /// merges them and replies with a [State] containing the entries that the requester lacks.
   record Request(@Nullable ActorId after, @Nullable ActorId upTo, PnCounter entries)
       implements Message {
     public Request {

@@ -31,12 +31,11 @@ public enum MessageKind {
     this.rule = rule;
   }
 
-  /// Returns the byte that identifies this kind in a frame, where it follows the sender's address.
+  /// Returns the byte that identifies this kind. In a frame, the byte follows the sender's address.
   public int code() {
     return code;
   }
 
-  /// Returns the kind with this code (0 to 255), or null if there is none.
   static @Nullable MessageKind ofCode(int code) {
     return BY_CODE[code];
   }

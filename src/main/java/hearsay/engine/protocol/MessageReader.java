@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A decoder for message bodies, which throws [MalformedFrameException] on invalid input.
+/// Decodes message bodies. Invalid input causes a [MalformedFrameException].
 record MessageReader(ByteReader in) {
   static Message read(MessageKind kind, byte[] bytes, int offset, int length) {
     var in = new ByteReader(bytes, offset, length);

@@ -6,14 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A splitter that divides each long outgoing message into messages that fit in one frame.
+/// Divides a long outgoing message into messages that each fit in one frame.
 ///
-/// Even a forwarded delta can exceed a frame, because it carries current totals and may combine
-/// updates from several peers.
+/// Even a forwarded delta can be too large for one frame, because it carries current totals and may
+/// combine updates from several peers.
 public final class MessageSplitter {
   private MessageSplitter() {}
 
-  /// Splits a message into parts that each fit in one frame. A message that fits is not changed.
+  /// Splits a message into parts that each fit in a frame. A message that already fits is
+  /// unchanged.
   public static List<Message> of(Message message) {
     return of(message, Codec.MAX_ENTRIES_PER_PAGE);
   }

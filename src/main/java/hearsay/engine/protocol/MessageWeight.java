@@ -14,7 +14,7 @@ public final class MessageWeight {
 
   private MessageWeight() {}
 
-  /// Estimates the bytes that an incoming message uses if it shares no objects with the node's
+  /// Estimates an incoming message's memory use, assuming it shares no objects with the node's
   /// state.
   public static int received(Message message) {
     return switch (message) {
@@ -27,8 +27,9 @@ public final class MessageWeight {
     };
   }
 
-  /// Estimates the bytes that an outgoing message uses, excluding replica IDs shared with the
-  /// node's state. A prune message's IDs are counted, because they come from a received message.
+  /// Estimates an outgoing message's memory use, excluding replica IDs shared with the node's
+  /// state. A prune message's IDs are counted, because they come from a received message, not from
+  /// the state.
   public static int sent(Message message) {
     return switch (message) {
       case Message.Pull _, Message.Push _, Message.Digest _, Message.DigestAck _ -> 0;

@@ -64,7 +64,6 @@ public record PeerAddress(String host, int port) implements Comparable<PeerAddre
     return byHost != 0 ? byHost : Integer.compare(port, other.port);
   }
 
-  /// Returns `host:port`, or `[host]:port` for an IPv6 address.
   @Override
   public String toString() {
     return text(host, port);
@@ -99,7 +98,7 @@ public record PeerAddress(String host, int port) implements Comparable<PeerAddre
         "'%s' is not a valid address: %s".formatted(printable(text), problem));
   }
 
-  /// Truncates untrusted text and masks unprintable characters for use in an error message.
+  /// Prepares untrusted text for an error message: truncates it and masks unprintable characters.
   private static String printable(String text) {
     var shown = text.length() <= MAX_BYTES ? text : text.substring(0, MAX_BYTES) + "…";
     return shown.replaceAll("[^\\x20-\\x7e…]", "?");

@@ -10,7 +10,8 @@ import java.math.BigInteger;
 /// A summary of a replica's state, compared during anti-entropy. Equal hashes are taken to mean
 /// equal states. `actor` is the sender's current replica ID.
 public record StateDigest(ActorId actor, BigInteger value, BigInteger version, StateHash hash) {
-  /// The value and the version are signed 128-bit numbers, so any sum of counter entries fits.
+  /// The maximum bit length of the value and of the version, excluding the sign. Both are signed
+  /// 128-bit numbers, which can hold any sum of counter entries.
   static final int MAX_BIT_LENGTH = 127;
 
   public StateDigest {

@@ -89,7 +89,7 @@ final class EffectExecutor {
     observer.stepped(null, List.of(observation), nowNanos);
   }
 
-  /// Delivers an `Event.Tick` only if one is due, since the `WakeTimer` may fire early.
+  /// Delivers an `Event.Tick` if one is due. The `WakeTimer` may fire before the tick is due.
   void tickIfDue() {
     nowNanos = Math.max(nowNanos, clock.nowNanos());
     if (core.nextWakeNanos() <= nowNanos) {
@@ -97,8 +97,9 @@ final class EffectExecutor {
     }
   }
 
-  /// Delivers an `Event.Tick` if one was already due at the last step, and returns whether it did.
-  /// A busy node needs this check because the `WakeTimer` is armed only when the node is idle.
+  /// Delivers an `Event.Tick` if one was already due when the last event was handled. Returns
+  /// whether a tick was delivered. A busy node needs this check because the `WakeTimer` is armed
+  /// only when the node is idle.
   boolean tickIfOverdue() {
     boolean isOverdue = core.nextWakeNanos() <= nowNanos;
     if (isOverdue) {
@@ -123,7 +124,6 @@ final class EffectExecutor {
     return core.actor();
   }
 
-  /// Schedules a log write for any unlogged changes, unless a commit is pending.
   void onIdle() {
     if (!core.isPersisting()) {
       log.scheduleFlush(core.actor(), core.state());

@@ -20,7 +20,7 @@ final class FairQueue {
     final long connection;
     final Queue<MailboxItem> items = new ArrayDeque<>(4);
 
-    /// The flow's virtual time: its start time plus the processing time of its items.
+    /// The flow's virtual time: its initial virtual time plus the time spent processing its items.
     long servedNanos;
 
     Flow(long connection, long servedNanos) {

@@ -16,10 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The asynchronous writer of a node's log. The node's event loop must never wait for the disk,
-/// because it may run on a selector thread shared with other nodes.
+/// because the loop may run on a selector thread shared with other nodes.
 ///
-/// The writer's virtual thread exists only while writes are pending. The writer thread runs the
-/// node's event loop to deliver each result, so consecutive writes need no thread switch.
+/// Writes run on a virtual thread that exists only while writes are pending. This writer thread
+/// delivers each result by running the node's event loop itself, so consecutive writes need no
+/// thread switch.
 ///
 /// At most one commit is pending. Updates from peers are added to the next commit, or written alone
 /// after [#REMOTE_DELAY_NANOS]. Only [#close] and [#abandon] may be called outside the event loop.
@@ -28,7 +29,7 @@ final class LogWriter {
   /// need not be made durable immediately.
   static final long REMOTE_DELAY_NANOS = 1_000_000_000L;
 
-  /// The write delay under `InjectedBug.HASTE`. It lets a user crash the node before the write.
+  /// The write delay under `InjectedBug.HASTE`. It gives the user time to crash the node first.
   static final long EARLY_ACK_DELAY_NANOS = 5_000_000_000L;
 
   /// Maximum wait for the disk at shutdown. Even a slow write normally takes under a second.
@@ -107,7 +108,8 @@ final class LogWriter {
     submit(new Task(actor, null, state));
   }
 
-  /// Schedules a write of unlogged changes, with no delay if the replica ID changed.
+  /// Schedules a write of unlogged changes. If the replica ID has changed, the write is not
+  /// delayed.
   void scheduleFlush(ActorId actor, CounterState state) {
     if (log == null) {
       return;
@@ -133,7 +135,7 @@ final class LogWriter {
     }
   }
 
-  /// Closes the log after any write in progress, waiting at most [#CLOSE_TIMEOUT_NANOS].
+  /// Closes the log once any write in progress has finished. Waits at most [#CLOSE_TIMEOUT_NANOS].
   void abandon() {
     if (log != null) {
       end(log::abandon);

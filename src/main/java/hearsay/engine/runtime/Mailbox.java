@@ -5,8 +5,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/// A node's multi-producer, single-consumer event queue. The mailbox preserves the order within
-/// each connection and schedules connections with a [FairQueue].
+/// A node's multi-producer, single-consumer event queue. Frames from the same connection stay in
+/// order, and a [FairQueue] chooses which connection to serve next.
 ///
 /// A [SharedQuota] limits the frames queued for each connection. Dropping a frame is safe, because
 /// anti-entropy resends its updates. Other events have no limit: they are rare and must not be

@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 
 /// An entry in a node's [Mailbox]. Local operations are queued separately, in [OperationQueue].
 sealed interface MailboxItem {
-  /// A received frame and its [MessageWeight].
   record Arrival(FrameId id, Frame frame, int weight) implements MailboxItem {
     Arrival(FrameId id, Frame frame) {
       this(id, frame, MessageWeight.received(frame.message()));

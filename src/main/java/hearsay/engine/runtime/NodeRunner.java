@@ -84,7 +84,6 @@ public final class NodeRunner implements AutoCloseable {
     this.timer = new WakeTimer(clock, this::wake);
   }
 
-  /// Starts a node without a log.
   public static NodeRunner start(
       NodeSettings settings,
       List<PeerAddress> peers,
@@ -95,7 +94,7 @@ public final class NodeRunner implements AutoCloseable {
     return start(settings, peers, transport, clock, observer, seed, null);
   }
 
-  /// Starts a node, which takes ownership of the listening transport and the log.
+  /// Starts a node. The node takes ownership of the log and of the already listening transport.
   ///
   /// @param log a log that already contains the recovered state, or null
   public static NodeRunner start(
@@ -180,8 +179,8 @@ public final class NodeRunner implements AutoCloseable {
     return loop.isIdle() && operations.isIdle();
   }
 
-  /// Waits until all currently queued events are handled. Returns false on timeout, and returns
-  /// false without waiting if called from the node's event loop.
+  /// Waits until all currently queued events are handled. Returns false on timeout. If called from
+  /// the node's event loop, this method returns false without waiting.
   public boolean awaitHandled(long limitNanos) {
     if (loop.isIdle()) {
       return true;
@@ -212,8 +211,9 @@ public final class NodeRunner implements AutoCloseable {
         () -> log.close(executor.published().actor(), executor.published().state()));
   }
 
-  /// Simulates a process crash: resets the sockets and starts no further write. Operations being
-  /// written get an unknown outcome. Waits up to 2 seconds for the log to be unlocked. Idempotent.
+  /// Simulates a process crash: resets the sockets and starts no further log write. Operations that
+  /// are being logged get an unknown outcome. Waits up to 2 seconds for the log to be unlocked.
+  /// Idempotent.
   public void crash() {
     stop(Detail.of("node.has_crashed", settings.actor().name()), transport::abort, log::abandon);
   }

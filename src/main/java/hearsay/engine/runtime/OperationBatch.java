@@ -7,7 +7,6 @@ import java.util.List;
 
 /// The operations currently being applied. Confined to the node's event loop.
 sealed interface OperationBatch {
-  /// Returns the event that applies the next operations of this batch.
   Event.Operate event();
 
   /// Records the outcome of [#event] and returns whether the batch has another event to apply. The

@@ -26,7 +26,8 @@ final class OperationQueue {
   /// Maximum increments or decrements per request to a versioned counter (about 10 ms of work).
   static final int MAX_VERSIONED_OPERATIONS = 10_000;
 
-  /// Maximum batch size, so that continuous arrivals cannot delay the first caller indefinitely.
+  /// The maximum batch size. Without a limit, a steady stream of operations could keep extending a
+  /// batch and delay its first operation indefinitely.
   static final int MAX_BATCH = 65_536;
 
   /// The maximum queue length (about 50 MB). Without a limit, retries from HTTP clients would keep
@@ -84,7 +85,7 @@ final class OperationQueue {
     }
   }
 
-  /// Starts the next batch unless one is in progress, and returns whether a batch started.
+  /// Starts the next batch unless a batch is in progress. Returns whether a new batch started.
   boolean begin() {
     if (activeBatch != null || isClosing) {
       return false;

@@ -8,7 +8,8 @@ public sealed interface Outcome {
   /// The operation was applied; `state` is the resulting state.
   record Acknowledged(CounterState state) implements Outcome {}
 
-  /// The operation was not applied, but may be on disk and take effect after a restart.
+  /// The operation was not applied. However, it may have reached the disk, in which case it takes
+  /// effect after a restart.
   record Unknown(Detail reason) implements Outcome {}
 
   /// The operation was refused and changed nothing.

@@ -37,7 +37,7 @@ final class SerialLoop {
     this(body, isMoreWaiting, Runnable::run);
   }
 
-  /// Creates a loop for a blocking body, which runs on a thread supplied by `starter`.
+  /// Creates a loop whose body may block. The loop runs on a thread supplied by `starter`.
   SerialLoop(BooleanSupplier body, Consumer<Runnable> starter) {
     this(body, () -> false, starter);
   }
@@ -56,7 +56,8 @@ final class SerialLoop {
     }
   }
 
-  /// Runs the loop, resetting it to idle after any error so that the next request can restart it.
+  /// Runs the loop. After an error, the loop is reset to idle so that the next request can restart
+  /// it.
   private void drain() {
     try {
       drainAll();
@@ -98,7 +99,7 @@ final class SerialLoop {
     return owner == Thread.currentThread();
   }
 
-  /// Waits until the loop is idle, or returns false on timeout or when called from inside the loop.
+  /// Waits until the loop is idle. Returns false on timeout or when called from inside the loop.
   boolean awaitIdle(long limitNanos) {
     var deadline = System.nanoTime() + limitNanos;
     while (!isIdle()) {

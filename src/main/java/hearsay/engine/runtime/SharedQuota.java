@@ -3,9 +3,10 @@ package hearsay.engine.runtime;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
-/// A thread-safe quota on capacity shared by connections. A connection may use only as much
-/// capacity as remains free, so no connection can starve the others (Choudhury and Hahne 1998,
-/// "Dynamic queue length thresholds for shared-memory packet switches").
+/// A thread-safe quota that divides a fixed capacity among connections. The amount that a
+/// connection holds may not exceed the amount that is still free, so no connection can starve the
+/// others (Choudhury and Hahne 1998, "Dynamic queue length thresholds for shared-memory packet
+/// switches").
 final class SharedQuota {
   /// Connections are hashed into this many buckets, which avoids per-connection state (McKenney
   /// 1990, "Stochastic fairness queueing").

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// A collector that passes the union of all discovery sources' peer lists to the node. Thread-safe.
+/// Merges the peer lists of all discovery sources and passes the result to the node. Thread-safe.
 final class DiscoveredPeers {
   /// Maximum number of unusable addresses to report, equal to the capacity of a discovery server.
   private static final int MAX_REPORTED = 10_000;
@@ -38,7 +38,6 @@ final class DiscoveredPeers {
     reportUnusable(peers);
   }
 
-  /// Prints a warning, once per address, for each peer that the node cannot use.
   synchronized void reportUnusable(List<PeerAddress> peers) {
     for (var peer : peers) {
       var refusal = node.settings().refusal(peer);

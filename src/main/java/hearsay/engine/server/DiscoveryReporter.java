@@ -11,8 +11,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Discovery listener that passes peer lists to the node and reports when contact with the server
-/// is established or lost. Confined to the client's thread.
+/// Passes discovered peer lists to the node, and reports when contact with the discovery server is
+/// established or lost. Confined to the discovery client's thread.
 final class DiscoveryReporter implements DiscoveryClient.Listener {
   private final URI server;
   private final Consumer<List<PeerAddress>> onPeers;
@@ -37,9 +37,9 @@ final class DiscoveryReporter implements DiscoveryClient.Listener {
     onPeers.accept(peers);
   }
 
-  /// Tracks the results of registrations and of peer list requests separately, so that the status
-  /// does not alternate when only one kind of request fails. A failed heartbeat is ignored because
-  /// a registration attempt follows immediately.
+  /// Records the result of a request. Registrations and peer list requests are tracked separately,
+  /// so that the reported status does not keep flipping when only one of the two fails. A failed
+  /// heartbeat is ignored because a registration attempt follows immediately.
   @Override
   public void contacted(RequestType type, boolean isOk, Detail detail) {
     if (type == RequestType.HEARTBEAT && !isOk) {

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 
 /// Histogram of durations with fixed buckets. Thread-safe.
 final class LatencyHistogram {
-  /// The buckets' upper bounds in seconds. They cover both cached writes and a slow, failing disk.
+  /// The buckets' upper bounds in seconds. They range from the duration of a cached write to that
+  /// of a write to a slow, failing disk.
   static final List<String> BOUNDS =
       List.of("0.0005 0.001 0.0025 0.005 0.01 0.025 0.05 0.1 0.25 1".split(" "));
 
@@ -28,7 +29,7 @@ final class LatencyHistogram {
     nanos.add(tookNanos);
   }
 
-  /// Returns the cumulative count for each bound, followed by the total.
+  /// Returns the cumulative count for each bucket, followed by the total count.
   List<Long> cumulativeCounts() {
     var sums = new long[counts.size()];
     var sum = 0L;

@@ -20,7 +20,7 @@ public final class MeteredLog implements Log {
     this.log = log;
   }
 
-  /// Returns a user-facing reason if the last commit failed.
+  /// Returns a user-facing explanation of why the last commit failed, or empty if it did not fail.
   public Optional<String> lastError() {
     return Optional.ofNullable(lastError);
   }

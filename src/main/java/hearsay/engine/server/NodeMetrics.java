@@ -56,7 +56,8 @@ public final class NodeMetrics implements NodeObserver, TransportObserver {
   /// The discovery status: `ok` while registered, an error message, or null if no server is set.
   volatile @Nullable String discovery;
 
-  /// Creates each protocol violation counter at 0, so that Prometheus detects its first increase.
+  /// Initializes every protocol violation counter to 0. Prometheus would miss the first violation
+  /// if the counter did not exist beforehand.
   public NodeMetrics() {
     for (var rule : MalformedFrameException.Rule.values()) {
       rejections.put(rule.name(), new LongAdder());
@@ -149,7 +150,7 @@ public final class NodeMetrics implements NodeObserver, TransportObserver {
     }
   }
 
-  /// Creates all counters up front, so that threads can share the map without locking.
+  /// Creates all counters up front. The map never changes afterwards, so it needs no locking.
   private static <E extends Enum<E>> Map<E, LongAdder> counters(Class<E> kinds) {
     var counters = new EnumMap<E, LongAdder>(kinds);
     for (var kind : kinds.getEnumConstants()) {

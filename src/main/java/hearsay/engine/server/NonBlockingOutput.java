@@ -8,8 +8,9 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Queue;
 
-/// Output stream whose writes never block, so a paused terminal or full pipe cannot stall a node.
-/// Writes that overflow the stream's queue are dropped, and their number is reported. Thread-safe.
+/// An output stream whose writes never block, so a paused terminal or full pipe cannot stall a
+/// node. When its queue is full, the stream drops writes and reports how many it dropped.
+/// Thread-safe.
 public final class NonBlockingOutput extends OutputStream {
   /// The maximum number of queued writes, which is enough for several stack traces.
   static final int MAX_WAITING = 1_024;

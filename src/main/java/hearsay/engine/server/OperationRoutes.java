@@ -27,7 +27,7 @@ import java.util.function.BooleanSupplier;
 /// | unknown: a write failed midway, or the node failed | 500 with `"outcome":"unknown"` |
 /// | unknown: timed out | 504 with `"outcome":"unknown"` |
 final class OperationRoutes {
-  /// The largest amount that the versioned counter accepts in one request.
+  /// The largest increment or decrement that the versioned counter accepts in one request.
   static final long MAX_VERSIONED = 10_000;
 
   /// How long a request waits for its update's outcome before the disk is considered broken.

@@ -46,7 +46,7 @@ final class PrometheusText {
     return head(name, "gauge", help).lines(name, label, values, value);
   }
 
-  /// Adds an info metric: a gauge fixed at 1 whose labels carry the data.
+  /// Adds an info metric, which is a gauge that always equals 1 and carries its data in labels.
   PrometheusText info(String name, String help, Map<String, String> labels) {
     var pairs = new StringJoiner(",", "{", "}");
     labels.forEach((label, value) -> pairs.add(label + "=\"" + escaped(value) + "\""));

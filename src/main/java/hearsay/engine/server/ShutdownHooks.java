@@ -4,8 +4,8 @@ package hearsay.engine.server;
 public final class ShutdownHooks {
   private ShutdownHooks() {}
 
-  /// Returns whether the JVM is shutting down. A flag set by a shutdown hook would be unreliable,
-  /// because hooks run concurrently.
+  /// Returns whether the JVM is shutting down. A flag set by a shutdown hook would be unreliable:
+  /// hooks run concurrently, so another hook could read the flag before it is set.
   public static boolean isShuttingDown() {
     try {
       Runtime.getRuntime().removeShutdownHook(Thread.currentThread());

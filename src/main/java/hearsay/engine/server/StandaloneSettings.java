@@ -63,7 +63,7 @@ public record StandaloneSettings(
         && !new InetSocketAddress(listenHost, 0).getAddress().isLoopbackAddress();
   }
 
-  /// Returns the node's name. `boundPort` is used only if no name or port is configured.
+  /// Returns the node's name. `boundPort` is used only if neither a name nor a port is configured.
   String nameAt(int boundPort) {
     if (name != null) {
       return name;
@@ -72,7 +72,8 @@ public record StandaloneSettings(
     return nameOf(advertisedHost, known == 0 ? boundPort : known);
   }
 
-  /// Returns the default node name, such as `n7001` on loopback or `lab3-7001` otherwise.
+  /// Returns the default node name, such as `n7001` for a loopback host or `lab3-7001` for host
+  /// `lab3`.
   static String nameOf(String host, int port) {
     var isHere =
         host.equalsIgnoreCase("localhost") || host.startsWith("127.") || host.equals("::1");

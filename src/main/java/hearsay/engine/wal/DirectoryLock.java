@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 final class DirectoryLock implements Disk.Lock {
   static final String FILE = "lock";
 
-  /// Directories locked by this process. Checked before opening the lock file, because on POSIX
-  /// closing any channel to a file releases all of the process's locks on it.
+  /// The directories locked by this process. This set is checked before a lock file is opened. On
+  /// POSIX, opening and closing the file a second time would release the process's existing lock.
   private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
-  /// The offset of the locked byte, placed after the PID because Windows makes locked bytes
-  /// unreadable.
+  /// The offset of the locked byte in the lock file. Windows makes locked bytes unreadable, so this
+  /// byte must not overlap the PID stored in the file.
   private static final long LOCKED_BYTE = Long.MAX_VALUE - 1;
 
   private final Path directory;

@@ -23,7 +23,7 @@ public interface Disk {
   /// @throws WalException if it is already locked, by this process or another
   Lock lock(Path directory) throws IOException;
 
-  /// Returns the file names in the directory, unordered.
+  /// Returns the names of the files in the directory, in no particular order.
   List<String> list(Path directory) throws IOException;
 
   /// Maps a file for reading. The buffer is valid until the arena is closed.
@@ -72,7 +72,8 @@ public interface Disk {
     /// Writes all bytes at a file offset. A failed call may have written any subset of the bytes.
     void write(ByteBuffer bytes, long position) throws IOException;
 
-    /// Makes the written data durable (fsync), including metadata if the size has changed.
+    /// Makes the written data durable (fsync). If the file's size has changed, metadata is synced
+    /// too.
     void force(boolean isSizeNew) throws IOException;
   }
 }

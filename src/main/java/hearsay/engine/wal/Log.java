@@ -13,8 +13,8 @@ public interface Log {
   ///   replace their earlier values
   Appended append(ActorId actor, CounterState changed);
 
-  /// Returns why the log is permanently unusable, for example because its directory was removed, or
-  /// empty if it is usable. Thread-safe.
+  /// Returns why the log is permanently unusable (for example, its directory was removed). Returns
+  /// empty if the log is usable. Thread-safe.
   Optional<String> permanentFailure();
 
   /// Writes a final snapshot, closes the files and unlocks the directory. Idempotent.
@@ -35,7 +35,8 @@ public interface Log {
       public static final NotWritten CLOSED = new NotWritten("the log is closed");
     }
 
-    /// The record may or may not be on disk. The next append starts a new segment that omits it.
+    /// The record may or may not be on disk. The next append starts a new segment without this
+    /// record.
     record Unknown(String reason) implements Appended {}
   }
 }

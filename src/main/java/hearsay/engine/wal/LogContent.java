@@ -41,7 +41,7 @@ public final class LogContent {
     };
   }
 
-  /// Records a successful write. The commit is null if only remote updates were written.
+  /// Records a successful write. `newCommit` is null if only updates from peers were written.
   public void written(ActorId newActor, @Nullable CounterState newCommit, CounterState newState) {
     actor = newActor;
     committed = newCommit;

@@ -114,8 +114,8 @@ record LogReader(WalSettings settings, SegmentFiles files) {
   /// Whether the file is a copy or a restored backup. The replica ID in a copy must not be reused.
   /// Peers may hold higher totals for that ID, and would then silently ignore new updates.
   ///
-  /// A later ctime does not mark a cleanly closed file as a copy, because deployments often change
-  /// the ctime by running chown or chmod before starting a node.
+  /// A cleanly closed file is not considered a copy merely because its ctime is later than its last
+  /// write. Deployments often change the ctime by running chown or chmod before starting a node.
   private boolean isCopy(Path file, LastWrite last) throws IOException {
     var stat = files.disk().stat(file);
     return !last.isLastIn(stat.inode(), stat.createdNanos(), stat.changedMillis());
@@ -123,7 +123,8 @@ record LogReader(WalSettings settings, SegmentFiles files) {
 
   /// Whether the machine went down while the log was open. A power failure is indistinguishable
   /// from a restored VM snapshot, so both require a new replica ID. A cleanly closed log keeps its
-  /// ID across a reboot, because each new ID permanently adds a counter entry to all replicas.
+  /// ID across a reboot. New IDs are avoided where possible, since each one permanently adds a
+  /// counter entry to all replicas.
   private boolean mayBeRolledBack(LastWrite last) {
     return !last.isFinal() && last.millis() < files.disk().bootMillis();
   }

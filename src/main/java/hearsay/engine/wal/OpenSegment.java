@@ -15,9 +15,9 @@ final class OpenSegment {
 
   private static final int ZERO_BYTES = 1 << 16;
 
-  /// The maximum number of attempts to write a record fast enough for its timestamp to match the
-  /// file's ctime. If all attempts are too slow, no data is lost. The node merely gets a new
-  /// replica ID if it crashes before the next write.
+  /// The maximum number of attempts to write a record. A write is retried if it was so slow that
+  /// the record's timestamp does not match the file's ctime. If all attempts are too slow, no data
+  /// is lost. The node merely gets a new replica ID if it crashes before the next write.
   private static final int MAX_TRIES = 3;
 
   private final SegmentHeader header;
@@ -30,8 +30,7 @@ final class OpenSegment {
 
   private final boolean isFinal;
 
-  /// The offset of the file system's clock from the local clock. They can differ on a network
-  /// drive.
+  /// The file system clock's offset from the local clock. It can be nonzero on a network drive.
   private final long clockSkewMillis;
 
   private long position;

@@ -38,7 +38,8 @@ final class RealDisk implements Disk {
     }
   }
 
-  /// Warns if the directory's permissions are too broad. They are kept, as they may be intentional.
+  /// Warns if the directory's permissions are too broad. They are not changed, because the user may
+  /// have chosen them deliberately.
   private static void warnIfOpen(Path directory) throws IOException {
     if (supports(directory, "posix")) {
       var rights = PosixFilePermissions.toString(Files.getPosixFilePermissions(directory));

@@ -38,7 +38,6 @@ record SegmentFiles(Path directory, Disk disk) {
     return "0".repeat(20 - digits.length()) + digits;
   }
 
-  /// Returns the numbers of all complete segments in ascending order.
   List<Long> numbers() throws IOException {
     return disk.list(directory).stream()
         .filter(name -> NAME.matcher(name).matches() && !name.endsWith(TEMP_SUFFIX))
@@ -60,8 +59,9 @@ record SegmentFiles(Path directory, Disk disk) {
   /// Deletes all segments numbered below `number`. Higher-numbered segments are kept, because they
   /// belong to another log that has taken over the directory.
   ///
-  /// A complete segment is marked as superseded before it is deleted. Without the mark, a restored
-  /// hard-link backup (`cp -al`) would appear to be current, because it has the original's inode.
+  /// A complete segment is marked as superseded before it is deleted. A hard-link backup (`cp -al`)
+  /// has the same inode as the original. Without the mark, such a backup would be mistaken for the
+  /// current log once restored.
   void deleteOlderThan(long number) throws IOException {
     for (var name : disk.list(directory)) {
       if (NAME.matcher(name).matches() && number(name) < number) {

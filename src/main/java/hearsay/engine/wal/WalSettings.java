@@ -10,7 +10,7 @@ import java.nio.file.Path;
 ///
 /// @param directory the log directory, which is created if it does not exist
 /// @param node the node's name, 1 to 255 bytes in UTF-8
-/// @param segmentBytes the preallocated size of a segment, exceeded only for a large snapshot
+/// @param segmentBytes the preallocated size of a segment. A large snapshot gets a larger segment.
 public record WalSettings(Path directory, String node, CounterRule rule, int segmentBytes) {
   public static final int MIN_SEGMENT_BYTES = 4_096;
 

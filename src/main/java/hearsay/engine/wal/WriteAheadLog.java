@@ -83,9 +83,9 @@ public final class WriteAheadLog implements Log {
         });
   }
 
-  /// Backs up a damaged log and drops its unreadable records, which forces a new replica ID.
+  /// Backs up a damaged log and drops its unreadable records. The node then needs a new replica ID.
   ///
-  /// @return a report for the user, line by line
+  /// @return the lines of a report for the user
   /// @throws WalException if the directory is unusable
   public static List<String> repair(WalSettings settings) {
     return repair(settings, Disk.real());
@@ -167,7 +167,6 @@ public final class WriteAheadLog implements Log {
     return files.disk().nowNanos() - leasedNanos > LEASE_NANOS;
   }
 
-  /// Renews the lease if the directory lock is still held, and otherwise returns an error message.
   private Optional<String> renewLease() {
     long nowNanos = files.disk().nowNanos();
     var loss = permanentFailure();

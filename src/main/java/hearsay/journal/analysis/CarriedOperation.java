@@ -8,7 +8,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.PnOperations;
 import java.util.OptionalLong;
 
-/// A lookup from a sent message to the operation that it carries.
+/// Finds the operation that a sent message carries.
 public final class CarriedOperation {
   /// The maximum number of journal entries searched, which limits a search to a few milliseconds.
   private static final int MAX_BACK = 20_000;

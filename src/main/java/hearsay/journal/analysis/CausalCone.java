@@ -9,8 +9,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/// The causal past or future of an event, built by scanning the journal backward or forward from
-/// it.
+/// The causal past or future of an event. The past is found by scanning the journal backward from
+/// the event, and the future by scanning forward.
 final class CausalCone {
   /// Each node's last journal position in the causal past, or its first in the causal future.
   final Map<String, Long> bounds = new HashMap<>();

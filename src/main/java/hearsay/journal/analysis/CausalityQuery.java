@@ -9,7 +9,6 @@ public final class CausalityQuery implements IncrementalQuery<Causality> {
   private final Journal journal;
   private final long position;
 
-  /// The causal past and future found so far, or null if the event belongs to no node.
   private final @Nullable Cones cones;
 
   private record Cones(CausalCone past, CausalCone future) {}

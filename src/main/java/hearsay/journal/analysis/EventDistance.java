@@ -4,11 +4,11 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import java.util.OptionalInt;
 
-/// The causal distance from an earlier event to a later one. A node name is empty if its event
-/// belongs to no node.
+/// The causal distance from an earlier event to a later one. `fromNode` or `toNode` is empty if the
+/// corresponding event belongs to no node.
 ///
-/// @param hops the length of the first message chain between the events; 0 on the same node, and
-///   empty if there is no chain
+/// @param hops the length of the first message chain between the events. It is 0 if both events
+///   occur at the same node, and empty if no chain connects them.
 public record EventDistance(long from, long to, String fromNode, String toNode, OptionalInt hops) {
   /// Measures the causal distance between two events. Takes a few milliseconds per 100,000 entries.
   public static EventDistance of(Journal journal, long one, long other) {

@@ -8,8 +8,8 @@ import java.math.MathContext;
 import java.text.DecimalFormatSymbols;
 import java.util.ArrayList;
 
-/// Localized descriptions of link faults. Delays are converted from cluster time to real time with
-/// `clockRate`, the positive number of cluster seconds per real second.
+/// Localized descriptions of link faults. Delays are converted from cluster time to real time.
+/// `clockRate` is the number of cluster seconds per real second, and must be positive.
 public final class FaultText {
   private static final Texts TEXTS = Texts.of(FaultText.class);
   private static final MathContext THREE_DIGITS = new MathContext(3);

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /// The journal entries about one frame.
 ///
-/// @param later the delay, delivery and loss events of the frame and its duplicates, in order
+/// @param later the delays, deliveries and losses of the frame and of its duplicates, in order
 public record FrameHistory(JournalEntry sent, List<JournalEntry> later) {
   public FrameHistory {
     later = List.copyOf(later);

@@ -27,8 +27,8 @@ final class JournalPages {
         .flatMap(to -> page(journal, Math.max(first, to - PAGE), to).reversed().stream());
   }
 
-  /// Reads the entries from `from` up to `end`. The result is filtered because a concurrent
-  /// eviction can make the journal return later entries.
+  /// Reads the entries from `from` up to `end`. A concurrent eviction can make the journal return
+  /// entries beyond this range, so those are filtered out.
   private static List<JournalEntry> page(Journal journal, long from, long end) {
     return journal.read(from, (int) (end - from)).stream()
         .filter(entry -> entry.position() < end)

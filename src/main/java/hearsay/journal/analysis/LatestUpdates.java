@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A tracker of how the latest operation, and any concurrent operations, spread. Not thread-safe.
+/// Tracks the spread of the latest operation and of those concurrent with it. Not thread-safe.
 public final class LatestUpdates {
   /// The maximum number of journal entries searched, which limits a search to a few milliseconds.
   private static final int MAX_BACK = 20_000;
@@ -71,7 +71,8 @@ public final class LatestUpdates {
     return updates;
   }
 
-  /// Processes a journal entry. If it applies an operation, `now` must be the snapshot after it.
+  /// Processes a journal entry. If the entry records an operation, `now` must be the snapshot just
+  /// after the entry.
   public void accept(JournalEntry entry, ClusterSnapshot now) {
     tracked.removeIf(spread -> spread.isEndedBy(entry.event()));
     tracked.forEach(spread -> spread.accept(entry));
@@ -129,7 +130,7 @@ public final class LatestUpdates {
     }
   }
 
-  /// Returns the latest updates if they came from an external node.
+  /// Returns the latest updates if they came from an external node, and otherwise empty.
   public Optional<ExternalUpdates> externalUpdates() {
     return Optional.ofNullable(externalUpdates);
   }

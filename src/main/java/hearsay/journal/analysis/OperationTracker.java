@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// A tracker that determines which states and messages include a given operation.
+/// Determines which states and messages include a given operation.
 sealed interface OperationTracker {
-  /// Processes an event that follows the tracked operation.
+  /// Processes an event that occurred after the tracked operation.
   void accept(JournalEvent event);
 
   boolean isCarried(JournalEvent.FrameSent sent);
@@ -117,13 +117,12 @@ sealed interface OperationTracker {
     }
   }
 
-  /// A tracker for the versioned counter that records how each state was derived.
+  /// A versioned-counter tracker that records how each state was derived.
   ///
   /// Versions only increase, so a node never has the same state twice unless a restart erases its
   /// state. An external node is assumed to have adopted a received state once it sends an equal
-  /// one.
+  /// state.
   final class ByLineage implements OperationTracker {
-    /// For each node, the states that include the tracked operation.
     private final Map<String, Set<VersionedCounter>> holding = new HashMap<>();
 
     private final Set<FrameKey> carrying = new HashSet<>();

@@ -33,7 +33,6 @@ final class RumourFold {
     return receipts;
   }
 
-  /// Whether a frame that was passed to `accept` carries the tracked operation.
   boolean isCarried(JournalEvent.FrameSent sent) {
     return tracker.isCarried(sent);
   }
@@ -105,8 +104,8 @@ final class RumourFold {
     }
 
     /// Returns the elapsed seconds on the cluster clock or the wall clock, whichever is greater.
-    /// The cluster clock is precise and counts manual steps during a pause, but it stalls under
-    /// overload.
+    /// The cluster clock is precise and counts manual steps during a pause. The wall clock is
+    /// needed because the cluster clock stalls under overload.
     double secondsAt(JournalEntry entry) {
       var paced = (entry.atNanos() - since.atNanos()) / clockRate / 1e9;
       var wholeMillis = isPaused ? 0 : entry.wallMillis() - since.wallMillis() - 1;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The propagation of one operation and its cost in messages.
+/// How one operation propagated, and how many messages that took.
 ///
 /// @param request the user's request, or null if there was none or it is no longer retained
 /// @param receipts the first receipt at each node, including the origin

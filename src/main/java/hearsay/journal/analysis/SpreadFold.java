@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /// An accumulator that computes the [Spread] of one operation. Not thread-safe.
 final class SpreadFold {
-  /// A send counts as forwarding if the sender received the operation at most this long ago, in
-  /// cluster time. Nodes may delay forwarding in order to batch updates.
+  /// The longest cluster time between receiving the operation and sending it on that still counts
+  /// as forwarding. Nodes may delay forwarding in order to batch updates.
   private static final long FORWARDING_NANOS = 25_000_000L;
 
   /// Whether the origin node has crashed, or has adopted a state that lacks the operation.
@@ -48,8 +48,9 @@ final class SpreadFold {
     rumour = new RumourFold(entry, operation, now);
   }
 
-  /// Whether the two operations are concurrent and belong to the same batch or partition side.
-  /// Returns false once this operation is lost at its origin or has reached the origin of `other`.
+  /// Whether the two operations are concurrent, and were made in the same batch or on the same side
+  /// of a partition. Returns false once this operation is lost at its origin node or has reached
+  /// the origin node of `other`.
   boolean isConcurrentWith(SpreadFold other, ClusterSnapshot now) {
     return !isDropped
         && request != null

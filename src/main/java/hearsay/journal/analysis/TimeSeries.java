@@ -40,7 +40,8 @@ public final class TimeSeries implements JournalCursor.Reader {
   private long bucketMillis = FIRST_BUCKET_MILLIS;
   private int bucket;
 
-  /// Continues the series from the node values in `base`. Traffic before `base` is not counted.
+  /// Continues the series from the node values in the snapshot `base`. Earlier traffic is not
+  /// counted.
   @Override
   public void begin(ClusterSnapshot base, long wallMillis) {
     position = base.position();

@@ -13,9 +13,9 @@ import java.util.Optional;
 /// Vector clocks for journal entries (Fidge 1988; Mattern, "Virtual time and global states of
 /// distributed systems", 1989). Entries must be supplied in order, on one thread.
 public final class VectorClocks {
-  /// The number of sent frames whose vector clocks are retained. A clock cannot be discarded on
-  /// delivery, because a duplicate may arrive later and deliveries to external nodes are not
-  /// reported.
+  /// The number of sent frames whose vector clocks are retained. Discarding a clock when its frame
+  /// is delivered would not work: a duplicate may arrive later, and deliveries to external nodes
+  /// are never reported.
   private static final int MAX_FRAMES = 65_536;
 
   /// A journal entry with its node and immutable vector clock. The clock omits zero components.

@@ -11,7 +11,7 @@ import hearsay.engine.crdt.Tally;
 /// @param endNumber one past the batch's last operation number (versioned counter only)
 public record Acknowledgement(
     ActorId actor, Tally before, Tally after, int firstNumber, int endNumber, long atNanos) {
-  /// Whether this is the earliest batch that a replica with the given totals is missing.
+  /// Whether this batch is the earliest one that is missing from the totals in `known`.
   public boolean isFirstBeyond(Tally known) {
     return known.covers(before) && !known.covers(after);
   }

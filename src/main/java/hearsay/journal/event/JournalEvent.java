@@ -112,14 +112,16 @@ public sealed interface JournalEvent {
     DEREGISTER
   }
 
-  /// A node cannot tell whether operations reached its disk, and has not applied them in memory.
+  /// A node cannot tell whether some operations reached its disk. It has not applied them in
+  /// memory.
   record OperationsInDoubt(String node, long increments, long decrements, Detail reason)
       implements OperationEvent {}
 
   /// A node started, restarted or was first seen.
   ///
   /// @param address null for a node in an imported trace
-  /// @param writtenNanos the timestamp of an inherited state under the last-writer-wins bug
+  /// @param writtenNanos the timestamp of the node's inherited state, used by the last-writer-wins
+  ///   bug
   record NodeStarted(
       String node,
       @Nullable PeerAddress address,
@@ -272,7 +274,7 @@ public sealed interface JournalEvent {
   }
 
   record SocketClosed(Link link, long connection, Detail reason) implements LinkEvent {
-    /// Whether the socket closed because its link was cut. The link's fault event may come later.
+    /// Whether the socket closed because its link was cut. The event for the cut may come later.
     public boolean isCut() {
       return reason.hasKey("cut");
     }

@@ -4,7 +4,7 @@ import hearsay.base.text.Detail;
 import hearsay.engine.protocol.PeerAddress;
 import org.jspecify.annotations.Nullable;
 
-/// Textual checks for loopback addresses. Host names are never resolved.
+/// Recognizes loopback addresses from their text alone. Host names are never resolved.
 public final class Loopback {
   private Loopback() {}
 
@@ -17,7 +17,7 @@ public final class Loopback {
     return isUsualName(host) || isNumericLoopback(host);
   }
 
-  /// Returns why the node at `own` cannot have this address as a peer, or null if it can.
+  /// Returns why the node at `own` cannot have `address` as a peer, or null if it can.
   public static @Nullable Detail refusal(PeerAddress own, PeerAddress address) {
     if (isSameEndpoint(own, address)) {
       return Detail.of("own_address");

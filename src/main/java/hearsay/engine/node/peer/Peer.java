@@ -2,8 +2,8 @@ package hearsay.engine.node.peer;
 
 import hearsay.engine.protocol.PeerAddress;
 
-/// A mutable entry of the [PeerTable], whose liveness fields are maintained by the
-/// [FailureDetector]. Compared by identity: a peer that is removed and added again is a new object.
+/// A mutable entry of the [PeerTable]. The [FailureDetector] maintains the entry's liveness fields.
+/// Peers are compared by identity, so a peer that is removed and added again counts as a new peer.
 public final class Peer {
   /// The placeholder timestamp for an event that has not occurred.
   public static final long NEVER = Long.MIN_VALUE;

@@ -25,8 +25,8 @@ public final class PeerTable {
   /// half of the table is reserved for configured and self-announced peers.
   static final int MAX_LISTED = MAX_PEERS / 2;
 
-  /// The number of sync intervals for which a self-announced peer stays visible to users after it
-  /// fails. With the default interval, this is one minute.
+  /// How long a failed self-announced peer stays visible to users, in sync intervals. With the
+  /// default interval, this is one minute.
   static final int CLAIMED_INTERVALS = 300;
 
   /// The number of sync intervals (one day by default) for which a failed, unlisted peer is still
@@ -99,9 +99,9 @@ public final class PeerTable {
     group(peer.isKnown()).put(peer.address(), peer);
   }
 
-  /// Marks the discovered peers that are missing from `listed` as unlisted. Those that never sent a
-  /// message are removed and returned. They are all removed at once, so that the `PeerView` cannot
-  /// replace a removed peer with one that is about to be removed.
+  /// Marks the discovered peers that are missing from `listed` as unlisted. Missing peers that
+  /// never sent a message are removed and returned. They are all removed at once, so that the
+  /// `PeerView` cannot replace a removed peer with one that is about to be removed.
   public List<Peer> unlist(List<PeerAddress> listed) {
     var present = Set.copyOf(listed);
     var missing =
@@ -114,7 +114,8 @@ public final class PeerTable {
     return left;
   }
 
-  /// Filters a discovery list, dropping the new addresses that would exceed [#MAX_LISTED].
+  /// Returns the discovery list without the new addresses that would raise the number of discovered
+  /// peers above [#MAX_LISTED].
   public List<PeerAddress> admitted(List<PeerAddress> listed) {
     long known =
         knownPeers.values().stream()
@@ -132,7 +133,7 @@ public final class PeerTable {
     return admitted;
   }
 
-  /// Removes the peer, which can rejoin by sending a message.
+  /// Removes the peer. It can rejoin by sending a message.
   public void remove(Peer peer) {
     group(peer.isKnown()).remove(peer.address());
   }

@@ -5,7 +5,7 @@ import hearsay.engine.crdt.CounterRule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.protocol.MessageKind;
 
-/// The result of handling a message, with a reason that may be empty.
+/// The result of handling a message. `reason` explains the result and may be empty.
 public record ReceiveResult(Reception reception, Detail reason) {
   public static final ReceiveResult CHANGED = new ReceiveResult(Reception.TAUGHT, Detail.NONE);
   public static final ReceiveResult UNCHANGED = new ReceiveResult(Reception.KNEW, Detail.NONE);

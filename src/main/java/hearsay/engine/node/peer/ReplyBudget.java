@@ -15,9 +15,9 @@ import java.util.random.RandomGenerator;
 /// state per sync interval. A self-announced peer gets one full state per [#CLAIMED_INTERVALS] sync
 /// intervals, because one host can listen on many addresses.
 public final class ReplyBudget {
-  /// The maximum number of counter entries (about 2 KB) sent to a self-announced peer until it
-  /// proves that it received them. Because of this check, a larger state takes about two extra
-  /// anti-entropy rounds to reach a new node.
+  /// The maximum number of counter entries (about 2 KB) sent to a self-announced peer before the
+  /// peer proves that it received them. Because of this check, a state with more entries than this
+  /// takes about two extra anti-entropy rounds to reach a new node.
   static final int CHALLENGE_ENTRIES = 64;
 
   static final int CLAIMED_INTERVALS = 16;
@@ -39,7 +39,7 @@ public final class ReplyBudget {
   private final long syncIntervalNanos;
   private final RandomGenerator random;
 
-  /// The budget used by each peer. The size of the peer table bounds this map.
+  /// The budget that each peer has spent. This map cannot grow larger than the peer table.
   private final Map<Peer, Account> accounts = new HashMap<>();
 
   private long nextLargeReplyNanos = Peer.NEVER;
@@ -49,8 +49,8 @@ public final class ReplyBudget {
     this.random = random;
   }
 
-  /// Returns the entries that the requester is missing, as far as its budget allows. Once the
-  /// budget is spent, requests are refused without scanning the state.
+  /// Returns as many of the requester's missing entries as its budget allows. Once the budget is
+  /// spent, requests are refused without scanning the state.
   public PnCounter grant(Peer peer, Message.Request request, PnCounter state, long nowNanos) {
     if (!peer.isReachable) {
       return PnCounter.empty();

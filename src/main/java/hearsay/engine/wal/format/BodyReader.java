@@ -8,8 +8,8 @@ import hearsay.engine.crdt.VersionedCounter;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/// A decoder that replays record bodies onto a state. A valid checksum does not imply valid
-/// content, so all lengths are checked, and invalid bodies are reported without throwing.
+/// Decodes record bodies and applies them to a state. A valid checksum does not imply valid
+/// content, so all lengths are checked. An invalid body is reported without throwing an exception.
 final class BodyReader {
   private final ByteBuffer bytes;
   private final LoggedState state;

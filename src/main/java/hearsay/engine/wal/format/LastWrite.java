@@ -12,8 +12,8 @@ public record LastWrite(long millis, long inode, long createdNanos, boolean isFi
   /// coarse as 10 ms. A write that takes more than half of this tolerance is repeated.
   public static final long TOLERANCE_MILLIS = 50;
 
-  /// Whether this end marker was the last write to the file with the given metadata. The ctime of a
-  /// cleanly closed segment is ignored, since it has no older version that could be restored.
+  /// Whether this end marker was the last write to the file that the arguments describe. The ctime
+  /// of a cleanly closed segment is ignored, since such a segment has no older version to restore.
   public boolean isLastIn(long otherInode, long otherCreatedNanos, long changedMillis) {
     boolean isLastChange = Math.abs(changedMillis - millis) <= TOLERANCE_MILLIS;
     return inode == otherInode && (isLastChange || (isFinal && createdNanos == otherCreatedNanos));

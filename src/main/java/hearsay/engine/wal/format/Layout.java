@@ -39,7 +39,6 @@ final class Layout {
     return (bytes + ALIGNMENT - 1) & -ALIGNMENT;
   }
 
-  /// Decodes a name, or returns null if it is not valid UTF-8.
   static @Nullable String name(byte[] utf8) {
     var name = new String(utf8, StandardCharsets.UTF_8);
     return Arrays.equals(name.getBytes(StandardCharsets.UTF_8), utf8) ? name : null;

@@ -3,7 +3,7 @@ package hearsay.engine.wal.format;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/// A movable view of one record in a segment, which avoids allocating an object per record.
+/// A movable view of one record in a segment. Reusing the view avoids an allocation per record.
 final class RecordCursor {
   enum Problem {
     NONE("is intact"),
@@ -70,7 +70,6 @@ final class RecordCursor {
     return bytes.get(at + Layout.TYPE_AT);
   }
 
-  /// Whether this record is an end marker with the expected sequence number.
   boolean isEnd(long nextSequence) {
     return type() == Layout.END && length() == Layout.END_BYTES && sequence() == nextSequence;
   }

@@ -61,8 +61,7 @@ final class RecordSearch {
     return -1;
   }
 
-  /// Whether any disk sector contains only zeros. Only the bytes between `from` and `to` are
-  /// checked.
+  /// Whether any disk sector is all zeros, considering only its bytes between `from` and `to`.
   boolean hasZeroSector(int from, int to) {
     for (int start = from; start < to; start = (start / SECTOR_BYTES + 1) * SECTOR_BYTES) {
       int next = nextNonZero(start);

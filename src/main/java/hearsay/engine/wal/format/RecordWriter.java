@@ -11,8 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// The encoder for log records, and the inverse of [SegmentReader]. One buffer is reused, so each
-/// result is valid only until the next call. Not thread-safe.
+/// Encodes the log records that [SegmentReader] decodes. One buffer is reused, so each result is
+/// valid only until the next call. Not thread-safe.
 public final class RecordWriter {
   public static final int END_BYTES = Layout.END_BYTES;
 
@@ -33,7 +33,7 @@ public final class RecordWriter {
     return record(segmentNumber, sequence, Layout.snapshotType(state.rule()), own, state);
   }
 
-  /// Encodes a record that replaces the entries in `changed`.
+  /// Encodes a change record. On replay, the entries in `changed` replace their earlier values.
   public ByteBuffer change(long segmentNumber, long sequence, ActorId own, CounterState changed) {
     return record(segmentNumber, sequence, Layout.changeType(changed.rule()), own, changed);
   }

@@ -9,8 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
-/// The header of a segment file: its node's name, counter type, segment number and preallocated
-/// size.
+/// A segment file's header: the node name, counter type, segment number and preallocated file size.
 public record SegmentHeader(String node, CounterRule rule, long number, int fileBytes) {
   /// The format version of new segments. Segments of [#FIRST_VERSION] can still be read.
   public static final int VERSION = 2;

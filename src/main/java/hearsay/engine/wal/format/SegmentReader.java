@@ -27,8 +27,8 @@ public final class SegmentReader {
     at = found.bytes();
   }
 
-  /// Replays a whole segment onto `into`, which must be discarded if the result is
-  /// [Ending.Damaged].
+  /// Applies all records of a segment to the state `into`. If the result is [Ending.Damaged], the
+  /// caller must discard that state.
   public static SegmentReading read(
       ByteBuffer bytes, SegmentHeader.Reading.Found found, LoggedState into) {
     var reader = new SegmentReader(bytes, found, into);
@@ -94,7 +94,8 @@ public final class SegmentReader {
         : "the log was written by an older version, without an end marker";
   }
 
-  /// Uses the unreadable record's length field to compute the offset just after its end marker.
+  /// Returns the offset just after the end marker that should follow the unreadable record. The
+  /// offset is computed from the record's length field.
   private int frameEnd() {
     return cursor.frameAt(at) == Problem.NONE
         ? Math.min(size, cursor.end() + Layout.END_BYTES)

@@ -16,8 +16,9 @@ public record SegmentReading(long records, long nextSequence, int end, Ending en
     /// The segment has no end marker, and its unreadable tail may have held acknowledged updates.
     record Open(int bytes, String what) implements Ending {}
 
-    /// Damage that requires a log repair, because it is in the snapshot or precedes intact records.
-    /// `what` describes the damaged record, for example "has a valid checksum but invalid content".
+    /// The snapshot is damaged, or a damaged record precedes intact ones, so the log needs a
+    /// repair. `what` describes the damaged record, for example "has a valid checksum but invalid
+    /// content".
     record Damaged(String what) implements Ending {}
   }
 }
