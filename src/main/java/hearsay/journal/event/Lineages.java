@@ -32,8 +32,8 @@ public record Lineages(
     OperationSet lost,
     long untracked,
     boolean hasExternal) {
-  /// The maximum number of tracked operations, which limits an `OperationSet` to 8 KiB. With more
-  /// operations, the convergence check compares only totals and cannot identify lost operations.
+  /// The maximum number of tracked operations. It limits an `OperationSet` to 8 KiB. Beyond this
+  /// number, the convergence check compares only totals and cannot identify lost operations.
   public static final int MAX_OPERATIONS = 65_536;
 
   static final Lineages EMPTY =
@@ -159,7 +159,6 @@ public record Lineages(
             changed, byOrigin, decrements, next, onlyInFlight, lost, untracked, hasExternal);
   }
 
-  /// Adds operations to a node's causal past.
   public Lineages observed(String node, OperationSet causalPast) {
     var old = nodeOrNew(node);
     return old.causalPast().containsAll(causalPast)

@@ -22,7 +22,7 @@ public record Link(String from, String to) {
     return NodeNames.isAddress(to) ? LinkFaults.NONE.withSevered(wanted.isSevered()) : wanted;
   }
 
-  /// Returns a hash code. The default hash code of a record often collides for similar node names.
+  /// Replaces the record's default hash code, which often collides for similar node names.
   @Override
   public int hashCode() {
     return from.hashCode() * HASH_MULTIPLIER + to.hashCode();

@@ -64,7 +64,7 @@ public final class NodeNames {
     return joinTruncated(sorted(names).stream().map(NodeNames::printable).toList());
   }
 
-  /// Joins the first few parts with commas and appends the number of omitted parts.
+  /// Joins the first few items with commas and appends the number of omitted items.
   public static String joinTruncated(List<String> parts) {
     return joinTruncated(parts, parts.size() <= MAX_LISTED ? MAX_LISTED : MAX_LISTED - 1);
   }

@@ -29,7 +29,7 @@ public record OperationLedger(
   /// The number of user requests to retain, enough for a manually queued batch of updates.
   public static final int MAX_REQUESTS = 32;
 
-  /// The number of acknowledgements to retain. This many occupy about 300 kB of heap.
+  /// The number of acknowledgements to retain. A full list occupies about 300 kB of heap.
   public static final int MAX_RECENT = 4_096;
 
   public static final OperationLedger EMPTY =
@@ -87,7 +87,7 @@ public record OperationLedger(
     return increments().subtract(decrements());
   }
 
-  /// Searches the recent requests for the last one that `node` applied while in state `before`.
+  /// Returns the last recent request that `node` applied while its state was `before`.
   public Optional<OperationRequest> applied(String node, CounterState before) {
     return recentRequests.reversed().stream()
         .filter(request -> request.node().equals(node))
@@ -164,7 +164,7 @@ public record OperationLedger(
         .reduce(BigInteger.ZERO, BigInteger::add);
   }
 
-  /// Whether the latest batch has at least [#MAX_REQUESTS] requests.
+  /// Whether the latest batch of user requests contains at least [#MAX_REQUESTS] requests.
   public boolean isLargeBatch() {
     return recentRequests.size() == MAX_REQUESTS
         && recentRequests.stream()

@@ -13,7 +13,7 @@ public final class OperationSet {
 
   private static final Pattern RUN = Pattern.compile("(\\d{1,6})-(\\d{1,6})");
 
-  /// The operation numbers, which must not be modified after construction.
+  /// One bit per operation number. The bits must not be modified after construction.
   private final BitSet bits;
 
   private OperationSet(BitSet bits) {
@@ -54,7 +54,7 @@ public final class OperationSet {
     return equals(other) || other.minus(this).isEmpty();
   }
 
-  /// Returns the union of the two sets. If one set contains the other, that instance is returned.
+  /// Returns the union of the two sets. If one contains the other, the larger set is reused.
   public OperationSet union(OperationSet other) {
     if (containsAll(other)) {
       return this;
@@ -70,7 +70,8 @@ public final class OperationSet {
     return combine(other, BitSet::and);
   }
 
-  /// Whether this set contains the lowest number that is in exactly one of the two sets.
+  /// Whether this set sorts before `other`. The lowest number that is in only one of the two sets
+  /// decides the order: the set that contains it comes first.
   public boolean precedes(OperationSet other) {
     return !equals(other) && contains(combine(other, BitSet::xor).first());
   }

@@ -20,9 +20,9 @@ public enum Topology {
   /// A nearly square grid whose last row may be incomplete.
   GRID,
   /// A random graph in which every node has 4 links, or 8 if there are more than
-  /// [#SMALL_RANDOM_NODES] nodes. The graph starts as a small mesh. Each further node is inserted
-  /// into the middle of several links that share no endpoint. This keeps the graph connected,
-  /// preserves the degree of every node, and leaves all other links unchanged.
+  /// [#SMALL_RANDOM_NODES] nodes. The graph starts as a small mesh. To add a node, several links
+  /// that share no endpoint are removed, and their endpoints are linked to the new node. This keeps
+  /// the graph connected, preserves the degree of every node, and leaves all other links unchanged.
   RANDOM;
 
   /// Random graphs of up to this many nodes get fewer links per node, so that they stay readable.
@@ -137,8 +137,8 @@ public enum Topology {
       }
     }
 
-    /// Picks a random edge that touches no `taken` node. `taken` must have fewer nodes than the
-    /// graph's degree, so that a suitable edge exists.
+    /// Picks a random link that has no endpoint in `taken`. To guarantee that such a link exists,
+    /// the size of `taken` must be less than the number of links per node.
     Link pickApartFrom(Set<String> taken, SplittableRandom random) {
       while (true) {
         var edge = edges.get(random.nextInt(edges.size()));

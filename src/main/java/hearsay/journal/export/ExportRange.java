@@ -29,7 +29,7 @@ record ExportRange(Journal journal, long from, long to, DoubleConsumer progress)
     return journal.snapshotAt(from);
   }
 
-  /// Returns the seconds of real time from the start of the run to the entry, to the millisecond.
+  /// Returns the real time from the start of the run to `entry`, in seconds with three decimals.
   BigDecimal seconds(JournalEntry entry) {
     return BigDecimal.valueOf(
         Math.max(0, entry.wallMillis() - journal.originMillis()), MILLI_DIGITS);

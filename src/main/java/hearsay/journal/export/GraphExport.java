@@ -85,8 +85,8 @@ final class GraphExport {
     return snapshot.node(node).map(it -> it.isDown() || snapshot.isGone(it)).orElse(true);
   }
 
-  /// Returns a caption that names the injected bug or the versioned counter. The caption is empty
-  /// if the cluster uses neither.
+  /// Returns a caption stating that the cluster runs an injected bug or a versioned counter. The
+  /// caption is empty if the cluster runs neither.
   private static String rule(ClusterSnapshot snapshot) {
     var bug = snapshot.environment().bug();
     return bug != InjectedBug.NONE

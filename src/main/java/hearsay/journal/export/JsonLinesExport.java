@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// began. The `clusterNanos` field is cluster time, which runs slower than real time when the
 /// message delay is long, and stops while the cluster is paused.
 public final class JsonLinesExport {
-  /// Fields that are omitted for imported traces, where they contain only placeholders.
+  /// The fields omitted when exporting an imported trace. In a trace they hold only placeholders.
   private static final List<String> PLACEHOLDER_FIELDS =
       List.of(
           "actor",

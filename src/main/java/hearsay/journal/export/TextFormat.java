@@ -35,7 +35,7 @@ public enum TextFormat {
     return extension;
   }
 
-  /// Whether this format exports only the last snapshot of the requested range of journal entries.
+  /// Whether this format exports only the cluster's state at the end of the requested range.
   public boolean isSnapshot() {
     return this == DOT || this == GRAPHML;
   }

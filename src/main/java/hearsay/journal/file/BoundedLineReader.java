@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
-/// A reader for untrusted UTF-8 text that limits the length of each line.
+/// A line reader for untrusted UTF-8 text. It limits the length of each line.
 final class BoundedLineReader {
   private static final Texts TEXTS = Texts.of(BoundedLineReader.class);
 
@@ -31,7 +31,7 @@ final class BoundedLineReader {
     this.maxBytes = maxBytes;
   }
 
-  /// Returns the number of the last line read, starting at 1.
+  /// Returns the line number of the last line read. The first line is number 1.
   long number() {
     return number;
   }

@@ -11,10 +11,11 @@ import org.pcollections.HashTreePMap;
 
 /// A size limit for the broadcast trees in a recording's base snapshot.
 ///
-/// A 1,000-node cluster can have 1,000 trees over 8,000 links. Above the size limit, only the trees
-/// of recently updated nodes are saved. Omitting trees affects neither node states nor convergence.
+/// A 1,000-node cluster can have one tree per node, and the trees share 8,000 links. If the trees
+/// exceed the limit, only those of recently updated nodes are saved. Omitting trees affects neither
+/// node states nor convergence.
 final class BroadcastTreeLimit {
-  /// The maximum total number of tree edges. This many edges take about 15 MB of JSON.
+  /// The maximum total number of tree edges. At this limit, the trees take about 15 MB of JSON.
   private static final int MAX_LINKS = 500_000;
 
   private BroadcastTreeLimit() {}

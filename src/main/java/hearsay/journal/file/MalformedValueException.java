@@ -21,7 +21,8 @@ public final class MalformedValueException extends RuntimeException {
 
   private static final Pattern CONTROL_CHARACTERS = Pattern.compile("\\p{Cntrl}|\\p{Cs}");
 
-  /// Matches the source location in the message of a failed precondition, which users must not see.
+  /// Matches the source location in a failed precondition's message, so that the location can be
+  /// hidden from users.
   private static final Pattern SOURCE_LOCATION = Pattern.compile("Precondition broken at [^ ]+: ");
 
   MalformedValueException(String problem) {

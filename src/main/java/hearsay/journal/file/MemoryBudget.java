@@ -3,8 +3,8 @@ package hearsay.journal.file;
 import hearsay.base.text.Texts;
 import tools.jackson.databind.DatabindContext;
 
-/// A limit on the estimated heap used to load one file. File size is not a sufficient bound,
-/// because compression and delta encoding let a few bytes expand enormously.
+/// A limit on the estimated heap used to load one file. Limiting the file size is not enough,
+/// because compression and delta encoding let a small file expand enormously in memory.
 public final class MemoryBudget {
   private static final Texts TEXTS = Texts.of(MemoryBudget.class);
 
@@ -28,7 +28,7 @@ public final class MemoryBudget {
     charge(bytes(line));
   }
 
-  /// Returns to this budget the bytes charged for a line whose parsed values were discarded.
+  /// Refunds the bytes that were charged for a line, after its parsed values have been discarded.
   void refund(String line) {
     bytes -= bytes(line);
   }

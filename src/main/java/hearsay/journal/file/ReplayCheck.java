@@ -38,7 +38,6 @@ final class ReplayCheck {
     }
   }
 
-  /// Validates the buffered entries.
   void finish() throws SessionException {
     try {
       var next = snapshot.with(entries);

@@ -28,8 +28,9 @@ final class SessionDetails {
 
   private SessionDetails() {}
 
-  /// A cache of the English sentences parsed from a recording older than [#KEYED_VERSION]. Only the
-  /// Jackson readers of such older recordings have this cache as an attribute.
+  /// A cache of the English sentences parsed from a recording older than [#KEYED_VERSION]. The
+  /// cache is attached to the Jackson reader as an attribute. Readers of newer recordings have no
+  /// cache.
   static final class Legacy {
     private static final int MAX_CACHED = 4_096;
 
@@ -44,7 +45,7 @@ final class SessionDetails {
   }
 
   static final class Reader extends ValueDeserializer<Detail> {
-    /// The approximate heap size of one `Detail` argument. On disk, it can take just 4 bytes.
+    /// The approximate heap size of one `Detail` argument, which may take only 4 bytes in a file.
     private static final long ARGUMENT_BYTES = 64;
 
     @Override
@@ -77,7 +78,8 @@ final class SessionDetails {
     }
   }
 
-  /// Support for older recordings, which key a link's message loss counts by the reason in English.
+  /// Support for older recordings. They store a link's message loss counts in a map whose keys are
+  /// the loss reasons, written in English.
   static final class LegacyLosses extends ValueDeserializerModifier {
     private static final long serialVersionUID = 1;
 

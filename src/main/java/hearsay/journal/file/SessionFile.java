@@ -27,7 +27,7 @@ public final class SessionFile {
 
   private static final int BUFFER_BYTES = 1 << 16;
 
-  /// A parser for the decompressed content of a file. The stream supports [InputStream#mark].
+  /// A parser for a file's decompressed content. Its input stream supports [InputStream#mark].
   public interface Parser {
     Session parse(InputStream text) throws IOException, SessionException;
   }

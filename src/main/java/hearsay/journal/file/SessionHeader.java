@@ -11,12 +11,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The first line of a recording.
+/// The first line of a recording. `rule`, `topology` and `nodes` are only informational.
 ///
 /// @param hearsay the file type, always [#KIND]
 /// @param saved `savedMillis` in ISO 8601 format
-/// @param rule the counter type at the end of the run; only informational, as are `topology` and
-///   `nodes`
+/// @param rule the counter type at the end of the run
 /// @param begin the journal position of the first entry
 /// @param lines the row order of the space-time diagram, or null for the default order
 /// @param originMillis the epoch time at which the run started, or null if the run started with the

@@ -68,7 +68,7 @@ public final class SessionJson {
 
   private SessionJson() {}
 
-  /// Tags each record of a sealed interface with its name in [StoredNames].
+  /// A mix-in that tags each record of a sealed interface with the record's [StoredNames] name.
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
   private interface TypeTagged {}
 }

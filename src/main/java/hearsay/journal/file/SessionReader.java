@@ -95,8 +95,8 @@ public final class SessionReader {
     }
   }
 
-  /// Reads the definition of a PN-counter state. To avoid counting the state's memory twice, the
-  /// line's size is refunded to the memory budget unless the line introduces new replica IDs.
+  /// Reads the definition of a PN-counter state. The memory budget is charged for both the line and
+  /// the state, so the line's charge is refunded, unless the line introduces new replica IDs.
   private void state(String line) {
     long misses = states.internMisses();
     states.add(read(line, StateLine.class), budget);

@@ -38,7 +38,7 @@ final class SessionTypes extends SimpleModule {
   private static final int WORD_DIGITS = 16;
   private static final int HEX_RADIX = 16;
 
-  /// The maximum heap size of an `OperationSet`. Even a short JSON value can produce such a set.
+  /// The maximum heap size of an `OperationSet`. Even a short JSON value can expand to this size.
   private static final long MAX_SET_BYTES = 8 << 10;
 
   SessionTypes() {

@@ -12,7 +12,7 @@ import tools.jackson.databind.DatabindContext;
 /// The table of PN-counter states in one recording. Each distinct state is written once, as a
 /// delta, and then referenced by number. Equal states share one instance after loading.
 public final class StateTable {
-  /// Number of recently used states that are tried as the base of a delta.
+  /// The number of recently used states that are tried as the base of a delta.
   private static final int MAX_RECENT = 8;
 
   private static final long STATE_BYTES = 80;
@@ -37,7 +37,7 @@ public final class StateTable {
     return known == null ? value : (T) known;
   }
 
-  /// Returns how many values were not found in the intern pool and so use additional memory.
+  /// Returns the number of values not found in the intern pool. Each of them uses extra memory.
   long internMisses() {
     return internMisses;
   }
@@ -49,7 +49,8 @@ public final class StateTable {
     return states.get(number);
   }
 
-  /// Removes and returns the new state definitions, which must be written before their first use.
+  /// Removes and returns the queued state definitions. The caller must write each definition before
+  /// any line that refers to it.
   List<StateLine> takeUnwritten() {
     var lines = List.copyOf(unwritten);
     unwritten.clear();

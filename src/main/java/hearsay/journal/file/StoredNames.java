@@ -206,7 +206,6 @@ public final class StoredNames {
 
   private StoredNames() {}
 
-  /// Returns the stored name of a record's component.
   public static String field(Class<?> type, String javaName) {
     var javaNames = Stream.of(type.getRecordComponents()).map(it -> it.getName()).toList();
     return membersOf(type).get(javaNames.indexOf(javaName));

@@ -77,8 +77,8 @@ final class JavaScriptRegex {
     };
   }
 
-  /// Returns the non-empty matches. The search stops once the number of matches exceeds the maximum
-  /// number of events in a trace.
+  /// Returns the non-empty matches. The search stops as soon as the number of matches exceeds the
+  /// limit on events per trace.
   static List<MatchResult> findAll(Pattern pattern, String text) throws BadLineException {
     try {
       return pattern

@@ -46,7 +46,7 @@ final class JsonObjects {
     advanceTo(wrapper.lookingAt() ? wrapper.end() : 0);
   }
 
-  /// Returns the next item, or null at the end.
+  /// Returns the next item, or null at the end of the log.
   @Nullable Item next() {
     var hasText = false;
     var start = START.matcher(text);

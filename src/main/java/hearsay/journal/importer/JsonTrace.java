@@ -29,7 +29,7 @@ final class JsonTrace {
 
   private static final List<String> TIME_ALIASES = List.of("timestamp", "@timestamp", "ts");
 
-  /// Matches a whole number, but not "1.000" or "1,000", which may mean 1 or 1000.
+  /// Matches a whole number. "1.000" and "1,000" do not match, because each may mean 1 or 1000.
   private static final Pattern WHOLE_NUMBER =
       Pattern.compile(
           "([-+]?\\d{1,20})(?:[.,]00?)?|([-+]?\\d{1,3}(?:(?:[\\h_']\\d{3}){1,6}|(?:,\\d{3}){2,6}|(?:\\.\\d{3}){2,6}))");
@@ -122,8 +122,8 @@ final class JsonTrace {
     };
   }
 
-  /// Classifies a trace event. A word such as "lost" denotes a message event only if the object
-  /// names a peer or message ID.
+  /// Classifies a trace event. A word such as "lost" denotes a message event only if `object` also
+  /// contains a peer name or a message ID.
   private static TraceEvent.Kind kind(String word, ObjectNode object) {
     var kind = kindOf(word);
     var fits =

@@ -19,7 +19,7 @@ final class MaelstromLayout {
   private static final double RADIUS_Y = 0.4;
   private static final double MARGIN = 0.06;
 
-  /// The maximum number of servers placed in a ring. Larger runs use the default graph layout.
+  /// The maximum number of servers in the ring. Runs with more servers use the default layout.
   private static final int MAX_RING = 10;
 
   private final List<String> servers = new ArrayList<>();

@@ -45,8 +45,8 @@ final class MessageInference {
     }
   }
 
-  /// Adds an event. Returns false instead if `clock` has no entry for `host`, or if another event
-  /// of that host has the same value in that entry.
+  /// Adds an event and returns true. Returns false without adding it if `clock.get(host)` is
+  /// missing, or if another event of `host` already has that clock value.
   boolean add(long lineNumber, String host, Map<String, Long> clock, String text) {
     long own = clock.getOrDefault(host, 0L);
     var line = hosts.computeIfAbsent(host, _ -> new TreeMap<>());

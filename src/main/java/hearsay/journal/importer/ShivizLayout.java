@@ -101,7 +101,8 @@ final class ShivizLayout {
     return entries;
   }
 
-  /// Returns the line offset from a vector clock to its event text, negative if the text is above.
+  /// Returns the offset in lines from a vector clock to its event text. The offset is negative if
+  /// the text precedes the clock.
   private int textOffset(TraceCollector found) {
     int distance = countTexts(-1) + countTexts(1) == 0 ? 2 : 1; // double-spaced or not
     int first = clocks.keySet().iterator().next();

@@ -44,7 +44,8 @@ final class ShivizTrace {
     this.found = found;
   }
 
-  /// The index of the first non-blank line if it is a parsing expression, otherwise -1.
+  /// Returns the index of the first non-blank line if that line is a parsing expression, or else
+  /// -1.
   static int expressionIndex(List<String> lines) {
     int first = (int) lines.stream().takeWhile(String::isBlank).count();
     return first < lines.size() && GROUP.matcher(lines.get(first)).results().count() > 1
@@ -119,8 +120,9 @@ final class ShivizTrace {
     return JavaScriptRegex.findAll(JavaScriptRegex.compile(expression), String.join("\n", lines));
   }
 
-  /// Finds the events that match a parsing expression. The expression is tried with and without
-  /// line anchors, because ShiViz adds anchors only to expressions from uploaded files.
+  /// Finds the events that match a parsing expression. ShiViz adds line anchors only to expressions
+  /// from uploaded files, so an expression may be written to work with or without anchors. Both
+  /// forms are tried.
   private List<Entry> parse(String written) throws BadLineException {
     var expression = written.replace("\\r\\n", "\\n");
     var groups = JavaScriptRegex.compile(expression).namedGroups().keySet();

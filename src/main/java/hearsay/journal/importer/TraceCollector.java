@@ -20,10 +20,10 @@ final class TraceCollector {
 
   static final int MAX_NODES = 1_000;
 
-  /// Maximum number of events after inferred sends, receives and losses have been added.
+  /// The maximum number of events after inferred sends, receives and losses have been added.
   private static final int MAX_EXPANDED = 600_000;
 
-  /// Maximum number of skipped lines that are reported individually.
+  /// The maximum number of skipped lines that are reported individually.
   private static final int MAX_NAMED = 3;
 
   private static final long SECOND = 1_000_000_000L;
@@ -71,7 +71,6 @@ final class TraceCollector {
     return skipped > 0;
   }
 
-  /// Warns about receive and loss events that have no matching send event.
   void reportUnmatched(TraceOrder order) {
     warnAbout(
         "trace.unmatched",

@@ -39,7 +39,8 @@ record TraceEvent(
     carried = List.copyOf(carried);
   }
 
-  /// Validates a node name and returns it. `field` and `example` appear in the error message.
+  /// Returns `name` if it is a valid node name. Otherwise, throws an exception whose message
+  /// mentions `field` and `example`.
   static String checkName(String name, String field, String example) throws BadLineException {
     if (name.isBlank() || !StandardCharsets.UTF_8.newEncoder().canEncode(name)) {
       throw new BadLineException("trace.field", field, example);

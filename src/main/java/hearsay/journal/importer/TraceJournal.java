@@ -31,14 +31,14 @@ import org.jspecify.annotations.Nullable;
 
 /// A converter from trace events to journal events, which the window can display.
 ///
-/// All nodes exist from the start, and two nodes are linked if they exchange a message. An item
-/// that the messages of a trace carry is called a rumour. Each rumour is modelled as an increment
-/// at the node where the rumour first appears.
+/// All nodes exist from the start, and two nodes are linked if they exchange a message. A rumour is
+/// an item of data spread by the trace's messages. Each rumour is modelled as an increment at the
+/// node where the rumour first appears.
 final class TraceJournal {
-  /// Maximum message delay in cluster time, as in a live cluster.
+  /// The maximum message delay in cluster time. A live cluster has the same limit.
   private static final double LONGEST_HOP_NANOS = 40e6;
 
-  /// Minimum message delay, below which the animation would be invisible.
+  /// The minimum message delay. A faster message would not be visible in the animation.
   private static final long SHORTEST_HOP_NANOS = 50_000_000;
 
   private static final long MILLI = 1_000_000;

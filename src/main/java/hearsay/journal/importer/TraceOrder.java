@@ -12,8 +12,8 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /// A causal ordering of trace events. Each node's events keep their order, sends precede their
-/// receives, and concurrent events are ordered by timestamp. Neither timestamps nor file order
-/// suffice alone, because clocks are skewed and logs are often concatenated.
+/// receives, and concurrent events are ordered by timestamp. Timestamps alone are unreliable
+/// because clocks are skewed. File order is unreliable because logs are often concatenated.
 final class TraceOrder {
   private static final int NONE = -1;
 
@@ -59,7 +59,7 @@ final class TraceOrder {
 
   /// Pairs each receive or loss with the earliest unpaired send that has the same link and ID.
   ///
-  /// @param isFallback true to pair events that have a message ID with events that have none
+  /// @param isFallback if true, instead pairs events that have a message ID with those that do not
   private void match(boolean isFallback) {
     var sent = new HashMap<SendKey, Queue<Integer>>();
     for (int i = 0; i < events.size(); i++) {

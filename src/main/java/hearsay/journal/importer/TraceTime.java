@@ -31,14 +31,14 @@ record TraceTime(long nanos, Form form) {
   /// in nanoseconds, fits in a `long`.
   private static final BigDecimal MAX_SECONDS = BigDecimal.valueOf(4_600_000_000L);
 
-  /// A date in 1998. A number is read as Unix time in ms, µs or ns only if the resulting date is
-  /// later than this one.
+  /// The Unix time of a date in 1998. A number in a trace is read as Unix time in ms, µs or ns only
+  /// if the resulting date is later than this one.
   private static final BigDecimal MIN_UNIX_SECONDS = BigDecimal.valueOf(900_000_000L);
 
   private static final Map<String, Integer> UNIT_DIGITS =
       Map.of("s", 0, "sec", 0, "ms", 3, "us", 6, "µs", 6, "μs", 6, "ns", NANO_DIGITS);
 
-  /// Matches a number with an optional unit, but not 1,500, which may mean 1.5 or 1500.
+  /// Matches a number with an optional unit. "1,500" does not match, as it may mean 1.5 or 1500.
   private static final Pattern QUANTITY =
       Pattern.compile(
           "(?![-+]?[1-9]\\d{0,2},\\d{3}(?!\\d))([-+]?[\\d.,]{1,40}(?:[eE][-+]?\\d\\d?)?)"

@@ -372,7 +372,7 @@ final class ClusterFold {
     }
   }
 
-  /// Clears the `PartitionMerge` once all nodes agree, so that it does not include later events.
+  /// Clears the `PartitionMerge` once all nodes agree, so that later events are not added to it.
   private void endPartitionMerge() {
     if (partitionMerge != null && NodeSnapshot.areAgreed(nodes.nodes().values())) {
       partitionMerge = null;

@@ -76,7 +76,7 @@ public record ClusterSnapshot(
     return fold.snapshot();
   }
 
-  /// Advances the position and time past the entry without applying its event.
+  /// Returns a snapshot whose position and time are just after `entry`, without applying its event.
   public ClusterSnapshot skipping(JournalEntry entry) {
     var fold = new ClusterFold(this);
     fold.skip(entry);
@@ -170,7 +170,6 @@ public record ClusterSnapshot(
     return NodeNames.sorted(blank);
   }
 
-  /// Whether this snapshot comes from an imported trace.
   public boolean isTraced() {
     return nodes.values().stream().anyMatch(NodeSnapshot::isTraced);
   }
@@ -221,7 +220,7 @@ public record ClusterSnapshot(
         .flatMap(direction -> link(direction).stream());
   }
 
-  /// Whether the message is on an open link to a running local node.
+  /// Whether the message's link is open and its receiver is a running local node.
   public boolean canArrive(InFlightMessage flight) {
     var link = links.get(flight.link());
     var receiver = nodes.get(flight.link().to());
@@ -276,7 +275,7 @@ public record ClusterSnapshot(
   }
 
   /// Counts the same operations as [#heldOnlyBy], except those already in flight to another node.
-  /// Messages in flight survive a crash of their sender.
+  /// Those are excluded because a message in flight survives a crash of its sender.
   public Tally unsentBy(Set<String> names) {
     return heldOnlyBy(
         names,
@@ -314,15 +313,16 @@ public record ClusterSnapshot(
     };
   }
 
-  /// Returns the versioned counter operations that are included in the state of any given node.
+  /// Returns the versioned counter operations that at least one of `holders` has in its state.
   public OperationSet lineageOf(List<NodeSnapshot> holders) {
     return holders.stream()
         .map(node -> operations.lineages().heldBy(node.name()))
         .reduce(OperationSet.EMPTY, OperationSet::union);
   }
 
-  /// Returns the groups of running local nodes that can all reach each other, in index order.
-  /// External nodes may still relay updates between groups: see [ExternalPeers#mayBridge].
+  /// Returns the groups of running local nodes, ordered by group index. The nodes within a group
+  /// can all reach each other. External nodes may still relay updates between groups: see
+  /// [ExternalPeers#mayBridge].
   public PVector<Group> groups() {
     return reachability.groups();
   }

@@ -70,7 +70,8 @@ final class EagerPushSet extends AbstractMap<ActorId, Boolean> implements PMap<A
     return merged(changed, flags);
   }
 
-  /// Returns this map with the given flags applied. `changed` must be sorted.
+  /// Returns a copy in which each ID in `changed` has its value from `flags`. The IDs must be
+  /// sorted.
   private EagerPushSet merged(ActorId[] changed, boolean[] flags) {
     var eager = areEager.clone();
     int next = 0;

@@ -8,8 +8,8 @@ import org.pcollections.HashTreePSet;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
-/// The part of [ClusterFold] that updates the [Environment]. A node's discovery registration is
-/// treated as expired once the node or the discovery server stops, because no event reports expiry.
+/// The part of [ClusterFold] that updates the [Environment]. No event reports that a node's
+/// discovery registration has expired, so expiry is assumed once the node or the server stops.
 final class EnvironmentFold {
   private static final int MAX_DEPARTED = 256;
 

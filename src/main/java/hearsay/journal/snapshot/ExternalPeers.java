@@ -32,8 +32,8 @@ public record ExternalPeers(ClusterSnapshot snapshot) {
     return snapshot.environment().bug() == InjectedBug.NONE ? known() : List.of();
   }
 
-  /// Whether all operations originated at local nodes. A forked cluster can inherit operations from
-  /// external nodes that it has never seen.
+  /// Whether all operations originated at local nodes. This can be false even if the cluster has
+  /// never seen an external node, because a fork inherits the original cluster's operations.
   public boolean isAllLocal() {
     var ours = snapshot.operations().acknowledged();
     return !snapshot.hasSeenExternal()

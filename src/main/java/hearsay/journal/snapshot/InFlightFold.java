@@ -7,15 +7,16 @@ import org.pcollections.PMap;
 
 /// The part of [ClusterFold] that tracks messages in flight.
 final class InFlightFold {
-  /// The time after which a message to an external node expires. No event reports its delivery.
+  /// The time after which a message to an external node is no longer considered in flight. A
+  /// timeout is needed because no event reports the delivery of such a message.
   private static final long EXTERNAL_EXPIRY_NANOS = 1_000_000_000L;
 
   /// The time after which an overdue message to a local node expires. A message can become overdue
   /// if, for example, both its sender and its receiver have crashed.
   private static final long EXPIRY_NANOS = 60_000_000_000L;
 
-  /// Cluster time between scans for expired messages. A scan takes linear time, so the interval
-  /// grows by `SWEEP_NANOS` for every [#SWEEP_SCALE] messages in flight.
+  /// The minimum cluster time between scans for expired messages. A scan visits every message in
+  /// flight, so the interval grows by `SWEEP_NANOS` for every [#SWEEP_SCALE] messages.
   private static final long SWEEP_NANOS = 100_000_000L;
 
   private static final int SWEEP_SCALE = 1_000;

@@ -73,9 +73,9 @@ final class LinkFold {
         new Link(event.node(), event.peer()), old -> old.pushing(event.actors(), event.isEager()));
   }
 
-  /// Records that a delta was sent on the link. If the delta has a replica ID that is new to the
-  /// link, the link is added to that replica's broadcast tree. Nodes do not report the initial
-  /// edges of a tree, so these edges must be inferred.
+  /// Records that a delta was sent on the link. If the delta has a replica ID that the link has not
+  /// carried before, the link is added to that replica's broadcast tree. Nodes do not report the
+  /// initial edges of a tree, so these edges must be inferred.
   void pushed(Link link, PnCounter delta) {
     var sender = links.get(link);
     if (sender == null) {

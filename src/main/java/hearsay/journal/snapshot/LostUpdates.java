@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 /// Lost update detection for the versioned counter.
 ///
 /// An acknowledged operation survives if it is included in a running node's state, in a stopped
-/// node's log, or in an external node's state with a higher version. An operation also survives
-/// while it is in flight to a node that would adopt it. A lost operation can reappear if a node
-/// restarts empty and adopts the state in an old message.
+/// node's log, or in an external state whose version exceeds that of every running node. It also
+/// survives while it is in flight to a node that would adopt it. A lost operation can reappear if a
+/// node restarts empty and adopts the state in an old message.
 ///
 /// Equal states can include different operations: two concurrent increments both produce version 1
 /// and value 1. Once connected nodes agree on a state, their most common `Lineage` is assigned to
 /// all of them, with ties broken by the earliest operation. Each side of a partition is resolved
-/// separately, because either side could still reach a higher version.
+/// separately, because either side could still win by reaching a higher version.
 public final class LostUpdates {
   private LostUpdates() {}
 
@@ -127,7 +127,6 @@ public final class LostUpdates {
     return state != null && own.adopts(state);
   }
 
-  /// Returns the versioned counter in the message, or null if it has none.
   public static @Nullable VersionedCounter carried(Message message) {
     return switch (message) {
       case Message.Pull pull -> pull.state();

@@ -58,7 +58,7 @@ final class NodeActivityText {
         : "";
   }
 
-  /// Describes a rejected message briefly enough for a node card. `message` is null if unknown.
+  /// Describes a rejected message in text that fits on a node card. `message` is null if unknown.
   static Detail frameRefused(String from, @Nullable Message message) {
     var state = message == null ? null : LostUpdates.carried(message);
     return state == null

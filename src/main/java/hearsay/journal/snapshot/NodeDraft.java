@@ -45,7 +45,8 @@ final class NodeDraft {
     writtenNanos = old.writtenNanos();
   }
 
-  /// Sets the latest event, except that a failed node keeps its error until it restarts.
+  /// Sets the description of the node's latest event. A failed node instead keeps its error message
+  /// until it restarts.
   void setActivity(Detail what, long atNanos) {
     if (lifecycle != NodeSnapshot.Lifecycle.FAILED) {
       activity = what;

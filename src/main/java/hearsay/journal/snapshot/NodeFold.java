@@ -40,7 +40,7 @@ final class NodeFold {
     return node != null && node.isExternal();
   }
 
-  /// Whether the node is external or unknown. The journal has no internal events of such a node.
+  /// Whether the node is external or unknown. The journal records no events inside such a node.
   boolean isUnobserved(String name) {
     return nodes.get(name) == null || isExternal(name);
   }
@@ -161,7 +161,8 @@ final class NodeFold {
     update(node, draft -> draft.state = state);
   }
 
-  /// Estimates a write's last-writer-wins timestamp, for use until the node sends the real one.
+  /// Estimates a write's last-writer-wins timestamp. The estimate is used until the node sends a
+  /// message with the actual timestamp.
   void wrote(NodeSnapshot node, long atNanos) {
     var before = node.buggyState();
     update(
@@ -247,7 +248,6 @@ final class NodeFold {
     update(node, draft -> draft.nextRoundAtNanos = nextNanos);
   }
 
-  /// Infers an external node's state from a message that it sent.
   void inferState(String node, Message message) {
     update(
         node,

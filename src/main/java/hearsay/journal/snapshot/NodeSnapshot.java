@@ -62,7 +62,8 @@ public record NodeSnapshot(
     return lifecycle == Lifecycle.CRASHED || lifecycle == Lifecycle.FAILED;
   }
 
-  /// Returns the sender if the latest event is a received update, or an empty string otherwise.
+  /// If the node's latest event is a received update, returns the name of the update's sender.
+  /// Otherwise, returns an empty string.
   public String updatedBy() {
     return NodeActivityText.sender(activity);
   }

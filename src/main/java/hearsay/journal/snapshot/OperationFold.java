@@ -55,8 +55,8 @@ final class OperationFold {
     return requests;
   }
 
-  /// Marks as acknowledged the operations of its own that a node recovered when it restarted. This
-  /// is skipped if the merge-by-addition bug is injected, because that bug can inflate the totals.
+  /// Marks a restarted node's own recovered operations as acknowledged. This step is skipped if the
+  /// merge-by-addition bug is injected, because that bug can inflate the recovered totals.
   void started(JournalEvent.NodeStarted event, InjectedBug bug) {
     switch (event.state()) {
       case PnCounter state -> {

@@ -24,7 +24,8 @@ import org.pcollections.TreePVector;
 ///   node if possible, and otherwise to the first side that has it.
 public record PartitionMerge(
     PVector<Group> sides, PMap<String, PMap<String, Tally>> contributions) {
-  /// Returns the merge in progress after the partition sides changed, or null if there is none.
+  /// Returns the merge that is in progress once the partition sides have changed, or null if none
+  /// is.
   static @Nullable PartitionMerge next(
       @Nullable PartitionMerge old, List<Group> before, List<Group> after, NodeFold nodes) {
     if (after.size() >= before.size()) {

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 public final class PnOperations {
   private PnOperations() {}
 
-  /// Returns the state as a PN-counter, or an empty counter if it has another type.
+  /// Returns `state` if it is a PN-counter, or an empty PN-counter otherwise.
   public static PnCounter of(CounterState state) {
     return state instanceof PnCounter pn ? pn : PnCounter.empty();
   }
@@ -35,7 +35,6 @@ public final class PnOperations {
     return of(operation.after()).deltaSince(of(operation.before()));
   }
 
-  /// Returns the PN-counter entries that a message carries, if any.
   public static PnCounter carried(Message message) {
     return switch (message) {
       case Message.Delta delta -> delta.entries();

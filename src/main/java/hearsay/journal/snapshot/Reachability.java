@@ -17,9 +17,9 @@ import org.pcollections.PVector;
 /// The graph of open links between running nodes, and its strongly connected components. Instances
 /// are immutable, so their bit sets must not be modified after construction.
 ///
-/// Partition sides are recomputed on every change, so that their labels depend only on the journal.
-/// Partitioning 100 nodes causes about 5,000 changes, so the adjacency matrix uses bit sets to make
-/// each recomputation fast.
+/// Partition sides are recomputed on every change to the graph, so that a journal always produces
+/// the same side labels. Partitioning 100 nodes causes about 5,000 changes, so the adjacency matrix
+/// uses bit sets to make each recomputation fast.
 public final class Reachability {
   /// A cut link that would connect two partition sides if healed.
   public record Bridge(int one, int other, Link link) {}
@@ -44,7 +44,7 @@ public final class Reachability {
   private final List<Reach> reaches;
   private final Groups groups;
 
-  /// A strongly connected component and all nodes reachable from it, including its members.
+  /// A strongly connected component. `reached` holds its members and all nodes reachable from them.
   private record Reach(BitSet members, BitSet reached) {}
 
   private Reachability(

@@ -108,7 +108,6 @@ public record Explanation(List<Missing> missing, List<Disagreement> disagreement
     return new Explanation(MissingOperations.of(snapshot, limit), disagreements(snapshot));
   }
 
-  /// Counts the running nodes that are missing any operation.
   public static int countBehind(ClusterSnapshot snapshot) {
     return MissingOperations.countBehind(snapshot);
   }

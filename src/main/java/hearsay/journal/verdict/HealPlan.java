@@ -22,11 +22,11 @@ record HealPlan(
   /// The maximum number of candidate links for an exhaustive search. Ten links have 1,024 subsets.
   private static final int MAX_EXHAUSTIVE_PAIRS = 10;
 
-  /// The maximum number of partition sides for which redundant links are removed from the plan. In
-  /// a more fragmented cluster, each side tends to have unique updates, so few links are redundant.
+  /// The maximum number of partition sides for which redundant links are removed from the plan.
+  /// With more sides than this, each side tends to have unique updates, so few links are redundant.
   private static final int MAX_PRUNED_GROUPS = 16;
 
-  /// Whether some partition side cannot receive all updates over the open links.
+  /// Whether at least one partition side cannot receive all updates over the open links.
   boolean isNeeded() {
     return !suffices(List.of());
   }

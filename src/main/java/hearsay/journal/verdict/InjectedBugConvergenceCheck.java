@@ -102,7 +102,8 @@ record InjectedBugConvergenceCheck(
     return new Verdict.Spreading((int) upToDate, running.size());
   }
 
-  /// Returns the links, open or cut, whose receiver is missing updates that the sender made.
+  /// Returns each link whose receiver is missing updates made by its sender. Cut links are
+  /// included.
   private Stream<LinkSnapshot> linksWithPendingUpdates(List<NodeSnapshot> senders) {
     return senders.stream()
         .flatMap(

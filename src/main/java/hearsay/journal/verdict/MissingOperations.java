@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A search for the operations that each running node is missing.
 final class MissingOperations {
-  /// The maximum number of results for which timestamps are looked up. An external node can cause
-  /// very many results by inventing replica IDs.
+  /// The maximum number of results for which timestamps are looked up. A limit is needed because an
+  /// external node can inflate the number of results by inventing replica IDs.
   private static final int MAX_DETAILED = 50;
 
   private final ClusterSnapshot snapshot;
@@ -56,8 +56,8 @@ final class MissingOperations {
             : new VersionedHoldings(snapshot, scope);
   }
 
-  /// Lists the operations that some running nodes are missing, then the operations that all are
-  /// missing. The search stops once the number of results exceeds `limit`.
+  /// Lists the operations missing from only some running nodes, followed by those missing from all
+  /// running nodes. The search stops once the number of results exceeds `limit`.
   static List<Explanation.Missing> of(ClusterSnapshot snapshot, int limit) {
     var results = new ArrayList<Explanation.Missing>();
     for (var scope : Scope.values()) {
@@ -82,8 +82,9 @@ final class MissingOperations {
         : lacking;
   }
 
-  /// Adds the missing operations of each set of nodes with equal states. Nodes are not grouped by
-  /// operation count, because equal counts can stand for different operations.
+  /// Groups the nodes by equal state, and adds each group's missing operations to `results`.
+  /// Grouping by operation count would be wrong: nodes with equal counts can have different
+  /// operations.
   private void addTo(List<Explanation.Missing> results, int limit) {
     var alike = new LinkedHashMap<Object, List<NodeSnapshot>>();
     for (var node : snapshot.running()) {

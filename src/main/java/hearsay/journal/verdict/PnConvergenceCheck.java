@@ -101,8 +101,8 @@ final class PnConvergenceCheck {
     return groups.stream().mapToObj(held::get).reduce(PnCounter.empty(), PnCounter::merge);
   }
 
-  /// Attributes each replica's missing operations to the crashed node whose log has the largest
-  /// number of them. In a tie, the node that acknowledged the operations is chosen.
+  /// Attributes each replica's missing operations to the crashed node whose log contains more of
+  /// those operations than any other. In a tie, the node that acknowledged them is chosen.
   private Map<String, Tally> heldByCrashed(Map<ActorId, Tally> missing) {
     var held = new HashMap<String, Tally>();
     var crashed = snapshot.recoverable();

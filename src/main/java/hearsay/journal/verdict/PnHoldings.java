@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The operations that each PN-counter replica has, according to its entries.
+/// The operations that each PN-counter replica has, derived from the totals in its state.
 final class PnHoldings implements MissingOperations.Holdings {
   private final MissingOperations.Scope scope;
 

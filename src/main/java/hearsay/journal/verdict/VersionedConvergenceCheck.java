@@ -23,7 +23,8 @@ final class VersionedConvergenceCheck {
   private final List<NodeSnapshot> running;
   private final Lineages lineages;
 
-  /// The distinct states with the highest version. Concurrent operations can create several states.
+  /// The distinct states with the highest version. There can be several after concurrent
+  /// operations.
   private final Set<VersionedCounter> top;
 
   VersionedConvergenceCheck(ClusterSnapshot snapshot, List<NodeSnapshot> running) {
@@ -74,7 +75,7 @@ final class VersionedConvergenceCheck {
   }
 
   /// Whether the agreed state includes operations of external nodes. Each operation adds one to the
-  /// version, so this is the case if the version differs from the number of known operations.
+  /// version, so without external operations the version equals the number of known operations.
   private boolean hasExternalOperations() {
     var held = lineages.heldBy(running.getFirst().name());
     var version = top.iterator().next().version();
@@ -101,8 +102,8 @@ final class VersionedConvergenceCheck {
         : new Verdict.Spreading(hasSingleTopLineage() ? heard : 0, running.size());
   }
 
-  /// Whether all nodes with the highest version include the same operations. Different concurrent
-  /// operations can produce equal states.
+  /// Whether all nodes with the highest version include the same operations. Comparing their states
+  /// is not enough, because different concurrent operations can produce equal states.
   private boolean hasSingleTopLineage() {
     return running.stream()
             .filter(node -> top.contains(stateOf(node)))

@@ -36,7 +36,7 @@ import java.util.concurrent.Executors;
 public final class Classroom implements AutoCloseable {
   public static final int DEFAULT_SIZE = 60;
 
-  /// The maximum class size. It must be less than the number of external nodes the window allows.
+  /// The maximum class size. It must be less than the window's limit on external nodes.
   public static final int MAX_SIZE = 500;
 
   /// The certificate lifetime, long enough for a laptop that is left on over a weekend.

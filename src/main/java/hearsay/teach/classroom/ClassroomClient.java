@@ -177,7 +177,7 @@ public final class ClassroomClient implements AutoCloseable {
     return identity;
   }
 
-  /// Describes the current connection problem to the user. The result is empty if there is none.
+  /// Returns a user-facing description of the connection problem, or "" if there is no problem.
   public String problem() {
     return problem;
   }

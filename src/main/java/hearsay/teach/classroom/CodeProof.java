@@ -44,7 +44,7 @@ final class CodeProof {
     }
   }
 
-  /// Returns the HMAC that authenticates a certificate request for this key and name.
+  /// Returns the HMAC that authenticates a certificate request for `newcomerKey` and `name`.
   byte[] sign(byte[] newcomerKey, String name) {
     try {
       var mac = Mac.getInstance(MAC);

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 
 /// The reasons for which the teacher's server rejects a laptop.
 ///
-/// Each constant's English message serves as an error code and must not change, because other
-/// releases compare the message literally. Students see a localised message for each error code.
+/// Each constant's English message serves as an error code. It must not change, because other
+/// Hearsay releases match its exact text. Students see a localised message for each error code.
 enum JoinRefusal {
   CLOSED(409, "the class is closed: ask the teacher to let you in"),
   REMOVED(403, "the teacher has removed this laptop from the class"),

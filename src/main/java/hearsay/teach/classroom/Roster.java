@@ -17,7 +17,8 @@ import java.util.stream.IntStream;
 /// The thread-safe list of class members. When the class is full, a newcomer takes the seat of a
 /// laptop whose heartbeats have stopped.
 final class Roster {
-  /// The maximum number of class members per IP address, so one laptop cannot fill the class.
+  /// The maximum number of members per IP address. The limit stops one laptop from taking all
+  /// seats.
   static final int MAX_PER_ADDRESS = 4;
 
   /// The time without a heartbeat after which a laptop counts as absent (three missed heartbeats).
@@ -33,7 +34,7 @@ final class Roster {
   private final SecureRandom random = new SecureRandom();
   private final Map<String, Seat> seats = new LinkedHashMap<>();
 
-  /// The addresses of laptops that the teacher removed, by token.
+  /// The addresses of the laptops that the teacher removed, keyed by each laptop's token.
   private final Map<String, InetAddress> removed = new LinkedHashMap<>();
 
   private long lastNumber;
@@ -53,8 +54,8 @@ final class Roster {
     }
   }
 
-  /// The set of valid certificate serial numbers. A number is valid if it is in `present` or was
-  /// issued after `last`.
+  /// The set of valid certificate serial numbers. A serial number is valid if it is in `present`,
+  /// or if it was issued after the serial number `last`.
   record Members(long last, Set<Long> present) implements Predicate<BigInteger> {
     Members {
       present = Set.copyOf(present);
@@ -72,9 +73,9 @@ final class Roster {
     this.teacherAddress = teacherAddress;
   }
 
-  /// Admits a laptop, or returns the existing seat for its public key.
+  /// Admits a laptop and returns its seat. If `key` already has a seat, that seat is returned.
   ///
-  /// @param name validated by [StudentName]; a duplicate gets a numeric suffix
+  /// @param name a name validated by [StudentName]; it gets a numeric suffix if it is already taken
   /// @throws HttpStatusException if the laptop may not join
   synchronized Seat admit(String name, byte[] key, InetAddress from, long nowNanos) {
     for (var seat : seats.values()) {

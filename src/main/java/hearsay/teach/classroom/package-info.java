@@ -1,4 +1,4 @@
-/// Admission of students' laptops to the teacher's cluster by a typed [ClassCode].
+/// Lets students join their laptops to the teacher's cluster by typing a [ClassCode].
 ///
 /// [Classroom] is the server and temporary certificate authority, [ClassroomClient] is the client,
 /// and [CodeProof] explains the authentication. Private keys never leave their machine.

@@ -8,21 +8,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A what-if scenario, which changes a lesson's cluster so that a claim fails or a different answer
-/// becomes correct. If a component is null, the lesson's own setting is used.
+/// becomes correct. A null field means that the lesson's own setting is used.
 public record AlternativeSetup(
     @Nullable CounterRule rule,
     @Nullable Boolean isLogged,
     @Nullable Topology topology,
     List<Command> commands) {
-  /// The value for an answer option that has no what-if scenario. Compare it by identity.
+  /// The placeholder for an answer option that has no what-if scenario. Compare it by identity.
   public static final AlternativeSetup SAME = new AlternativeSetup(null, null, null, List.of());
 
   public AlternativeSetup {
     commands = List.copyOf(commands);
   }
 
-  /// Returns a copy of the lesson that uses this scenario's settings and runs this scenario's
-  /// commands first.
+  /// Returns a copy of the lesson that uses this scenario's settings. The scenario's commands run
+  /// before the lesson's own commands.
   public Lesson applyTo(Lesson lesson) {
     var pages = new ArrayList<>(lesson.pages());
     pages.set(0, pages.getFirst().withCommandsFirst(commands));

@@ -71,7 +71,6 @@ public sealed interface Command {
     }
   }
 
-  /// Cuts all links to and from a node.
   record Isolate(String node) implements Command {
     @Override
     public String toString() {
@@ -159,7 +158,8 @@ public sealed interface Command {
     }
   }
 
-  /// Starts a fresh cluster of the same size and topology. A null `rule` keeps the counter type.
+  /// Starts a fresh cluster with the current cluster's size and topology. If `rule` is null, the
+  /// counter type also stays the same.
   record StartOver(@Nullable CounterRule rule) implements Command {
     /// The rule names that lesson files accept. `part0` is an alias of `versioned`.
     public static final List<String> RULE_NAMES = List.of("pn", "versioned", "part0");

@@ -17,7 +17,8 @@ public record Page(
     List<Command> entryCommands,
     Expression ready,
     Task task) {
-  /// How long to wait for the cluster to meet a page's condition, regardless of the message delay.
+  /// How long to wait for the cluster to meet a page's condition. The timeout does not depend on
+  /// the message delay.
   public static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
 
   public Page {
@@ -25,7 +26,7 @@ public record Page(
     entryCommands = List.copyOf(entryCommands);
   }
 
-  /// Returns the question's text, or the page's text if the question has none.
+  /// Returns the text of this page's question, or the page's own text if the question has no text.
   public LocalizedText question() {
     return task instanceof Task.Question question && !question.text().isEmpty()
         ? question.text()

@@ -240,7 +240,7 @@ final class ClusterQueries {
             .collect(Collectors.toSet()));
   }
 
-  /// Whether every replica will keep its current state until the user acts.
+  /// Whether no replica's state will change unless the user acts.
   static boolean isSettled(ClusterSnapshot cluster) {
     return cluster.flights().values().stream()
             .noneMatch(flight -> cluster.canArrive(flight) && cluster.wouldChangeReceiver(flight))

@@ -22,7 +22,8 @@ public interface Expression {
     return new OptionsExpression(false, conditions);
   }
 
-  /// Returns an expression that yields the one-based indices of `counts`, smallest count first.
+  /// Returns an expression that yields the one-based indices of `counts`, sorted by ascending
+  /// count.
   static Expression order(List<Expression> counts) {
     return new OptionsExpression(true, counts);
   }
@@ -37,10 +38,8 @@ public interface Expression {
   /// Whether the expression has the same value in every cluster state.
   boolean isConstant();
 
-  /// Returns the node names that the expression mentions.
   Set<String> nodes();
 
-  /// Returns the snapshot names that the expression mentions.
   Set<String> snapshotNames();
 
   default boolean holds(Snapshots snapshots) {
@@ -54,6 +53,6 @@ public interface Expression {
 
   /// Explains why the condition is false. `language` is a language tag such as `de`.
   ///
-  /// @param isDetailed whether to name the missing updates and the remedy
+  /// @param isDetailed whether to also say which updates are missing and what to do about it
   String explainUnmet(Snapshots snapshots, String language, boolean isDetailed);
 }

@@ -7,8 +7,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// An expression that computes a question's answer from its options, which are numbered from 1. The
-/// value is a ranking of the options if `isOrder`, or else the number of the first true option.
+/// An expression that computes a question's answer from the answer options, numbered from 1. If
+/// `isOrder` is true, it yields a ranking of the options. Otherwise, it yields the number of the
+/// first option that evaluates to true.
 record OptionsExpression(boolean isOrder, List<Expression> options) implements Expression {
   OptionsExpression {
     options = List.copyOf(options);

@@ -12,10 +12,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.ResourceBundle;
 
-/// The generator of student-facing explanations for conditions that are false.
+/// Explains to students why a condition is false.
 ///
 /// @param language a language tag; untranslated texts fall back to English
-/// @param isDetailed whether to name the missing updates and the remedy
+/// @param isDetailed whether to also say which updates are missing and what to do about it
 record UnmetGoalExplainer(String language, boolean isDetailed) {
   String explain(Term term, Evaluator evaluator) {
     return switch (term) {

@@ -75,7 +75,7 @@ public sealed interface Value {
       this.text = text;
     }
 
-    /// Describes the type for an error message, such as "a number".
+    /// Returns the type's name as used in error messages, for example "a number".
     public String text() {
       return text;
     }

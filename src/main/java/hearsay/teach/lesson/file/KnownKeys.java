@@ -3,7 +3,8 @@ package hearsay.teach.lesson.file;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The required and optional keys of each lesson file section. The keys must match the JSON schema.
+/// The required and optional keys of each section of a lesson file. They must match the JSON
+/// schema.
 @SuppressWarnings("ImmutableEnumChecker") // the lists are unmodifiable
 enum KnownKeys {
   LESSON(

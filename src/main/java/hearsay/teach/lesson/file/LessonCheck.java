@@ -31,7 +31,8 @@ public final class LessonCheck {
 
   private LessonCheck() {}
 
-  /// Returns the problems in a lesson file. If `isPlayed`, also runs the lesson for a few seconds.
+  /// Returns the problems in a lesson file. If `isPlayed` is true, the check also runs the lesson,
+  /// which takes a few seconds.
   public static List<Problem> of(Path file, boolean isPlayed) {
     return findings(file, isPlayed).problems();
   }

@@ -42,7 +42,7 @@ public final class LessonFile {
 
   /// Derives the ID of a new lesson from its file name: `Übung 1.yaml` gives `ubung-1`.
   ///
-  /// @throws IllegalArgumentException with an explanation if the name lacks the YAML extension
+  /// @throws IllegalArgumentException if the name lacks the YAML extension
   public static String id(Path file) {
     var name = String.valueOf(file.getFileName());
     if (!name.toLowerCase(Locale.ROOT).endsWith(EXTENSION)) {

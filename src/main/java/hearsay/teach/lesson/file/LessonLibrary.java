@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /// The built-in lessons, loaded from the `lessons` resource directory.
 public final class LessonLibrary {
-  /// A file used to find the lessons directory, since not every class loader can find a directory.
+  /// A file used to locate the lessons directory. Some class loaders cannot look up directories.
   private static final String SCHEMA_RESOURCE = "/hearsay/assets/lessons/lesson.schema.json";
 
   private final Map<String, String> texts;
