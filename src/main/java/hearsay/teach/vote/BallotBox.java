@@ -32,7 +32,7 @@ final class BallotBox {
     votes = new int[options];
   }
 
-  /// Records a phone's vote, replacing its earlier vote. `option` must be a valid index, from 0.
+  /// Records a phone's vote, replacing any earlier one. `option` must be a valid zero-based index.
   synchronized Reply cast(String phone, InetAddress from, int option) {
     if (isClosed) {
       return Reply.CLOSED;

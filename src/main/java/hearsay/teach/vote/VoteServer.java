@@ -41,7 +41,7 @@ public final class VoteServer implements AutoCloseable {
 
   private static final Pattern PHONE = Pattern.compile("[0-9a-f]{32}");
 
-  /// The content security policy, which forbids external resources and framing.
+  /// The content security policy. It forbids external resources and embedding the page in a frame.
   private static final String POLICY =
       "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline';"
           + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";

@@ -172,7 +172,8 @@ final class ChartPane extends Pane {
         : selectionState.selectedNodeProperty().get();
   }
 
-  /// Whether the view state changed, ignoring time differences of less than one pixel.
+  /// Whether the view state changed. A change in time is ignored if it amounts to less than a
+  /// pixel.
   private boolean needsRedraw(ChartState state, ChartState old) {
     double pixelMillis = axis == null ? 0 : axis.spanMillis() / axis.width();
     boolean isStill =
@@ -220,7 +221,7 @@ final class ChartPane extends Pane {
   }
 
   private static final class History {
-    /// The maximum number of journal entries read at once, which keeps the window responsive.
+    /// The maximum number of journal entries read at once. The limit keeps the window responsive.
     private static final int MAX_ENTRIES = 20_000;
 
     private @Nullable Journal journal;

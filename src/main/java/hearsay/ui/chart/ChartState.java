@@ -9,7 +9,7 @@ import java.util.Set;
 /// @param endMillis the time at the right edge
 /// @param selectedNode the selected node, or empty
 /// @param departedNodes external nodes that have left but still have values in the journal
-/// @param mouseX NaN if the mouse is outside the chart
+/// @param mouseX the mouse's x coordinate, or NaN if the mouse is outside the chart
 /// @param em the font size in pixels
 record ChartState(
     long originMillis,

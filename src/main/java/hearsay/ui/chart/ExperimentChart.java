@@ -8,10 +8,10 @@ import java.util.stream.Stream;
 sealed interface ExperimentChart permits ScaleDrawing, FailureDrawing {
   void draw(ChartSurface surface, Palette colors);
 
-  /// Describes the last data point for screen readers; empty if there is no data.
+  /// Describes the last data point for screen readers. The text is empty if there is no data.
   String accessibleText();
 
-  /// States the conclusion of the experiment; empty if there is no data.
+  /// Returns the conclusion of the experiment, or an empty string if there is no data.
   String conclusion();
 
   String csv();

@@ -14,8 +14,9 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// A chart that plots the percentage of surviving nodes reached by an update against the percentage
-/// of nodes killed. A table below the chart shows recovery time, redundancy and hop count.
+/// A chart of mass failures. The x axis is the percentage of nodes killed, and the y axis is the
+/// percentage of survivors that an update reaches. A table below the chart shows recovery time,
+/// redundancy and hop count.
 record FailureDrawing(List<MassFailure> failures) implements ExperimentChart {
   private static final Texts TEXTS = Texts.of(FailureDrawing.class);
 

@@ -25,7 +25,8 @@ record ScaleDrawing(List<ScalePoint> points, int maxNodes) implements Experiment
 
   private static final double ROW_EMS = 1.7;
 
-  /// The factor by which the vertical axis exceeds the predicted rounds, so that slow runs fit.
+  /// The ratio of the vertical axis's maximum to the predicted number of rounds. The extra space is
+  /// for runs that are slower than predicted.
   private static final double HEADROOM = 1.08;
 
   private static final List<Row> ROWS =
@@ -168,7 +169,7 @@ record ScaleDrawing(List<ScalePoint> points, int maxNodes) implements Experiment
     return summary.toString();
   }
 
-  /// States the smallest cluster size from which the measured rounds match the predicted rounds.
+  /// States the cluster size at which the measured number of rounds starts to match the prediction.
   @Override
   public String conclusion() {
     if (points.isEmpty()) {

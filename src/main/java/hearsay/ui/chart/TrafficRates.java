@@ -10,7 +10,8 @@ import hearsay.journal.analysis.TimeSeries;
 ///   delivered
 @SuppressWarnings("ArrayRecordComponent") // drawing buffers that are never compared or hashed
 record TrafficRates(double cellMillis, double[] messages, double[] bytes, double[] redundantShare) {
-  /// The shortest averaging interval, which keeps a single message from looking like a high rate.
+  /// The shortest averaging interval. In a shorter one, a single message would look like a high
+  /// rate.
   private static final double MIN_CELL_MILLIS = 500;
 
   /// Computes rates up to the wall-clock time `endMillis`, averaged over at least `minCellMillis`.
@@ -41,7 +42,7 @@ record TrafficRates(double cellMillis, double[] messages, double[] bytes, double
     return messages.length;
   }
 
-  /// Returns the index of the cell nearest to a time, which is measured from the series' start.
+  /// Returns the index of the cell nearest to the time `sinceMillis` after the start of the series.
   int cellAt(double sinceMillis) {
     return Math.clamp((long) (sinceMillis / cellMillis), 0, Math.max(0, cells() - 1));
   }

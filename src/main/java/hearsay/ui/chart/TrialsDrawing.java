@@ -23,7 +23,7 @@ record TrialsDrawing(List<Double> seconds, boolean isMixed) {
         runs.stream().anyMatch(Trials.Run::isDisturbed));
   }
 
-  /// Summarizes the median and maximum duration; empty if there are no runs.
+  /// Describes the median and maximum durations. The text is empty if there are no runs.
   String text() {
     if (seconds.isEmpty()) {
       return "";

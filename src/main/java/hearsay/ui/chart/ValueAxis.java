@@ -8,7 +8,8 @@ import java.util.List;
 
 /// A vertical axis from `low` to `high`, with ticks at multiples of `step`.
 record ValueAxis(Area area, double low, double high, double step) {
-  /// The fraction of the range added as padding, so that no line touches an edge.
+  /// The padding that keeps chart lines away from the plot's edges, as a fraction of the value
+  /// range.
   private static final double MARGIN = 0.06;
 
   record Tick(double y, String text) {}

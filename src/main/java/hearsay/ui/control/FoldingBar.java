@@ -22,7 +22,7 @@ public class FoldingBar extends HBox {
 
   private LayoutKey layoutKey = new LayoutKey(List.of(), 0, 0);
 
-  /// The inputs that determine which controls are in the overflow menu, used as a cache key.
+  /// A cache key made of the inputs that determine which controls are in the overflow menu.
   private record LayoutKey(List<Node> wanted, double availableWidth, double neededWidth) {}
 
   /// A control and the item that replaces it in the overflow menu. `place` stores the control's
@@ -52,7 +52,7 @@ public class FoldingBar extends HBox {
     Visibility.set(control, isWanted.get());
   }
 
-  /// Hides the controls that match the predicate, which is evaluated on every layout.
+  /// Hides the controls that match the predicate. The predicate is evaluated on every layout pass.
   public void hideIf(Predicate<Node> hidden) {
     isHidden = hidden;
   }
@@ -79,8 +79,8 @@ public class FoldingBar extends HBox {
     super.layoutChildren();
   }
 
-  /// Updates the overflow menu if necessary. The check matters because the toolbar is laid out
-  /// again whenever its time label changes.
+  /// Updates the overflow menu, unless its inputs are unchanged. Skipping the update saves work,
+  /// because the toolbar is laid out again whenever its time label changes.
   private void fold() {
     var wanted =
         foldables.stream()

@@ -34,7 +34,7 @@ public final class Visibility {
     }
   }
 
-  /// Whether the node is in a scene, and it and all its ancestors are visible.
+  /// Whether the node is in a scene, is visible and has no invisible ancestor.
   public static boolean isShowing(Node node) {
     for (var each = node; each != null; each = each.getParent()) {
       if (!each.isVisible()) {

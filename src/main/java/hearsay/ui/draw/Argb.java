@@ -3,7 +3,7 @@ package hearsay.ui.draw;
 import javafx.scene.paint.Color;
 import javafx.scene.paint.Paint;
 
-/// Helpers for colours packed as non-premultiplied ARGB integers, the format of [Surface].
+/// Helpers for colours in the format that [Surface] uses: non-premultiplied ARGB integers.
 public final class Argb {
   private Argb() {}
 
@@ -17,7 +17,7 @@ public final class Argb {
     return Color.rgb(argb >> 16 & 0xFF, argb >> 8 & 0xFF, argb & 0xFF, (argb >>> 24) / 255.0);
   }
 
-  /// Converts a JavaFX paint. Anything but a plain colour becomes transparent.
+  /// Converts a JavaFX paint to ARGB. A paint that is not a plain colour becomes transparent.
   static int of(Paint paint) {
     return paint instanceof Color color
         ? (int) Math.round(255 * color.getOpacity()) << 24

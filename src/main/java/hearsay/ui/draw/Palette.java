@@ -1,16 +1,16 @@
 package hearsay.ui.draw;
 
-/// The ARGB colours of the graph, diagram, charts and scrubber. The components match the colours of
-/// the same names in `hearsay.css`, which painters cannot look up.
+/// The ARGB colours of the graph, diagram, charts and scrubber. Painting code cannot look up CSS
+/// colours, so each component duplicates the colour of the same name in `hearsay.css`.
 ///
-/// @param ink messages and text
-/// @param muted redundant messages
-/// @param down links of a crashed node
-/// @param cut cut links and lost messages
-/// @param accent pulses and gesture previews
-/// @param good convergence
-/// @param surface a card's background
-/// @param line a card's border
+/// @param ink the colour of messages and text
+/// @param muted the colour of redundant messages
+/// @param down the colour of a crashed node's links
+/// @param cut the colour of cut links and lost messages
+/// @param accent the colour of pulses and gesture previews
+/// @param good the colour that indicates convergence
+/// @param surface the colour of a card's background
+/// @param line the colour of a card's border
 public record Palette(
     int ink,
     int background,
@@ -48,7 +48,7 @@ public record Palette(
           0xFF1C232C,
           0xFF3D444D);
 
-  /// The light theme's colours for hop counts, which stay distinguishable in greyscale.
+  /// The light theme's colours for hop counts. The colours are distinguishable even in greyscale.
   private static final int[] HOPS_LIGHT = {
     0xFF08306B, 0xFF0072B2, 0xFF3F9FD6, 0xFF85C5E8, 0xFFB5DDF2
   };
@@ -82,7 +82,7 @@ public record Palette(
     return (isDark() ? GROUPS_DARK : GROUPS_LIGHT)[group % GROUPS_LIGHT.length];
   }
 
-  /// The colour for nodes and links that an update reached after `hop` hops, 0 to 4.
+  /// The colour of nodes and links that an update reached after `hop` hops (from 0 to 4).
   public int hop(int hop) {
     return (isDark() ? HOPS_DARK : HOPS_LIGHT)[hop];
   }

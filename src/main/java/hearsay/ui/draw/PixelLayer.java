@@ -60,7 +60,7 @@ public final class PixelLayer extends Region {
     }
   }
 
-  /// Repaints the overlay above the animated content, to be shown by the next [#draw].
+  /// Repaints the overlay. The change becomes visible on the next call to [#draw].
   public void drawCover(Consumer<Surface> painter) {
     if (cover == null) {
       cover = new Cover(empty(), empty());

@@ -91,7 +91,7 @@ public final class PixelSurface implements Surface {
         });
   }
 
-  /// Fills a circle, computing square roots only near its edge for speed.
+  /// Fills a circle. For speed, square roots are computed only for pixels near the edge.
   @Override
   public void disc(double x, double y, double radius, int argb) {
     var cx = x * scale;
@@ -282,8 +282,8 @@ public final class PixelSurface implements Surface {
     }
   }
 
-  /// Source-over blending of two channels at a time, with weights from 0 to 256. This method and
-  /// [#blend] avoid branches, because mispredictions cost more than the arithmetic.
+  /// Blends `above` over `below` (source-over), two channels at a time, with weights from 0 to 256.
+  /// This method and [#blend] avoid branches, because mispredictions cost more than the arithmetic.
   private static int over(int above, int below) {
     int rest = 256 - (above >>> 24) - (above >>> 31);
     return above
@@ -291,7 +291,8 @@ public final class PixelSurface implements Surface {
             | (((below >>> 8 & EVEN) * rest + HALVES) & ~EVEN));
   }
 
-  /// @param coverage the covered fraction of the pixel, clamped to the range 0 to 1
+  /// Blends a colour into a pixel. `coverage` is the fraction of the pixel that the shape covers,
+  /// and is clamped to the range 0 to 1.
   private void blend(int index, int argb, double coverage) {
     int whole = (argb >>> 24) + (argb >>> 31);
     int weight = Math.max(0, Math.min(whole, (int) (whole * coverage + 0.5)));
@@ -303,7 +304,7 @@ public final class PixelSurface implements Surface {
     dirtyRuns.markPainted(index);
   }
 
-  /// Returns the larger value. It is faster than [Math#max] because it ignores NaN and -0.0.
+  /// Returns the larger value. This is faster than [Math#max], which must also handle NaN and -0.0.
   private static double larger(double one, double other) {
     return one > other ? one : other;
   }

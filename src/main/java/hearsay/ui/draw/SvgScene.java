@@ -26,7 +26,7 @@ public final class SvgScene {
     this.svg = svg;
   }
 
-  /// Returns the SVG document, titled with the root's accessible text.
+  /// Converts the scene to an SVG document. The title is the accessible text of the scene's root.
   public static String document(Scene scene) {
     var root = scene.getRoot();
     var svg = new SvgSurface(scene.getWidth(), scene.getHeight(), name(root));

@@ -3,7 +3,8 @@ package hearsay.ui.draw;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
 
-/// The range of font sizes on cards, in pixels, for a viewing distance: desk, lecture or projector.
+/// The range of font sizes on cards, in pixels. Desk, lecture and projector use have separate
+/// ranges.
 public record TextSize(double smallest, double preferred, double largest) {
   private static final TextSize DESK = new TextSize(12, 13, 17);
   private static final TextSize LECTURE = new TextSize(16, 16, 34);
@@ -12,10 +13,10 @@ public record TextSize(double smallest, double preferred, double largest) {
   /// The smallest font size, in pixels, at which a node name is legible on a desktop monitor.
   private static final double SMALLEST_READABLE = 10;
 
-  /// The ratio of the minimum font size of node names to that of other text in a lecture.
+  /// The minimum font size of node names in a lecture, as a fraction of the minimum for other text.
   private static final double NAME_FRACTION = 0.8;
 
-  /// The minimum font size of a name on a disc, in pixels.
+  /// The minimum font size, in pixels, for the name of a node that is drawn as a disc.
   public double smallestName() {
     return smallest < LECTURE.smallest
         ? Math.min(smallest, SMALLEST_READABLE)

@@ -12,8 +12,8 @@ import javafx.scene.text.FontWeight;
 import javafx.scene.text.Text;
 import javafx.scene.transform.Scale;
 
-/// An LRU cache of rasterised text, since JavaFX is slow to redraw many moving labels. JavaFX
-/// thread only.
+/// An LRU cache of rasterised text. It is needed because JavaFX is slow to redraw many moving
+/// labels. JavaFX thread only.
 final class TextSprites {
   private static final String FONT = "Inter";
 

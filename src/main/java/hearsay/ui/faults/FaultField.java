@@ -22,7 +22,8 @@ final class FaultField {
 
   /// The unit and range of a field. Values between `sliderMax` and `max` can only be typed.
   record Unit(String name, double max, double sliderMax, double step) {
-    /// The unit for delays, limited to one minute because a slower message would seem lost.
+    /// The unit for delays. The maximum is one minute, because a slower message would appear to be
+    /// lost.
     static final Unit MILLIS = new Unit("ms", 60_000, 2_000, 10);
 
     static final Unit PERCENT = new Unit("%", 100, 100, 1);
@@ -78,8 +79,8 @@ final class FaultField {
     return error;
   }
 
-  /// Sets the current value of the links being edited. `now` is empty if their values differ. Text
-  /// that the user has typed is kept.
+  /// Tells this field the current value of the links being edited. `now` is empty if their values
+  /// differ. Text that the user has typed is kept.
   void setCurrent(String now) {
     var wasTouched = isEdited();
     present.set(now);

@@ -96,7 +96,8 @@ public final class FaultsPane extends StackPane {
     return hint;
   }
 
-  /// Creates the preset buttons, which take effect immediately because a preset is easy to undo.
+  /// Creates the preset buttons. Presets are easy to undo, so they are applied without
+  /// confirmation.
   private Node presets() {
     return row(Stream.of(FaultPreset.values()).map(this::preset).toArray(Node[]::new));
   }

@@ -107,7 +107,7 @@ public final class FaultsViewModel {
     return time.getReadOnlyProperty();
   }
 
-  /// The reason why faults cannot be changed now; empty if they can.
+  /// The reason why faults cannot be changed now, or an empty string if they can be changed.
   ReadOnlyStringProperty obstacleProperty() {
     return obstacle;
   }

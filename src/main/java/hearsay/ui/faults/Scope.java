@@ -16,7 +16,8 @@ enum Scope {
 
   private static final Texts TEXTS = Texts.of(Scope.class);
 
-  /// Returns the existing links in this scope, given the selected link, if any.
+  /// Returns the links from `present` that are in this scope. `chosen` is the selected link, or
+  /// null.
   Set<Link> links(@Nullable Link chosen, Collection<Link> present) {
     var wanted =
         switch (this) {

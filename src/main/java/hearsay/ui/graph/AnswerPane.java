@@ -89,8 +89,8 @@ final class AnswerPane extends Pane {
     return Stream.of(line, tick(segment.at(0.5)));
   }
 
-  /// Creates the mark on a chosen answer, which is normally "✓". If the lesson asks the user to
-  /// find a fault, the mark is "!", because a tick would suggest that the choice is healthy.
+  /// Creates the mark for a chosen answer. The mark is normally "✓". If the lesson asks the user to
+  /// find a fault, it is "!", because a tick would suggest that the chosen node or link is healthy.
   private Node tick(Point at) {
     var isFault =
         lessons.viewProperty().get() instanceof Lessons.View.Playing(var lesson, _)
@@ -125,7 +125,7 @@ final class AnswerPane extends Pane {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /// Removes the lasso, keeping the nodes selected, and returns whether there was a lasso.
+  /// Removes the lasso and returns whether there was one. The nodes inside it stay selected.
   boolean endLasso() {
     var wasCircling = !lasso.getPoints().isEmpty();
     lasso.getPoints().clear();

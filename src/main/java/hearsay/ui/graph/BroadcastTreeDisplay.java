@@ -25,8 +25,8 @@ import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.settings.Appearance;
 import java.util.List;
 
-/// The broadcast tree highlighted in the graph. The tree's root is the node whose + button is
-/// hovered, or else the node with the latest update.
+/// The broadcast tree highlighted in the graph. If the mouse is over a node's + button, that node
+/// is the root. Otherwise the root is the node with the latest update.
 final class BroadcastTreeDisplay {
   /// The minimum time between redraws of a large cluster's broadcast tree, which is slow to draw
   /// and changes often. Above [#LINES_PER_INTERVAL] links, the interval grows with the link count.
@@ -117,8 +117,8 @@ final class BroadcastTreeDisplay {
     return clicks.isEmpty() ? "" : clicks.get(clicks.size() - 1).node();
   }
 
-  /// Filters the effects to show. A lesson that asks the user to find a fault hides lost messages
-  /// until the first update, because they would give away the answer.
+  /// Returns the effects to show. If a lesson asks the user to find a fault, lost messages are
+  /// hidden until the first update, because they would give away the answer.
   List<MessageEffect> visibleEffects(List<MessageEffect> marks, FlightTable flights) {
     var seen =
         isSlowMotion()

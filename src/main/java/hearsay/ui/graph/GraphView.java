@@ -248,7 +248,8 @@ public final class GraphView extends Region {
     viewportPane.search();
   }
 
-  /// Cancels a link-cutting drag or else closes the popover; returns false if neither was active.
+  /// Cancels a link-cutting drag. If there is no such drag, closes the popover instead. Returns
+  /// false if there was nothing to cancel or close.
   public boolean cancel() {
     return linkGestures.cancel() || popover.dismiss();
   }

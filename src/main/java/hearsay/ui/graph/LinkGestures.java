@@ -42,7 +42,7 @@ final class LinkGestures {
 
     /// The message that a click at this point would select, if any.
     ///
-    /// @param isCutting whether a miss would cut a link; see
+    /// @param isCutting whether a click that misses the message would cut a link; see
     ///   [hearsay.ui.graph.flight.MessageHits#near]
     Optional<MessageHit> dotNear(Point point, boolean isCutting);
 
@@ -69,7 +69,7 @@ final class LinkGestures {
     ANSWER
   }
 
-  /// The mouse movement, in pixels, at which a click becomes a drag.
+  /// The distance, in pixels, that the mouse must move for a click to become a drag.
   private static final double DRAG_THRESHOLD = 6;
 
   private final LinkCommands links;

@@ -15,7 +15,8 @@ final class ParseContext {
   private final String file;
   private final List<Problem> problems = new ArrayList<>();
 
-  /// Source positions, keyed by identity because equal elements may occur in several places.
+  /// The source position of each element. Keys are compared by identity because equal elements may
+  /// occur in several places.
   private final IdentityHashMap<Object, Place> places = new IdentityHashMap<>();
 
   private final Set<String> usedVariables = new HashSet<>();

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The converter from one YAML step to a [Page].
+/// Converts one step of a YAML lesson file to a [Page].
 final class StepReader {
   private final ParseContext context;
   private final YamlSection step;

@@ -19,7 +19,7 @@ import org.snakeyaml.engine.v2.parser.Parser;
 import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 
-/// A YAML parser that limits size and depth and rejects aliases, which can expand exponentially.
+/// A YAML parser with size and depth limits. It rejects aliases, which can expand exponentially.
 final class YamlParser {
   /// The maximum length of a lesson file, about fifty times the length of a typical lesson.
   static final int MAX_CHARACTERS = 200_000;
@@ -35,7 +35,7 @@ final class YamlParser {
   /// Advice for the author, selected by a substring of the YAML parser's error message.
   private record Remedy(String errorFragment, String advice) {}
 
-  /// Advice for common YAML errors, in the order in which the entries are matched.
+  /// Advice for common YAML errors. The entries are tried in order.
   private static final List<Remedy> REMEDIES =
       List.of(
           new Remedy("mapping values are not allowed", "put text that contains a colon in quotes"),

@@ -47,7 +47,6 @@ record YamlValue(Node node, ParseContext context) {
     return "";
   }
 
-  /// Returns the text with its variables substituted.
   String text() {
     var raw = raw();
     context.variant().unknown(raw).ifPresent(this::fail);

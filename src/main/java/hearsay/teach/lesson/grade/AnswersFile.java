@@ -90,7 +90,7 @@ final class AnswersFile {
     return report.questions().stream().map(each -> mark(lesson, each.page(), each.key())).toList();
   }
 
-  /// Whether the student seems to have labelled the answers with anything but page numbers.
+  /// Whether the answers seem to be labelled with something other than page numbers.
   private boolean isMisnumbered(List<Integer> pages) {
     return !numbered.stream().map(Line::page).toList().containsAll(pages)
         && (numbered.isEmpty()

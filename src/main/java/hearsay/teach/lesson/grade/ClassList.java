@@ -67,8 +67,8 @@ final class ClassList {
     return id + "/" + (id.isEmpty() && unnumbered.equals(key(file.seed())) ? unnumbered : name);
   }
 
-  /// Returns the student's name for the grades table. A name written inside a file takes precedence
-  /// over the file name if the file also specifies a seed.
+  /// Returns the student's name for the grades table. If a file contains both a name and a seed,
+  /// that name is used instead of the file name.
   private static String rowName(List<Submission> files) {
     return first(
         any(files, file -> file.name().owner()),

@@ -55,7 +55,8 @@ public record Grade(String student, List<Criterion> criteria) {
       return status == Status.CHECK_BY_HAND;
     }
 
-    /// Combines two results for this criterion that come from different files of the same student.
+    /// Combines this result with the result for the same criterion in another of the student's
+    /// files.
     Criterion merge(Criterion other) {
       if (status == other.status || other.status == Status.UNANSWERED) {
         return this;
@@ -77,7 +78,7 @@ public record Grade(String student, List<Criterion> criteria) {
         .getBytes(StandardCharsets.UTF_16LE);
   }
 
-  /// Quotes a cell, marking a number as text if Excel would round it or drop its leading zeros.
+  /// Quotes a cell. A number is marked as text if Excel would round it or drop its leading zeros.
   private static String excelCell(String cell) {
     return (cell.matches("0\\d+|\\d{12,}") ? "\"'" : "\"") + cell.replace("\"", "\"\"") + '"';
   }

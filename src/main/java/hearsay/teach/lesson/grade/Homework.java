@@ -25,7 +25,6 @@ public final class Homework implements AutoCloseable {
   /// The number of seeds sampled to detect whether the lesson has several variants.
   private static final int SAMPLED_SEEDS = 12;
 
-  /// Supplies the lesson variant that a seed selects.
   public interface Variants {
     Lesson of(long seed) throws IOException;
   }

@@ -114,8 +114,9 @@ final class SessionReplay {
       this.now = journal.base();
     }
 
-    /// Advances through the recording, or returns false at its end. Replay stops before each user
-    /// action, so that goals can be checked before the action changes the cluster.
+    /// Replays the next part of the recording. Returns false if the recording has ended. Replay
+    /// stops before each user action, so that goals can be checked before the action changes the
+    /// cluster.
     boolean advance() {
       var next = journal.read(now.position(), STEP);
       var passiveEvents =

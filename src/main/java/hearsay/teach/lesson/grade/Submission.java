@@ -37,7 +37,7 @@ record Submission(
     return isRecording(item.name());
   }
 
-  /// Reads a submitted file's author and seed, and discards the content to limit memory use.
+  /// Reads a submitted file's author and seed. To save memory, the file's content is not kept.
   static Submission read(SubmissionFolder.Item item, String lessonId) {
     var name = SubmissionName.parse(item.name(), lessonId);
     var anonymous = new Submission(item, name, item.problem());

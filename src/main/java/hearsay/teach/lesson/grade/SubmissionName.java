@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 /// @param owner the student's name according to Moodle or Canvas
 /// @param ownerId the student's ID in Moodle or Canvas
 /// @param folder the path of the enclosing folder
-/// @param stem the file name without additions by platforms and browsers, and without words such as
-///   "answers"; if nothing is left, it is taken from the nearest folder name instead
+/// @param stem the file name without words such as "answers" and without text added by a learning
+///   platform or browser. If nothing is left, the stem comes from the nearest folder name.
 /// @param isPlain whether the stem is the whole original name and looks like a name or number
 record SubmissionName(String owner, String ownerId, String folder, String stem, boolean isPlain) {
   private static final Pattern MOODLE =

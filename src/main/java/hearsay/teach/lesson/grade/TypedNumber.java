@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /// A lenient parser for integers that students type in the application or in answers files.
 public final class TypedNumber {
-  /// Matches an integer, treating a separator before exactly three digits as a thousands separator.
+  /// Matches an integer. A separator followed by exactly three digits is a thousands separator.
   private static final Pattern NUMBER =
       Pattern.compile(
           "(?<sign>[-+]?) ?(?<digits>\\p{Nd}{1,30}"

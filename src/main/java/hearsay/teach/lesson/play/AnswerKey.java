@@ -9,8 +9,8 @@ import java.util.List;
 
 /// The correct answer to a question in one run of a lesson.
 ///
-/// @param right the correct value, or the one-based number of the first correct option if the
-///   question is multiple-choice
+/// @param right the correct value. For a multiple-choice question, this is the number of the first
+///   correct option, counting from 1.
 /// @param rightOptions whether each multiple-choice option is correct; empty for other questions
 public record AnswerKey(Value right, List<Boolean> rightOptions) {
   public AnswerKey {

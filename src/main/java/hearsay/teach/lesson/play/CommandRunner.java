@@ -19,7 +19,7 @@ public final class CommandRunner {
 
   /// Runs a command and blocks until the journal shows its outcome, which may be a rejected update.
   ///
-  /// @param command anything but `start over`, `wait` and `remember`, which callers handle
+  /// @param command the command to run. The caller must handle `start over`, `wait` and `remember`.
   /// @throws IllegalArgumentException if a node or link does not exist
   /// @throws IOException if a port or write-ahead log cannot be opened
   public static void perform(Engine cluster, Command command) throws IOException {

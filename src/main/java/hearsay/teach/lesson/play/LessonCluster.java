@@ -6,7 +6,8 @@ import hearsay.teach.lesson.Lesson;
 
 /// The non-blocking interface to the cluster on which a lesson runs.
 public interface LessonCluster {
-  /// Returns the latest snapshot, which reflects all submitted commands once [#isIdle] is true.
+  /// Returns the latest snapshot. If [#isIdle] is true, the snapshot reflects all submitted
+  /// commands.
   ClusterSnapshot snapshot();
 
   /// Queues a command. The caller must handle [Command.Remember] and [Command.Wait] itself.
@@ -21,6 +22,6 @@ public interface LessonCluster {
   /// Whether all queued commands have finished or failed.
   boolean isIdle();
 
-  /// Returns a user-facing description of a failed command, or an empty string.
+  /// Describes a failed command for the user. Returns an empty string if no command has failed.
   String failure();
 }

@@ -123,7 +123,7 @@ public final class LessonPlayer {
     }
   }
 
-  /// Runs an instruction, or returns false if it has to wait.
+  /// Tries to run an instruction. Returns false if the instruction cannot complete yet.
   private boolean tryRun(Instruction instruction) {
     if (!(instruction instanceof Instruction.Perform)) {
       if (!cluster.isIdle()) {
@@ -264,7 +264,7 @@ public final class LessonPlayer {
     }
   }
 
-  /// Shows the next hint for the current task or, on the summary page, the model answer.
+  /// Shows the next hint for the current task. On the summary page, shows the model answer instead.
   public void hint() {
     if (shownPage == lesson.pages().size()) {
       isModelAnswerShown = true;
@@ -285,9 +285,8 @@ public final class LessonPlayer {
     }
   }
 
-  /// Solves the current task by undoing the student's cuts, heals and crashes and running the
-  /// solution. If the goal is still unmet, the lesson is replayed up to this page on a fresh
-  /// cluster.
+  /// Undoes the student's cuts, heals and crashes, and then runs the current task's solution. If
+  /// the goal is still unmet, the lesson is replayed up to this page on a fresh cluster.
   public void showSolution() {
     if (phase != Phase.TURN
         || !(page().task() instanceof Task.Turn turn)
@@ -354,8 +353,8 @@ public final class LessonPlayer {
     return new StepRecovery(lesson, visits.size() - 1);
   }
 
-  /// Resumes a cluster that the user paused. The command is sent directly, because the instruction
-  /// queue may be blocked.
+  /// Resumes a cluster that the user paused. The resume command bypasses the instruction queue,
+  /// because that queue may be blocked.
   private void resume() {
     if (recovery().isPausedByUser(cluster.snapshot())) {
       cluster.perform(new Command.Play());
@@ -420,13 +419,12 @@ public final class LessonPlayer {
         shownPage, phase, visits, waitedNanos > Page.WAIT_TIMEOUT.toNanos(), isModelAnswerShown);
   }
 
-  /// Returns the most recently observed snapshot and all named snapshots.
   public Snapshots snapshots() {
     return snapshots;
   }
 
-  /// Explains in detail, in English, which failed command or unmet condition blocks the lesson.
-  /// Returns an empty string if the lesson is not blocked.
+  /// Returns a detailed English description of the failed command or unmet condition that blocks
+  /// the lesson. Returns an empty string if the lesson is not blocked.
   public String explainUnmet() {
     return explainUnmet(LocalizedText.ENGLISH, true);
   }

@@ -108,9 +108,9 @@ public final class LessonRun {
     return new RunReport(claims, questions, unmet, LectureTime.nanos(lesson, lectureNanos()));
   }
 
-  /// Waits for updates that are still spreading at the end of the lesson. Because a lossy link may
-  /// never deliver an update, the wait also ends once the lesson's claims hold and replicas are
-  /// stable.
+  /// Waits for updates that are still spreading at the end of the lesson. A lossy link may never
+  /// deliver an update, so the wait also ends once the lesson's claims hold and the replicas have
+  /// stopped changing.
   private void awaitPropagation() {
     var changedNanos = System.nanoTime();
     var end = changedNanos + Page.WAIT_TIMEOUT.toNanos();
@@ -149,7 +149,7 @@ public final class LessonRun {
         claim.id(), isHeld, isHeld ? "" : claim.condition().explainUnmet(moments));
   }
 
-  /// Estimates how long the waits would have taken with the message delay used in a lecture.
+  /// Estimates how long this run would have waited for gossip at the message delay of a lecture.
   private long lectureNanos() {
     return hopNanos == 0
         ? waitedNanos

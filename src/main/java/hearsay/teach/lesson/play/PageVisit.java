@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param leftAt the journal position when the next page was entered; 0 until then
 /// @param hints the number of hints shown
 /// @param isSolutionShown whether the lesson ran the solution for the student
-/// @param revealedAt the journal position when the reveal began; 0 until then
+/// @param revealedAt the journal position when the lesson began to reveal the answer; 0 until then
 public record PageVisit(
     long leftAt,
     int hints,

@@ -15,7 +15,7 @@ public record RunReport(
     unmet = List.copyOf(unmet);
   }
 
-  /// The result of checking a lesson's claim. `missing` explains a failure and is otherwise empty.
+  /// The result of checking a claim. `missing` says why the claim failed, or is empty if it held.
   public record ClaimResult(String id, boolean isHeld, String missing) {}
 
   /// The correct answer to a page's question. Pages are numbered from 1.

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 /// Plans how to restore the cluster so that a page's solution can run. `page` is zero-based.
 record StepRecovery(Lesson lesson, int page) {
   /// Whether the lesson must be replayed on a fresh cluster. This is the case if nodes or links
-  /// were removed. The first page is quick to replay, so it is also replayed if the student made
-  /// updates.
+  /// were removed. On the first page, where a replay is quick, it is also the case if the student
+  /// made updates.
   boolean needsReplay(ClusterSnapshot begin, ClusterSnapshot now) {
     var hasUpdates =
         !now.operations().increments().equals(begin.operations().increments())
@@ -24,7 +24,7 @@ record StepRecovery(Lesson lesson, int page) {
 
   /// Returns instructions that undo the student's fault injection and resume a paused cluster.
   ///
-  /// @param begin the cluster when the student's task began
+  /// @param begin the snapshot taken when the student's task began
   List<Instruction> repair(ClusterSnapshot begin, ClusterSnapshot now) {
     var commands = new ArrayList<Command>();
     if (isPausedByUser(now)) {

@@ -19,7 +19,7 @@ public record ValueText(Question question, Function<LocalizedText, String> trans
     };
   }
 
-  /// Returns the text of the option with this one-based number, or a dash for 0 (no option).
+  /// Returns the text of an option, counting from 1. Returns a dash if `number` is 0 (no option).
   private String option(int number) {
     return number == 0 ? "—" : translate.apply(question.options().get(number - 1).text());
   }

@@ -55,7 +55,7 @@ public record DivergencePoint(JournalEntry action, long realPosition) {
         .collect(Collectors.toMap(NodeSnapshot::name, node -> valueAndVersion(node.state())));
   }
 
-  /// Returns a state's value and version, which are comparable across runs, unlike replica IDs.
+  /// Returns a state's value and version. Unlike replica IDs, these can be compared across runs.
   private static List<BigInteger> valueAndVersion(CounterState state) {
     return List.of(state.value(), state.version());
   }

@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 /// Builds a task's goal by comparing the snapshots before and after the recorded actions. The goal
 /// covers only what the actions changed, so a student's unrelated actions do not matter.
 final class GoalBuilder {
-  /// The maximum number of nodes or links that a goal names. Larger sets are only counted.
+  /// The maximum number of nodes or links that a goal names. If there are more, the goal uses only
+  /// their count.
   private static final int MAX_NAMED = 2;
 
   private final ClusterSnapshot before;

@@ -18,9 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Generates a lesson from a recording. User actions become commands, and each bookmark or break in
-/// activity starts a page. A bookmark's text becomes the page's text, or a question if the text
-/// ends with a question mark.
+/// Generates a lesson from a recording. User actions become commands, and a new page starts at each
+/// bookmark or period of inactivity. A bookmark's text becomes the page's text. If the text ends
+/// with a question mark, it becomes a question instead.
 public final class LessonRecorder {
   private static final Texts TEXTS = Texts.of(LessonRecorder.class);
 
@@ -37,8 +37,8 @@ public final class LessonRecorder {
     return LessonCheck.of(file, true);
   }
 
-  /// Returns a user-facing reason why the journal cannot be converted to a lesson, if any. Only the
-  /// start of the journal is checked. Call this method before asking the user for a file name.
+  /// Explains to the user why the journal cannot become a lesson, or returns empty if it can. Only
+  /// the start of the journal is checked. Call this method before asking the user for a file name.
   public static Optional<String> unsuitableReason(Journal journal) {
     var first = journal.read(0, 1);
     if (first.isEmpty() || !(first.getFirst().event() instanceof ClusterStarted start)) {

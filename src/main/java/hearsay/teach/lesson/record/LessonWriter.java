@@ -20,7 +20,7 @@ final class LessonWriter {
   private static final int PAGE_SECONDS = 30;
   private static final Pattern NODE = Pattern.compile("\\bn[0-9]+\\b");
 
-  /// A lesson variable that expands to `{`, used to escape user text that looks like a variable.
+  /// A lesson variable that expands to `{`. It escapes user text that looks like a variable.
   private static final String OPENING_BRACE = "{brace}";
 
   private final StringBuilder text = new StringBuilder();

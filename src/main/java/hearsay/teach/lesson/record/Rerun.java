@@ -32,7 +32,7 @@ public final class Rerun {
   /// The maximum wait between two replayed actions, which is ample time for gossip to finish.
   private static final long MAX_GAP_NANOS = 400_000_000L;
 
-  /// The maximum message delay in a rerun, since longer delays slow down the cluster clock.
+  /// The maximum message delay in a rerun. A longer delay would slow down the cluster clock.
   private static final long MAX_HOP_NANOS = 40_000_000L;
 
   /// The timeout for reaching the recorded state after the last action.
@@ -51,10 +51,10 @@ public final class Rerun {
   private final Journal journal;
   private final ClusterSnapshot end;
 
-  /// The time left for waiting until the nodes agree. All actions share this budget.
+  /// How much longer the rerun may wait for the nodes to agree. All actions share this budget.
   private long waitBudgetNanos = SETTLE_NANOS;
 
-  /// The rerun's journal, and messages that tell the user how it differs from the recording.
+  /// The rerun's journal, and messages that describe how the rerun differs from the recording.
   public record Outcome(
       Journal journal, List<String> differences, Optional<DivergencePoint> divergence) {}
 
@@ -191,8 +191,9 @@ public final class Rerun {
     }
   }
 
-  /// Waits for the recorded interval of cluster time before the next action. If the interval is
-  /// shorter than the message delay, delivery stays paused so concurrent actions remain concurrent.
+  /// Waits as long before the next action as the recording did, measured in cluster time. If this
+  /// interval is shorter than the message delay, no messages are delivered in between, so that
+  /// concurrent actions remain concurrent.
   private void waitForAction(Cluster cluster, JournalEntry next, long lastNanos, double hopNanos)
       throws InterruptedException {
     long nanos = next.atNanos() - lastNanos;

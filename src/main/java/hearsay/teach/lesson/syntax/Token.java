@@ -3,7 +3,7 @@ package hearsay.teach.lesson.syntax;
 /// A word, number or symbol, with the one-based column of its first character.
 public record Token(Kind kind, String text, int column) {
   public enum Kind {
-    /// A letter, then letters, digits and underscores.
+    /// A letter followed by any number of letters, digits and underscores.
     WORD,
     /// Digits with an optional decimal point.
     NUMBER,

@@ -38,7 +38,7 @@ public record ClassVote(List<VoteCount> rounds, boolean isOpen, boolean isShown)
     return !isOpen && rounds.size() < MAX_ROUNDS;
   }
 
-  /// Opens a round and hides the previous results.
+  /// Opens a voting round and hides the results of the previous round.
   public ClassVote opened() {
     require(canOpen(), "another round must be allowed");
     return new ClassVote(rounds, true, false);

@@ -36,9 +36,9 @@ final class PageClock {
   private long realMillis;
   private long pausedMillis;
 
-  /// @param originMillis the start of the recording, since the epoch
-  /// @param beginMillis the start of the export, relative to the origin
-  /// @param changes the journal positions of a quick run's changes; otherwise empty
+  /// @param originMillis the start of the recording, in milliseconds since the epoch
+  /// @param beginMillis the start of the export, relative to `originMillis`
+  /// @param changes the journal positions of state changes; empty unless this is a quick run
   PageClock(long originMillis, long beginMillis, List<Long> changes) {
     this.originMillis = originMillis;
     this.changes = changes;
@@ -104,7 +104,8 @@ final class PageClock {
     slowedMillis = isChange(entry) ? atMillis : slowedMillis;
   }
 
-  /// Converts cluster time to animation ticks. In slow motion, a past time is treated as now.
+  /// Converts cluster time to animation ticks. In slow motion, a time in the past is replaced by
+  /// the current time.
   long ticks(long clusterNanos) {
     var ahead = clusterNanos > nanos ? slowed(clusterNanos - nanos) : 0;
     return (isSlowed() ? (millis - pausedMillis + ahead) * MILLI : clusterNanos) / TICK_NANOS;

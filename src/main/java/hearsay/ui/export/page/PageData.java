@@ -257,7 +257,7 @@ final class PageData {
     }
   }
 
-  /// Records the cluster time, dropping the previous sample if it can be interpolated.
+  /// Adds a sample of the cluster time. The previous sample is dropped if it can be interpolated.
   private void tick(long ticks) {
     int last = clock.size() - 2;
     if (last >= 2) {

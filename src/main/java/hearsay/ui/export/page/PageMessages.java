@@ -19,7 +19,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /// The gossip messages shown on an exported page. The data includes each message's endpoints, kind,
 /// timing and outcome, and the periods in which the message was redundant.
 final class PageMessages {
-  /// The message count above which redundant messages are omitted, so that the page opens quickly.
+  /// If there are more messages than this, redundant ones are omitted so that the page opens
+  /// quickly.
   private static final int MAX_MESSAGES = 30_000;
 
   /// The outcome codes shared with the page's scripts.
@@ -37,8 +38,8 @@ final class PageMessages {
   private final PageClock time;
   private final Map<FrameKey, SentMessage> messages = new LinkedHashMap<>();
 
-  /// For each message, the ticks at which it switches between redundant and new to its receiver. A
-  /// redundant message becomes new again if its receiver loses state.
+  /// The ticks at which each message becomes redundant or stops being redundant. A message can stop
+  /// being redundant if its receiver loses state.
   private final Map<FrameKey, List<Long>> toggles = new HashMap<>();
 
   PageMessages(ToIntFunction<String> nodeIndex, PageClock time) {

@@ -32,7 +32,6 @@ final class AnimationExport {
   /// The maximum playback duration of an idle period. The timeline uses the same limit.
   private static final long MAX_IDLE_MILLIS = 2_000;
 
-  /// The number of frames sampled to choose the palette.
   private static final int SAMPLES = 5;
 
   /// The number of levels per channel that [GifPalette] distinguishes.
@@ -174,7 +173,7 @@ final class AnimationExport {
     return GifPalette.of(samples);
   }
 
-  /// Generates the colours of fading effects, which the sampled frames would mostly miss.
+  /// Generates the colours of fading effects. Few of these colours occur in the sampled frames.
   private static int[] fades(Palette palette) {
     var colours = List.of(palette.good(), palette.accent(), palette.cut(), palette.ink());
     var surface = new PixelSurface(FADE_STEPS, colours.size(), 1);

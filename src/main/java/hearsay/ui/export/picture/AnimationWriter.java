@@ -11,7 +11,7 @@ interface AnimationWriter extends AutoCloseable {
   /// @param centis the duration in hundredths of a second
   void add(int[] argb, int width, int height, int centis) throws IOException;
 
-  /// Finishes the animation and returns the encoded file, after which no frames can be added.
+  /// Finishes the animation and returns the encoded file. No frames can be added afterwards.
   byte[] bytes() throws IOException;
 
   @Override

@@ -39,14 +39,16 @@ final class GifPalette {
     }
   }
 
-  /// @param priority the priority for splitting this box; 0 for a single cell
+  /// A box in colour space. `priority` is the priority for splitting it, or 0 if it has only one
+  /// cell.
   private record CellBox(List<Cell> cells, double priority) {
     CellBox(List<Cell> cells) {
       this(cells, GifPalette.splitPriority(cells));
     }
   }
 
-  /// A one-entry cache, because consecutive pixels usually have the same colour.
+  /// The colour last looked up. It is cached because consecutive pixels usually have the same
+  /// colour.
   private int lastColour;
 
   private byte lastIndex;

@@ -27,8 +27,6 @@ final class OffscreenGraph {
   private static final List<String> SHEETS =
       List.of("fonts.css", "hearsay.css", "graph.css", "spacetime.css");
 
-  /// The number of layout passes. Several are needed because cards and their labels are added in
-  /// separate passes.
   private static final int PASSES = 3;
 
   private final LabViewModel model;
@@ -125,7 +123,8 @@ final class OffscreenGraph {
     return settled(scene);
   }
 
-  /// Repeats CSS and layout, because nodes added during a layout are styled only in the next pass.
+  /// Applies CSS and layout repeatedly, because nodes added in one pass are styled only in the
+  /// next.
   static Scene settled(Scene scene) {
     for (var pass = 0; pass < PASSES; pass++) {
       scene.getRoot().applyCss();

@@ -25,7 +25,7 @@ final class PictureCaption extends HBox {
 
   private final Journal journal;
 
-  /// The journal's end position when the export began, saved because a live journal keeps growing.
+  /// The journal's end position when the export began. A live journal keeps growing after that.
   private final long end;
 
   private final Label moment = new Label();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Exports a recording's graph or diagram as an image or animation. The views are rendered
 /// offscreen, so no cluster or window is needed. JavaFX is started if necessary and is left
-/// running. The JavaFX system properties determine which platform it uses.
+/// running. System properties determine which platform JavaFX uses.
 public final class PictureExport {
   private static final Texts TEXTS = Texts.of(PictureExport.class);
 

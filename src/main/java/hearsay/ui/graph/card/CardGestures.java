@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Input handling for a card: click to select, drag to move, and the context menu.
 public final class CardGestures {
-  /// The mouse movement, in pixels, at which a click becomes a drag.
+  /// The distance, in pixels, that the mouse must move for a click to become a drag.
   private static final double DRAG_THRESHOLD = 5;
 
   private final Map<String, double[]> positions;

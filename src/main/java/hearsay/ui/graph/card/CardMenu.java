@@ -218,8 +218,8 @@ public final class CardMenu {
     snapshots.when(menu.showingProperty()).subscribe((_, _) -> update.run());
   }
 
-  /// A submenu that warns of data loss and asks for confirmation. The submenu stays even when data
-  /// is no longer at risk, because the mouse may be inside it.
+  /// A submenu that warns of data loss and asks for confirmation. It is not removed when the risk
+  /// of data loss ends, because the user may be pointing at one of its items.
   private static final class ConfirmMenu extends Menu {
     private final MenuItem loss = new MenuItem();
     private final MenuItem confirmation;

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// [PaintedDisc]s. A node gets an interactive card when it is near the mouse or focused, or when a
 /// screen reader is active.
 public final class CardPane extends Pane {
-  /// The maximum number of visible nodes at which every node gets an interactive card.
+  /// If at most this many nodes are visible, each of them gets an interactive card.
   public static final int MAX_CARDS = 100;
 
   private static final PseudoClass DIFFERS = PseudoClass.getPseudoClass("differs");
@@ -57,7 +57,6 @@ public final class CardPane extends Pane {
   /// menu may be open.
   private String pinned = "";
 
-  /// The cache key of the painted discs.
   private record PaintedDiscs(
       List<PaintedDisc> discs, Palette palette, double em, boolean isAgreed) {
     static final PaintedDiscs NONE = new PaintedDiscs(List.of(), Palette.of(false), 0, false);

@@ -50,7 +50,7 @@ public final class CardPopover extends Pane {
     return wasOpen;
   }
 
-  /// The name of the displayed node; empty while closed.
+  /// The name of the displayed node, or an empty string if the popover is closed.
   public String node() {
     return card == null ? "" : card.name();
   }

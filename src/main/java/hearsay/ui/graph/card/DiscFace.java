@@ -22,10 +22,9 @@ import javafx.util.Duration;
 final class DiscFace implements CardFace {
   private static final int MOST_DIGITS = 3;
 
-  /// The maximum length of a node name on a disc, in characters.
   private static final int NAME_CHARACTERS = CardTitles.MIN_WIDTH;
 
-  /// The tooltip delay, kept short because a small disc shows its node name only in the tooltip.
+  /// The tooltip delay. It is short because a small disc shows its node's name only in the tooltip.
   private static final Duration TOOLTIP_DELAY = Duration.millis(150);
 
   private final Button disc = new Button();

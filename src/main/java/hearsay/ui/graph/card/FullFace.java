@@ -23,8 +23,9 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// A full-size card with name, version, identicon, value, buttons and status line. Instead of − and
-/// +, a crashed node shows what it will recover, and an external node shows its status.
+/// A full-size card with name, version, identicon, value, buttons and status line. In place of the
+/// − and + buttons, a crashed node shows what it will recover, and an external node shows its
+/// status.
 final class FullFace implements CardFace {
   private static final Texts TEXTS = Texts.of(FullFace.class);
 
@@ -38,7 +39,6 @@ final class FullFace implements CardFace {
 
   private static final double LINE_MARGINS_EM = 1.4;
 
-  /// The length of a short version label such as "v99".
   private static final int SHORT_VERSION = 3;
 
   private final VBox box = Styles.styled(new VBox(), "face");

@@ -37,7 +37,8 @@ record PaintedDisc(
   /// The distance from the centre of the digits to their baseline, in em.
   private static final double BASE_LINE = 0.36;
 
-  /// Whether a painted disc can show everything on the card except the badge of a queued update.
+  /// Whether a painted disc can show all of the card's content. The badge for a queued update is
+  /// ignored in this check.
   static boolean canRepresent(CardModel card, CardMetrics metrics) {
     return metrics.size() == CardSize.DOT
         && metrics.fit() != CardFit.ROOMY

@@ -36,7 +36,7 @@ final class ExchangeLog {
     }
   }
 
-  /// The requests to animate, oldest first, possibly including some whose animation has ended.
+  /// The requests to animate, oldest first. Requests whose animation has ended may be included.
   Iterable<DiscoveryExchange> visible(long wallNanos) {
     while (!exchanges.isEmpty() && exchanges.getFirst().isOver(wallNanos)) {
       exchanges.removeFirst();

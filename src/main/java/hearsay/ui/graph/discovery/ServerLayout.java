@@ -32,7 +32,7 @@ final class ServerLayout {
 
   private static final double GAP_EM = 0.8;
 
-  /// The fraction at each end of the server card's edge in which no lines are attached.
+  /// The margin without lines at each end of the server card's edge, as a fraction of that edge.
   private static final double EDGE = 0.06;
 
   /// The preferred distance between lines where they meet the server card, in pixels.

@@ -14,17 +14,18 @@ import java.util.List;
 public final class ServerPainter {
   private static final double DOT_GAP = 7;
 
-  /// The number of node-to-server lines above which the lines are drawn increasingly faint.
+  /// If there are more node-to-server lines than this, they become fainter as their number grows.
   private static final double MAX_OPAQUE_ROUTES = 14;
 
   private static final double FAINTEST = 0.3;
 
-  /// The positions of the request and response chevrons along a node-to-server line, 0 to 1.
+  /// The positions of the request and response chevrons, as fractions of a node-to-server line.
   private static final double REQUEST_AT = 0.82;
 
   private static final double RESPONSE_AT = 0.2;
 
-  /// How far the ring around the server expands, in pixels. The limit keeps it inside the window.
+  /// The maximum growth of the ring around the server, in pixels. The limit keeps the ring inside
+  /// the window.
   private static final double MAX_GROWTH = 5;
 
   private final Palette palette;
