@@ -32,7 +32,8 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// The rows for all fields of an event, read by reflection so that new fields appear automatically.
+/// The inspector rows for an event's fields. The fields are read by reflection, so new fields
+/// appear automatically.
 final class EventFields {
   private static final Texts TEXTS = Texts.of(EventFields.class);
 

@@ -30,7 +30,7 @@ record InspectionContext(
     return showing.clusterNanos();
   }
 
-  /// Formats a journal entry's wall-clock time since the run began, such as "0:42".
+  /// Formats the wall-clock time from the start of the run to a journal entry, such as "0:42".
   String timeText(JournalEntry entry) {
     return times.text(entry.wallMillis());
   }
@@ -45,7 +45,7 @@ record InspectionContext(
     return TimeFormat.tenths((long) (nanos / snapshot().clockRate()));
   }
 
-  /// Whether the live cluster is shown, so that commands can be applied.
+  /// Whether commands can be applied, which is the case only while the live cluster is shown.
   boolean canAct() {
     return isRunning && showing.isLive();
   }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class InspectorViewModel implements PulseListener {
   private static final Texts TEXTS = Texts.of(InspectorViewModel.class);
 
-  /// Minimum time between automatic refreshes, which keeps changing text readable.
+  /// The minimum time between automatic refreshes. Text that changed faster would be hard to read.
   private static final long MIN_REFRESH_NANOS = 250_000_000;
 
   private static final long TENTH_NANOS = 100_000_000;
@@ -97,8 +97,8 @@ public final class InspectorViewModel implements PulseListener {
     compared = node;
   }
 
-  /// Runs the command of an inspector button. For [Action.Command.Compare], the view instead opens
-  /// a menu of nodes and calls [#compare].
+  /// Runs the command of an inspector button. [Action.Command.Compare] is not handled here: the
+  /// view opens a menu of nodes and then calls [#compare].
   public void perform(Action.Command command) {
     switch (command) {
       case Action.Command.Crash(var node) -> nodes.askToCrash(node);

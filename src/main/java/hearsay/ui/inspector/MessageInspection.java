@@ -46,8 +46,8 @@ record MessageInspection(
   /// Matches the index in a field name such as "entry 2 name".
   private static final Pattern NUMBER = Pattern.compile("\\d+");
 
-  /// Builds the inspector content for a message. `story` is empty if the message is not yet sent or
-  /// no longer in the journal.
+  /// Builds the inspector content for a message. `story` is empty if the message has not been sent
+  /// yet or is no longer in the journal.
   static Inspection of(
       InspectionContext context, Selection.Frame frame, Optional<FrameHistory> story) {
     if (story.isPresent() && story.get().sent().event() instanceof JournalEvent.FrameSent sent) {

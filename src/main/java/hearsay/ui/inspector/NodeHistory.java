@@ -9,9 +9,9 @@ import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
 import org.jspecify.annotations.Nullable;
 
-/// A node's most recent state change and received message, each null if not found in the journal.
+/// A node's latest state change and latest received message. Each is null if it was not found.
 record NodeHistory(String node, @Nullable StateChange change, @Nullable Received received) {
-  /// The maximum number of journal entries searched, which keeps a search under a millisecond.
+  /// The maximum number of journal entries to search. The limit keeps a search under a millisecond.
   private static final int MAX_BACK = 20_000;
 
   private static final int CHUNK_ENTRIES = 1_000;

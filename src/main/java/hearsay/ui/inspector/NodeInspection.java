@@ -30,7 +30,8 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
   private static final Texts TEXTS = Texts.of(NodeInspection.class);
   private static final int MAX_LOG_ENTRIES = 3;
 
-  /// Builds the inspector content for a node, with a comparison if `compared` names another node.
+  /// Builds the inspector content for a node. If `compared` names another node, the content
+  /// includes a comparison of the two nodes.
   static Inspection of(
       InspectionContext context, NodeSnapshot node, NodeHistory history, String compared) {
     return new NodeInspection(context, node, history).inspection(compared);

@@ -19,7 +19,7 @@ record StateChange(CounterState before, CounterState after, @Nullable String fro
         : TEXTS.get("cause.frame", names.displayName(from));
   }
 
-  /// Returns the change that the entry made to the node's state, if any.
+  /// Returns the change that the journal entry made to the node's state, if any.
   static Optional<StateChange> of(String node, JournalEntry entry) {
     return switch (entry.event()) {
       case JournalEvent.OperationsApplied applied when applied.node().equals(node) ->

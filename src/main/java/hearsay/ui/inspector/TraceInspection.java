@@ -12,8 +12,7 @@ import hearsay.ui.inspector.content.Tone;
 import hearsay.ui.model.format.TimeFormat;
 import java.util.List;
 
-/// The inspector content for a trace imported from another program, without Hearsay-specific
-/// fields.
+/// The inspector content for a trace imported from another program. It omits Hearsay's own fields.
 final class TraceInspection {
   private static final Texts TEXTS = Texts.of(TraceInspection.class);
 

@@ -132,7 +132,8 @@ final class VectorSection {
             differingTotals(own, known));
   }
 
-  /// Describes the last state change if it affected the counter entry of `actor`; otherwise empty.
+  /// Describes how the last state change affected the counter entry of `actor`; empty if it did
+  /// not.
   private String changed(ActorId actor, Tally now) {
     if (last == null
         || !(last.before() instanceof PnCounter before
@@ -153,7 +154,8 @@ final class VectorSection {
     return node.state() instanceof PnCounter state ? state.tally(actor) : Tally.ZERO;
   }
 
-  /// Formats the increments and decrements of `tally`, omitting a count that is equal in `beside`.
+  /// Formats the increments and decrements of `tally`. Either total is omitted if it is the same in
+  /// `tally` and `beside`.
   private static String differingTotals(Tally tally, Tally beside) {
     if (tally.decrements() == beside.decrements()) {
       return InspectorFormat.grouped(tally.increments());

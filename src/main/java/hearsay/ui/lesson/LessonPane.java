@@ -27,8 +27,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// The side pane that shows the lesson list or the current page, rebuilt whenever the lesson
-/// advances. Must be used on the JavaFX application thread.
+/// The side pane that shows the lesson list or the current page. The pane is rebuilt whenever the
+/// lesson advances. Must be used on the JavaFX application thread.
 public final class LessonPane extends BorderPane {
   private static final Texts TEXTS = Texts.of(LessonPane.class);
   private static final String SHEET = "/hearsay/assets/styles/lesson.css";
@@ -36,7 +36,8 @@ public final class LessonPane extends BorderPane {
   /// The CSS pseudo-class that is active while a what-if scenario is shown.
   private static final PseudoClass WHAT_IF = PseudoClass.getPseudoClass("elsewhere");
 
-  /// The hint and solution buttons, which keep the focus because they are pressed repeatedly.
+  /// Selectors for the hint and solution buttons. These buttons keep the focus after being pressed,
+  /// because users press them repeatedly.
   private static final List<String> HELP = List.of("#lessonHint", "#lessonSolve");
 
   /// The smallest font size, in percent, to which a question shrinks so that all its options fit.
@@ -143,7 +144,7 @@ public final class LessonPane extends BorderPane {
     }
   }
 
-  /// Shrinks the text of an open question until every option is visible without scrolling.
+  /// Shrinks the text of an unanswered question until every option is visible without scrolling.
   private void fitAnswers() {
     if (getScene() == null || !(scrollPane.getContent() instanceof Region page)) {
       return;
@@ -208,7 +209,7 @@ public final class LessonPane extends BorderPane {
         .findFirst();
   }
 
-  /// The list of errors and warnings in the open lesson file, shown to its author.
+  /// The list that shows a lesson's author the errors and warnings in the open lesson file.
   private static final class DraftProblems extends VBox {
 
     private static final int MAX_SHOWN = 4;

@@ -87,7 +87,8 @@ public final class NotesPane extends ScrollPane {
         .map(outcome -> new ValueText(question, lessons::text).of(outcome.key().right()));
   }
 
-  /// Formats one line of counts per finished voting round, including results hidden from students.
+  /// Formats the vote counts, one line per finished round. Results hidden from students are
+  /// included.
   private String votes(int page) {
     return lessons.votes().vote(page).rounds().stream()
         .map(

@@ -18,7 +18,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 
-/// The address, QR code and teacher's controls for voting by phone.
+/// The view for voting by phone: the voting URL, its QR code and the teacher's controls.
 record PhonesView(ClassVotes votes) {
   private static final Texts TEXTS = Texts.of(PhonesView.class);
 

@@ -28,7 +28,7 @@ import javafx.scene.layout.VBox;
 
 /// The view of a class vote, with its options, results and advice.
 ///
-/// @param right whether each option is correct; empty before the reveal
+/// @param right whether each option is correct; empty until the answer is revealed
 /// @param isAsking whether the question is still open
 record VoteView(
     Lessons lessons, List<String> options, ClassVote vote, List<Boolean> right, boolean isAsking) {

@@ -14,7 +14,7 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 /// The source of screen reader announcements. Lesson text is announced before cluster events.
 /// Application thread only.
 public final class Announcer {
-  /// Maximum number of events announced per frame, so that a screen reader user can keep up.
+  /// The maximum number of events announced per frame. A listener could not keep up with more.
   private static final int MAX_EVENTS = 3;
 
   private static final Pattern ENDS_WITH_PUNCTUATION = Pattern.compile("(?s).*[.?!…]");

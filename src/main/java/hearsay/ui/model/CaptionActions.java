@@ -35,7 +35,8 @@ public final class CaptionActions {
     this.timeline = timeline;
   }
 
-  /// Runs a caption button's action. The Copy action is left to the view, which has the clipboard.
+  /// Runs a caption button's action. The view handles Copy, because that action needs the
+  /// clipboard.
   public void run(Caption.Action action) {
     switch (action) {
       case Caption.Nothing _, Caption.Copy _ -> {}

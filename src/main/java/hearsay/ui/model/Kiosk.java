@@ -58,7 +58,6 @@ public final class Kiosk {
     return unattended.getReadOnlyProperty();
   }
 
-  /// Records touch, mouse or keyboard input.
   public void onInput() {
     lastInputNanos = nowNanos;
     if (unattended.get()) {
@@ -88,7 +87,8 @@ public final class Kiosk {
     }
   }
 
-  /// Shows a greeting until the visitor's first increment, replacing any offer to restore a run.
+  /// Shows a greeting until the visitor first increments the counter. The greeting replaces any
+  /// offer to restore an earlier run.
   private void greet(ClusterSnapshot now) {
     var caption = lab.captions().currentProperty().get();
     var isUntouched = now.operations().increments().signum() == 0;

@@ -20,12 +20,13 @@ import java.net.URI;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// Command-line options of the window. Null values default to [LabSettings.Start].
+/// Command-line options of the window. Null options take their values from [LabSettings.Start].
 ///
-/// @param nodes 1 to [ClusterSettings#MAX_NODES]
-/// @param seed for the topology, the faults and the nodes' random choices
+/// @param nodes the number of nodes, from 1 to [ClusterSettings#MAX_NODES]
+/// @param seed the seed for the topology, the faults and the nodes' random choices
 /// @param discovery an external discovery server to join; null to run an embedded one
-/// @param discoveryPort of the embedded server; null for any free port, so nobody joins by accident
+/// @param discoveryPort the embedded server's port. Null picks any free port, so that other
+///   programs do not join by accident.
 /// @param listenConfig the nodes' host and TLS identity; null for unencrypted loopback
 /// @param isFresh whether to ignore the saved settings
 /// @param session a recording to open instead of starting a cluster
@@ -64,7 +65,7 @@ public record LabOptions(
   public record Look(boolean isProjector, boolean areKeysShown, @Nullable WindowPreset preset) {
     public static final Look SAVED = new Look(false, false, null);
 
-    /// Returns the saved settings with the preset, if any, applied.
+    /// Applies the preset, if there is one, to the saved settings and returns the result.
     public LabSettings override(LabSettings remembered) {
       return preset == null ? remembered : preset.override(remembered);
     }

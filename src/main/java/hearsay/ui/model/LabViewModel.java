@@ -300,7 +300,7 @@ public final class LabViewModel implements AutoCloseable {
     return captionActions;
   }
 
-  /// Returns the in-process cluster, which must be running, for the guided tour and for tests.
+  /// Returns the in-process cluster, which must be running. Used by the guided tour and by tests.
   public Cluster cluster() {
     return running.cluster().asCluster();
   }

@@ -18,8 +18,7 @@ import hearsay.ui.model.session.Sessions;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Shareable links to a point in a recording, in the form of command lines. Application thread
-/// only.
+/// Shareable command lines that open a recording at a particular moment. Application thread only.
 public record MomentLinks(
     Timeline timeline,
     SelectionState selectionState,

@@ -46,7 +46,8 @@ public final class Presets {
     return directory;
   }
 
-  /// Creates the directory for presets that can be opened by name, ignoring any failure.
+  /// Creates the preset directory, ignoring any failure. Presets stored there can be opened by
+  /// name.
   public void createDirectory() {
     try {
       Files.createDirectories(directory);
@@ -55,7 +56,7 @@ public final class Presets {
     }
   }
 
-  /// Lists the presets in a directory, sorted by name; empty if it is unreadable. Thread-safe.
+  /// Lists a directory's presets by name. An unreadable directory gives an empty list. Thread-safe.
   public static List<Path> list(Path directory) {
     try (Stream<Path> all = Files.list(directory)) {
       return all.filter(

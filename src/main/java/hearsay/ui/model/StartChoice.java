@@ -82,7 +82,6 @@ public final class StartChoice {
     }
   }
 
-  /// Resets all settings and starts the default cluster.
   public void resetToDefaults() {
     chosen.set(LabSettings.DEFAULT.start());
     lab.discovery().resetShown();

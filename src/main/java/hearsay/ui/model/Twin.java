@@ -35,9 +35,9 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.ObservableMap;
 import org.jspecify.annotations.Nullable;
 
-/// The comparison view, which shows a recording or a second cluster (the twin) that differs in one
-/// setting. Every command goes to both the main cluster and the comparison cluster. The comparison
-/// cluster has its own [LabViewModel], so the usual views can display it. Application thread only.
+/// The comparison view, which shows either a recording or a comparison cluster (the twin). The twin
+/// differs from the main cluster in one setting, and every command goes to both clusters. The twin
+/// has its own [LabViewModel], so the usual views can display it. Application thread only.
 public final class Twin implements Comparison, AutoCloseable {
   private static final Texts TEXTS = Texts.of(Twin.class);
   private static final TwinVariant.OtherEngine BUILT_IN =
@@ -108,7 +108,7 @@ public final class Twin implements Comparison, AutoCloseable {
     return differing.getReadOnlyProperty();
   }
 
-  /// Whether the compared recording stays visible whatever the main view shows.
+  /// Whether the compared recording stays visible regardless of what the main view shows.
   public ReadOnlyBooleanProperty pinnedProperty() {
     return pinned.getReadOnlyProperty();
   }

@@ -29,7 +29,7 @@ public final class ServerView extends Pane {
 
   private static final double TWO_LINES_EM = 2.6;
 
-  /// The minimum caption font size, in pixels. A caption that does not fit is hidden.
+  /// The minimum caption font size, in pixels. A caption that does not fit at this size is hidden.
   private static final double MIN_CAPTION_SIZE = 12;
 
   /// The width, in ems, at which a caption such as "connection refused" fits on two lines.
@@ -91,7 +91,7 @@ public final class ServerView extends Pane {
     }
   }
 
-  /// Positions the server, if it is shown, and returns the area left for cards.
+  /// Positions the server, if it is shown, and returns the area that remains for node cards.
   public Box reserveSpace(Box area, ClusterSnapshot snapshot, TextSize text) {
     var server = discovery.shownProperty().get() ? snapshot.environment().discovery() : null;
     seen = server;
@@ -137,7 +137,7 @@ public final class ServerView extends Pane {
     }
   }
 
-  /// Shows or hides the server card, keeping its controls out of the scene graph while hidden.
+  /// Shows or hides the server card. A hidden card's controls are removed from the scene graph.
   private void show(boolean isShown) {
     if (isShown != isVisible()) {
       setVisible(isShown);

@@ -17,7 +17,8 @@ record FlightSample(
   /// The number of message dots above which only a sample is drawn.
   static final int MAX_UNSAMPLED = 1_000;
 
-  /// The approximate numbers of informative and of redundant messages kept in a sample.
+  /// The approximate number of messages that a sample keeps of each kind: informative and
+  /// redundant.
   static final int MAX_INFORMATIVE = 600;
 
   static final int MAX_REDUNDANT = 200;

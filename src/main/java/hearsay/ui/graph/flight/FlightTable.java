@@ -113,7 +113,8 @@ public final class FlightTable {
     return dots;
   }
 
-  /// Orders dots from top to bottom: those that carry new state first, then the most recently sent.
+  /// Compares dots by stacking order, topmost first. Dots that carry new state come first, and ties
+  /// go to the most recently sent dot.
   private static int topFirst(Dot one, Dot other) {
     if (one.hasNewState() != other.hasNewState()) {
       return one.hasNewState() ? -1 : 1;
@@ -123,7 +124,7 @@ public final class FlightTable {
         : Long.compare(other.position(), one.position());
   }
 
-  /// Merges each directed link's dots into one, at the position of the leading message.
+  /// Merges each directed link's dots into one dot, placed at the message that is furthest ahead.
   private static List<Dot> merged(List<Dot> dots) {
     var byLink = HashMap.<Link, Dot>newHashMap(dots.size());
     dots.forEach(dot -> byLink.merge(dot.link(), dot, FlightTable::merge));

@@ -68,7 +68,6 @@ public final class GraphPainter {
     highlightPainter.paintSelectedMessage(surface, highlights, flights, clusterNanos);
   }
 
-  /// The hit radius of a moving dot, in pixels.
   double hitRadius(MessageShape kind) {
     return HIT_RADIUS_FACTOR * messagePainter.radius(kind);
   }

@@ -38,7 +38,7 @@ public record MessageEffect(
     }
   }
 
-  /// The progress of the animation, 0 to 1.
+  /// The progress of the animation, from 0 to 1.
   double age(long realNanos) {
     return Math.max(0, Math.min(1, (double) (realNanos - startNanos) / kind.durationNanos));
   }

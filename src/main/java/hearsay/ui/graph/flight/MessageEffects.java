@@ -34,7 +34,7 @@ public final class MessageEffects {
 
   private final ArrayDeque<MessageEffect> effects = new ArrayDeque<>();
 
-  /// Whether `effects` may hold convergence effects, cached to avoid a scan for every message.
+  /// Whether `effects` may contain convergence effects. This flag avoids a scan for every message.
   private boolean mayShowConvergence;
 
   private record MergeKey(MessageEffect.Kind kind, String from, String to, long slot) {

@@ -17,8 +17,8 @@ public final class MessageHits {
   /// How long, in real time, a position stays clickable after a dot has passed it.
   private static final long REACTION_NANOS = 200_000_000;
 
-  /// The hit radius of a message, in pixels, for a click that would otherwise cut its link. Users
-  /// often miss a moving message by 100 pixels.
+  /// The hit radius of a message, in pixels, when a missed click would cut the message's link. The
+  /// radius is large because users often miss a moving message by 100 pixels.
   private static final double ALONG_LINK = 160;
 
   private static final double RING = 6;

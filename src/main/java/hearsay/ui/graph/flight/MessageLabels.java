@@ -17,7 +17,7 @@ import javafx.scene.layout.Pane;
 public final class MessageLabels extends Pane {
   private static final Texts TEXTS = Texts.of(MessageLabels.class);
 
-  /// The number of visible labels at which no more message-count labels are added.
+  /// Message-count labels are added only while fewer than this many labels are visible.
   static final int MAX_LABELS = 48;
 
   private int used;

@@ -7,15 +7,15 @@ import hearsay.ui.draw.Surface;
 import java.util.EnumMap;
 import java.util.Map;
 
-/// The painter that draws each message in flight as a dot. A dot is filled if the message is new to
-/// its receiver, and small, grey and hollow if it is redundant.
+/// The painter that draws each message in flight as a dot. A message that carries new state is
+/// drawn as a filled dot. A redundant message is drawn as a small, hollow grey dot.
 public final class MessagePainter {
-  /// The dot count above which messages are drawn without trails and on whole pixels, for speed.
+  /// Above this number of dots, drawing is sped up by omitting trails and snapping dots to pixels.
   private static final int MAX_TAILS = 160;
 
   private static final double SMALLEST_RADIUS = 2.6;
 
-  /// The dot count above which links carrying messages are not emphasised, to avoid clutter.
+  /// Above this number of dots, links that carry messages are not emphasised. This avoids clutter.
   public static final int MAX_ACTIVE_LINKS = 150;
 
   private final Palette palette;

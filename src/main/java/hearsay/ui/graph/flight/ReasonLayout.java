@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// at most one label per rejecting node and one per cause of loss. Labels that do not fit are
 /// omitted.
 final class ReasonLayout {
-  /// The maximum number of loss and rejection labels, limited so that users have time to read them.
+  /// The maximum number of loss and rejection labels. Users would not have time to read more.
   static final int MAX_REASONS = 6;
 
   /// The position of a rejection label, as a fraction of the link's length.
@@ -27,7 +27,8 @@ final class ReasonLayout {
 
   private ReasonLayout() {}
 
-  /// @param effects the effects, oldest first so that a newer label cannot displace a visible one
+  /// @param effects the effects to label. They must be sorted oldest first, so that a newer label
+  ///   cannot displace a label that is already visible.
   static List<ReasonLabel> select(List<MessageEffect> effects, CardPlan plan, long realNanos) {
     var seen = new HashSet<String>();
     var reasons = new ArrayList<ReasonLabel>();

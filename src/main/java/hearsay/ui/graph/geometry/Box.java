@@ -26,7 +26,7 @@ public record Box(double x, double y, double width, double height) {
     return y + height;
   }
 
-  /// This box with a margin on every side. A negative margin shrinks the box, at most to size 0.
+  /// Adds a margin on every side. A negative margin shrinks the box, but never below size 0.
   public Box grown(double margin) {
     return new Box(
         x - margin, y - margin, Math.max(0, width + 2 * margin), Math.max(0, height + 2 * margin));
@@ -66,8 +66,8 @@ public record Box(double x, double y, double width, double height) {
         height);
   }
 
-  /// The point where the line from the centre to `target` leaves the box, or the centre if `target`
-  /// is inside.
+  /// The point where the line from the box's centre to `target` leaves the box. If `target` is
+  /// inside the box, the centre is returned.
   public Point exitToward(Point target) {
     var center = center();
     var dx = Math.abs(target.x() - center.x());

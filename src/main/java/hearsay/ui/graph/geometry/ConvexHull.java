@@ -29,8 +29,8 @@ public record ConvexHull(List<Point> corners) {
     return new ConvexHull(corners);
   }
 
-  /// The convex hull around the boxes, padded by `margin`, with a corner radius of up to twice the
-  /// margin.
+  /// Builds the convex hull of the boxes, padded by `margin`. The hull's corners are rounded with a
+  /// radius of up to twice the margin.
   public static ConvexHull around(Collection<Box> boxes, double margin) {
     var centers = new HashMap<Double, List<Point>>();
     for (var box : boxes) {
@@ -107,7 +107,7 @@ public record ConvexHull(List<Point> corners) {
     return corners.size() >= 3;
   }
 
-  /// Whether a box overlaps the hull, by the separating axis theorem.
+  /// Whether a box overlaps the hull. The check uses the separating axis theorem.
   public boolean touches(Box box) {
     var others = cornersOf(box);
     return !isSeparatedByEdgeOf(others, corners) && !isSeparatedByEdgeOf(corners, others);

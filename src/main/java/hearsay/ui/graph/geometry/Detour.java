@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.stream.Stream;
 
-/// A router that leads lines around cards. A line that passed behind a card would seem to end
+/// A router that bends lines around cards. A line that passed behind a card would seem to end
 /// there.
 public final class Detour {
-  /// The maximum number of cards at which lines are routed around cards instead of drawn straight.
+  /// With more than this many cards, lines are drawn straight instead of being routed around cards.
   private static final int MAX_CARDS = 14;
 
   /// The distance between a card and the bend of a line routed around it, in pixels.

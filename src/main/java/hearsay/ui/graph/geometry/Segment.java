@@ -35,7 +35,8 @@ public record Segment(Point start, Point end) {
     surface.line(start.x(), start.y(), end.x(), end.y(), thickness, argb);
   }
 
-  /// Draws an arrowhead that points along the segment, with its tip at `fraction`.
+  /// Draws an arrowhead that points along the segment. Its tip lies `fraction` of the way from the
+  /// start to the end.
   public void chevron(
       Surface surface,
       double fraction,

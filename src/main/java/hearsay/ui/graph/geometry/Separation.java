@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// The removal of overlaps after a card is dragged. Other cards are pushed away from that card.
+/// An algorithm that removes overlaps by pushing other cards away from a dragged card.
 public final class Separation {
   /// The maximum number of overlap-removal passes before the layout falls back to smaller cards.
   private static final int MAX_PASSES = 120;
 
-  /// The maximum product of card count and pass count, which keeps dragging responsive.
+  /// The limit on the number of cards times the number of passes. It keeps dragging responsive.
   private static final int MAX_STEPS = 7_200;
 
   private static final int MIN_PASSES = 8;

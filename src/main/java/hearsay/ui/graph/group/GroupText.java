@@ -27,7 +27,6 @@ public final class GroupText {
 
   private GroupText() {}
 
-  /// The maximum size of a partition side's label.
   public static Box labelSize(List<Group> groups, double em) {
     var lines = groups.stream().allMatch(group -> oneWay(groups, group).isEmpty()) ? 2.6 : 3.6;
     return new Box(0, 0, WIDTH_EM * em, lines * LINE_EM * em);
@@ -47,7 +46,7 @@ public final class GroupText {
     return values(snapshot, group) + oneWay(snapshot.groups(), group);
   }
 
-  /// Describes how many nodes of a partition side have the value of its most up-to-date member.
+  /// Describes how many nodes on a partition side agree with that side's most up-to-date node.
   static String values(ClusterSnapshot snapshot, Group group) {
     var nodes =
         group.members().stream()

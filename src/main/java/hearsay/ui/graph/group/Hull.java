@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The outline and label of one side of a partition.
 ///
-/// @param group the index that determines letter, colour and pattern
-/// @param outline the corners in order; empty if they would enclose another side's card
+/// @param group the side's index, which determines its letter, colour and pattern
+/// @param outline the outline's corners in order; empty if it would enclose another side's card
 /// @param label the label's top left corner; null if there is no free position
-/// @param isBrief whether only the title fits
+/// @param isBrief whether the label has room only for its title
 public record Hull(
     int group, List<Point> outline, String title, @Nullable Point label, boolean isBrief) {
   /// The widths of a single letter and of "Side A", as fractions of the full label's width.

@@ -46,13 +46,13 @@ public final class HullLayout {
   /// The cost added to a label position for each node of the label's own side that it would cover.
   private static final double COVERS_DISC = 250;
 
-  /// The node count above which a partition side's label may cover that side's nodes.
+  /// If a partition side has more than this many nodes, its label may cover some of them.
   private static final int MANY = 20;
 
   /// The cost that rules out a label position, such as one inside another partition side.
   private static final double FORBIDDEN = 10_000;
 
-  /// A label within this many pixels of another partition side could be mistaken for that side's.
+  /// A label within this many pixels of another partition side could seem to describe that side.
   private static final double AMBIGUOUS_DISTANCE = 220;
 
   /// The maximum distance of a label from its partition side, in label heights.
@@ -61,7 +61,7 @@ public final class HullLayout {
   /// The fraction of a label's width that a short, left-aligned text fills.
   private static final double SHORT_TEXT_FRACTION = 0.6;
 
-  /// The cost per pixel of a label's distance from the top, so that higher positions win ties.
+  /// The cost per pixel of a label's distance from the top. It makes higher positions win ties.
   private static final double DOWNWARD = 0.1;
 
   private HullLayout() {}

@@ -48,8 +48,8 @@ public final class HullPane extends Pane {
     labels.getChildren().clear();
   }
 
-  /// Shows the outlines. If `hulls` is empty, the old outlines fade out, or disappear immediately
-  /// if `isJump` is true.
+  /// Shows the outlines. If `hulls` is empty, the old outlines are removed. They disappear
+  /// immediately if `isJump` is true and fade out otherwise.
   public void show(List<Hull> hulls, boolean isJump) {
     if (isJump && hulls.isEmpty()) {
       shown = List.of();

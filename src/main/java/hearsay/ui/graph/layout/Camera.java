@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Camera {
   private static final Duration GLIDE = Duration.millis(280);
 
-  /// The zoom limit for small clusters, which is enough to show full cards.
+  /// The maximum zoom factor for small clusters. It is high enough to show full cards.
   private static final double SMALL_CLUSTER_MAX_ZOOM = 4;
 
   /// The divisor that converts a large cluster's node count into its maximum zoom factor.
@@ -116,7 +116,7 @@ public final class Camera {
     animateTo(GraphViewport.ALL);
   }
 
-  /// Centres the view immediately on a position given as fractions of the whole graph.
+  /// Centres the view without animation. `x` and `y` are fractions of the graph's width and height.
   public void center(double x, double y) {
     show(viewport().centeredAt(x, y));
   }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class CardAnimation {
   static final long DURATION_NANOS = 500_000_000;
 
-  /// The maximum number of cards to animate, because redrawing many links is expensive.
+  /// The maximum number of cards to animate. With more cards, redrawing the links is too expensive.
   static final int MAX_ANIMATED = 300;
 
   /// Where a new card appears, as a fraction of the way from the graph's centre to its target.
@@ -43,7 +43,7 @@ final class CardAnimation {
     return shown;
   }
 
-  /// The progress of the animation, 0 to 1; 1 if none is running.
+  /// The progress of the animation, from 0 to 1. Returns 1 if no animation is running.
   double progress() {
     return isRunning() ? Math.max(0, fraction) : 1;
   }

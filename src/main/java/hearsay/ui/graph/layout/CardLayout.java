@@ -38,7 +38,7 @@ public final class CardLayout {
 
   private static final double MAX_SMALL_COVERAGE = 0.40;
 
-  /// The node count up to which discs always show node names, which the narration refers to.
+  /// Clusters of up to this size always show names on discs, because the narration uses the names.
   private static final int MAX_ALWAYS_NAMED = 12;
 
   private static final double SMALLEST_NAME = 12;
@@ -46,7 +46,7 @@ public final class CardLayout {
   private static final double SMALLEST_DISC = 5;
   private static final double MARGIN = 14;
 
-  /// The clearance between a link and other cards, in pixels, which leaves space for a cut symbol.
+  /// The minimum gap, in pixels, between a link and a card it passes. A cut symbol fits in the gap.
   private static final double LINK_CLEARANCE = 6;
 
   private CardLayout() {}
@@ -74,8 +74,8 @@ public final class CardLayout {
         .orElseGet(() -> fallbackGrid(area, names));
   }
 
-  /// The number of candidate card sizes to skip so that no link passes behind a full card. Dragged
-  /// positions are ignored, so that dragging does not resize the cards.
+  /// The number of candidate card sizes to skip so that no link passes behind a full card. The
+  /// check ignores where the user has dragged cards, so dragging never resizes them.
   private static int sizesHidingLinks(List<CardMetrics> sizes, Box area, List<String> names) {
     return sizes.stream()
         .filter(metrics -> metrics.size() == CardSize.FULL)
@@ -171,7 +171,7 @@ public final class CardLayout {
     };
   }
 
-  /// The gap between cards, in pixels. Full cards leave enough room for the user to click a link.
+  /// The gap between cards, in pixels. Between full cards, it is wide enough for clicking a link.
   static double gap(CardMetrics metrics) {
     return switch (metrics.size()) {
       case FULL -> (metrics.fit() == CardFit.DENSE ? 1 : 1.6) * metrics.em();
@@ -198,7 +198,7 @@ public final class CardLayout {
     return boxes.stream().allMatch(area::contains) && Clearance.areApart(boxes, gap);
   }
 
-  /// Falls back to a grid, which always fits, when even the smallest discs overlap.
+  /// Lays out the nodes in a grid, which always fits. Used when even the smallest discs overlap.
   private static CardPlan fallbackGrid(Box area, List<String> names) {
     var columns =
         Math.max(1, (int) Math.ceil(Math.sqrt(names.size() * area.width() / area.height())));

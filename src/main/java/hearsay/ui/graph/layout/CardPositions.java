@@ -75,7 +75,7 @@ public final class CardPositions {
     return animation.isRunning();
   }
 
-  /// The opacity of the cards, which fade in instead of moving when reduced motion is on.
+  /// The opacity of the cards. When reduced motion is on, cards fade in instead of moving.
   public double opacity() {
     return isMotionReduced() ? MIN_OPACITY + (1 - MIN_OPACITY) * animation.progress() : 1;
   }

@@ -55,7 +55,8 @@ public record NodePlacement(Set<Link> links, List<Set<String>> sides) {
         isSparse ? snapshot.links().keySet() : Set.of(), areApart ? sides : List.of());
   }
 
-  /// Whether nodes may be rearranged freely, which holds for large mesh and random topologies.
+  /// Whether nodes may be rearranged freely. True for large clusters with a mesh or random
+  /// topology.
   public static boolean isFree(ClusterSnapshot snapshot) {
     return snapshot.nodes().size() >= SunflowerLayout.MIN_COUNT
         && Set.of("random", "mesh").contains(snapshot.topology().toLowerCase(Locale.ROOT));
@@ -120,7 +121,8 @@ public record NodePlacement(Set<Link> links, List<Set<String>> sides) {
         .toArray(int[][]::new);
   }
 
-  /// Groups the nodes by partition side in screen order, adding crashed nodes to the nearest side.
+  /// Groups the nodes by partition side and returns the sides in screen order. Each crashed node is
+  /// added to the nearest side.
   private List<List<Slot>> groupBySide(List<Slot> nodes, boolean isHorizontal) {
     if (sides.isEmpty()) {
       return List.of(nodes);
@@ -156,7 +158,7 @@ public record NodePlacement(Set<Link> links, List<Set<String>> sides) {
     return parts;
   }
 
-  /// A partition side's sort key, which puts very small sides at the graph's nearer edge.
+  /// A partition side's sort key. A very small side is sorted to whichever graph edge is nearer.
   private double sortKey(int side, List<Double> middles) {
     var middle = middles.get(side);
     var mean = middles.stream().mapToDouble(each -> each).average().orElse(0);

@@ -8,14 +8,14 @@ import java.util.stream.Stream;
 
 /// A layout of cards on an ellipse, clockwise from the top.
 ///
-/// Small clusters are spaced at equal angles, and larger clusters at equal distances so that
-/// neighbours do not overlap. If the cards would be tiny, they zigzag in a band between an outer
-/// and an inner ellipse.
+/// In a small cluster, cards are spaced at equal angles. In a larger cluster, they are spaced at
+/// equal distances so that neighbours do not overlap. If the cards would be tiny, they zigzag in a
+/// band between an outer and an inner ellipse.
 final class RingLayout {
-  /// The ellipse's maximum aspect ratio in a small cluster, to avoid a large empty centre.
+  /// The ellipse's maximum aspect ratio in a small cluster. The limit avoids a large empty centre.
   private static final double MAX_ASPECT = 2.3;
 
-  /// The minimum horizontal radius in card widths, which keeps links long enough for a message dot.
+  /// The minimum horizontal radius, in card widths. It keeps links long enough for a message dot.
   private static final double LEAST_RADIUS = 1.8;
 
   private static final int FEW = 9;
@@ -77,7 +77,8 @@ final class RingLayout {
     return raised;
   }
 
-  /// Stretches the ring to full height, since an odd-sized ring has no card at its lowest point.
+  /// Stretches the ring to the full height. A ring with an odd number of cards has no card at its
+  /// lowest point, so it would otherwise leave space unused.
   private static List<Point> fullHeight(List<Point> centers, Ellipse ellipse) {
     var top = ellipse.center().y() - ellipse.radiusY();
     var lowest = centers.stream().mapToDouble(Point::y).max().orElse(top);

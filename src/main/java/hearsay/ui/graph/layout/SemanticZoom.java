@@ -10,7 +10,8 @@ import hearsay.ui.graph.model.CollapsedNodes;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/// A zoom that moves cards apart and adds detail to them without enlarging text beyond a limit.
+/// A zoom that moves cards apart and shows more detail on them. Text grows only up to a maximum
+/// size.
 public final class SemanticZoom {
   private SemanticZoom() {}
 

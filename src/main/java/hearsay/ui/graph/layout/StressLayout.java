@@ -15,7 +15,6 @@ final class StressLayout {
 
   private static final int PASSES = 25;
 
-  /// The step size of the final gradient descent pass.
   private static final double LAST_STEP = 0.05;
 
   private static final double GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
@@ -76,7 +75,7 @@ final class StressLayout {
     return springs;
   }
 
-  /// The number of hops from one node to each node; -1 if it is unreachable.
+  /// The number of hops from the node `from` to each node. Unreachable nodes get -1.
   private int[] hops(int from) {
     var hops = new int[neighbours.length];
     Arrays.fill(hops, -1);

@@ -13,7 +13,7 @@ final class SunflowerLayout {
 
   private static final double GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
 
-  /// The factor by which the spacing shrinks until all cards fit.
+  /// The factor by which the spacing is repeatedly multiplied until all cards fit.
   private static final double SHRINK_FACTOR = 0.99;
 
   private SunflowerLayout() {}

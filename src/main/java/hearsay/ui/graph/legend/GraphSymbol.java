@@ -29,7 +29,7 @@ import javafx.scene.Node;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 
-/// A symbol of the graph, with its explanation and a sample drawn by the graph's own painters.
+/// A symbol used in the graph. Each has an explanation and a sample that the graph's painters draw.
 public enum GraphSymbol {
   NEWS,
   REPAIR,

@@ -7,7 +7,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.shape.SVGPath;
 import org.jspecify.annotations.Nullable;
 
-/// A control that shows a [StateIdenticon], with whole-pixel cells to avoid blur.
+/// A control that shows a [StateIdenticon]. Its cells are sized in whole pixels to avoid blur.
 public final class IdenticonView extends Region {
   private final Region sign = new Region();
   private @Nullable StateIdenticon shown;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class GesturePane extends Pane {
   private static final Texts TEXTS = Texts.of(GesturePane.class);
 
-  /// The link count above which the preview of a cut fades, so that it does not hide the nodes.
+  /// If a cut affects more links than this, its preview is drawn fainter to keep the nodes visible.
   private static final double MAX_OPAQUE_CROSSED = 300;
 
   private final Line hovered = Styles.styled(new Line(), "hovered-link");
@@ -52,7 +52,7 @@ public final class GesturePane extends Pane {
     crossed.getChildren().clear();
   }
 
-  /// The layer that previews links to be cut, stacked behind the cards to keep names readable.
+  /// The layer that previews the links to be cut. It lies behind the cards to keep names readable.
   public Pane crossed() {
     return crossed;
   }

@@ -6,7 +6,8 @@ import hearsay.journal.analysis.FaultText;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.text.DecimalFormatSymbols;
 
-/// The faults displayed on a link that still carries messages, taken from its worse open direction.
+/// The faults displayed on a link that still carries messages. If both directions are open, the
+/// worse faults are displayed.
 ///
 /// @param loss the probability that a message is lost
 /// @param duplication the probability that a message arrives twice

@@ -18,11 +18,11 @@ public record LinkFrame(List<LinkLine> lines, Set<Link> pairs, List<Wall> walls,
   /// The link count above which only connected or cut links are drawn.
   public static final int MAX_STRONG = 150;
 
-  /// The number of connected links above which links made redundant by the broadcast tree are
+  /// If more links than this are connected, those that the broadcast tree makes redundant are
   /// hidden.
   static final int MAX_FAINT = 600;
 
-  /// The number of cut links between two partition sides above which one barrier replaces them.
+  /// If more links than this are cut between two partition sides, they are drawn as a single wall.
   static final int MAX_CUTS = 12;
 
   public LinkFrame {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class LinkHandle extends StackPane {
   static final double RADIUS = 15;
 
-  /// The button's distance from the mouse, in pixels, which prevents accidental link cuts.
+  /// The button's distance from the mouse, in pixels. The offset prevents accidental link cuts.
   private static final double MOUSE_OFFSET = 36;
 
   private @Nullable LinkLine line;

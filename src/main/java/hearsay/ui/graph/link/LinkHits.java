@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Hit testing that finds the links that the user clicks or drags across. Lines to the card that
-/// external nodes share are excluded, because each such line represents many links.
+/// Hit testing for links that the user clicks or drags across. When external nodes share one card,
+/// the lines to that card are ignored, because each of them represents many links.
 public final class LinkHits {
   /// The hit distance on either side of a link, in pixels.
   static final double HIT_DISTANCE = 8;

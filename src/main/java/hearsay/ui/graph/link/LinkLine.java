@@ -59,7 +59,7 @@ public record LinkLine(
     return !isCut() && (forward == LinkState.DOWN || backward == LinkState.DOWN);
   }
 
-  /// The directed link whose sender is the end nearer to `point`.
+  /// The direction of this link that starts at the end nearer to `point`.
   public Link leavingNearer(Point point) {
     return segment.nearestFraction(point) <= 0.5 ? pair : pair.reversed();
   }

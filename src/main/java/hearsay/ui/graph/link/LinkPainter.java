@@ -24,8 +24,7 @@ import java.util.stream.Stream;
 public final class LinkPainter {
   private static final Texts TEXTS = Texts.of(LinkPainter.class);
 
-  /// The total opacity shared among the drawn links, so that faint links fade as their number
-  /// grows.
+  /// The total opacity shared among the drawn links. The more links, the paler each faint link is.
   private static final double FAINT_OPACITY_BUDGET = 120;
 
   /// If the mean link length is below this many pixels, links rarely overlap and are drawn darker.
@@ -36,7 +35,7 @@ public final class LinkPainter {
   /// The edge count above which the broadcast tree is drawn paler, so that its edges stay distinct.
   private static final double TREE_OPACITY_BUDGET = 150;
 
-  /// The number of visible cut links above which they are drawn thin, pale and without a `//` mark.
+  /// If more cut links than this are visible, they are drawn thin, pale and without a `//` mark.
   private static final int MAX_DETAILED_CUTS = 60;
 
   /// The opacity factor of faint links between nodes that the broadcast tree reaches.
@@ -114,7 +113,7 @@ public final class LinkPainter {
     frame.walls().forEach(wall -> wall(surface, wall));
   }
 
-  /// Paints the delay labels, omitting duplicate labels that have no free position.
+  /// Paints the delay labels. A label is omitted if it repeats another and has no free position.
   private void paintDelays(Surface surface, LinkFrame frame, Collection<Box> cards) {
     var taken = new ArrayList<>(cards);
     var labelled = new HashSet<String>();
@@ -274,8 +273,8 @@ public final class LinkPainter {
         palette.cut());
   }
 
-  /// Draws a one-way cut as two lanes, because a bar across a single line would suggest that both
-  /// directions are blocked. `segment` points in the direction that is cut.
+  /// Draws a one-way cut as two parallel lines, because a bar across a single line would suggest
+  /// that both directions are blocked. `segment` points in the direction that is cut.
   private void oneWay(Surface surface, LinkDegradation degradation, Segment segment) {
     var strokes = new LinkStrokes(surface, degradation, thickness);
     strokes.draw(segment, 1, palette.link());

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The animations of newly opened sockets, each growing from its node to the middle of the link.
+/// The animations of newly opened sockets. In each, a line grows from a node to the link's middle.
 public final class OpeningLinks {
   private static final long DURATION_NANOS = 500_000_000;
 
-  /// The wall-clock time at which each socket opened, since the epoch.
+  /// The wall-clock time at which each socket opened, in nanoseconds since the epoch.
   private final Map<Link, Long> startNanos = new HashMap<>();
 
   /// Processes new journal entries and returns whether an animation started or ended.

@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 
 /// A single barrier drawn in place of many cut links between two sides of a partition.
 ///
-/// @param cuts the number of undirected links it replaces
-/// @param open the direction in which messages can still cross; null if neither
+/// @param cuts the number of undirected links that the wall replaces
+/// @param open the direction in which messages can still cross; null if both directions are cut
 public record Wall(Segment segment, int cuts, @Nullable Segment open) {
   /// The distance between candidate label positions, as a fraction of the wall's length.
   private static final double STEP = 0.02;
 
-  /// Finds the label position on the wall with the fewest overlaps, preferring the wall's middle.
+  /// Finds the point on the wall where its label overlaps least, preferring the wall's middle.
   /// Covering another label counts as worse than covering nodes.
   public Point labelCenter(
       Box label, Collection<Box> nodes, Collection<Box> otherLabels, Box area) {

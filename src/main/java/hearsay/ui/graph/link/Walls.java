@@ -134,7 +134,6 @@ record Walls(List<Wall> walls, Set<Link> walled) {
         .toList();
   }
 
-  /// The direction in which messages can still cross the partition; null if there is none.
   private static @Nullable Segment open(List<LinkLine> cuts, Group near, Segment across) {
     return cuts.stream()
         .filter(LinkLine::isOneWay)

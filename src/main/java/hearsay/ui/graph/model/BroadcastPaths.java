@@ -122,8 +122,8 @@ public record BroadcastPaths(String origin, Set<Link> eager, Map<String, String>
     return link.from().equals(origin) && eager.contains(link);
   }
 
-  /// Describes which nodes receive the root's updates directly and which through other nodes. The
-  /// text is empty if no update is relayed or the broadcast tree is unknown.
+  /// Describes which nodes receive the root's updates directly and which receive them through other
+  /// nodes. The text is empty if no update is relayed or the broadcast tree is unknown.
   public String text() {
     var direct = children(origin);
     var others = parents.keySet().stream().filter(node -> !direct.contains(node)).toList();

@@ -46,7 +46,7 @@ public record CardMetrics(CardSize size, double em, CardFit fit, double width, d
     return new CardMetrics(CardSize.SMALL, em, CardFit.TIGHT, 11 * em, 2.1 * em);
   }
 
-  /// The metrics of a disc. The node name is omitted if its font would be below `smallestText` px.
+  /// The metrics of a disc. The name is omitted if its font would be smaller than `smallestText`.
   public static CardMetrics dot(double diameter, double smallestText) {
     var isTight = NAME_FRACTION * diameter < smallestText;
     var em =

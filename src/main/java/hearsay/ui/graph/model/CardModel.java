@@ -104,7 +104,7 @@ public record CardModel(
         highlight);
   }
 
-  /// The title shortened to about `width` characters, but distinct from other cards' titles.
+  /// Shortens the title to about `width` characters, keeping it distinct from other cards' titles.
   public String shortTitle(int width) {
     return titles.abbreviate(title, width);
   }

@@ -27,7 +27,8 @@ public final class CardModels {
   /// The link latency below which anti-entropy rounds are too frequent for a countdown.
   private static final long SLOW_HOP_NANOS = 300_000_000;
 
-  /// How long a card shows an event, in multiples of the link latency; at least `MIN_EVENT_NANOS`.
+  /// How long a card shows an event, in multiples of the link latency. An event is always shown for
+  /// at least `MIN_EVENT_NANOS`.
   private static final int EVENT_HOPS = 3;
 
   private static final long MIN_EVENT_NANOS = 4_000_000_000L;

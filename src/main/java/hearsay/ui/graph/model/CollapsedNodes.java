@@ -43,8 +43,7 @@ public record CollapsedNodes(Set<String> members) {
             .collect(Collectors.toSet()));
   }
 
-  /// Whether external nodes are expected. They are if the discovery server is external or needs
-  /// TLS.
+  /// Whether external nodes are expected: true if the discovery server is external or requires TLS.
   public static boolean expectsExternalNodes(ClusterSnapshot snapshot) {
     var discovery = snapshot.environment().discovery();
     return discovery != null && (!discovery.isEmbedded() || discovery.url().startsWith("https:"));

@@ -7,7 +7,7 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Checks for changes that require a new graph layout.
+/// Comparisons that detect changes requiring a new graph layout.
 public final class LayoutChanges {
   private LayoutChanges() {}
 
@@ -23,8 +23,8 @@ public final class LayoutChanges {
             .anyMatch(link -> hasChanged(one.links().get(link.link()), link));
   }
 
-  /// Whether the snapshots differ in a way that has no journal entry of its own: links to external
-  /// nodes, partition sides, or delay labels after a clock rate change.
+  /// Whether the snapshots differ in a way that no journal entry records directly. This covers
+  /// links to external nodes, partition sides, and delay labels, which depend on the clock rate.
   public static boolean differImplicitly(ClusterSnapshot one, ClusterSnapshot other) {
     return one.links().size() != other.links().size()
         || !one.sides().equals(other.sides())

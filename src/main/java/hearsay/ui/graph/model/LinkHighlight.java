@@ -8,6 +8,7 @@ import hearsay.journal.event.Link;
 public record LinkHighlight(Link link, int hop) {
   static final int SELECTED = -1;
 
-  /// The `hop` value of a selected cut or degraded link, whose highlight must not hide the fault.
+  /// The `hop` value of a selected link that is cut or degraded. The highlight of such a link must
+  /// not hide the fault.
   public static final int SELECTED_FAULTY = -2;
 }

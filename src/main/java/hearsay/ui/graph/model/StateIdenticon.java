@@ -44,7 +44,8 @@ public record StateIdenticon(int cells) {
     return (cells >> (row * HALF + Math.min(column, SIDE - 1 - column)) & 1) == 1;
   }
 
-  /// Paints the pattern at most `maxSize` pixels wide, with whole-pixel cells to avoid blur.
+  /// Paints the pattern at most `maxSize` pixels wide. Cells are sized in whole pixels to avoid
+  /// blur.
   public void paint(Surface surface, Point middle, double maxSize, int argb) {
     var cell = Math.max(1, Math.floor(maxSize / SIDE));
     double left = Math.round(middle.x() - cell * SIDE / 2);

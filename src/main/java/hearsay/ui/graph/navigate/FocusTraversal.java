@@ -12,7 +12,8 @@ final class FocusTraversal {
 
   private FocusTraversal() {}
 
-  /// The nearest card in the direction (`dx`, `dy`), an axis-aligned unit vector with y downward.
+  /// Finds the nearest card in the direction (`dx`, `dy`). The direction is a horizontal or
+  /// vertical unit vector, and a positive `dy` points down.
   static Optional<String> next(Map<String, Box> boxes, String from, int dx, int dy) {
     var start = boxes.get(from);
     if (start == null) {

@@ -52,7 +52,7 @@ public final class GraphFocus {
     event.consume();
   }
 
-  /// Focuses a node, or the graph itself if no node has that name.
+  /// Focuses the node called `name`, or the graph itself if there is no such node.
   public void focusNode(String name) {
     if (places.get().containsKey(name)) {
       focus(name);

@@ -125,8 +125,6 @@ final class NodeSearch extends HBox {
     event.consume();
   }
 
-  /// Whether the query is the current match's full name. The query "n5" matches n5 exactly, not
-  /// n50.
   private boolean isExactMatch() {
     return !found.isEmpty()
         && snapshot.displayName(found.get(chosen)).equalsIgnoreCase(field.getText().strip());

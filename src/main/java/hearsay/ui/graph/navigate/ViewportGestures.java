@@ -88,8 +88,8 @@ public final class ViewportGestures {
     }
   }
 
-  /// Pans on a middle-button drag, or on a drag without Shift when zoomed in. Returns whether the
-  /// drag was handled.
+  /// Pans the view if the drag uses the middle button, or if the graph is zoomed in and Shift is
+  /// not held. Returns whether the drag was handled.
   public boolean handleDrag(MouseEvent event, Point from) {
     var isMeant =
         event.getButton() == MouseButton.MIDDLE
@@ -108,7 +108,7 @@ public final class ViewportGestures {
     return panPoint != null;
   }
 
-  /// Ends panning and returns whether it was active.
+  /// Ends panning and returns whether the user was panning.
   public boolean endPan() {
     var wasHeld = panPoint != null;
     panPoint = null;

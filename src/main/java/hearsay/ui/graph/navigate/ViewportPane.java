@@ -30,7 +30,7 @@ public final class ViewportPane extends Pane {
   /// The minimum node count at which the navigation controls are always shown.
   static final int MANY = 30;
 
-  /// The button height in pixels, which suits touch input and must match the style sheet.
+  /// The button height, in pixels. It is large enough for touch and must match the style sheet.
   static final double HEIGHT = 26;
 
   private static final double GAP = 8;
@@ -101,7 +101,7 @@ public final class ViewportPane extends Pane {
     return search.openProperty();
   }
 
-  /// Returns the part of `free` left for cards after reserving a row for the buttons, if needed.
+  /// Reserves a row of `free` for the buttons, if needed, and returns the remaining area for cards.
   public static Box reserveSpace(Box area, Box free, int nodes) {
     return nodes < MANY
         ? free

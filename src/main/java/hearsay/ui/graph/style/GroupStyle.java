@@ -2,8 +2,8 @@ package hearsay.ui.graph.style;
 
 import java.util.List;
 
-/// The colour and dash pattern of each partition side. The pattern identifies a side without
-/// colour.
+/// The colour and dash pattern of each partition side. The patterns let users tell the sides apart
+/// without relying on colour.
 public final class GroupStyle {
   /// The number of Okabe–Ito colours available for partition sides; further sides reuse them.
   static final int COLOURS = 6;

@@ -5,7 +5,7 @@ import hearsay.journal.event.NodeNames;
 import java.math.BigInteger;
 import java.text.DecimalFormatSymbols;
 
-/// Number formatting for cards, which switches to scientific notation above seven digits.
+/// Number formatting for cards. Numbers with more than seven digits use scientific notation.
 public final class NumberText {
   private static final int MAX_DIGITS = 7;
 

@@ -8,7 +8,7 @@ import javafx.scene.Scene;
 public final class Styles {
   private Styles() {}
 
-  /// A CSS font size in pixels, with a decimal point in every locale.
+  /// Formats a CSS font size in pixels. The decimal separator is a point, regardless of the locale.
   public static String fontSize(double size) {
     return String.format(Locale.ROOT, "-fx-font-size: %.2fpx;", size);
   }

@@ -2,8 +2,8 @@ package hearsay.ui.inspector.content;
 
 import java.util.List;
 
-/// The inspector's complete content as an immutable value, so that the pane can update only the
-/// parts that changed.
+/// The inspector's complete content. It is an immutable value, so the pane can compare it with the
+/// previous content and update only the parts that changed.
 ///
 /// @param state a short status such as "running", or empty
 /// @param tone the style of the status

@@ -47,7 +47,7 @@ public final class InspectorFormat {
     return "#" + digits.substring(digits.length() - SHORT_DIGITS);
   }
 
-  /// Formats a frame's sequence number and connection and, for a duplicate, its copy number.
+  /// Formats a frame's sequence number and connection. A duplicate frame also gets its copy number.
   public static String frame(FrameKey key) {
     return key.copy() == 0
         ? TEXTS.get("wire.key", key.ordinal(), key.connection())

@@ -16,7 +16,7 @@ public sealed interface Row {
     }
   }
 
-  /// A field of an encoded message, whose bytes are highlighted in the hex dump on hover or click.
+  /// A field of an encoded message. Hovering or clicking it highlights its bytes in the hex dump.
   record Field(String name, String value, int offset, int length) implements Row {
     public List<Cell> cells() {
       return List.of(Cell.quiet(name), Cell.of(NodeNames.printable(value)));

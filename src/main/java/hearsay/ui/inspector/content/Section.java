@@ -10,8 +10,8 @@ import java.util.List;
 public record Section(String title, String copy, List<SectionColumn> columns, List<Row> rows) {
   private static final Texts TEXTS = Texts.of(Section.class);
 
-  /// The maximum number of rows in a section, which bounds layout time. A truncated section ends
-  /// with an extra row that counts the omitted rows.
+  /// The maximum number of rows in a section. The limit keeps layout fast. A truncated section ends
+  /// with an extra row that states how many rows were omitted.
   public static final int MAX_ROWS = 200;
 
   public Section {

@@ -15,7 +15,7 @@ public record SectionColumn(double ems, boolean isFigures, boolean isRightAligne
 
   private static final double GAP_EMS = 0.8;
 
-  /// The maximum column width before text is truncated, about half the inspector's width.
+  /// The maximum column width, in ems: about half the inspector's width. Longer text is truncated.
   private static final double MAX_EMS = 13;
 
   /// Columns for name, increments, decrements and a note.

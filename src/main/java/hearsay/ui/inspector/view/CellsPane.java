@@ -53,7 +53,8 @@ final class CellsPane extends Region {
     return label;
   }
 
-  /// Updates the cells in place, or returns false without changes if the cell count differs.
+  /// Updates the cells in place. If the number of cells has changed, does nothing and returns
+  /// false.
   boolean show(List<Cell> cells) {
     if (cells.size() != shown.size()) {
       return false;
@@ -105,7 +106,6 @@ final class CellsPane extends Region {
     place(getWidth(), true);
   }
 
-  /// Returns the row's height, and optionally positions the labels.
   private double place(double width, boolean shouldLayOut) {
     var insets = getInsets();
     var inner = width - insets.getLeft() - insets.getRight();

@@ -23,7 +23,7 @@ final class HexView extends Region {
   private ByteHighlight.Bytes marked;
   private int perLine;
 
-  /// A strong reference to the listener, which the longer-lived [ByteHighlight] holds weakly.
+  /// Keeps the listener alive. [ByteHighlight] outlives this view, so it holds the listener weakly.
   private final ChangeListener<ByteHighlight.Bytes> listener;
 
   HexView(Row.Bytes bytes, ByteHighlight marking) {

@@ -17,7 +17,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// The view of a section, which rebuilds only the rows that changed.
+/// The view of an inspector section. It rebuilds only the rows that changed.
 final class SectionView extends VBox {
   private static final Texts TEXTS = Texts.of(SectionView.class);
 

@@ -32,7 +32,7 @@ public final class Amnesia {
     return on.getReadOnlyProperty();
   }
 
-  /// The reason why amnesia cannot be enabled; empty if it can.
+  /// The reason why amnesia cannot be enabled; empty if it can be enabled.
   public ReadOnlyStringProperty obstacleProperty() {
     return obstacle.getReadOnlyProperty();
   }

@@ -5,7 +5,8 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/// The replacement of the running clusters, which is rolled back if the new cluster fails to start.
+/// An operation that replaces the running clusters. It is rolled back if the new cluster fails to
+/// start.
 final class ClusterReplacement {
   private final List<Engine> old;
   private volatile ClusterSnapshot beforeShutdown = ClusterSnapshot.EMPTY;

@@ -21,7 +21,7 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 public final class CommandGate {
   private static final Texts TEXTS = Texts.of(CommandGate.class);
 
-  /// The reason for refusing all commands, if any, shared by every `CommandGate` of a cluster.
+  /// Holds the reason, if any, why all commands are refused. A cluster's gates share one instance.
   private static final class Obstacle {
     final ReadOnlyStringWrapper text = new ReadOnlyStringWrapper("");
     Optional<Phrase> reason = Optional.empty();
@@ -109,7 +109,7 @@ public final class CommandGate {
     return !isAbsent;
   }
 
-  /// Submits a command as in [RunningCluster#command], and shows a failure as a caption.
+  /// Submits a command through [RunningCluster#command]. Any failure is shown as a caption.
   public <T> void command(String words, RunningCluster.Command<T> command, Consumer<T> done) {
     command(words, command, done, captions::showText);
   }
@@ -132,7 +132,7 @@ public final class CommandGate {
         cluster -> {});
   }
 
-  /// Submits a counter update, which does not wait for slow commands.
+  /// Submits a counter update. The update is not queued behind slow commands.
   public void operate(Consumer<Engine> operation) {
     if (isOpen()) {
       running.operate(operation);

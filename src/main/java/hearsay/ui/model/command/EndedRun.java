@@ -24,7 +24,7 @@ public record EndedRun(Journal journal, ClusterSnapshot last, boolean isResumed)
         && last.down().isEmpty();
   }
 
-  /// Returns a supplier that converts this run to a recording and may be called on any thread.
+  /// Returns a supplier that converts this run to a recording. Any thread may call the supplier.
   public Supplier<Session> sessionSupplier(
       List<Bookmark> bookmarks, Map<String, Session.Position> places, LineChoice lines) {
     var order = lines.order(journal);

@@ -43,7 +43,7 @@ public final class LinkCommands {
   private final CommandGate heals;
   private final CommandGate partitions;
 
-  /// The gate that allows undo and redo if the lesson has unlocked any command on links.
+  /// The gate for undo and redo. It allows them if the lesson has unlocked any link command.
   private final CommandGate links;
 
   private final CommandGate faultGate;
@@ -89,8 +89,8 @@ public final class LinkCommands {
     return redoable.getReadOnlyProperty();
   }
 
-  /// The directed links that the previewed partition would cut. The set of links can be huge, so it
-  /// is replaced rather than modified.
+  /// The directed links that the previewed partition would cut. The set can be huge, so it is
+  /// replaced as a whole to avoid one change notification per link.
   public ReadOnlyObjectProperty<Set<Link>> previewProperty() {
     return preview.getReadOnlyProperty();
   }
@@ -368,15 +368,17 @@ public final class LinkCommands {
     return links.stream().map(NodeNames::undirected).collect(Collectors.toUnmodifiableSet());
   }
 
-  /// A message selected by the user. Message keys differ between clusters, so its counterpart in
-  /// the comparison cluster is found by link and kind. `flight` is null once it is not in flight.
+  /// A message selected by the user. Message keys differ between clusters, so the corresponding
+  /// message in the comparison cluster is found by link and kind. `flight` is null if the message
+  /// is no longer in flight.
   private record TwinnedFrame(
       @Nullable Engine home, FrameKey key, @Nullable InFlightMessage flight) {
     static TwinnedFrame of(FrameKey key, CommandGate gate) {
       return new TwinnedFrame(gate.find().orElse(null), key, gate.latest().flights().get(key));
     }
 
-    /// Returns this message's key. For the comparison cluster, returns the key of the oldest match.
+    /// Returns this message's key in `cluster`. In the comparison cluster, this is the key of the
+    /// oldest message with the same link and kind.
     Optional<FrameKey> in(Engine cluster) {
       if (cluster.equals(home)) {
         return Optional.of(key);

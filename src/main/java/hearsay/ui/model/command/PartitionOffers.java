@@ -19,7 +19,8 @@ public final class PartitionOffers {
   /// Maximum number of "isolate" menu items. Any node can also be isolated from its node card.
   private static final int MAX_ISOLATIONS = 9;
 
-  /// The horizontal distance, as a fraction of the graph's width, within which nodes look aligned.
+  /// Nodes look aligned if their x positions differ by less than this fraction of the graph's
+  /// width.
   private static final double ALIGNMENT_TOLERANCE = 0.01;
 
   private final Supplier<ClusterSnapshot> snapshot;
@@ -69,7 +70,6 @@ public final class PartitionOffers {
         TEXTS.get("partition.random"), Partitions.random(byAngle(), links(), seed));
   }
 
-  /// Returns the partitions that isolate a single node, for the first `MAX_ISOLATIONS` nodes.
   public List<PartitionOffer> isolations() {
     return names().stream()
         .limit(MAX_ISOLATIONS)
@@ -84,8 +84,9 @@ public final class PartitionOffers {
     return snapshot.get().nodes().size() > MAX_ISOLATIONS;
   }
 
-  /// Sorts the nodes by x position, then by name, with undrawn nodes first. The first node by name
-  /// is shifted slightly left, so that the top node of a ring falls in the left half.
+  /// Sorts the nodes by x position, then by name. Nodes that are not drawn come first. The node
+  /// whose name sorts first counts as slightly further left, so that the top node of a ring falls
+  /// in the left half.
   public List<String> leftToRight() {
     var seen = places.get();
     var corner = new Session.Position(0, 0);

@@ -41,14 +41,14 @@ public final class RunningCluster implements AutoCloseable {
   /// The duration after which a command shows progress text. Most commands take a few milliseconds.
   static final long SLOW_COMMAND_NANOS = 300_000_000L;
 
-  /// The shutdown timeout, which is ample for 100 nodes.
+  /// The shutdown timeout. It is more than enough to stop 100 nodes.
   private static final long CLOSE_LIMIT_SECONDS = 5;
 
   private static final Logger LOG = LoggerFactory.getLogger(RunningCluster.class);
 
   private final SerialExecutor commands = new SerialExecutor("hearsay-commands");
 
-  /// The thread for counter updates, which must proceed while another command waits for the disk.
+  /// The thread for counter updates. It lets them proceed while another command waits for the disk.
   private final SerialExecutor operations = new SerialExecutor("hearsay-operations");
 
   private final Deque<PendingCommand<?>> pending = new ArrayDeque<>();
@@ -66,7 +66,7 @@ public final class RunningCluster implements AutoCloseable {
   /// Whether the replacement cluster resumes the current cluster's state.
   private boolean isRestarting;
 
-  /// Commands deferred during a restart, because their effect would be lost with the old cluster.
+  /// Commands deferred until a restart ends. If they ran on the old cluster, they would be lost.
   private final Deque<Runnable> deferred = new ArrayDeque<>();
 
   /// The comparison cluster, which receives a copy of every command.
@@ -340,8 +340,8 @@ public final class RunningCluster implements AutoCloseable {
     return cluster == null ? JournalReader.NOTHING : reader.read(cluster.journal());
   }
 
-  /// Closes the cluster and any replacement that is starting. The wait is limited by a timeout,
-  /// because disk I/O could hang.
+  /// Closes the cluster and any replacement that is starting. Waits for the shutdown with a
+  /// timeout, because disk I/O could hang.
   @Override
   public void close() {
     await(closeAsync());
