@@ -157,8 +157,8 @@ public final class LabApplication extends Application {
   }
 
   /// Sets the window class, by which desktops identify the application. This method uses an
-  /// internal JavaFX package, which the launcher must open. Call this method from the constructor,
-  /// because JavaFX accepts only the first application name that is set.
+  /// internal JavaFX package, which the launcher must make accessible. Call this method from the
+  /// constructor, because JavaFX accepts only the first application name that is set.
   private static void setWindowClass() {
     try {
       var glass = Class.forName("com.sun.glass.ui.Application");

@@ -49,8 +49,8 @@ public final class SpokenFeedback {
     }
   }
 
-  /// Announces the focused control's text when pressing an arrow key changes that text. In charts,
-  /// arrow keys move the selection but not the focus, so nothing would be announced otherwise.
+  /// Announces the focused control's text when pressing an arrow key changes that text. Announcing
+  /// focus changes is not enough, because in charts the arrow keys move only the selection.
   private static void followArrows(Scene scene, Consumer<String> voice) {
     var arrowTarget = new SimpleObjectProperty<@Nullable Node>();
     scene.addEventFilter(

@@ -32,7 +32,8 @@ public record UpdatesAtRisk(Tally held, boolean isTwinOnly, Durability durabilit
     }
   }
 
-  /// Finds the updates that are stored only on `nodes`. `clusters` must start with the main one.
+  /// Finds the updates that are stored only on `nodes`. The main cluster must be first in
+  /// `clusters`.
   public static Optional<UpdatesAtRisk> find(Set<String> nodes, List<ClusterSnapshot> clusters) {
     var losing =
         clusters.stream().filter(its -> !its.heldOnlyBy(nodes).equals(Tally.ZERO)).toList();

@@ -83,7 +83,8 @@ public final class ScaleLab {
     return failure.getReadOnlyProperty();
   }
 
-  /// Returns the values offered as `maxNodes`, omitting sizes that would not fit in the heap.
+  /// Returns the choices for the largest cluster size to simulate. Sizes that would not fit in the
+  /// heap are omitted.
   public static List<Integer> sweepLimits() {
     return fitting(Runtime.getRuntime().maxMemory()).toList();
   }
@@ -104,7 +105,7 @@ public final class ScaleLab {
                     done -> job.progress = done));
   }
 
-  /// Starts simulating each percentage of failed nodes. The results replace [#massFailures].
+  /// Starts one simulation for each failure percentage. The results replace [#massFailures].
   public void startMassFailure(int nodes) {
     begin(
         massFailures,

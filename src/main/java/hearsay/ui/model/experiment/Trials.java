@@ -71,7 +71,7 @@ public final class Trials {
     return earlier;
   }
 
-  /// Progress text; empty when idle.
+  /// A text describing the progress of the trials; empty when no trials are running.
   public ReadOnlyStringProperty progressProperty() {
     return progress.getReadOnlyProperty();
   }

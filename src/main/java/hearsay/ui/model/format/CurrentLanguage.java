@@ -15,8 +15,8 @@ public final class CurrentLanguage {
       super(Language.current());
     }
 
-    /// Reads the property, because JavaFX reports no further changes until a property is read. The
-    /// listeners do not read this property themselves; they read [Language].
+    /// Reads the property after each change, because JavaFX reports no further changes until it is
+    /// read. The listeners cannot be relied on to do so, since they read [Language] instead.
     @Override
     protected void invalidated() {
       var _ = get();

@@ -35,7 +35,7 @@ public final class PaceScale {
     return Math.min(SLOWEST_NANOS, rounded(nanos));
   }
 
-  /// Converts a delay of 0 to 5 s to a slider position.
+  /// Converts a message delay, which ranges from 0 to 5 s, to a slider position.
   public static double position(long hopNanos) {
     require(hopNanos >= 0 && hopNanos <= SLOWEST_NANOS, "the message delay must be 0 to 5 s");
     if (hopNanos == REAL_TIME_NANOS) {

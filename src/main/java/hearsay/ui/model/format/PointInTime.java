@@ -64,8 +64,8 @@ public record PointInTime(Unit unit, long count) {
     return new PointInTime(Unit.EVENTS, position);
   }
 
-  /// Converts a journal position to a `PointInTime`, preferring the time `wallMillis` if it
-  /// resolves to the same position.
+  /// Converts a journal position to a `PointInTime`. The time `wallMillis` is preferred as the
+  /// result if that time resolves to `position`.
   public static PointInTime of(Journal journal, long position, long wallMillis) {
     var exact = new PointInTime(Unit.MILLIS, Math.max(0, wallMillis - journal.originMillis()));
     return journal.begin() == 0 && exact.positionIn(journal) == position

@@ -14,7 +14,7 @@ public final class Playback {
   /// A special speed at which each change to a node or link is played for the same length of time.
   public static final double ONE_BY_ONE = 0;
 
-  /// The longest time that playback spends on a period in which the cluster was paused.
+  /// The maximum playback time spent on a period during which the cluster was paused.
   private static final double MAX_PAUSE_NANOS = 2e9;
 
   /// The maximum number of journal entries played per frame. A burst of entries therefore slows
@@ -40,7 +40,7 @@ public final class Playback {
 
   private double holdNanos;
 
-  /// The wall-clock time to use for the next seek but not for later seeks; 0 if none is set.
+  /// The wall-clock time to show after the next seek only; 0 if none is set.
   private double seekNanos;
 
   long clusterNanos() {
@@ -152,8 +152,8 @@ public final class Playback {
     return fresh;
   }
 
-  /// Returns the journal position of the last delivery of an update. The update is the first
-  /// element of `entries`. Returns -1 if that element is not an update or is never delivered.
+  /// Returns the journal position at which the update in the first element of `entries` is
+  /// delivered for the last time; -1 if that element is not an update or is never delivered.
   private long lastDelivery(List<JournalEntry> entries) {
     if (entries.isEmpty()
         || !(entries.getFirst().event() instanceof JournalEvent.OperationsApplied)) {

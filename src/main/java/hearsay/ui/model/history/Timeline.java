@@ -155,7 +155,8 @@ public final class Timeline {
     return shown;
   }
 
-  /// Shows the cluster's state just before journal position `to`, clamped to the retained history.
+  /// Shows the cluster's state just before journal position `to`. The position is clamped to the
+  /// retained history.
   public void seek(long to) {
     var source = journal();
     if (live.get()) {
@@ -251,7 +252,8 @@ public final class Timeline {
     return recording != null && !playing.get() && position.get() <= Playback.start(recording);
   }
 
-  /// Switches between the live view and the last viewed past state, if the journal still has it.
+  /// Switches between the live view and the past state that the user last viewed, provided that the
+  /// journal still contains that state.
   public void toggleLive() {
     if (recording != null) {
       return;
@@ -285,7 +287,7 @@ public final class Timeline {
     showNow();
   }
 
-  /// Discards the replaced cluster's bookmarks and closes any recording.
+  /// Discards the previous cluster's bookmarks and closes any open recording.
   public void clusterChanged() {
     var wasPast = !live.get() && recording == null && position.get() > 0;
     ownBookmarks = List.of();

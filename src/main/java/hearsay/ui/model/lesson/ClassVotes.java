@@ -122,8 +122,8 @@ public final class ClassVotes {
     }
   }
 
-  /// Returns the next step of the class vote. If that step is `CLOSE` or `SHOW`, this method also
-  /// performs it, except that a round without votes stays open.
+  /// Returns the next step of the class vote, and also performs that step if it is `CLOSE` or
+  /// `SHOW`. However, a round without votes stays open.
   ClassVote.Step advance() {
     var next = vote(page).next();
     if (next == ClassVote.Step.CLOSE && count.get() > 0) {

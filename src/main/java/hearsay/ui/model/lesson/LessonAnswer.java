@@ -40,8 +40,8 @@ public final class LessonAnswer {
     return reason;
   }
 
-  /// The first node of a link while the user enters the link by typing two node numbers. The value
-  /// is empty at all other times.
+  /// The first endpoint of a link that the user is entering by typing two node numbers; empty when
+  /// no link is being entered.
   public ReadOnlyStringProperty firstEndProperty() {
     return firstEnd.getReadOnlyProperty();
   }

@@ -59,7 +59,7 @@ public final class LessonComparison {
     return shown.getReadOnlyProperty();
   }
 
-  /// Finds the most popular of this page's wrong answers that have a what-if scenario.
+  /// Among this page's wrong answers that have a what-if scenario, finds the one chosen most often.
   public Optional<Option> find(View.Playing playing, ClassVote vote) {
     var progress = playing.progress();
     if (progress.shownPage() == playing.lesson().pages().size()) {
@@ -120,7 +120,6 @@ public final class LessonComparison {
         TEXTS.get("world.failed"));
   }
 
-  /// Cancels or closes the what-if scenario.
   public void leave() {
     if (!progressText.isEmpty() && sessions.progressProperty().get().startsWith(progressText)) {
       sessions.cancel();
@@ -148,8 +147,8 @@ public final class LessonComparison {
     }
   }
 
-  /// Shows the cluster state of an earlier lesson page. If that cluster has since been replaced,
-  /// its journal is opened as a recording.
+  /// Shows the cluster state of an earlier lesson page. If that page's cluster has since been
+  /// replaced, the old cluster's journal is opened as a recording.
   private void showAgain(Journal journal, long position) {
     if (journal.equals(timeline.journal())) {
       timeline.seek(position);

@@ -108,8 +108,8 @@ public record LessonSpeech(Lesson lesson, String language) {
     lines.removeIf(String::isBlank);
   }
 
-  /// Whether this is the lesson's first question with its form of answer. Instructions for entering
-  /// an answer are spoken only for such a question.
+  /// Whether no earlier question in the lesson takes the same form of answer as `question`.
+  /// Instructions for entering an answer are spoken only once for each form.
   private boolean isFirst(Task.Question question) {
     return lesson.pages().stream()
         .map(Page::task)

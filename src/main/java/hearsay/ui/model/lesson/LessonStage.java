@@ -27,7 +27,6 @@ final class LessonStage implements LessonCluster {
   private final Captions captions;
   private String trouble = "";
 
-  /// Whether the current cluster was started for a lesson.
   private boolean isLessonCluster;
 
   private boolean wasLessonCluster;
@@ -35,7 +34,7 @@ final class LessonStage implements LessonCluster {
   /// The journal position from which to check whether the user has used a locked control.
   private long unwatchedFrom;
 
-  /// Whether the lesson is restarting because the user changed its cluster.
+  /// Whether the lesson is restarting because the user changed the lesson's cluster.
   private boolean isInvalidated;
 
   /// True until the cluster that the lesson requested has started.
@@ -96,8 +95,8 @@ final class LessonStage implements LessonCluster {
     isQueued = !choice.start(LabSettings.Nodes.of(lesson.setup()));
   }
 
-  /// Whether the running cluster was started for `lesson`. Starts the lesson's cluster if it was
-  /// waiting for another cluster to start.
+  /// Returns whether the running cluster was started for `lesson`. Also starts the lesson's cluster
+  /// if that start was postponed while another cluster was starting.
   boolean isReadyFor(Lesson lesson) {
     if (isQueued) {
       start(lesson);

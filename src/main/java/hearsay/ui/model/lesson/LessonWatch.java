@@ -58,8 +58,8 @@ final class LessonWatch implements AutoCloseable {
     return Optional.empty();
   }
 
-  /// Returns the parsed lesson file once after each change to the file. `nanos` must come from a
-  /// monotonic clock. Application thread only.
+  /// Returns the parsed lesson file if a new change has been detected; otherwise empty. `nanos`
+  /// must come from a monotonic clock. Application thread only.
   Optional<LessonFile.Result> onFrame(long nanos) {
     var present = poll;
     if (present != null && present.isDone()) {

@@ -146,7 +146,8 @@ public final class Lessons {
     return player != null && !isHidden;
   }
 
-  /// Whether the user has yet to answer a fault hunt lesson. If so, views must hide the fault.
+  /// Whether the current lesson asks the user to find a fault and has not been answered yet. If so,
+  /// views must hide the fault.
   public boolean isHunt() {
     return new ShownPage(view.get()).isHunt();
   }
@@ -230,7 +231,7 @@ public final class Lessons {
         });
   }
 
-  /// Starts the cluster that the lesson needs, then the lesson.
+  /// Starts the cluster that the lesson needs, and then starts the lesson.
   public void start(Lesson lesson) {
     previous.save();
     leave(new View.Starting(lesson));
@@ -342,7 +343,6 @@ public final class Lessons {
     }
   }
 
-  /// Opens a round of voting on the current question.
   public void askClass() {
     if (openQuestion().isPresent() && view.get() instanceof View.Playing playing) {
       votes.ask(playing, cluster(), language());

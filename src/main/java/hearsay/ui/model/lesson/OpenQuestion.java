@@ -29,8 +29,8 @@ public final class OpenQuestion {
     return open.get();
   }
 
-  /// Whether the counter type and link faults are hidden, because they would reveal the answer to a
-  /// fault hunt lesson.
+  /// Whether the counter type and link faults are hidden. In a lesson that asks the user to find a
+  /// fault, they would reveal the answer.
   public ReadOnlyBooleanProperty setupHiddenProperty() {
     return setupHidden.getReadOnlyProperty();
   }
@@ -40,7 +40,7 @@ public final class OpenQuestion {
     return optionCount;
   }
 
-  /// Returns the placeholder text that a view shows instead of information that reveals the answer.
+  /// Returns the placeholder text that replaces information that would reveal the answer.
   public static Phrase message(String key) {
     return TEXTS.phrase(key);
   }

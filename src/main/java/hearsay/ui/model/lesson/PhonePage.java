@@ -76,7 +76,7 @@ final class PhonePage {
     access.set(PhoneAccess.OFF);
   }
 
-  /// Stops the server without notifying views, so it can be called from any thread at exit.
+  /// Stops the server at exit. This method notifies no views, so any thread may call it.
   void stop() {
     var unfinished = opening;
     var old = server;

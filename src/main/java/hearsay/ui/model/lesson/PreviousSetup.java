@@ -40,7 +40,7 @@ final class PreviousSetup {
     }
   }
 
-  /// Saves the default settings if the application started with a lesson, before any other cluster.
+  /// Saves the default settings if no cluster ran before the lesson.
   void saveDefaultIfAbsent() {
     if (saved == null) {
       var first = LabSettings.DEFAULT.start().cluster();

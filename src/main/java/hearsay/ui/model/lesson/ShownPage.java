@@ -60,7 +60,7 @@ public record ShownPage(View view) {
         : Optional.empty();
   }
 
-  /// Whether the lesson is a fault hunt that has not been answered yet.
+  /// Whether the lesson asks the user to find a fault and has not been answered yet.
   boolean isHunt() {
     return view instanceof View.Playing(var playing, var progress)
         && playing.kind() == Lesson.Kind.HUNT

@@ -38,7 +38,7 @@ public final class TeacherNotes {
     shown.set(!shown.get());
   }
 
-  /// The elapsed time of the lesson in seconds, which stops increasing when the lesson ends.
+  /// The lesson's elapsed time in seconds. The value stops increasing when the lesson ends.
   public ReadOnlyLongProperty secondsProperty() {
     return seconds.getReadOnlyProperty();
   }

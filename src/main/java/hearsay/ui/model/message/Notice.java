@@ -2,11 +2,11 @@ package hearsay.ui.model.message;
 
 import hearsay.base.text.Phrase;
 
-/// A warning or informational message that is not about a single node or link.
+/// A warning or informational message that is not about a single node or link. `problem` and
+/// `advice` are each a [Phrase] or a literal string.
 ///
-/// @param problem the message, as a [Phrase] or a literal string
-/// @param advice the remedy, or the button's label if there is an action; also a phrase or string
-/// @param isInfo whether the notice is only informational
+/// @param advice the suggested remedy, or the button's label if the notice has an action
+/// @param isInfo true for information, false for a warning
 public record Notice(Object problem, Object advice, Runnable action, boolean isInfo) {
   @SuppressWarnings("UnnecessaryLambda") // a sentinel, compared by identity
   private static final Runnable NOTHING = () -> {};

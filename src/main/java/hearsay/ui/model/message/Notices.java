@@ -26,7 +26,7 @@ public final class Notices {
 
   private final ObservableList<Notice> shown = FXCollections.observableArrayList();
 
-  /// Recent protocol violations by remote host, least recent first.
+  /// Recent protocol violations, keyed by remote host. The least recent entry comes first.
   private final LinkedHashMap<String, ProtocolErrors> protocolErrors = new LinkedHashMap<>();
 
   private long nowNanos;
@@ -107,7 +107,7 @@ public final class Notices {
     protocolErrors.clear();
   }
 
-  /// A summary of recent protocol violations by one host, and of the nodes that rejected them.
+  /// A summary of one host's recent protocol violations, including which nodes detected them.
   private record ProtocolErrors(
       String source, Set<String> nodes, long count, BytesRejected last, long atNanos) {
 

@@ -65,7 +65,8 @@ public final class ExternalReports {
     }
   }
 
-  /// Whether an external node sends PN-counter digests while this cluster uses another type.
+  /// Whether an external node sends PN-counter digests while this cluster uses another counter
+  /// type.
   private static boolean usesOtherRule(ClusterSnapshot snapshot, String node) {
     return snapshot.rule() != CounterRule.PN
         && snapshot.node(node).filter(it -> it.reported() != null).isPresent();

@@ -67,7 +67,6 @@ public final class RestartReports {
     }
   }
 
-  /// Describes the state with which a node has restarted.
   static Phrase text(NodeStarted back, ClusterSnapshot snapshot) {
     var node = back.node();
     if (snapshot.environment().isLogged()) {

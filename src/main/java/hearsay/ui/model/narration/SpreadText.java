@@ -266,7 +266,8 @@ final class SpreadText {
     return Objects.requireNonNull(spread.receipts().get(node));
   }
 
-  /// Returns the number for a phrase such as "all 4 others", or 0 to list the nodes by name.
+  /// Returns the number to use in a phrase such as "all 4 others", or 0 if the nodes should be
+  /// listed by name instead.
   private int all(Set<String> nodes) {
     return nodes.size() == others.size() && nodes.size() > 2 ? nodes.size() : 0;
   }

@@ -32,7 +32,8 @@ public record StoryText(String text, String more) {
     return new StoryText(TEXTS.get(key, arguments), "");
   }
 
-  /// Narrates the latest update. It must be last in `updates`, after any concurrent updates.
+  /// Narrates the latest update, which must be the last element of `updates`. Any earlier elements
+  /// are updates concurrent with it.
   static StoryText of(List<Spread> updates, ClusterSnapshot now) {
     return switch (updates.size()) {
       case 0 -> massUpdate(now);

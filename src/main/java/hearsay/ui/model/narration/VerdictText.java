@@ -56,8 +56,8 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
 
   /// Describes a verdict, given the totals of acknowledged updates.
   ///
-  /// @param lost the lost updates, by the node that acknowledged them
-  /// @param isAlone whether only this process can have acknowledged updates
+  /// @param lost the lost updates, keyed by the node that acknowledged them
+  /// @param isAlone whether all updates must have been acknowledged by nodes in this process
   static VerdictText of(
       Verdict verdict,
       BigInteger increments,
@@ -147,8 +147,8 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     return isAnyHigher ? this : new VerdictText(shape, tone, text, why, heal);
   }
 
-  /// Names node removal instead of a crash as the cause of lost updates, if the node that held the
-  /// updates is not in `present`.
+  /// If the node that held the lost updates is not in `present`, attributes the loss to the node's
+  /// removal rather than to a crash.
   VerdictText withRemovals(Verdict verdict, Set<String> present) {
     if (!(verdict instanceof Verdict.LostWithCrash(var lost))
         || present.containsAll(lost.keySet())) {
@@ -176,8 +176,8 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     return new VerdictText(shape, tone, named.text(), detail, heal);
   }
 
-  /// Adds the mean counter value while no node has received all updates of a large batch. The mean
-  /// shows how far the batch has spread.
+  /// Adds the mean counter value to the text as long as no node has received all updates of a large
+  /// batch. The mean shows how far the batch has spread.
   VerdictText withMean(Verdict verdict, ClusterSnapshot snapshot) {
     if (!(verdict instanceof Verdict.Spreading(var heard, var nodes))
         || heard > 0

@@ -26,10 +26,9 @@ import java.util.stream.Collectors;
 public record WhyText(List<String> lines) {
   static final int MAX_LINES = 8;
 
-  /// Maximum number of node failures listed, since further failures probably have the same cause.
+  /// The maximum number of node failures to list. Further failures probably have the same cause.
   private static final int MAX_FAILED = 2;
 
-  /// Maximum number of examples of overcounting.
   private static final int MAX_EXCESSES = 3;
 
   /// Number of examples shown when the missing updates are too many to list.

@@ -27,9 +27,9 @@ public final class JournalReader implements AutoCloseable {
   /// The next snapshot of a large cluster, computed in the background; null until requested.
   private @Nullable CompletableFuture<ClusterSnapshot> nextSnapshot;
 
-  /// The entries since the previous read, and the snapshot after them.
+  /// The journal entries added since the previous read, and the snapshot that results from them.
   ///
-  /// @param isJump whether earlier entries were compacted before they could be read
+  /// @param isJump whether compaction discarded some entries before they could be read
   public record Reading(ClusterSnapshot snapshot, List<JournalEntry> fresh, boolean isJump) {}
 
   private static final class EntryCollector implements JournalCursor.Reader {

@@ -17,7 +17,7 @@ public final class PulseListeners {
     }
   }
 
-  /// The time per frame that listeners may use, which leaves JavaFX enough time to render.
+  /// The time that listeners may use in each frame. The limit leaves JavaFX enough time to render.
   private static final long BUDGET_NANOS = 6_000_000;
 
   private final List<Registration> registrations = new ArrayList<>();

@@ -7,7 +7,8 @@ final class ReadingRate {
   /// The node count below which the journal is read on every frame.
   private static final int MANY_NODES = 100;
 
-  /// The time that each node adds to the interval between reads. For 1,000 nodes it totals 100 ms.
+  /// The time that each node adds to the interval between reads. For example, 1,000 nodes add 100
+  /// ms.
   private static final long INTERVAL_NANOS_PER_NODE = 100_000;
 
   private long shownAtNanos;

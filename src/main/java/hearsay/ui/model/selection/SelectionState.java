@@ -55,7 +55,6 @@ public final class SelectionState {
 
   private @Nullable HighlightQuery<?> activeQuery;
 
-  /// The journal to which the selection and highlight refer.
   private Journal lastJournal;
 
   public SelectionState(Supplier<Journal> journal) {
@@ -68,7 +67,8 @@ public final class SelectionState {
             selectedNode.set(now instanceof Selection.Node(var name) ? name : ""));
   }
 
-  /// The name of the selected node, or empty. Kept in sync with [#selectionProperty].
+  /// The name of the selected node; empty if none is selected. Kept in sync with
+  /// [#selectionProperty].
   public StringProperty selectedNodeProperty() {
     return selectedNode;
   }
@@ -102,7 +102,8 @@ public final class SelectionState {
     }
   }
 
-  /// Clears the selection, but keeps a selected node if the new cluster resumes the same nodes.
+  /// Clears the selection. A selected node stays selected if the new cluster resumes the previous
+  /// cluster's nodes.
   public void clusterChanged(boolean isResumed) {
     var was = selection.get();
     lastJournal = journal.get();

@@ -66,8 +66,8 @@ public final class Demonstration {
     }
   }
 
-  /// Plays counterexamples one state change at a time, because in real time the changes take
-  /// microseconds and are seconds apart.
+  /// Plays counterexamples one state change at a time. In real time they would be hard to follow,
+  /// because each change takes microseconds and the changes are seconds apart.
   private void adjustPlayback(String title) {
     var speed = timeline.speedProperty();
     if (title.isEmpty() && savedSpeed != null) {
@@ -129,9 +129,9 @@ public final class Demonstration {
         TEXTS.get("simulation.failed"));
   }
 
-  /// Returns the journal position from which the convergence status no longer changes. The
-  /// simulator detects non-convergence much later, when routine traffic has already filled the
-  /// diagram.
+  /// Returns the journal position after which the convergence status no longer changes. This is
+  /// much earlier than the point where the simulator detects non-convergence. By that point,
+  /// routine traffic has filled the diagram.
   private static long lastVerdict(Journal journal) {
     var last = Verdict.of(journal.latest()).text();
     var from = journal.end();

@@ -90,7 +90,8 @@ public final class RecentRuns {
         .orElse("");
   }
 
-  /// Sets the callback to run when storing one more run with unsaved bookmarks would evict another.
+  /// Sets the callback that warns that the list of runs is full, meaning that the next run with
+  /// unsaved bookmarks would evict a stored run.
   void whenFull(Runnable warning) {
     this.warning = warning;
   }

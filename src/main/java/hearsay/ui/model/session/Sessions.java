@@ -80,7 +80,8 @@ public final class Sessions {
     return shown.titleProperty();
   }
 
-  /// The title for exported images, which includes the main view's heading during a comparison.
+  /// The title for exported images. During a comparison, the title includes the main view's
+  /// heading.
   public String pictureTitle() {
     var recording = recordingProperty().get();
     var name = recording.isEmpty() ? "Hearsay" : recording;
@@ -100,7 +101,7 @@ public final class Sessions {
     return shown.current();
   }
 
-  /// Sets the `--seed` value that is saved in recordings of the running cluster for use in grading.
+  /// Sets the `--seed` value to save in recordings of the running cluster. Grading uses this value.
   public void labelWith(String seed) {
     seedLabel = seed;
   }
@@ -259,7 +260,8 @@ public final class Sessions {
         TEXTS.get("session.lost.remedy"));
   }
 
-  /// Repeats the displayed journal's actions on real nodes, and reports any different outcome.
+  /// Repeats the displayed journal's actions on real nodes, and tells the user if the outcome
+  /// differs from the recorded one.
   public void repeatOnRealNodes() {
     var journal = timeline.journal();
     begin(
@@ -389,7 +391,8 @@ public final class Sessions {
     return String.valueOf(file.getFileName());
   }
 
-  /// The file that a journal was last saved to or loaded from, and the journal's end position then.
+  /// The file that a journal was last saved to or loaded from, and the journal's end position at
+  /// that time.
   private static final class SavedFile {
     /// A weak reference, because journals are large.
     private WeakReference<Journal> journal = new WeakReference<>(null);

@@ -12,7 +12,7 @@ import java.util.Optional;
 record ViolationPoint(Journal journal, long position) {
   private static final Texts TEXTS = Texts.of(ViolationPoint.class);
 
-  /// If more state changes than this follow a violation, the violation scrolls out of the diagram.
+  /// The number of state changes that can follow a violation before it scrolls out of the diagram.
   private static final int MAX_FOLLOWING = 12;
 
   /// Finds an invariant violation by binary search of the journal; empty if the final state is

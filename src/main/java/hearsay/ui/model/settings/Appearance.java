@@ -127,7 +127,8 @@ public final class Appearance {
     return keysShown;
   }
 
-  /// Zooms out to the whole graph. For a fault hunt, also hides the panes that reveal the answer.
+  /// Zooms out to show the whole graph. If the lesson asks the user to find a fault, also hides the
+  /// panes that would reveal the answer.
   public void beginLesson(Lesson.Kind kind) {
     viewport.set(GraphViewport.ALL);
     if (kind == Lesson.Kind.HUNT) {

@@ -25,8 +25,8 @@ public record GraphViewport(double zoom, double x, double y) {
   /// The fraction of the view that may extend beyond the graph at high zoom.
   private static final double MAX_OVERSCROLL = 0.5;
 
-  /// Creates a viewport that is clamped to the graph plus a margin. The margin lets the user pan to
-  /// nodes in the corners that overlays would otherwise cover.
+  /// Creates a viewport that is clamped to the graph plus a margin. The margin lets the user pan
+  /// nodes out from under the overlays in the corners.
   private static GraphViewport clamped(double zoom, double x, double y) {
     if (zoom < SNAP_ZOOM) {
       return ALL;

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Key bindings, shared by all windows of the process. Keys have their JavaFX names, such as "Page
-/// Down". Only bindings that differ from the defaults are stored.
+/// Key bindings, shared by all windows of the process. Keys are identified by their JavaFX names,
+/// such as "Page Down". Only bindings that differ from the defaults are stored.
 public record KeyChoice(Map<KeyCommand, String> changed) {
   public static final KeyChoice DEFAULT = new KeyChoice(Map.of());
 

@@ -80,7 +80,7 @@ public record LabSettings(
 
   /// A window size in pixels, at least [#MIN_WIDTH] by [#MIN_HEIGHT].
   public record WindowSize(double width, double height) {
-    /// Tolerance for window decorations, which a reported size may or may not include.
+    /// The tolerance for comparing window sizes, which may or may not include window decorations.
     private static final double TOLERANCE = 60;
 
     public WindowSize {
@@ -162,7 +162,7 @@ public record LabSettings(
     }
   }
 
-  /// Throws [IllegalArgumentException] for invalid values, since users can edit the settings file.
+  /// Throws [IllegalArgumentException] for invalid values, which a hand-edited file may contain.
   public LabSettings {
     check(panes != null && start != null && looks != null, "panes, start and looks are required");
   }

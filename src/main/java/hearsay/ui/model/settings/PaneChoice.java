@@ -145,7 +145,7 @@ public final class PaneChoice {
     return maximized.getReadOnlyProperty();
   }
 
-  /// Maximises or restores a part of the window, except at the Lecture level.
+  /// Maximises or restores a part of the window. No part can be maximised at the Lecture level.
   public void toggleMaximized(Maximized part) {
     var next = maximized.get() == part || !allowed().get() ? Maximized.NONE : part;
     if (next == Maximized.BOTTOM) {

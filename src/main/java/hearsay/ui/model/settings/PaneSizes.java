@@ -43,8 +43,8 @@ public record PaneSizes(double rightWidth, double bottomHeight) {
     return given < MIN_RIGHT_WIDTH * zoom ? 0 : Math.floor(given);
   }
 
-  /// Returns the graph's minimum height. The height grows more slowly than the text size in order
-  /// to leave room for the charts, which cannot shrink as node cards can.
+  /// Returns the graph's minimum height, which grows more slowly than the text size. This leaves
+  /// room for the charts: the graph's node cards can shrink to fit, but charts cannot.
   private static double minHeight(double zoom) {
     return MIN_GRAPH_HEIGHT * Math.min(zoom, (1 + zoom) / 2);
   }

@@ -46,7 +46,8 @@ public record SettingsFile(Path path) {
     return (xdg.isAbsolute() ? xdg : home.resolve(".config")).resolve("hearsay");
   }
 
-  /// Loads the settings, using defaults for missing ones. An invalid file gets the suffix `.bad`.
+  /// Loads the settings, using defaults for missing ones. If the file is invalid, `.bad` is
+  /// appended to its name.
   public Loaded load() {
     if (!Files.exists(path)) {
       return new Loaded(LabSettings.DEFAULT, "");

@@ -49,7 +49,7 @@ public record WindowPreset(
     hidden = Set.copyOf(hidden);
   }
 
-  /// Reads a preset, or throws [IOException] with the file, the line number and a remedy.
+  /// Reads a preset, or throws an [IOException] whose message gives the file, line and remedy.
   public static WindowPreset read(Path file) throws IOException {
     try {
       var preset = PresetText.read(TextFile.read(file, MAX_BYTES).unambiguousText());

@@ -106,21 +106,21 @@ public final class ClusterChoice {
     return TEXTS.get("choice.fork.yes");
   }
 
-  /// Asks whether to start over with this counter type, unless it is already in use.
+  /// Asks whether to start over with counter type `rule`, unless that type is already in use.
   public void askFor(CounterRule rule) {
     ask(
         new CounterSetup(rule, logged.get(), InjectedBug.NONE),
         () -> TEXTS.get("choice.restart", name(rule)));
   }
 
-  /// Asks whether to start over with this injected bug.
+  /// Asks whether to start over with `nextBug` injected.
   public void askFor(InjectedBug nextBug) {
     var wanted = new CounterSetup(CounterRule.PN, logged.get(), nextBug);
     var key = settings(wanted).isLogged() == logged.get() ? "choice.break" : "choice.break.log";
     ask(wanted, () -> TEXTS.get(key, InjectedBugText.name(nextBug), wanted.isLogged() ? 0 : 1));
   }
 
-  /// Asks whether to start over with a second cluster beside this one.
+  /// Asks whether to start over with a comparison cluster beside the main cluster.
   public void askFor(TwinVariant variant) {
     ask(
         () -> TEXTS.get("choice.beside", variant.text(running.settings())),
@@ -356,8 +356,8 @@ public final class ClusterChoice {
     return TEXTS.get("topology." + topology.name().toLowerCase(Locale.ROOT));
   }
 
-  /// Appends the counter type to an export's title unless it is the PN-counter, because the counter
-  /// type can explain lost updates.
+  /// Appends the counter type to an export's title, because the type can explain lost updates.
+  /// Nothing is appended for the PN-counter.
   public static String titled(String title, CounterRule rule) {
     return rule == CounterRule.PN ? title : title + " · " + name(rule);
   }

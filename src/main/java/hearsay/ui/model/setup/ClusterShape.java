@@ -264,7 +264,8 @@ public final class ClusterShape {
         });
   }
 
-  /// Resizes a cluster on the command thread. Returns a caption text, empty if nothing changed.
+  /// Resizes a cluster on the command thread. Returns the text for a caption, or an empty string if
+  /// nothing changed.
   private static String resized(Engine cluster, int wanted, ClusterSnapshot before)
       throws IOException {
     var names = cluster.nodes();

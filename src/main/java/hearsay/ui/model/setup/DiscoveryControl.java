@@ -42,7 +42,8 @@ public final class DiscoveryControl {
   /// Whether the user asked to stop or start the discovery server. If so, a caption is shown.
   private boolean isUserRequested;
 
-  /// The last discovery status note shown, remembered so that a dismissed note does not reappear.
+  /// The last note shown about the discovery status. It is stored so that a dismissed note does not
+  /// reappear.
   private Detail lastNote = Detail.NONE;
 
   private @Nullable Notice unreachableNotice;

@@ -34,7 +34,8 @@ public final class EngineChoice {
     abilities = new ReadOnlyObjectWrapper<>(running.abilities());
   }
 
-  /// The features supported by both the main cluster and its comparison cluster, if any.
+  /// The features that the main cluster supports. During a comparison, only the features that both
+  /// clusters support are included.
   public ReadOnlyObjectProperty<Capabilities> abilitiesProperty() {
     return abilities.getReadOnlyProperty();
   }
@@ -77,7 +78,6 @@ public final class EngineChoice {
     askFor(() -> tuning.label() + " " + value, Map.of(tuning.key(), value));
   }
 
-  /// Asks whether to start over with the engine's default settings.
   public void askForDefaults() {
     var usual = new LinkedHashMap<String, String>();
     abilities.get().options().forEach(each -> usual.put(each.key(), each.values().getFirst()));

@@ -99,7 +99,6 @@ public final class TwinLauncher implements AutoCloseable {
     }
   }
 
-  /// Withdraws the request for a comparison cluster.
   public void cancel() {
     wanted = null;
   }

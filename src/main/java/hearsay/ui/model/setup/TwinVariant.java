@@ -70,8 +70,8 @@ public record TwinVariant(
   }
 
   /// Adjusts the main cluster's settings so that the compared clusters differ in one respect only.
-  /// The result omits features that the comparison cluster's engine lacks, and has the write-ahead
-  /// log setting that the comparison cluster's injected bug requires.
+  /// Features that the comparison cluster's engine lacks are turned off. The write-ahead log is
+  /// turned on or off as the comparison cluster's injected bug requires.
   public ClusterSettings mainSettings(ClusterSettings wanted) {
     var other = change.apply(wanted);
     if (engine != null) {
@@ -120,9 +120,9 @@ public record TwinVariant(
     return new TwinVariant(Aspect.TOPOLOGY, settings -> settings.withTopology(topology));
   }
 
-  /// Toggles the write-ahead log, and removes an injected bug that cannot occur with the new
-  /// setting. If that bug affects merging, the settings are returned unchanged instead. Otherwise
-  /// the comparison would wrongly suggest that the log setting fixes the bug.
+  /// Toggles the write-ahead log, and removes the injected bug if it cannot occur with the new
+  /// setting. However, if such a bug affects merging, the settings are returned unchanged, because
+  /// removing the bug would wrongly suggest that the log setting fixes it.
   private static ClusterSettings withOtherLog(ClusterSettings own) {
     var isKept = own.bug().appliesTo(own.rule(), !own.isLogged());
     if (!isKept && own.bug().affectsMerge()) {

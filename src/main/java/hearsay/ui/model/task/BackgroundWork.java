@@ -103,9 +103,9 @@ public final class BackgroundWork {
     }
   }
 
-  /// Cancels the running task when it next reports progress. If the task was already cancelled and
-  /// still prevents quitting, this method assumes that the disk is unresponsive and cancels all
-  /// tasks.
+  /// Cancels the running task when it next reports progress. If an already cancelled task is still
+  /// keeping the application from quitting, this method assumes that the disk is unresponsive and
+  /// cancels all tasks.
   public void cancel() {
     var isStuck = quit != null && jobs.getFirst().isCancelled;
     jobs.stream().limit(isStuck ? jobs.size() : 1).forEach(job -> job.isCancelled = true);

@@ -42,8 +42,8 @@ public final class CoachMarks extends Pane {
   private final Runnable preLayoutListener = this::checkStale;
   private final Runnable postLayoutListener = this::placeIfStale;
 
-  /// Whether the layout may have changed. Placing the hints is too expensive to repeat on every
-  /// pulse.
+  /// Whether the layout may have changed since the hints were placed. Placing them is too expensive
+  /// to repeat on every frame.
   private boolean isStale = true;
 
   private final List<Bounds> occupied = new ArrayList<>();

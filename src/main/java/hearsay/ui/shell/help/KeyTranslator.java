@@ -11,8 +11,8 @@ import javafx.scene.input.KeyEvent;
 public final class KeyTranslator {
   private static final String LATIN = "qwertyuiopasdfghjklzxcvbnm";
 
-  /// The characters at the [#LATIN] positions on Russian, Ukrainian, Greek, Hebrew and Arabic
-  /// layouts.
+  /// The characters that Russian, Ukrainian, Greek, Hebrew and Arabic keyboard layouts assign to
+  /// the keys listed in [#LATIN].
   private static final List<String> NON_LATIN_LAYOUTS =
       List.of(
           "йцукенгшщзфывапролдячсмить",

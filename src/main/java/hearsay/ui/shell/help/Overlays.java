@@ -32,7 +32,7 @@ public final class Overlays {
     return blank;
   }
 
-  /// Restores a blanked screen and returns whether it was blank.
+  /// Ends screen blanking, and returns whether the screen was blank.
   public boolean unblank() {
     var wasBlank = blank.get();
     blank.set(false);

@@ -73,8 +73,8 @@ record KeyActions(LabViewModel lab, Overlays panels, TeacherPen pen, Stage stage
     projector.set(!projector.get());
   }
 
-  /// Returns the "step forward" action, which advances the lesson if one is open, and otherwise the
-  /// timeline or the live cluster.
+  /// Returns the "step forward" action. If a lesson is open, the action advances the lesson.
+  /// Otherwise it advances the timeline or the live cluster.
   private Runnable forward(Timeline timeline, boolean isFrame) {
     if (lab.lessons().isPlaying()) {
       return lab.lessons()::next;

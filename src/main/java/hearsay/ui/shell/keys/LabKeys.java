@@ -55,7 +55,7 @@ public final class LabKeys {
   private final KeyTranslator reader = new KeyTranslator();
   private final KeyActions actions;
 
-  /// A map from the JavaFX code of each key being held down to its translated code.
+  /// The keys being held down, as a map from JavaFX key code to translated key code.
   private final Map<KeyCode, KeyCode> down = new EnumMap<>(KeyCode.class);
 
   public LabKeys(
@@ -156,7 +156,8 @@ public final class LabKeys {
     };
   }
 
-  /// Handles a key release. A release of Space is consumed, or it would fire the focused button.
+  /// Handles a key release. Releasing Space would fire the focused button, so that event is
+  /// consumed.
   private void released(Scene scene, KeyEvent event) {
     var code = down.remove(event.getCode());
     if (code != null && command(code).filter(KeyCommand.FLIP::equals).isPresent()) {

@@ -148,8 +148,8 @@ public final class FileMenu {
 
   /// Returns the session to export. For a large cluster, the session includes the current node
   /// positions, so that the export matches the window. An animation gets these positions only if
-  /// the cluster is already partitioned, because fixed nodes could not move apart in a later
-  /// partition.
+  /// the cluster is already partitioned. Otherwise the fixed positions would keep the nodes from
+  /// moving apart when a partition occurs.
   Session sessionForExport(@Nullable Window owner, boolean isAnimation) {
     var session = sessions.current();
     var shown = session.journal().snapshotAt(timeline.positionProperty().get());

@@ -8,8 +8,9 @@ import javafx.scene.control.ContextMenu;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 
-/// A helper that keeps menus from extending past the window's right edge. JavaFX only keeps menus
-/// on the screen, so they could be cut off when just the window is shared. JavaFX thread only.
+/// A helper that keeps menus from extending past the window's right edge. JavaFX keeps menus within
+/// the screen but not within the window, so they could be cut off when a presenter screen-shares
+/// only the window. JavaFX thread only.
 public final class MenuPlacement {
   private MenuPlacement() {}
 

@@ -78,8 +78,8 @@ record PictureMenu(
         : null;
   }
 
-  /// Creates the menu for exporting an animation up to the displayed time. An animation covers
-  /// either the last ten seconds or the time since a bookmark.
+  /// Creates the menu for exporting an animation that ends at the displayed time. The animation
+  /// covers either the last ten seconds or the time since a bookmark.
   private Menu animationMenu(@Nullable Window owner, Format format) {
     var items = new ArrayList<MenuItem>();
     var shown = timeline.positionProperty().get();

@@ -13,8 +13,8 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
-/// A container that shows the pane of the cluster in which something is selected. During a
-/// comparison, selecting in one cluster clears the selection in the other. JavaFX thread only.
+/// A container that shows the pane for whichever cluster has a selection. During a comparison,
+/// selecting something in one cluster clears the selection in the other. JavaFX thread only.
 final class SelectedClusterPane extends VBox {
   private final LabViewModel model;
   private final Function<LabViewModel, Region> factory;
