@@ -34,8 +34,8 @@ record DiagramMenu(Timeline timeline, SelectionState selectionState) {
         item(TEXTS.get("lights_off"), true, selectionState::clearHighlight));
   }
 
-  /// Returns the journal position of the clicked update, or of the update carried by the clicked
-  /// message.
+  /// Returns the journal position of the update that was clicked, or of the update that the clicked
+  /// message carries.
   private OptionalLong operation(DiagramHits.Hit hit) {
     var source = timeline.journal();
     return switch (hit.selection()) {

@@ -75,7 +75,6 @@ public final class DiagramPainter {
     scrollThumb();
   }
 
-  /// Draws the time cursor, leaving gaps where it would cross labels.
   private void cursor(double x) {
     var top = Math.min(1.25 * plot.em(), plot.top());
     var crossed =
@@ -105,7 +104,8 @@ public final class DiagramPainter {
     }
   }
 
-  /// Draws a diamond where an arrow to or from an invisible node is cut off.
+  /// Draws the diamond that marks where an arrow is cut off because one of its nodes is not
+  /// visible.
   private void looseEnd(LooseEnd end) {
     surface.diamond(
         end.x(), end.y(), Math.clamp(0.16 * frame.lanes().pitch(), 1.5, 4), colors.muted());
@@ -298,7 +298,6 @@ public final class DiagramPainter {
     }
   }
 
-  /// Draws a bookmark flag. The flag is moved down if it would overlap a caption.
   private void flag(double x) {
     var em = plot.em();
     var isCovered =

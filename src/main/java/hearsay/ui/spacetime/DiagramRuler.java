@@ -8,7 +8,7 @@ import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.spacetime.layout.DiagramHits;
 
-/// The tool that measures the interval between two events, or a selected range of the axis.
+/// The tool that measures either a selected range of the axis or the interval between two events.
 final class DiagramRuler {
   private final Timeline timeline;
   private final SelectionState selectionState;
@@ -25,7 +25,6 @@ final class DiagramRuler {
     this.viewModel = viewModel;
   }
 
-  /// Remembers the event at the clicked point as the start of a later measurement.
   void setAnchor(double x, double y) {
     selected = selectionState.selectionProperty().get();
     clicked = eventAt(x, y);
@@ -74,8 +73,8 @@ final class DiagramRuler {
     clicked = position;
   }
 
-  /// Moves the selection, or the end of the measurement if `isMeasuring` is true. `step` is 1 for
-  /// the next event and -1 for the previous event.
+  /// Selects an adjacent event: the next if `step` is 1, the previous if it is -1. If `isMeasuring`
+  /// is true, this method moves the end of the measurement instead of the selection.
   void step(int step, boolean isMeasuring) {
     var from = isMeasuring ? movingEnd() : anchor();
     var journal = timeline.journal();

@@ -28,8 +28,8 @@ final class DiagramViewModel {
 
   private static final int REUSE_PULSES_IDLE = 30;
 
-  /// The largest fraction of the viewport that the idle time after the last event may fill. This
-  /// limit keeps the last event from scrolling out of view.
+  /// The largest fraction of the viewport that may show idle time after the last event. This limit
+  /// keeps the last event from scrolling out of view.
   private static final double MAX_IDLE_FRACTION = 0.75;
 
   private static final double MAX_SPACING = 40;
@@ -38,7 +38,7 @@ final class DiagramViewModel {
   private FrameFilter filter = FrameFilter.UPDATES;
   private double spacing = 1;
 
-  /// The provisional order of the nodes' lines while one is being dragged, otherwise null.
+  /// The provisional order of the nodes' lines during a drag, or null if no line is being dragged.
   private @Nullable RowOrder draggedOrder;
 
   private double scroll;
@@ -166,7 +166,8 @@ final class DiagramViewModel {
         moment.bookmarks());
   }
 
-  /// Scrolls to follow the live cluster, or to keep the cursor visible when viewing history.
+  /// Scrolls to follow the newest events of the live cluster. While the user views history, this
+  /// method keeps the time cursor visible instead.
   private void autoScroll(DiagramIndex source, DiagramMoment moment) {
     var request = request(moment, viewport, 1, 1, 1);
     var at = DiagramLayout.cursorCoordinate(source, request);
@@ -318,7 +319,7 @@ final class DiagramViewModel {
     return index == null ? List.of() : index.lifetimes().nodes();
   }
 
-  /// Returns the node and the peers it exchanged messages with in the visible range.
+  /// Returns `node` and every peer that exchanged messages with it in the visible range.
   Set<String> nodeAndPeers(String node) {
     var related = new TreeSet<>(Set.of(node));
     var visible = visibleRange();
@@ -368,7 +369,6 @@ final class DiagramViewModel {
     isHovered = isPointedAt;
   }
 
-  /// Whether the viewport has stopped following the newest events.
   boolean isBehind() {
     return !viewport.isFollowing() || (isHovered && latestAt > viewport.to());
   }

@@ -47,7 +47,7 @@ record LineMenu(LineChoice lines, DiagramViewModel viewModel) {
     return item;
   }
 
-  /// Runs the shortcut that matches the key event, and returns false if no shortcut matches.
+  /// Runs the action whose shortcut matches the key event. Returns false if no shortcut matches.
   boolean handleKey(KeyEvent event, String node) {
     if (PIN.match(event)) {
       pin(node);

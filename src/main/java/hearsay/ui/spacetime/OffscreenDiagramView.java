@@ -23,7 +23,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 
 /// An offscreen space–time diagram for exporting a range of the journal. The caller must place
-/// [#region] in a separate scene. Must be used on the JavaFX application thread.
+/// [#region] in a scene of its own. Use this class only on the JavaFX application thread.
 public final class OffscreenDiagramView {
   private static final Texts TEXTS = Texts.of(OffscreenDiagramView.class);
 
@@ -102,7 +102,6 @@ public final class OffscreenDiagramView {
             bookmarks));
   }
 
-  /// Returns a font size that grows with the image height but leaves room for every node's name.
   private double em() {
     return Math.clamp(height / Math.max(20, 5 + 1.4 * journal.latest().nodes().size()), 12, 24);
   }

@@ -32,8 +32,8 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// The space–time diagram, with one line per node and one arrow per message. The diagram reads the
-/// journal and redraws only while visible. JavaFX thread only.
+/// The space–time diagram, with one line per node and one arrow per message. While hidden, the
+/// diagram neither reads the journal nor redraws itself. JavaFX thread only.
 public final class SpaceTimeView extends StackPane {
   private static final Texts TEXTS = Texts.of(SpaceTimeView.class);
 
@@ -56,7 +56,8 @@ public final class SpaceTimeView extends StackPane {
   private final DiagramControls controls;
   private final DiagramTooltip tip = new DiagramTooltip();
 
-  /// The index of the open recording, or null unless all of the recording's entries have been read.
+  /// The index of the open recording. It is null until all of the recording's entries have been
+  /// read.
   private @Nullable DiagramIndex recording;
 
   private final StringProperty description = new SimpleStringProperty("");

@@ -20,8 +20,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
-/// A control that shows and edits the bookmark at the current time. Multi-line text overlaps the
-/// graph instead of shifting the layout. Must be used on the JavaFX application thread.
+/// A control that shows and edits the bookmark at the displayed time. Multi-line text overlaps the
+/// graph instead of shifting the layout. Use this class only on the JavaFX application thread.
 public final class BookmarkEditor extends Region {
   private static final Texts TEXTS = Texts.of(BookmarkEditor.class);
 
@@ -54,7 +54,6 @@ public final class BookmarkEditor extends Region {
     timeline.bookmarkModel().editingProperty().subscribe(position -> edit(position.longValue()));
   }
 
-  /// Whether a bookmark is being shown or edited.
   public BooleanBinding isNeeded() {
     var names = timeline.bookmarkModel();
     return Bindings.createBooleanBinding(

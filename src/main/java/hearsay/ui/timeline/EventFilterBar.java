@@ -23,8 +23,8 @@ final class EventFilterBar extends HBox {
 
   private final SelectionState selection;
 
-  /// The event kinds to list. Discovery events are off by default, as heartbeats would flood the
-  /// list.
+  /// The event kinds to list. Discovery events are excluded by default, because they include
+  /// heartbeats, which would flood the list.
   private final EnumSet<EventText.Kind> kinds =
       EnumSet.complementOf(EnumSet.of(EventText.Kind.DISCOVERY));
 

@@ -7,13 +7,14 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// An incremental index of the positions of the journal entries that match a filter. Entries that
-/// journal compaction has removed are not included.
+/// An incremental index that records which journal entries match a filter. It omits entries removed
+/// by journal compaction.
 final class EventIndex implements JournalCursor.Reader {
   /// Limits the work per frame, so that a long journal does not freeze the window.
   private static final int MAX_ENTRIES_PER_READ = 4_000;
 
-  /// The change to the index after a journal read: a reset, or old rows removed and new rows added.
+  /// Describes how reading the journal changed the index. Either the index was reset, or old rows
+  /// were removed and new rows were added.
   record Change(boolean isReset, int removed, int added) {
     boolean hasChanges() {
       return isReset || removed > 0 || added > 0;

@@ -113,7 +113,6 @@ public final class EventList extends VBox {
     }
   }
 
-  /// Runs an action without treating the resulting selection changes as clicks.
   private boolean withoutSeeking(BooleanSupplier reading) {
     isSyncing = true;
     try {
@@ -123,7 +122,7 @@ public final class EventList extends VBox {
     }
   }
 
-  /// Whether the list is empty or scrolled to the end. If so, it should scroll to show new events.
+  /// Whether the list is empty or scrolled to the end. In both cases, it should follow new events.
   private boolean isAtEnd() {
     return !(list.lookup(".virtual-flow") instanceof VirtualFlow<?> flow)
         || flow.getLastVisibleCell() == null

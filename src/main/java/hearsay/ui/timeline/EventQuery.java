@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
-/// A parsed event search, made of words and conditions such as `node=n2` or `value>3`. All terms
-/// must match, and a leading minus negates a term.
+/// A parsed event search. Each term is either a word or a condition such as `node=n2` or `value>3`.
+/// All terms must match, and a leading minus sign negates a term.
 record EventQuery(List<Predicate<ListedEvent>> terms, boolean hasKind) {
   private static final Texts TEXTS = Texts.of(EventQuery.class);
 
@@ -92,7 +92,8 @@ record EventQuery(List<Predicate<ListedEvent>> terms, boolean hasKind) {
     throw new IllegalArgumentException(TEXTS.get("query.field", Printable.shortened(name)));
   }
 
-  /// Matches events whose text contains the word. A node name such as `n1` does not match `n12`.
+  /// Matches events whose text contains the word. A node name must match in full, so searching for
+  /// `n1` does not find `n12`.
   private static Predicate<ListedEvent> word(String word) {
     var wanted = normalize(word);
     if (wanted.matches("n\\d{1,4}")) {
@@ -198,7 +199,6 @@ record EventQuery(List<Predicate<ListedEvent>> terms, boolean hasKind) {
     }
   }
 
-  /// Returns the node's counter state after the event, or empty if the event carries no state.
   private static Optional<CounterState> state(JournalEvent event) {
     return switch (event) {
       case JournalEvent.OperationsApplied applied -> Optional.of(applied.after());

@@ -32,7 +32,7 @@ final class EventSearch {
   private final ReadOnlyStringWrapper problem = new ReadOnlyStringWrapper("");
   private EventQuery query = EventQuery.ALL;
 
-  /// The query that is about to be saved, or null unless the search field is prompting for its
+  /// The query to save once the user has named it. Null if the search field is not asking for a
   /// name.
   private @Nullable String queryToSave;
 

@@ -13,11 +13,12 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 
 /// The banner shown while the graph displays a past state or a recording. The banner is placed in
-/// the margin so that it does not cover the graph. Must be used on the JavaFX application thread.
+/// the margin so that it does not cover the graph. JavaFX thread only.
 public final class HistoryBanner extends HBox {
   private static final Texts TEXTS = Texts.of(HistoryBanner.class);
 
-  /// The maximum fraction of the parent's width to use, which leaves room for the graph legend.
+  /// The banner's maximum width, as a fraction of its parent's width. The rest is left for the
+  /// graph legend.
   private static final double MAX_WIDTH_FRACTION = 0.45;
 
   private static final String BEFORE_DATE = " · ";

@@ -18,7 +18,8 @@ record ListedEvent(JournalEntry entry, Supplier<ClusterSnapshot> names) {
     return EventText.line(entry, names);
   }
 
-  /// Whether a node has this name. An external node matches both its display name and its address.
+  /// Whether `name` refers to `node`. For an external node, `name` may be its display name or its
+  /// address.
   boolean hasName(String node, String name) {
     return name.equalsIgnoreCase(node)
         || (NodeNames.isAddress(node)

@@ -38,7 +38,7 @@ final class Scrubber extends Region {
 
   private static final double LABEL_SCALE = 0.82;
 
-  /// The maximum distance in pixels at which the mouse pointer hits a bookmark flag.
+  /// How close the mouse pointer must be to a bookmark flag to hit it, in pixels.
   private static final double FLAG_REACH = 5;
 
   /// The width at which the hover hint wraps.
@@ -89,7 +89,7 @@ final class Scrubber extends Region {
     timeline.bookmarks().addListener((ListChangeListener<Bookmark>) changed -> repaint());
   }
 
-  /// Scales the scrubber to a base font size in pixels.
+  /// Scales the scrubber to match the given base font size, in pixels.
   void fit(double textSize) {
     em = Math.rint(textSize * LABEL_SCALE);
     repaint();

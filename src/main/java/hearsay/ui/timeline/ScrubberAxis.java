@@ -36,7 +36,8 @@ record ScrubberAxis(long fromMillis, long toMillis, double left, double width) {
     return fromMillis + Math.round(fraction * (toMillis - fromMillis));
   }
 
-  /// Returns a round number of milliseconds between labels, given the widest label's pixel width.
+  /// Returns the interval between time labels as a round number of milliseconds. `labelWidth` is
+  /// the width of the widest label, in pixels.
   long labelStep(double labelWidth) {
     var maxLabels = Math.max(1, width / (LABEL_WIDTHS * labelWidth));
     var minMillis = Math.max(1_000, (toMillis - fromMillis) / maxLabels);

@@ -35,7 +35,7 @@ final class ScrubberMarks implements JournalCursor.Reader {
   /// Limits the work per frame, so that a long recording does not freeze the window.
   private static final int MAX_ENTRIES_PER_READ = 10_000;
 
-  /// The maximum number of event markers kept before the oldest markers are dropped.
+  /// The maximum number of event markers to keep. The oldest markers are dropped first.
   private static final int MAX_MARKS = 20_000;
 
   private final ArrayDeque<Mark> marks = new ArrayDeque<>();

@@ -72,7 +72,7 @@ record ScrubberPainter(GraphicsContext pen, Palette colors, ScrubberAxis axis, d
         new Stop(1, Color.TRANSPARENT));
   }
 
-  /// Draws the slider track and fills the time range that the journal covers.
+  /// Draws the slider track and fills the part that corresponds to the journal's time range.
   void track(long beginMillis, long endMillis, long shownMillis, boolean isLive) {
     pen.setFill(color(colors.line()));
     pen.fillRoundRect(axis.left(), trackY(), axis.width(), TRACK, TRACK, TRACK);
@@ -83,7 +83,8 @@ record ScrubberPainter(GraphicsContext pen, Palette colors, ScrubberAxis axis, d
     pen.fillRoundRect(left, trackY(), axis.x(shownMillis) - left, TRACK, TRACK, TRACK);
   }
 
-  /// Draws the event markers, skipping any within two pixels of a drawn marker of the same kind.
+  /// Draws the event markers. A marker is skipped if one of the same kind has already been drawn
+  /// within two pixels of it.
   @SuppressWarnings("EnumOrdinal") // indexes a local array to avoid boxing for each marker
   void marks(Iterable<ScrubberMarks.Mark> marks) {
     var lastX = new double[ScrubberMarks.Kind.values().length];

@@ -30,7 +30,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.text.Text;
 
 /// The playback toolbar. The buttons stay in place when the time label becomes wider. Controls that
-/// do not fit move to an overflow menu. Must be used on the JavaFX application thread.
+/// do not fit are moved to an overflow menu. JavaFX thread only.
 final class TimeBar extends FoldingBar {
   private static final Texts TEXTS = Texts.of(TimeBar.class);
 

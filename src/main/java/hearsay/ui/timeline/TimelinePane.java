@@ -18,8 +18,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 
-/// The pane below the graph that contains the playback toolbar, the scrubber and the selected tab.
-/// Must be used on the JavaFX application thread.
+/// The pane that contains the playback toolbar, the scrubber and the selected tab. It is shown
+/// below the graph. JavaFX thread only.
 public final class TimelinePane extends VBox {
   /// The height in pixels below which the tab's content is hidden.
   private static final double MIN_TAB_HEIGHT = 60;
@@ -53,7 +53,7 @@ public final class TimelinePane extends VBox {
     visibleProperty().addListener(changed -> showTab());
   }
 
-  /// Scales the pane to a base font size in pixels.
+  /// Scales the pane to match the given base font size, in pixels.
   public void fit(double textSize) {
     scrubber.fit(textSize);
     requestLayout();

@@ -7,8 +7,9 @@ import java.util.List;
 import javafx.geometry.Dimension2D;
 import javafx.scene.Parent;
 
-/// The tour chapter that captures a partition at three screen sizes in every language and theme.
-/// The scene's root is resized instead of the window, because the real screen may be too small.
+/// The tour chapter that takes screenshots of a network partition at three screen sizes, in every
+/// language and theme. It resizes the scene's root instead of the window, because a large window
+/// may not fit on the real screen.
 record AppearanceChapter(TourDriver driver, Appearance appearance, Parent root) {
   private static final List<Dimension2D> SCREENS =
       List.of(new Dimension2D(800, 600), new Dimension2D(1920, 1080), new Dimension2D(3840, 2160));

@@ -28,7 +28,8 @@ final class HistoryChapter {
     tryFaults();
   }
 
-  /// Partitions the network and increments a node on each side, to create events to inspect.
+  /// Creates events to inspect by partitioning the network and incrementing the counter on each
+  /// side.
   private void diverge() {
     driver.robot().type(KeyCode.A);
     driver.useShortDelay();

@@ -75,7 +75,7 @@ record Screenshots(LabWindow window, Path directory) {
     return root.snapshot(part, null);
   }
 
-  /// Saves a [FilmStrip] whose screenshots are `step` apart in real time.
+  /// Saves a [FilmStrip]. `step` is the real time between consecutive screenshots.
   void film(String name, Duration step) {
     save(name, new FilmStrip(window.stage().getScene()).take(step.toNanos()));
   }

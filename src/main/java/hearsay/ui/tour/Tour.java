@@ -40,7 +40,7 @@ public final class Tour {
 
   /// Creates a tour of a cluster with [#MIN_NODES] to [#MAX_NODES] nodes.
   ///
-  /// @param recording the file for a recording of the first chapter, or null for none
+  /// @param recording the file in which to record the first chapter, or null to record nothing
   /// @param out receives each line of the report
   public Tour(int nodes, Path directory, @Nullable Path recording, Consumer<String> out) {
     this.nodes = nodes;

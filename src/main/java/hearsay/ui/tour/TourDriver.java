@@ -48,7 +48,8 @@ final class TourDriver {
     return isAllAsExpected;
   }
 
-  /// Waits for a condition, takes a screenshot and reports whether the condition still held then.
+  /// Waits for a condition and takes a screenshot. Reports whether the condition still held when
+  /// the screenshot was taken.
   void checkAndCapture(String picture, String done, Predicate<ClusterSnapshot> expected) {
     until(done, expected);
     var step =
@@ -72,7 +73,6 @@ final class TourDriver {
     screenshots.film(picture, step);
   }
 
-  /// Pauses the cluster and takes screenshots in the dark and projector themes.
   void captureThemes(String picture) {
     robot.type(KeyCode.SPACE);
     robot.click("theme");
@@ -90,7 +90,7 @@ final class TourDriver {
     captureDark(picture, FxThread.get(() -> window.stage().getScene()));
   }
 
-  /// Takes light and dark screenshots of a secondary window.
+  /// Takes screenshots of a secondary window in the light and dark themes.
   void capture(String picture, Scene scene) {
     screenshots.take(picture, scene);
     captureDark(picture, scene);
@@ -111,7 +111,6 @@ final class TourDriver {
     return viewModel().selection().highlightProperty().get();
   }
 
-  /// The sum of all acknowledged operations.
   long acknowledged() {
     return FxThread.get(
         () -> viewModel().snapshotProperty().get().operations().value().longValueExact());
@@ -152,13 +151,13 @@ final class TourDriver {
                 .noneMatch(Node::isVisible));
   }
 
-  /// Waits until all animations have finished.
   void untilFaded() {
     FxThread.until(
         () -> "the animation has finished", () -> viewModel().pauseMillis(System.nanoTime()) > 0);
   }
 
-  /// Waits for the caption to disappear, because it is not retranslated when the language changes.
+  /// Waits for the caption to disappear. A visible caption would keep its old text after a change
+  /// of language.
   void untilUncaptioned() {
     FxThread.until(
         () -> "the caption has disappeared",

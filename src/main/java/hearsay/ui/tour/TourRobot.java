@@ -30,7 +30,6 @@ final class TourRobot {
     robot = FxThread.get(Robot::new);
   }
 
-  /// Waits until the control with this ID is clickable, then clicks it.
   void click(String id) {
     moveTo(id);
     press(MouseButton.PRIMARY);
@@ -111,9 +110,9 @@ final class TourRobot {
     resetMouse();
   }
 
-  /// Chooses from a toolbar menu that may have moved to the overflow menu.
+  /// Chooses an item from a toolbar menu, even if that menu has moved into the overflow menu.
   ///
-  /// @param title the menu's text in the overflow menu
+  /// @param title the label under which the overflow menu lists the toolbar menu
   void choose(String menuId, String title, String text) {
     if (FxThread.get(() -> window.stage().getScene().lookup("#" + menuId) != null)) {
       choose(menuId, text);
@@ -127,8 +126,8 @@ final class TourRobot {
   }
 
   /// Opens a node's context menu and clicks the given items in order. The menu is opened with a
-  /// synthetic event, because the mouse gesture varies by platform and is unavailable when
-  /// headless.
+  /// synthetic event, because the mouse gesture that opens it varies by platform and is unavailable
+  /// on the headless platform.
   void chooseFromCard(String node, String... texts) {
     var id = "node-" + node;
     moveTo(id);
@@ -185,8 +184,8 @@ final class TourRobot {
     act(input -> input.mouseRelease(button));
   }
 
-  /// Clicks an unused mouse button and moves the pointer away, so that the last clicked control
-  /// does not stay pressed on the headless platform.
+  /// Clicks an unused mouse button and moves the pointer away. Otherwise, the headless platform
+  /// would leave the most recently clicked control in its pressed state.
   private void resetMouse() {
     press(MouseButton.FORWARD);
     act(

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Fixture for one conformance case. The fixture owns and closes its fake peers and connections.
 final class CaseContext implements Closeable {
-  /// Initial retry interval, much longer than a local node needs to reply.
+  /// The initial retry interval. It is much longer than the time a local node takes to reply.
   static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /// How many times the retry interval may double. Backing off avoids flooding a slow node.
@@ -30,7 +30,8 @@ final class CaseContext implements Closeable {
   private @Nullable TestConnection connection;
   private @Nullable Oracle oracle;
 
-  /// Creates a fixture whose replica IDs start with `prefix`, which must be unique to the case.
+  /// Creates a fixture whose replica IDs start with `prefix`. Each case must use a different
+  /// prefix.
   CaseContext(
       NodeUnderTest target,
       InetAddress own,
@@ -120,7 +121,6 @@ final class CaseContext implements Closeable {
     return oracle().nextUpdate(sender);
   }
 
-  /// Sends a new update and waits until the node reports it.
   void expectNewUpdateApplied() throws IOException, InterruptedException {
     sendAndExpectApplied(nextUpdate());
   }

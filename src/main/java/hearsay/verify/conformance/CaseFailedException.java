@@ -1,6 +1,6 @@
 package hearsay.verify.conformance;
 
-/// Exception that fails a conformance case, with a message describing what the node did.
+/// Thrown when the node fails a conformance case. The message describes what the node did.
 final class CaseFailedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -1,7 +1,7 @@
 package hearsay.verify.conformance;
 
-/// Thrown to skip a case that needs an option that was not given, or an optional feature that the
-/// node does not implement.
+/// Thrown to skip a case, either because the user did not give an option that the case needs, or
+/// because the node does not implement the optional feature being tested.
 final class CaseSkippedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -18,8 +18,8 @@ public final class CaseTitles {
     return TITLES.getOrDefault(key(name), name);
   }
 
-  /// Strips spaces and punctuation from a case name. Names may contain numbers, whose separators
-  /// vary by locale.
+  /// Strips spaces and punctuation from a case name. This makes the key independent of the locale,
+  /// which determines the digit separators of any numbers in the name.
   private static String key(String name) {
     return name.replaceAll("\\W", "");
   }

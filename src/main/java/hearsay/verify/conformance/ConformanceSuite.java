@@ -19,8 +19,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
-/// Runner of the conformance cases. Independent cases run in parallel, before the cases that
-/// inspect the node's whole state. Updates sent by the suite remain in the tested node's state.
+/// Runs the conformance cases. The independent cases run first, in parallel. The cases that inspect
+/// the node's whole state run afterwards. Updates sent by the suite remain in the tested node's
+/// state.
 public final class ConformanceSuite {
   private static final Texts TEXTS = Texts.of(ConformanceSuite.class);
 

@@ -106,7 +106,8 @@ final class DigestCases {
     expectEqual(reported, all.value());
   }
 
-  /// Checks that a matching digest is acknowledged, retrying in case of lost or late messages.
+  /// Checks that the node acknowledges a digest that matches its state. The check is retried,
+  /// because messages may be lost or late.
   private static void acknowledges(CaseContext context) throws IOException, InterruptedException {
     var pn = context.pn();
     long end = System.nanoTime() + context.target().timeout().toNanos();

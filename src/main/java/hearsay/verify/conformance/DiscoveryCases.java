@@ -115,7 +115,7 @@ final class DiscoveryCases {
     }
   }
 
-  /// Waits until the discovery server lists the node, since the node may not have registered yet.
+  /// Waits until the node has registered and appears in the discovery server's list.
   private static Instant awaitListed(CaseContext context) throws InterruptedException {
     long end = System.nanoTime() + timeoutNanos(context);
     while (true) {

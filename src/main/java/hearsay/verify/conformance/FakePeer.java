@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class FakePeer implements Closeable {
   private static final int BUFFER_BYTES = 64 * 1024;
 
-  /// Queue capacity, larger than any case needs.
+  /// The capacity of the queue of received frames. No case needs this many frames.
   private static final int MAX_RECEIVED = 10_000;
 
   private final ServerSocket server;

@@ -89,7 +89,6 @@ final class LivenessCases {
     }
   }
 
-  /// Makes the node send its replies to a peer that accepts connections but never reads.
   private static void queryWithoutReading(CaseContext context)
       throws IOException, InterruptedException {
     var own = context.peer().address().host();

@@ -3,8 +3,8 @@ package hearsay.verify.conformance;
 import hearsay.engine.protocol.PeerAddress;
 import java.io.IOException;
 
-/// Test oracle that creates updates and checks whether the node has applied them. Each counter type
-/// has an implementation, so framing cases work with either type.
+/// A test oracle that creates updates and checks whether the node has applied them. There is one
+/// implementation per counter type, which lets the same framing cases test either type.
 interface Oracle {
   /// Creates an update that is unique to this test case and newer than the previous update.
   TestUpdate nextUpdate(PeerAddress sender);

@@ -166,8 +166,9 @@ final class PagingCases {
     }
   }
 
-  /// Builds `count` large entries whose increments and decrements cancel out. Every run reuses the
-  /// same replica IDs with higher totals, so that repeated runs do not grow the node's state.
+  /// Builds `count` large entries whose increments and decrements cancel out. Every run uses the
+  /// same replica IDs, so that repeated runs do not grow the node's state. Only the totals increase
+  /// from run to run.
   private static PnCounter many(int from, int count) {
     long total = TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis());
     var many = new PnCounterBuilder(count);

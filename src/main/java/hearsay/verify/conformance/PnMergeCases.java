@@ -11,7 +11,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
 
-/// Conformance cases for the PN-counter merge, which takes the maximum of each total.
+/// Conformance cases for the PN-counter merge, which keeps the larger of the two values of each
+/// total.
 final class PnMergeCases {
   private static final String MERGE =
       "For each replica ID, merge takes the maximum of the increment totals and the maximum of the"

@@ -113,7 +113,8 @@ final class PnOracle implements Oracle {
     }
   }
 
-  /// Returns the entries that the node has reported for this test case, except marker updates.
+  /// Returns the entries that the node has reported for this test case. The marker updates that
+  /// `expectOnly` sends are left out.
   PnCounter known() {
     return replica.between(first, new ActorId(prefix + "/~", 0));
   }
@@ -157,8 +158,8 @@ final class PnOracle implements Oracle {
     return false;
   }
 
-  /// Adds `more` to the fake peer's state, runs anti-entropy with the node until the digests match,
-  /// and returns the converged state.
+  /// Adds the entries in `more` to the fake peer's state, then runs anti-entropy with the node
+  /// until their digests match. Returns the converged state.
   PnCounter synchronize(PnCounter more) throws IOException, InterruptedException {
     digest = null;
     replica = replica.merge(more);
@@ -182,7 +183,8 @@ final class PnOracle implements Oracle {
     void begin() throws IOException, InterruptedException;
   }
 
-  /// Checks that the node fetches the entries `more` from this peer and reports them to `other`.
+  /// Checks that the node fetches the entries in `more` from this oracle's fake peer and reports
+  /// them to the oracle `other`.
   void expectFetched(PnCounter more, PnOracle other, Round round)
       throws IOException, InterruptedException {
     replica = replica.merge(more);

@@ -48,7 +48,8 @@ final class RawFrame {
     return of(sender, kind, body.size());
   }
 
-  /// Builds the frame with a declared body length that may be wrong.
+  /// Builds a frame whose header declares a body of `length` bytes, whatever the body's actual
+  /// length.
   byte[] of(PeerAddress sender, int kind, int length) {
     var frame = new ByteArrayOutputStream();
     frame.writeBytes(head(sender.toString(), kind));

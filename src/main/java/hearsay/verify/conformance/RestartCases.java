@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
 
 /// Conformance cases for restarts with or without durable state.
 final class RestartCases {
-  /// The maximum wait for a restarted node to listen, long enough for a virtual machine to start.
+  /// How long to wait for a restarted node to listen. The value allows time for a virtual machine
+  /// to start.
   private static final long START_SECONDS = 20;
 
   private RestartCases() {}
@@ -47,7 +48,6 @@ final class RestartCases {
             }));
   }
 
-  /// Sends a new update from a temporary peer and returns the node's full state.
   private static PnCounter known(CaseContext context) throws IOException, InterruptedException {
     try (var connection = context.dial()) {
       var before = context.pn(context.newPeer(), connection);

@@ -53,7 +53,6 @@ final class SilenceDetector {
     return isSilent;
   }
 
-  /// Sends every kind of query and returns whether the node answered none.
   boolean ignoresProbe() throws InterruptedException {
     var transcript = new Transcript(this::recordAnswer);
     try (var peer = new FakePeer(own, target.identity(), transcript)) {

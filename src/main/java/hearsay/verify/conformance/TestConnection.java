@@ -16,8 +16,8 @@ import javax.net.ssl.SSLSocket;
 final class TestConnection implements Closeable {
   private static final long PAUSE_MILLIS = 3;
 
-  /// The maximum number of bytes to read. A correct node writes far fewer to an incoming
-  /// connection.
+  /// The maximum number of bytes to read. A correct node writes far fewer bytes to a connection
+  /// that a peer opened.
   private static final int MAX_ANSWER_BYTES = 4_096;
 
   private final Socket wire = new Socket();
@@ -29,7 +29,6 @@ final class TestConnection implements Closeable {
   private final Duration timeout;
   private final ByteArrayOutputStream answer = new ByteArrayOutputStream();
 
-  /// Thrown if the node accepts the connection but does not complete the TLS handshake in time.
   static final class HandshakeTimeoutException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -64,7 +63,7 @@ final class TestConnection implements Closeable {
     return fresh;
   }
 
-  /// Returns the local address of this connection, to which the node can reply.
+  /// Returns this connection's local address. The node can send its replies to that address.
   InetAddress ownAddress() {
     return wire.getLocalAddress();
   }

@@ -5,7 +5,7 @@ import hearsay.engine.protocol.Frame;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
 
-/// A DELTA or PUSH message that carries an update that the node under test has not seen yet.
+/// A DELTA or PUSH message whose update is new to the node under test.
 record TestUpdate(PeerAddress sender, Message message) {
   byte[] frame() {
     return Codec.encode(new Frame(sender, message));

@@ -29,7 +29,8 @@ public enum Topic {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /// Returns whether the cases inspect the whole state and therefore cannot run in parallel.
+  /// Returns whether this topic's cases inspect the node's whole state. Such cases cannot run in
+  /// parallel.
   boolean isExclusive() {
     return switch (this) {
       case DIGESTS, PAGING, RESTART -> true;

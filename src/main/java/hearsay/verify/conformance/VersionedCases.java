@@ -66,8 +66,6 @@ final class VersionedCases {
     context.sendAndExpectApplied(VersionedOracle.push(context.peer().address(), state));
   }
 
-  /// Creates a case that sends a new state, a stale state and then another new state. The node must
-  /// ignore the stale state.
   private static Case refuses(String name, int versions) {
     return new Case(
         COUNTING,

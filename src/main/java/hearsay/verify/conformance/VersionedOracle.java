@@ -46,7 +46,7 @@ final class VersionedOracle implements Oracle {
     return push(sender, last);
   }
 
-  /// Returns a state with a random counter and the version advanced by `versions`.
+  /// Returns a state with a random counter value. Its version is that of `state` plus `versions`.
   static VersionedCounter after(VersionedCounter state, int versions) {
     int version = state.versionBits() + versions;
     return new VersionedCounter(version, ThreadLocalRandom.current().nextInt());

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// A Maelstrom message, whose body always has a string field `type`.
+/// A Maelstrom message. Its body always has a string field named `type`.
 record Envelope(String source, String destination, ObjectNode body) {
   /// Parses a line, or throws [MalformedJsonException] if it is not a valid message.
   static Envelope parse(String line) {

@@ -26,7 +26,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class MaelstromNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MaelstromNode.class);
 
-  /// Placeholder port, because Maelstrom addresses nodes by name only.
+  /// A placeholder for the port in peer addresses. Maelstrom identifies nodes by name and has no
+  /// ports.
   private static final int PORT = 1;
 
   private final MaelstromSettings settings;
@@ -58,7 +59,8 @@ public final class MaelstromNode implements AutoCloseable {
     this.out = out;
   }
 
-  /// Handles one input line. Invalid messages that cannot be answered are logged and ignored.
+  /// Handles one input line. If a message is invalid and no error reply can be sent, it is logged
+  /// and ignored.
   public synchronized void receive(String line) {
     try {
       receive(Envelope.parse(line));
@@ -173,8 +175,9 @@ public final class MaelstromNode implements AutoCloseable {
     }
   }
 
-  /// Returns the replica, starting its gossip on first use. Gossip must not start during `init`,
-  /// because Maelstrom permanently silences a node that sends to a peer that has not started yet.
+  /// Returns the replica. The first call also starts gossip. Gossip must not start during `init`,
+  /// when some peers may not be running yet. Maelstrom permanently silences a node that sends to
+  /// such a peer.
   private Replica replica() {
     if (replica == null) {
       throw new RefusedRequestException(

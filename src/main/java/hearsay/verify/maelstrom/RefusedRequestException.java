@@ -2,7 +2,7 @@ package hearsay.verify.maelstrom;
 
 import hearsay.base.text.Detail;
 
-/// Exception that becomes a Maelstrom error reply.
+/// Thrown to make the node answer a Maelstrom request with an error.
 final class RefusedRequestException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

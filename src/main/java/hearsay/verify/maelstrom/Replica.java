@@ -89,7 +89,8 @@ final class Replica {
     send(nowNanos);
   }
 
-  /// Returns the time at which [#wake] must next be called, or [Long#MAX_VALUE] if no call is due.
+  /// Returns the time at which [#wake] must next be called, or [Long#MAX_VALUE] if no call is
+  /// needed.
   long nextWakeNanos() {
     return Math.min(core.nextWakeNanos(), batcher.nextDueNanos());
   }
@@ -130,7 +131,7 @@ final class Replica {
     return refusal;
   }
 
-  /// Persists only the node's own entry, because peers resend the other entries.
+  /// Persists only the node's own counter entry. After a restart, peers resend the other entries.
   private Event write(ActorId actor, CounterState promised) {
     if (log == null) {
       throw new IllegalStateException("cannot persist without a write-ahead log");

@@ -1,4 +1,5 @@
-/// Adapter for Maelstrom (github.com/jepsen-io/maelstrom), which lets Jepsen check the production
-/// node core. Messages are JSON lines, and Maelstrom acts as the network. Start with
-/// [hearsay.verify.maelstrom.MaelstromNode]. Its clock is injected, so it can run in virtual time.
+/// An adapter that lets Jepsen check the production node core through Maelstrom
+/// (github.com/jepsen-io/maelstrom). Messages are JSON lines, and Maelstrom acts as the network.
+/// Start with [hearsay.verify.maelstrom.MaelstromNode]. That class takes an injected clock, so it
+/// can run in virtual time.
 package hearsay.verify.maelstrom;

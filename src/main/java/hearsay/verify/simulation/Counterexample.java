@@ -27,7 +27,6 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
   /// Gap between concurrent actions, too short for any message to arrive.
   private static final long CONCURRENT_GAP_NANOS = 1_000;
 
-  /// An increment or restart, optionally concurrent with the previous step.
   private record Step(int node, boolean isRestart, boolean isConcurrent) {
     String text() {
       return (isConcurrent ? "concurrently, n" : "n")
@@ -72,7 +71,8 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
                 .with(Topology.MESH, bug));
   }
 
-  /// Finds a minimal schedule in which the versioned counter loses an update on durable nodes.
+  /// Finds a minimal schedule in which the versioned counter loses an update even though the nodes
+  /// are durable.
   public static Optional<Counterexample> ofVersioned() {
     return find(nodes -> SimulationSettings.of(nodes, CounterRule.PART0, true, 1));
   }
@@ -138,8 +138,8 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
                 new Counterexample(steps.stream().map(Step::text).toList(), schedule, violation));
   }
 
-  /// Detects a lost update with [Verdict], because simulations do not check a versioned counter's
-  /// total.
+  /// Uses [Verdict] to detect a lost update. The simulation itself would miss the loss, because it
+  /// does not check a versioned counter's total.
   private static Optional<Violation> loss(Schedule schedule) {
     var end = ClusterSnapshot.EMPTY.with(Simulation.record(schedule).entries());
     return Verdict.of(end) instanceof Verdict.AgreeButWrong wrong

@@ -30,14 +30,13 @@ final class InvariantChecker {
   private static final class Account {
     Tally acknowledged = Tally.ZERO;
 
-    /// The operations that peers may have received. An operation counts once it is applied or, on a
-    /// durable node, once it is persisted.
+    /// The operations that peers may have received. A durable node's operations are included once
+    /// they are persisted. Other nodes' operations are included once they are applied.
     Tally published = Tally.ZERO;
 
-    /// All operations that have been submitted for writing to the disk.
     Tally submitted = Tally.ZERO;
 
-    /// Acknowledged operations that the node has lost and only its peers still store.
+    /// Acknowledged operations that the node has lost but its peers still store.
     Tally forgotten = Tally.ZERO;
 
     /// Whether a fault may have destroyed every copy of some operations.
@@ -195,7 +194,7 @@ final class InvariantChecker {
   }
 
   /// Checks that a node restarting with the same replica ID recovered all acknowledged operations.
-  /// A node that resumed with lower totals would lose new operations when merging with a peer.
+  /// Otherwise, a peer's higher totals would overwrite the node's new operations in a merge.
   void checkResumed(ActorId actor, CounterState state) {
     if (state instanceof PnCounter entries) {
       var acknowledged = account(actor).acknowledged;
@@ -297,7 +296,7 @@ final class InvariantChecker {
   /// Checks the converged state against the model.
   ///
   /// @param known the merged state of all replicas at the time when the faults were healed
-  /// @return the number of acknowledged operations of which every copy was lost
+  /// @return the number of acknowledged operations that survived on no node
   long checkTotal(PnCounter known, PnCounter agreed) {
     checkCovered(
         Invariant.TOTAL,

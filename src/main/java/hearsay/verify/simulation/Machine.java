@@ -88,7 +88,6 @@ final class Machine {
     return core != null;
   }
 
-  /// Returns whether no operation is pending.
   boolean isIdle() {
     return core == null || (pendingOperations.isEmpty() && !core.isPersisting());
   }

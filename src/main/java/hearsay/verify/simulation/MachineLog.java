@@ -79,7 +79,8 @@ final class MachineLog {
     return state;
   }
 
-  /// Returns why opening the log last failed, or an empty string if it never did.
+  /// Returns the error from the last failed attempt to open the log, or an empty string if none has
+  /// failed.
   String lastError() {
     return lastError;
   }
@@ -140,8 +141,8 @@ final class MachineLog {
     }
   }
 
-  /// Records the coverage points that a log recovery reached. The recovery result is compared with
-  /// the injected faults, because recovery can suspect a fault that never occurred.
+  /// Records the coverage points that a log recovery reached. Recovery may report a fault that
+  /// never occurred, so its result is checked against the injected faults.
   private void recordCoverage(Recovery recovery) {
     if (recovery.isCopy() && injectedFaults.contains(ScheduledAction.DiskFault.RESTORED)) {
       world.coverage().hit(CoveragePoint.COPIED_LOG);
@@ -237,7 +238,8 @@ final class MachineLog {
     }
   }
 
-  /// Injects a disk fault. Corruption, deletion and restoration apply only while the node is down.
+  /// Injects a disk fault. Faults that corrupt the log, delete it or restore a backup take effect
+  /// only while the node is down.
   void injectFault(ScheduledAction.DiskFault fault, boolean isDown) {
     switch (fault) {
       case FULL, FREED -> {

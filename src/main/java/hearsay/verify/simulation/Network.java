@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// The simulated network. Links deliver messages in FIFO order unless a fault reorders them. When a
 /// link breaks, the sending node is notified unless [SimulationSettings#failsSilently] is set.
 final class Network {
-  /// Minimum size of the range from which a reordered message's extra delay is drawn.
+  /// A reordered message gets a random extra delay. This is the minimum width of the range of such
+  /// delays.
   private static final long MIN_REORDER_WINDOW_NANOS = 2_000_000L;
 
   /// Number of recent messages kept for replay with a forged sender.
@@ -84,7 +85,8 @@ final class Network {
     return machines.stream().filter(Machine::isRunning).map(Machine::state).toList();
   }
 
-  /// Returns the merged state of all running nodes, or an empty state with the versioned counter.
+  /// Returns the merged state of all running nodes. The result is empty if the cluster uses the
+  /// versioned counter.
   PnCounter mergedState() {
     return states().stream()
         .filter(PnCounter.class::isInstance)

@@ -47,9 +47,10 @@ final class Recorder {
     }
   }
 
-  /// Journals a node's observation.
+  /// Records a node's observation in the journal.
   ///
-  /// @param cause the message being handled, or null for any other event
+  /// @param cause the message that the node is handling, or null if it is handling another kind of
+  ///   event
   /// @param aheadNanos how far the node's clock is ahead of cluster time
   void observation(
       String node, @Nullable VirtualFrame cause, NodeObservation observation, long aheadNanos) {

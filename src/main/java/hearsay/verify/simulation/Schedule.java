@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The settings and timed actions that fully determine a simulation.
 public record Schedule(SimulationSettings settings, List<Planned> actions) {
-  /// An action with its virtual time since the start of the run.
+  /// An action and the virtual time at which it occurs, measured from the start of the run.
   public record Planned(long atNanos, ScheduledAction action) {}
 
   public Schedule {

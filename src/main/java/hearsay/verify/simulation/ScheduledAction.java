@@ -94,7 +94,7 @@ public sealed interface ScheduledAction {
 
   record Restart(String node) implements ScheduledAction {}
 
-  /// Suspends a node temporarily while its input queues up.
+  /// Suspends a node temporarily. Input that arrives in the meantime is queued.
   record Stall(String node, long nanos) implements ScheduledAction {}
 
   record Join() implements ScheduledAction {}

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
-/// Minimises the cluster size and actions of a failing schedule by delta debugging (Zeller and
+/// Minimises the number of nodes and actions in a failing schedule by delta debugging (Zeller and
 /// Hildebrandt: "Simplifying and Isolating Failure-Inducing Input", 2002).
 public final class Shrinker {
   /// Maximum number of simulation runs, which limits shrinking to a few seconds.
@@ -89,7 +89,8 @@ public final class Shrinker {
     }
   }
 
-  /// Tries a candidate with several seeds, because renumbering nodes changes their random faults.
+  /// Tries a candidate schedule with several seeds. Renumbering the nodes changes their random
+  /// faults, so the original seed may no longer reproduce the violation.
   private void tryWithSeeds(Schedule candidate) {
     var settings = candidate.settings();
     for (int more = 0; more < SEED_ATTEMPTS; more++) {

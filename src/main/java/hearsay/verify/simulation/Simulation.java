@@ -76,12 +76,11 @@ public final class Simulation {
     return "n" + (address.port() - Machine.FIRST_PORT + 1);
   }
 
-  /// Runs a schedule to its end or to the first invariant violation.
+  /// Runs a schedule until it ends or an invariant is violated.
   public static Outcome run(Schedule schedule) {
     return new Simulation(schedule, false, true).run();
   }
 
-  /// Runs a schedule and records its journal.
   public static Outcome record(Schedule schedule) {
     return new Simulation(schedule, true, true).run();
   }

@@ -107,8 +107,9 @@ final class VirtualDisk implements Disk {
     startedMillis = nowMillis() + 1;
   }
 
-  /// Flips one bit in the written part of a file and returns whether it did. At most one bit flips
-  /// per restart, because two flips could make a log header look like an unsupported newer format.
+  /// Flips one bit in the written part of a file. Returns false if no bit was flipped. At most one
+  /// bit is flipped between restarts, because two flips could make a log header appear to have a
+  /// newer, unsupported format.
   boolean flipBit() {
     if (isCorrupted) {
       return false;
@@ -127,7 +128,6 @@ final class VirtualDisk implements Disk {
     return false;
   }
 
-  /// Deletes all files and returns whether there were any.
   boolean wipe() {
     boolean hadFiles = !files.isEmpty();
     files.clear();
@@ -138,7 +138,7 @@ final class VirtualDisk implements Disk {
     backup = copies(files, false);
   }
 
-  /// Replaces all files with the backup, or returns false if there is none.
+  /// Restores all files from the backup. Returns false if there is no backup.
   boolean restore() {
     if (backup.isEmpty()) {
       return false;

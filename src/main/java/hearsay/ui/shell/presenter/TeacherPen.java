@@ -20,7 +20,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 
 /// The presenter's drawing pen and the ring that highlights the mouse pointer. Each is part of the
-/// scene only while it is in use. Must be used on the JavaFX application thread.
+/// scene only while it is in use. Use this class only on the JavaFX application thread.
 public final class TeacherPen {
   private static final Texts TEXTS = Texts.of(TeacherPen.class);
   private static final PseudoClass TAKEN = PseudoClass.getPseudoClass("taken");
@@ -106,7 +106,7 @@ public final class TeacherPen {
     }
   }
 
-  /// Creates the pen toolbar, which covers the main toolbar while drawing.
+  /// Creates the pen toolbar, which covers the main toolbar while the pen is active.
   private Node toolbar() {
     colours.clear();
     for (var each : COLOURS) {

@@ -54,7 +54,6 @@ public final class RuleBanner extends Label {
     return parts.isEmpty() ? "" : TEXTS.get("rule.banner", String.join(" · ", parts));
   }
 
-  /// Whether the headings of a side-by-side comparison already name the counter type or bug.
   private static boolean isInTwinHeadings(ShownSetup setup, Twin twin, PaneChoice panes) {
     var other = twin.shownProperty().get();
     return other != null

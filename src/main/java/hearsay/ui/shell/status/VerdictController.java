@@ -37,13 +37,13 @@ import javafx.scene.text.Text;
 public final class VerdictController {
   private static final Texts TEXTS = Texts.of(VerdictController.class);
 
-  /// The minimum width at which the text about the last update's cost fits on three lines.
+  /// The minimum width needed to describe the last update's cost in three lines of text.
   private static final int MIN_COST_EM = 12;
 
   /// The minimum width at which the convergence status shows its icon and detail text.
   private static final int MIN_DETAIL_EM = 20;
 
-  /// The minimum readable line width, in pixels.
+  /// The minimum width of a readable line of text, in pixels.
   private static final double MIN_LINE = 120;
 
   /// The estimated average character width of the narration text below the graph, in ems.
@@ -198,7 +198,6 @@ public final class VerdictController {
         LONG, characters * CHARACTER_EM * largeSize() > root.getWidth());
   }
 
-  /// Whether a prompt, a progress message or the bookmark editor occupies the caption row.
   static BooleanBinding isBusy(CommandGate gate, Sessions sessions, Timeline timeline) {
     return gate.confirmation()
         .questionProperty()

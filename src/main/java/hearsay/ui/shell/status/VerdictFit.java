@@ -24,8 +24,8 @@ record VerdictFit(double headline, double detail) {
 
   private static final double HEIGHT = 3.3;
 
-  /// Returns the first font sizes, in order of preference, at which the text fits an area `width`
-  /// pixels wide. Returns the smallest sizes if none fit.
+  /// Returns the most preferred font sizes at which the text fits an area `width` pixels wide.
+  /// Returns the smallest sizes if the text never fits.
   static VerdictFit of(String headlineText, String detail, Font text, double width) {
     return BEST_FIRST.stream()
         .filter(fit -> !(detail.isEmpty() && fit.hasDetail()))

@@ -2,8 +2,8 @@ package hearsay.ui.shell.theme;
 
 import javafx.scene.paint.Color;
 
-/// The system accent colour, adjusted for contrast. Only controls use the accent colour, because
-/// the graph's colours carry meaning and are chosen for colour-blind users.
+/// The system accent colour, adjusted for contrast. Only controls use it. The graph keeps its own
+/// colours, which carry meaning and are chosen for colour-blind users.
 final class AccentColor {
   /// The minimum contrast ratio for text (WCAG 2.2, criterion 1.4.3).
   static final double MIN_CONTRAST = 4.5;

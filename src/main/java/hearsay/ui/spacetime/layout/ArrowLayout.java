@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 /// The layout of the visible message arrows. A [Density] histogram replaces the arrows when there
 /// are too many to draw.
 final class ArrowLayout {
-  /// The number of arrows per pixel of plot width above which individual arrows are unreadable.
+  /// The maximum number of arrows per pixel of plot width. Denser arrows cannot be told apart.
   private static final double MAX_PER_PIXEL = 0.6;
 
-  /// The minimum distance between the tip of a lost message's arrow and either node's line, as a
-  /// fraction of the full path. The margin keeps a lost message from looking delivered.
+  /// The minimum gap between the tip of a lost message's arrow and the sender's or receiver's line,
+  /// as a fraction of a complete arrow. The gap keeps a lost message from looking delivered.
   private static final double LOSS_MARGIN = 0.15;
 
   /// The maximum arrow length, in events, for a message whose outcome is unknown.
@@ -133,8 +133,8 @@ final class ArrowLayout {
     return plot.x(viewport, at);
   }
 
-  /// Returns the axis coordinate of the send event. On the event-order axis, a send event that the
-  /// filter hides is placed half a step after the previous event.
+  /// Returns the axis coordinate of the arrow's send event. If the filter hides that event, the
+  /// event-order axis places it half a step after the previous event.
   private double sentAt(Arrow arrow) {
     var at =
         index.coordinate(
@@ -188,14 +188,15 @@ final class ArrowLayout {
             isSelected(arrow)));
   }
 
-  /// Whether an arrow can end on the given row. Arrows never end on hidden rows, and an arrow to or
-  /// from a pinned row cannot end on a row that has scrolled behind the pinned rows.
+  /// Whether an arrow can end on the given row. Arrows never end on hidden rows. An arrow with one
+  /// end on a pinned row cannot have its other end on a row that has scrolled behind the pinned
+  /// rows.
   private boolean canEndAt(int row, boolean isScrollable) {
     return row >= 0
         && (isScrollable || !lanes.isScrollable(row) || lanes.y(row) >= lanes.scrollAreaTop());
   }
 
-  /// Returns the y coordinate at which an arrow between this row and a hidden node is cut off.
+  /// Returns the y coordinate at which an arrow between `row` and a hidden node is cut off.
   private double looseEndY(int row) {
     return lanes.y(row) + Math.min(0.42 * lanes.pitch(), LOOSE_EM * plot.em());
   }

@@ -15,11 +15,12 @@ public final class DefaultSpan {
   /// because each update causes events at every node.
   private static final double STEPS_PER_NODE = 12;
 
-  /// The multiple of the default span beyond which arrows are too dense to read.
+  /// The largest readable span, as a multiple of the default span. In a larger span, the arrows are
+  /// too dense.
   private static final double MAX_FACTOR = 3;
 
-  /// The span, in events, up to which the viewport may grow to show a burst of updates, even in a
-  /// small cluster. Showing 600 events leaves about two pixels per event.
+  /// The number of events that the viewport may show to fit a burst of updates, even in a small
+  /// cluster. Showing 600 events leaves about two pixels per event.
   private static final double BURST_STEPS = 600;
 
   /// The maximum gap in cluster time between consecutive updates of the same burst. The value is a
@@ -43,8 +44,8 @@ public final class DefaultSpan {
     return 2 * steps < of(Axis.ORDER, index);
   }
 
-  /// Returns the span on the event-order axis that shows the last burst of operations and all later
-  /// events.
+  /// Returns the span needed on the event-order axis to show the last burst of operations and all
+  /// later events.
   public static double ofLastBurst(DiagramIndex index, FrameFilter filter) {
     var usual = of(Axis.ORDER, index);
     var now = index.coordinate(Axis.ORDER, filter, index.end() - 1);

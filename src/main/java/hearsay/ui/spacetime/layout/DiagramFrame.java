@@ -48,7 +48,7 @@ public record DiagramFrame(
 
   public record BandShape(Interval.Kind kind, double x1, double x2) {}
 
-  /// A compressed idle period.
+  /// An idle period that is drawn shortened on the time axis.
   public record GapShape(double x1, double x2) {}
 
   public record LooseEnd(double x, double y) {}

@@ -22,8 +22,6 @@ record DiagramHighlight(SelectionState.Highlight highlight) {
     };
   }
 
-  /// Returns `PAST` if the message's delivery happens-before the chosen event, and `FUTURE` if the
-  /// chosen event happens-before the message's send event.
   private static Emphasis of(Arrow arrow, Causality causality) {
     if (arrow.outcome().isDelivered()
         && isBefore(causality.relation(arrow.link().to(), arrow.endPosition()))) {

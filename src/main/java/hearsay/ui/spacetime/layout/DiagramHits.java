@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Hit testing for the space–time diagram.
 public final class DiagramHits {
-  /// The maximum distance in pixels at which a point hits an arrow.
+  /// The maximum distance, in pixels, between an arrow and a point that counts as hitting it.
   static final double HIT_RADIUS = 7;
 
   private static final double MARK_HIT_RADIUS = 10;
@@ -14,11 +14,11 @@ public final class DiagramHits {
   private DiagramHits() {}
 
   /// A diagram element and its journal position. For a message, `position` refers to the delivery
-  /// or loss event if known, and otherwise to the send event.
+  /// or loss event. If the message's outcome is unknown, `position` refers to the send event.
   public record Hit(Selection selection, long position) {}
 
-  /// Returns the element nearest to the point, preferring markers to arrows, or null if none is
-  /// near.
+  /// Returns the element nearest to the point, or null if no element is close enough. Markers take
+  /// priority over arrows.
   public static @Nullable Hit at(DiagramFrame frame, double x, double y) {
     var plot = frame.plot();
     if (x < plot.left() - MARK_HIT_RADIUS) {
@@ -31,8 +31,8 @@ public final class DiagramHits {
     return mark != null ? mark : arrow(frame, x, y);
   }
 
-  /// Returns the journal position of the nearest marker, send or delivery, or -1 if none is
-  /// visible. For a point on an arrow, only that arrow's ends are considered.
+  /// Returns the journal position of the nearest marker, send event or delivery event, or -1 if
+  /// none is visible. If the point is on an arrow, only that arrow's ends are considered.
   public static long event(DiagramFrame frame, double x, double y) {
     var hit = at(frame, x, y);
     if (hit != null && hit.selection() instanceof Selection.Event(var position)) {

@@ -30,7 +30,7 @@ public final class DiagramLayout {
   private final Lanes lanes;
   private final DiagramHighlight highlight;
 
-  /// The visible journal positions are `first` through `last`, inclusive.
+  /// The first visible journal position. The visible range extends to `last`, inclusive.
   private final long first;
 
   private final long last;
@@ -224,8 +224,8 @@ public final class DiagramLayout {
     return shapes;
   }
 
-  /// Returns the visible bookmarks. If bookmarks share an x coordinate, the latest bookmark at or
-  /// before the displayed time is preferred.
+  /// Returns the flags of the visible bookmarks. Among bookmarks with the same x coordinate, this
+  /// method prefers the latest one that is not after the displayed time.
   private List<Flag> flags() {
     var byPlace = new TreeMap<Double, Flag>();
     request.bookmarks().stream()

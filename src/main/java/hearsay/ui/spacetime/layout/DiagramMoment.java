@@ -37,7 +37,7 @@ public record DiagramMoment(
     bookmarks = List.copyOf(bookmarks);
   }
 
-  /// Whether both moments show the live cluster and nothing but the time has changed.
+  /// Whether this moment and `other` both show the live cluster and differ only in their time.
   public boolean isJustLater(DiagramMoment other) {
     return isLive
         && other.isLive

@@ -23,11 +23,12 @@ final class LabelLayout {
 
   private static final int MAX_LABELS = 160;
 
-  /// The number of visible updates above which updates are not labelled. The limit applies only
-  /// when the distance between the nodes' lines is less than the text height.
+  /// If more than this many updates are visible, updates get no labels. The limit applies only when
+  /// the distance between the nodes' lines is less than the text height.
   private static final int MAX_CLOSE_OPERATIONS = 24;
 
-  /// The y coordinate, in ems, of the text baseline of pause, partition and bookmark captions.
+  /// The y coordinate, in ems, of the baseline of the captions for pauses, partitions and
+  /// bookmarks.
   private static final double CAPTION_EM = 0.9;
 
   /// The smallest readable font size, in ems.
@@ -46,8 +47,8 @@ final class LabelLayout {
 
   private final List<DiagramLabel> placed = new ArrayList<>();
 
-  /// Creates a layout that avoids the cursor at `cursorX`, which is NaN if the cursor is out of
-  /// view.
+  /// Creates a layout that keeps labels clear of the time cursor. `cursorX` is NaN if the cursor is
+  /// out of view.
   LabelLayout(Plot plot, Lanes lanes, DiagramHighlight highlight, double cursorX) {
     this.plot = plot;
     this.lanes = lanes;
@@ -111,7 +112,8 @@ final class LabelLayout {
     }
   }
 
-  /// Truncates the start of a name, because the port is the most distinctive part of an address.
+  /// Shortens a long name by removing its start. The end is kept because a name may be a network
+  /// address, whose most distinctive part is the port.
   private static String shortened(String name) {
     return "…" + name.substring(name.length() - Plot.MAX_NAME + 1);
   }
@@ -194,7 +196,8 @@ final class LabelLayout {
     }
   }
 
-  /// Labels the markers in priority order: the selection, updates, then node crashes and starts.
+  /// Labels the selected marker first, then the markers of updates, and finally those of node
+  /// crashes and node starts.
   void marks(List<MarkShape> marks) {
     marks.stream().filter(MarkShape::isSelected).forEach(this::mark);
     var operations =
@@ -267,8 +270,6 @@ final class LabelLayout {
     return shape.x() < plot.left() + 3 * em;
   }
 
-  /// Adds a hop count to each arrow that delivers the traced operation to a node for the first
-  /// time.
   void hops(List<ArrowShape> arrows) {
     for (var shape : arrows) {
       var hop = highlight.hop(shape.arrow());

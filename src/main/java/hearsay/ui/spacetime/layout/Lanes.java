@@ -31,12 +31,12 @@ public record Lanes(
   /// height moves its lines closer together instead of scrolling.
   private static final int MIN_ROWS_TO_SCROLL = 16;
 
-  /// The maximum number of external nodes fitted into the view. Further external nodes require
-  /// scrolling, so that the names of local nodes stay readable.
+  /// The maximum number of external nodes to fit into the view. The user must scroll to see any
+  /// others. This limit keeps the names of local nodes readable.
   private static final int MAX_EXTERNAL = 4;
 
-  /// The minimum line spacing that is rounded to whole pixels. Rounding a smaller spacing would
-  /// waste too much space.
+  /// The threshold from which the line spacing is rounded to whole pixels. Rounding a smaller
+  /// spacing would waste too much space.
   private static final double MIN_SNAPPED_PITCH = 8;
 
   static Lanes of(List<String> all, int externalCount, Plot plot, LaneOptions options) {
@@ -98,7 +98,7 @@ public record Lanes(
     return row >= 0 && row < nodes.size() ? row : -1;
   }
 
-  /// Returns the nearest scroll offset at which the row is visible.
+  /// Returns the scroll offset that brings the row into view with the least scrolling.
   public double scrollTo(int row) {
     var y = (row + 0.5) * pitch;
     var lowest = Math.max(0, y - (pinned + 0.5) * pitch);

@@ -9,8 +9,9 @@ import hearsay.ui.spacetime.layout.DiagramFrame.Rail;
 import hearsay.ui.spacetime.model.Arrow;
 import hearsay.ui.spacetime.model.Interval;
 
-/// The line styles of the diagram. Meaning never depends on colour alone: messages that changed
-/// state are thick, lost messages are dashed and crossed out, and the causal future is dashed.
+/// The line styles of the diagram. Meaning never depends on colour alone. An arrow is thick if its
+/// message changed the receiver's state, and is dashed and crossed out if its message was lost. The
+/// causal future of the chosen event is also dashed.
 public final class StrokeStyles {
   /// The number of arrow layers; layer 0 is on top.
   public static final int LAYERS = 4;
@@ -90,7 +91,8 @@ public final class StrokeStyles {
     };
   }
 
-  /// Returns the radius of the circles at an arrow's ends, or 0 if the nodes' lines are too close.
+  /// Returns the radius of the circles at an arrow's ends, or 0 if the nodes' lines are too close
+  /// together.
   public double radius(ArrowShape arrow) {
     return pitch < DENSE_PITCH
         ? 0

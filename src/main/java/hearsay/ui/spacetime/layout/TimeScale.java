@@ -7,12 +7,12 @@ import hearsay.ui.spacetime.model.DiagramIndex;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The ticks of the diagram's time axis. Tick labels show elapsed wall-clock time, or cluster time
-/// when the visible span is too short for millisecond resolution.
+/// The ticks of the diagram's time axis. Tick labels show elapsed wall-clock time. If milliseconds
+/// are too coarse for the visible span, the labels show cluster time instead.
 ///
 /// @param ticks non-overlapping ticks in ascending order
-/// @param origin the label of the time that the ticks are relative to; empty for the start of the
-///   run
+/// @param origin the label of the time from which the ticks are measured, or an empty string if
+///   they are measured from the start of the run
 record TimeScale(List<Tick> ticks, String origin) {
   private static final Texts TEXTS = Texts.of(TimeScale.class);
 

@@ -27,8 +27,8 @@ public record Viewport(Axis axis, double from, double span, boolean isFollowing)
     return from + span;
   }
 
-  /// Multiplies the span by `factor`, keeping the point `around` in place (0 is the left edge, 1
-  /// the right). If `isFollowing` is set, `around` is ignored and the time cursor stays in place.
+  /// Multiplies the span by `factor`. The point `around`, which ranges from 0 (left edge) to 1
+  /// (right edge), stays in place. If `isFollowing` is set, the time cursor stays in place instead.
   public Viewport zoomed(double factor, double around) {
     var smallest = axis == Axis.ORDER ? SMALLEST_ORDER : SMALLEST_TIME;
     var longer = Math.clamp(span * factor, smallest, LARGEST);
@@ -36,7 +36,7 @@ public record Viewport(Axis axis, double from, double span, boolean isFollowing)
     return new Viewport(axis, from + (span - longer) * still, longer, isFollowing);
   }
 
-  /// Shrinks and moves this viewport to fit inside another.
+  /// Shrinks and moves this viewport to fit inside the viewport `all`.
   public Viewport within(Viewport all) {
     var shorter = Math.min(span, all.span);
     var left = Math.max(all.from, Math.min(from, all.to() - shorter));
@@ -48,7 +48,6 @@ public record Viewport(Axis axis, double from, double span, boolean isFollowing)
     return new Viewport(axis, from + part * span, span, false);
   }
 
-  /// Fits the viewport to a range, with a small margin at both ends.
   public Viewport fitted(double first, double last) {
     var smallest = axis == Axis.ORDER ? SMALLEST_ORDER : SMALLEST_TIME;
     var length = Math.max(last - first, smallest);
@@ -66,7 +65,6 @@ public record Viewport(Axis axis, double from, double span, boolean isFollowing)
     return new Viewport(axis, left, span, isFollowing);
   }
 
-  /// Centres the viewport on a coordinate unless that coordinate is already visible.
   public Viewport showing(double place) {
     if (place >= from + LEAD * span && place <= to() - LEAD * span) {
       return this;

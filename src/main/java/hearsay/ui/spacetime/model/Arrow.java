@@ -75,7 +75,6 @@ public final class Arrow {
     return carriesUpdate;
   }
 
-  /// Returns an arrow for an injected duplicate of this message.
   Arrow copy(FrameKey copyKey) {
     var copy = new Arrow(copyKey, link, kind, sentPosition, sentNanos, dueNanos, isExternal);
     copy.setCarriesUpdate(carriesUpdate);
@@ -86,7 +85,6 @@ public final class Arrow {
     dueNanos = nanos;
   }
 
-  /// Records whether the message in flight can still change the receiver's state.
   void setUseful(boolean isUseful) {
     outcome = isUseful ? Outcome.IN_FLIGHT : Outcome.STALE;
   }
@@ -150,7 +148,8 @@ public final class Arrow {
     return endPosition;
   }
 
-  /// Returns the cluster time of the outcome, which is undefined while the message is in flight.
+  /// Returns the cluster time of the message's outcome. The result is undefined while the message
+  /// is in flight.
   public long endNanos() {
     return endNanos;
   }

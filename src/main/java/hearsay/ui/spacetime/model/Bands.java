@@ -14,11 +14,11 @@ import java.util.function.LongFunction;
 /// class groups link changes that occur in quick succession into a batch. The grouping does not
 /// depend on when the journal is read.
 public final class Bands {
-  /// The maximum gap in wall-clock time within one batch of link changes.
+  /// The maximum wall-clock time between consecutive link changes of the same batch.
   private static final long CHANGE_MILLIS = 100;
 
-  /// The maximum gap in cluster time within one batch of link changes. A wall-clock limit alone is
-  /// not enough, because simulations run faster than real time.
+  /// The maximum cluster time between consecutive link changes of the same batch. A wall-clock
+  /// limit alone is not enough, because simulations run faster than real time.
   private static final long CHANGE_NANOS = 20_000_000L;
 
   /// The maximum number of bands kept; the oldest bands are dropped first.
@@ -27,7 +27,7 @@ public final class Bands {
   private final LongFunction<List<Group>> groupsAt;
   private final List<Interval> bands = new ArrayList<>();
 
-  /// The journal position at which the unfinished batch of link changes began, or -1 if none.
+  /// The journal position at which the current batch of link changes began, or -1 between batches.
   private long changeFrom = -1;
 
   private long changeFromNanos;

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
 
-/// A tracker that interrupts an external node's line in the diagram while the node is away. The
-/// journal has no departure event, so a departure is inferred when the node's last socket closes.
+/// Detects when an external node leaves the cluster, so that the diagram can leave a gap in the
+/// node's line. The journal has no departure event, so a departure is inferred when the node's last
+/// socket closes.
 final class DepartureTracker {
-  /// The minimum time between departure checks. Checks are limited because each computes a
-  /// snapshot.
+  /// The minimum time between departure checks. Each check has to compute a cluster snapshot.
   private static final long CHECK_INTERVAL_MILLIS = 250;
 
   private final NodeLifetimes lifetimes;

@@ -22,8 +22,8 @@ public final class DiagramIndex {
   /// resolution is too coarse for shorter durations.
   public static final double MIN_WALL_MILLIS = 20;
 
-  /// The maximum latency of one message hop, in cluster time. Longer message delays are produced by
-  /// slowing down the cluster clock.
+  /// The maximum latency of one message hop, in cluster time. To make messages appear to take
+  /// longer, the application slows down the cluster clock.
   private static final long LONGEST_HOP_NANOS = 40_000_000L;
 
   /// The width of the default viewport, as a multiple of the latency of one message hop.
@@ -107,7 +107,8 @@ public final class DiagramIndex {
     return Math.min(hopNanos, LONGEST_HOP_NANOS);
   }
 
-  /// Returns the default viewport span for the current message delay, in cluster time.
+  /// Returns the default viewport span, in cluster time. The span depends on the current message
+  /// delay.
   public double defaultSpanNanos() {
     return hopNanos() > 0 ? DEFAULT_HOPS * hopNanos() : DEFAULT_SPAN_NANOS;
   }
@@ -128,8 +129,8 @@ public final class DiagramIndex {
   }
 
   /// Updates the idle periods and returns whether the journal entry takes up a step on the
-  /// event-order axis. Cutting or healing a link takes up a step, so that it is drawn apart from
-  /// the previous event.
+  /// event-order axis. An entry that cuts or heals a link takes up a step, so that it is not drawn
+  /// on top of the previous event.
   private boolean recordActivity(JournalEntry entry, FrameFilter filter) {
     var isShown = filter.isShown(entry.event());
     if (isShown || entry.event() instanceof JournalEvent.LinkFaultsChanged) {
@@ -189,8 +190,8 @@ public final class DiagramIndex {
     open.add(arrow);
   }
 
-  /// Returns the arrow in flight with this key, or null. The arrow of a duplicated message is
-  /// created on its first lookup.
+  /// Returns the arrow of the in-flight message with this key, or null if there is none. The arrow
+  /// of a duplicated message is created the first time it is looked up.
   private @Nullable Arrow find(FrameKey key) {
     var arrow = open.inFlight(key);
     if (arrow != null) {
@@ -253,7 +254,7 @@ public final class DiagramIndex {
         : blocks.get((int) ((position - begin()) / IndexBlock.SIZE));
   }
 
-  /// Discards the full index blocks that precede the given journal position.
+  /// Discards the index blocks that are full and precede the given journal position.
   void forgetBefore(long position) {
     var old = 0;
     while (old < blocks.size() && blocks.get(old).end() <= position && blocks.get(old).isFull()) {
@@ -269,7 +270,7 @@ public final class DiagramIndex {
     }
   }
 
-  /// Visits every message in flight between the journal positions `from` and `to`, inclusive.
+  /// Visits every message that was in flight at any journal position from `from` through `to`.
   public void arrows(long from, long to, Consumer<Arrow> visitor) {
     visitOverlapping(earlierArrows, from, to, visitor);
     for (var block : blocks) {
@@ -348,8 +349,8 @@ public final class DiagramIndex {
     return blocks.get((int) ((kept - begin()) / IndexBlock.SIZE)).wallMillis(kept);
   }
 
-  /// Returns the nanoseconds between two journal positions. The result is in wall-clock time, or in
-  /// cluster time for durations below `MIN_WALL_MILLIS`.
+  /// Returns the time between two journal positions, in nanoseconds. Durations below
+  /// `MIN_WALL_MILLIS` are measured with the cluster clock, and all others with the wall clock.
   public long elapsedNanos(long from, long to) {
     var millis = wallMillis(to) - wallMillis(from);
     return millis >= MIN_WALL_MILLIS ? millis * 1_000_000 : nanos(to) - nanos(from);

@@ -17,7 +17,8 @@ public enum FrameFilter {
         || arrow.outcome() == Arrow.Outcome.IN_FLIGHT;
   }
 
-  /// Whether the event passes this filter. Each such event takes up a step on the event-order axis.
+  /// Whether the event passes this filter. An event that passes takes up a step on the event-order
+  /// axis.
   public boolean isShown(JournalEvent event) {
     return switch (event) {
       case JournalEvent.FrameSent sent -> this == ALL || carriesUpdate(sent.message().kind());

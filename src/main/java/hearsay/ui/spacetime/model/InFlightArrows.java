@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The messages in flight, plus recently completed messages whose duplicates may still arrive.
 final class InFlightArrows {
-  /// The number of completed messages to keep. A few suffice, because duplicates arrive promptly.
+  /// The number of completed messages to keep. Older messages are not needed, because a duplicate
+  /// arrives soon after its original.
   private static final int MAX_RECENT = 512;
 
   /// How long a message may be overdue before it is no longer considered to be in flight.
@@ -53,8 +54,8 @@ final class InFlightArrows {
     recent.put(arrow.key(), arrow);
   }
 
-  /// Returns the messages whose outcome will never be recorded. These messages are either long
-  /// overdue or should already have arrived at an external node. Returns an empty list if less than
+  /// Returns the messages whose outcome will never be recorded: those that are long overdue, and
+  /// those that should already have reached an external node. Returns an empty list if less than
   /// `SWEEP_NANOS` has passed since the last scan.
   List<Arrow> overdue(JournalEntry entry) {
     if (entry.atNanos() - sweptNanos < SWEEP_NANOS || inFlight.isEmpty()) {

@@ -19,8 +19,8 @@ public final class NodeLifetimes {
 
   private final TreeMap<String, List<Interval>> intervals = new TreeMap<>(NodeNames.ORDER);
 
-  /// The names that external nodes reported. The diagram still needs a node's name after the node
-  /// has left and disappeared from snapshots.
+  /// The names that external nodes reported for themselves. The diagram still needs a node's name
+  /// after the node has left and disappeared from snapshots.
   private final Map<String, String> reportedNames = new HashMap<>();
 
   NodeLifetimes(ClusterSnapshot base) {
@@ -115,7 +115,8 @@ public final class NodeLifetimes {
     }
   }
 
-  /// Discards intervals that ended before this position, and nodes that have no intervals left.
+  /// Discards the intervals that ended before `position`, then the nodes that have no intervals
+  /// left.
   void forgetBefore(long position) {
     intervals.values().forEach(all -> all.removeIf(life -> life.toPosition() < position));
     intervals.values().removeIf(List::isEmpty);

@@ -19,7 +19,6 @@ record PartitionSummary(int count, String letters, List<String> receivers, List<
 
   private static final int MAX_LETTERS = 5;
 
-  /// Summarizes the groups of connected nodes, or returns [#NONE] if there is no partition.
   static PartitionSummary of(List<Group> groups) {
     if (groups.size() < 2) {
       return NONE;

@@ -12,8 +12,8 @@ public record RangeStatistics(
     long nanos, int frames, int lost, long operations, long shortest, long median, long longest) {
   private static final Texts TEXTS = Texts.of(RangeStatistics.class);
 
-  /// Computes statistics for positions `from` (inclusive) to `to` (exclusive) and the nodes that
-  /// match `isShown`.
+  /// Computes statistics for the journal positions `from` (inclusive) to `to` (exclusive). Only
+  /// nodes that match `isShown` are considered.
   public static RangeStatistics of(
       DiagramIndex index, FrameFilter filter, Predicate<String> isShown, long from, long to) {
     var hops = LongStream.builder();

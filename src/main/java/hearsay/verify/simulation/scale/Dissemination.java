@@ -1,6 +1,7 @@
 package hearsay.verify.simulation.scale;
 
-/// A rumour-spreading strategy and its theoretical number of rounds to reach every node.
+/// A rumour-spreading strategy, with a formula for the number of rounds it needs to reach every
+/// node.
 public enum Dissemination {
   /// Each node forwards the rumour once to all its neighbours. In a random graph of degree `d`, the
   /// number of informed nodes initially grows by a factor of `d − 1` per hop (Bollobás and
@@ -16,7 +17,7 @@ public enum Dissemination {
   /// Daknama, Panagiotou, Reisser: Asymptotics for push on the complete graph, 2020).
   PUSH;
 
-  /// Returns the expected number of rounds to reach all nodes, for at least two nodes.
+  /// Returns the expected number of rounds needed to reach all nodes. `nodes` must be at least 2.
   public double theory(double nodes) {
     return switch (this) {
       case HEARSAY -> log(ScalePoint.LINKS - 1, nodes) + log(ScalePoint.LINKS - 1, Math.log(nodes));

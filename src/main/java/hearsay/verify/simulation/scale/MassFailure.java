@@ -18,7 +18,7 @@ public record MassFailure(int percent, Reach first, Reach repaired, Reach last) 
   /// Number of Hamiltonian cycles in the peer graph, giving 36 peers per node (Plumtree uses 35).
   private static final int CYCLES = 18;
 
-  /// Number of rumours sent in each of the two phases, before and after the nodes are killed.
+  /// The number of rumours sent before the nodes are killed. The same number is sent afterwards.
   public static final int RUMOURS = 10;
 
   /// Time between rumours, long enough for one to spread before the next starts.

@@ -30,7 +30,7 @@ final class PeerGraph {
     }
   }
 
-  /// Returns the node's distinct neighbours.
+  /// Returns the node's neighbours, without duplicates.
   int[] of(int node) {
     var known = new int[2 * next.length];
     int count = 0;

@@ -24,7 +24,8 @@ public record ScalePoint(
 
   public static final int BLIND_FANOUT = 3;
 
-  /// How many rounds a measurement may differ from the theoretical value, which is only asymptotic.
+  /// The number of rounds by which a measurement may differ from the theoretical value. The theory
+  /// is exact only in the limit of large clusters.
   private static final double TOLERANCE_ROUNDS = 1;
 
   public ScalePoint {

@@ -86,7 +86,6 @@ final class ScaleSimulation {
     }
   }
 
-  /// Kills `count` random nodes simultaneously, making them unreachable.
   void kill(int count) {
     require(count < alive, "at least one node must survive");
     for (int left = count; left > 0; ) {

@@ -6,7 +6,6 @@ import java.util.SplittableRandom;
 /// Textbook gossip for comparison: nodes contact uniformly random peers and keep no peer state.
 record UniformGossip(int nodes, SplittableRandom random) {
 
-  /// Returns the number of rounds that push or push-pull gossip needs to reach every node.
   int rounds(boolean isPushPull) {
     var informedIn = new int[nodes];
     Arrays.fill(informedIn, 1, nodes, Integer.MAX_VALUE);
