@@ -11,10 +11,10 @@ import java.util.function.LongSupplier;
 final class BackpressureClock {
   static final long MAX_AHEAD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /// How far cluster time may advance while an overloaded process has unhandled input. The limit
-  /// is reset to this value after a stall, and doubles each time the process catches up without
-  /// stalling the clock. If this value were larger, a busy node's batching timer would expire
-  /// after every message, which would increase traffic.
+  /// How far cluster time may advance while an overloaded process has unhandled input. The limit is
+  /// reset to this value after a stall, and doubles each time the process catches up without
+  /// stalling the clock. If this value were larger, a busy node's batching timer would expire after
+  /// every message, which would increase traffic.
   static final long BUSY_AHEAD_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   /// Maximum time that the clock stalls, so that a hung node cannot stop the other nodes forever.

@@ -27,8 +27,8 @@ record TraceTime(long nanos, Form form) {
 
   private static final int NANO_DIGITS = 9;
 
-  /// The exclusive limit on timestamps. It ensures that the difference between two timestamps,
-  /// in nanoseconds, fits in a `long`.
+  /// The exclusive limit on timestamps. It ensures that the difference between two timestamps, in
+  /// nanoseconds, fits in a `long`.
   private static final BigDecimal MAX_SECONDS = BigDecimal.valueOf(4_600_000_000L);
 
   /// The Unix time of a date in 1998. A number in a trace is read as Unix time in ms, µs or ns only
