@@ -54,6 +54,7 @@ class ArchitectureOnScreenTest {
     var scene = new Scene(new GraphView(model), 1000, 700);
     var sheet = getClass().getResource("/hearsay/assets/styles/hearsay.css");
     scene.getStylesheets().add(Objects.requireNonNull(sheet).toExternalForm());
+    scene.getStylesheets().add(sheet.toExternalForm().replace("hearsay.css", "cards.css"));
     stage.setScene(scene);
     stage.setX(0);
     stage.setY(0);

@@ -180,7 +180,7 @@ class PastPictureTest {
           var root = new StackPane(graph);
           root.getStyleClass().add("picture");
           scene = new Scene(root, 900, 620);
-          for (var sheet : List.of("hearsay.css", "graph.css")) {
+          for (var sheet : List.of("hearsay.css", "cards.css", "graph.css")) {
             var url = getClass().getResource("/hearsay/assets/styles/" + sheet);
             scene.getStylesheets().add(Objects.requireNonNull(url).toExternalForm());
           }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// JavaFX thread only.
 final class OffscreenGraph {
   private static final List<String> SHEETS =
-      List.of("fonts.css", "hearsay.css", "graph.css", "spacetime.css");
+      List.of("fonts.css", "hearsay.css", "cards.css", "graph.css", "spacetime.css");
 
   private static final int PASSES = 3;
 

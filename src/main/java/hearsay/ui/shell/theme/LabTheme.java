@@ -19,8 +19,12 @@ public record LabTheme(Appearance appearance, Parent root) {
       List.of(
           "fonts.css",
           "hearsay.css",
+          "cards.css",
           "graph.css",
           "window.css",
+          "status.css",
+          "help.css",
+          "panes.css",
           "spacetime.css",
           "inspector.css",
           "faults.css");
