@@ -22,12 +22,15 @@ public record Palette(
     int good,
     int surface,
     int line) {
+  /// The number of distinct node colours.
+  public static final int NODE_COLORS = 8;
+
   private static final Palette LIGHT =
       new Palette(
           0xFF1F2328,
           0xFFF6F8FA,
           0xFF59636E,
-          0xFFAFB8C1,
+          0xFF737D89,
           0xFFB8C0C8,
           0xFFD55E00,
           0xFF0072B2,
@@ -40,7 +43,7 @@ public record Palette(
           0xFFF0F6FC,
           0xFF0D1117,
           0xFF9DA5AE,
-          0xFF59636E,
+          0xFF768290,
           0xFF4A525C,
           0xFFF0803C,
           0xFF56B4E9,
@@ -73,8 +76,27 @@ public record Palette(
     0xFFA397F0, 0xFF5FC27E, 0xFFDC8AD6, 0xFFE0A36B, 0xFF5FD3C4, 0xFFE8799F, 0xFFD4CC5E, 0xFF9DBBE8
   };
 
+  private static final int[] NODES_LIGHT = {
+    0xFF0057B1, 0xFF684B00, 0xFF591AC5, 0xFF017EA3, 0xFFB81F87, 0xFF142A56, 0xFF5D112C, 0xFF7C5CE0
+  };
+
+  private static final int[] NODES_DARK = {
+    0xFF48A4EE, 0xFFF2C039, 0xFF9472FF, 0xFF6EF2F2, 0xFFE375BB, 0xFFCABDFF, 0xFFF6DF9F, 0xFF899561
+  };
+
   public static Palette of(boolean isDark) {
     return isDark ? DARK : LIGHT;
+  }
+
+  /// The colour of the node with this zero-based index. Colours repeat, so always show the name
+  /// too.
+  public int node(int index) {
+    return (isDark() ? NODES_DARK : NODES_LIGHT)[Math.floorMod(index, NODE_COLORS)];
+  }
+
+  /// The colour of text on any node colour.
+  public int onNode() {
+    return isDark() ? background : surface;
   }
 
   /// The colour of the partition side with this zero-based index; the colours repeat cyclically.
