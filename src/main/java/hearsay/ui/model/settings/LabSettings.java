@@ -6,7 +6,9 @@ import hearsay.engine.crdt.CounterRule;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.Lesson;
 import hearsay.ui.model.format.PaceScale;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The settings saved between launches. The [Start] settings change only when the user asks to save
@@ -21,7 +23,8 @@ public record LabSettings(
     Panes panes,
     boolean arePanesKnown,
     boolean areLessonsKnown,
-    @Nullable NotesBounds notes) {
+    @Nullable NotesBounds notes,
+    Activity activity) {
   public static final double MIN_SCALE = 0.5;
   public static final double MAX_SCALE = 3;
   public static final double MIN_WIDTH = 800;
@@ -160,6 +163,30 @@ public record LabSettings(
       check(bottomHeight >= MIN_SIDE && bottomHeight <= MAX_SIDE, "bottomHeight is out of range");
       check(bottomTab >= 0 && bottomTab < PaneChoice.BOTTOM_TABS, "bottomTab is out of range");
     }
+  }
+
+  /// What the user has opened and completed.
+  ///
+  /// @param recentFiles absolute paths, most recent first
+  /// @param completedLessons lesson IDs
+  public record Activity(List<String> recentFiles, List<String> completedLessons) {
+    public static final Activity NONE = new Activity(List.of(), List.of());
+
+    public Activity {
+      recentFiles = recentFiles.stream().filter(Objects::nonNull).toList();
+      completedLessons = completedLessons.stream().filter(Objects::nonNull).toList();
+    }
+  }
+
+  /// Creates settings with no recent files and no completed lessons.
+  public LabSettings(
+      Start start,
+      Looks looks,
+      Panes panes,
+      boolean arePanesKnown,
+      boolean areLessonsKnown,
+      @Nullable NotesBounds notes) {
+    this(start, looks, panes, arePanesKnown, areLessonsKnown, notes, Activity.NONE);
   }
 
   /// Throws [IllegalArgumentException] for invalid values, which a hand-edited file may contain.

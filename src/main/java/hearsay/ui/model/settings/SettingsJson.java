@@ -3,6 +3,7 @@ package hearsay.ui.model.settings;
 import hearsay.base.text.Printable;
 import hearsay.base.text.Quantities;
 import hearsay.base.text.Texts;
+import java.util.Objects;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -70,8 +71,8 @@ final class SettingsJson {
       var name = "";
       JsonNode value = tree;
       for (var step : e.getPath()) {
-        name = step.getPropertyName();
-        value = value.path(name);
+        name = Objects.requireNonNullElse(step.getPropertyName(), name);
+        value = value.isArray() ? value.path(step.getIndex()) : value.path(name);
       }
       throw invalid(name, value);
     }

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 /// A save dialog that appends a missing file extension. If appending the extension produces the
 /// name of an existing file, the dialog reopens so that the system can warn about overwriting.
 /// JavaFX thread only.
-final class SaveDialog {
+public final class SaveDialog {
   private static final Texts TEXTS = Texts.of(SaveDialog.class);
 
   private SaveDialog() {}
 
   /// Returns the chosen path, or empty if the user cancels. If the file exists, the user has agreed
   /// to overwrite it. The suggested `name` determines the extension.
-  static Optional<Path> show(FileChooser dialog, String name, @Nullable Window owner) {
+  public static Optional<Path> show(FileChooser dialog, String name, @Nullable Window owner) {
     return ask(dialog, name, () -> dialog.showSaveDialog(owner));
   }
 

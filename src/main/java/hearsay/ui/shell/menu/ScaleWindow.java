@@ -51,7 +51,7 @@ public final class ScaleWindow {
     this.main = main;
   }
 
-  void open() {
+  public void open() {
     if (stage != null) {
       stage.toFront();
       return;
