@@ -45,6 +45,10 @@ module hearsay {
       tools.jackson.databind;
   opens hearsay.ui.model.settings to
       tools.jackson.databind;
+  opens hearsay.ui.chart to
+      javafx.fxml;
+  opens hearsay.ui.faults to
+      javafx.fxml;
   opens hearsay.ui.control to
       javafx.fxml;
   opens hearsay.ui.shell to

@@ -43,6 +43,7 @@ import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.PaneChoice;
+import hearsay.ui.model.settings.UserActivity;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.setup.DiscoveryControl;
 import hearsay.ui.model.setup.EngineChoice;
@@ -62,6 +63,7 @@ public final class LabViewModel implements AutoCloseable {
   private final CommandGate gate;
   private final SelectionState selection;
   private final Appearance appearance;
+  private final UserActivity activity;
   private final PaneChoice panes;
   private final Sessions sessions;
   private final Captions captions = new Captions();
@@ -112,6 +114,7 @@ public final class LabViewModel implements AutoCloseable {
     selection = new SelectionState(timeline::journal);
     story = new StoryLine(timeline::journal);
     appearance = new Appearance(settings);
+    activity = new UserActivity(settings.activity());
     appearance.languageProperty().subscribe((_, _) -> captions.clear());
     panes = new PaneChoice(settings, appearance.levelProperty());
     links = new LinkCommands(gate, captions);
@@ -182,6 +185,10 @@ public final class LabViewModel implements AutoCloseable {
 
   public Appearance appearance() {
     return appearance;
+  }
+
+  public UserActivity activity() {
+    return activity;
   }
 
   public Timeline timeline() {
@@ -446,7 +453,8 @@ public final class LabViewModel implements AutoCloseable {
         panes.toSettings(),
         panes.knownProperty().get(),
         lessons.knownProperty().get(),
-        notes.placeProperty().get());
+        notes.placeProperty().get(),
+        activity.toSettings());
   }
 
   @Override

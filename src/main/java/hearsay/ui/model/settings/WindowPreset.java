@@ -97,6 +97,7 @@ public record WindowPreset(
         panes.withFilters(remembered.panes().filters()),
         remembered.arePanesKnown(),
         true, // a preset skips the initial lesson chooser
-        remembered.notes());
+        remembered.notes(),
+        remembered.activity());
   }
 }
