@@ -4,10 +4,10 @@ import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.style.LossSign;
 import java.util.List;
 
@@ -22,6 +22,7 @@ final class EffectPainter {
   private final Palette palette;
   private final MessagePainter dots;
   private final double corner;
+  private final CardSize cardSize;
   private final boolean isMotionReduced;
 
   EffectPainter(
@@ -29,6 +30,7 @@ final class EffectPainter {
     this.palette = palette;
     this.dots = dots;
     this.corner = corner(metrics);
+    this.cardSize = metrics.size();
     this.isMotionReduced = isMotionReduced;
   }
 
@@ -53,16 +55,18 @@ final class EffectPainter {
     var segment = Segment.between(from, to);
     switch (effect.kind()) {
       case APPLIED -> pulse(surface, to, age);
-      case REDUNDANT -> hollow(surface, effect.shape(), segment.end(), age);
+      case REDUNDANT -> unchanged(surface, effect.shape(), segment, age);
       case LOST ->
           LossSign.paint(surface, palette, segment.at(effect.fraction()), dots.radius(), age);
       case REJECTED -> bounce(surface, effect.shape(), segment, age);
       case FLASH -> flash(surface, segment, age);
-      case CONVERGED -> converged(surface, segment, age);
     }
   }
 
   private void pulse(Surface surface, Box card, double age) {
+    if (cardSize == CardSize.FULL) {
+      return;
+    }
     // Keep the pulse of a small disc clear of its neighbours.
     var part = Math.min(1, card.width() / FULL_PULSE);
     var grown = part * (isMotionReduced ? 5 : 4 + 12 * Math.sqrt(age));
@@ -73,16 +77,14 @@ final class EffectPainter {
         card.height() / 2 + grown,
         corner + grown,
         Math.max(1, part * (isMotionReduced ? 3 : 4 * (1 - age) + 1)),
-        Argb.faded(palette.accent(), isMotionReduced ? 0.9 : 1 - age * age));
+        Argb.faded(palette.ink(), isMotionReduced ? 0.9 : 1 - age * age));
   }
 
-  private void hollow(Surface surface, MessageShape kind, Point at, double age) {
-    if (isMotionReduced) {
-      return;
+  private void unchanged(Surface surface, MessageShape kind, Segment segment, double age) {
+    if (cardSize != CardSize.DOT && (kind == MessageShape.DELTA || kind == MessageShape.STATE)) {
+      var at = segment.at(Math.max(0.5, 1 - 1.6 * dots.radius() / Math.max(1, segment.length())));
+      dots.paintUnchanged(surface, at, isMotionReduced ? 1 : 3 * (1 - age));
     }
-    var radius = dots.hollowRadius(kind) * (1 + 0.8 * age);
-    var thickness = Math.max(1.2, dots.radius() * 0.13);
-    surface.ring(at.x(), at.y(), radius, thickness, Argb.faded(palette.muted(), 1 - age));
   }
 
   private void bounce(Surface surface, MessageShape kind, Segment segment, double age) {
@@ -97,10 +99,5 @@ final class EffectPainter {
   private void flash(Surface surface, Segment segment, double age) {
     segment.draw(
         surface, Math.max(2, dots.radius() * 0.4), Argb.faded(palette.ink(), 0.5 * (1 - age)));
-  }
-
-  private void converged(Surface surface, Segment segment, double age) {
-    segment.draw(
-        surface, Math.max(3, dots.radius() * 0.8), Argb.faded(palette.good(), 1 - age * age));
   }
 }

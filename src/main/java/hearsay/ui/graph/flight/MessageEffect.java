@@ -18,18 +18,16 @@ public record MessageEffect(
     long position) {
   /// The outcome of a message, with the duration of its animation.
   public enum Kind {
-    /// A pulse of the receiver's card, shown when a message changes the receiver's state.
+    /// A pulse around a small card or disc whose state changed. Full cards highlight their entries.
     APPLIED(700),
-    /// A fading ring at the receiver's card, shown when a message is redundant.
+    /// A fading equals sign at the receiver's card, shown when a message is redundant.
     REDUNDANT(600),
     /// A ✕ at the point where a message was lost.
     LOST(1_600),
     /// A bounce off the receiver's card, shown when a message is rejected.
     REJECTED(2_200),
     /// A flash of a link, shown when a state-changing message arrives too quickly to be animated.
-    FLASH(450),
-    /// A flash of the links that delivered the last update, shown when the cluster converges.
-    CONVERGED(600);
+    FLASH(450);
 
     private final long durationNanos;
 

@@ -1,7 +1,5 @@
 package hearsay.ui.graph.flight;
 
-import hearsay.engine.crdt.CounterState;
-import hearsay.engine.crdt.StateHash;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -9,15 +7,12 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
-import hearsay.journal.snapshot.LinkSnapshot;
-import hearsay.ui.graph.model.StateIdenticon;
 import hearsay.ui.model.history.Timeline;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The active [MessageEffect] animations, derived from journal entries. Each animation starts at
@@ -34,9 +29,6 @@ public final class MessageEffects {
 
   private final ArrayDeque<MessageEffect> effects = new ArrayDeque<>();
 
-  /// Whether `effects` may contain convergence effects. This flag avoids a scan for every message.
-  private boolean mayShowConvergence;
-
   private record MergeKey(MessageEffect.Kind kind, String from, String to, long slot) {
     static MergeKey of(MessageEffect effect) {
       // A card's pulse looks the same for every sender.
@@ -51,13 +43,14 @@ public final class MessageEffects {
     var first = fresh.size() - MAX_ENTRIES;
     var at = before;
     var folded = 0;
-    // Advancing the snapshot is expensive, and most entries need only these two maps.
+    // Advancing the snapshot is expensive, and most entries need only this map.
     var sentAtNanos = new HashMap<FrameKey, Long>();
-    var states = new HashMap<String, CounterState>();
     var isAllChanged = false;
     for (var i = 0; i < fresh.size(); i++) {
       var entry = fresh.get(i);
-      track(entry, sentAtNanos, states);
+      if (entry.event() instanceof JournalEvent.FrameSent sent) {
+        sentAtNanos.put(sent.frame(), entry.atNanos());
+      }
       isAllChanged |= changesCluster(entry.event());
       if (i < first) {
         continue;
@@ -69,22 +62,6 @@ public final class MessageEffects {
         folded = i;
       }
       add(at, entry, sentAtNanos);
-      if (entry.event() instanceof JournalEvent.NodeCrashed(var node)) {
-        removeConvergence(
-            direction -> direction.from().equals(node) || direction.to().equals(node));
-      } else if (entry.event() instanceof JournalEvent.LinkFaultsChanged(var link, var faults)
-          && faults.isSevered()) {
-        removeConvergence(link::equals);
-      }
-      if (mayShowConvergence && changesState(entry.event())) {
-        mayShowConvergence = false;
-        removeConvergence(_ -> true); // a state change means that the cluster had not converged
-      }
-      if (changesState(entry.event()) && (isAllChanged || mayHaveConverged(before, states))) {
-        at = at.with(fresh.subList(folded, i + 1));
-        folded = i + 1;
-        addConvergence(at, entry);
-      }
     }
   }
 
@@ -93,55 +70,8 @@ public final class MessageEffects {
         && frame.reception() == Reception.TAUGHT;
   }
 
-  private void removeConvergence(Predicate<Link> isDead) {
-    effects.removeIf(
-        effect -> effect.kind() == MessageEffect.Kind.CONVERGED && isDead.test(effect.link()));
-  }
-
-  private static void track(
-      JournalEntry entry, Map<FrameKey, Long> sentAtNanos, Map<String, CounterState> states) {
-    if (entry.event() instanceof JournalEvent.FrameSent sent) {
-      sentAtNanos.put(sent.frame(), entry.atNanos());
-    } else if (entry.event() instanceof JournalEvent.OperationsApplied applied) {
-      states.put(applied.node(), applied.after());
-    } else if (entry.event() instanceof JournalEvent.FrameDelivered frame && changesState(frame)) {
-      states.put(frame.link().to(), frame.after());
-    }
-  }
-
-  /// Checks cheaply whether the cluster could have converged. `states` holds the node states that
-  /// have changed since the snapshot was taken.
-  private static boolean mayHaveConverged(
-      ClusterSnapshot before, Map<String, CounterState> states) {
-    StateHash common = null;
-    for (var node : before.nodes().values()) {
-      if (node.isRunning()) {
-        var own = states.getOrDefault(node.name(), node.state()).hash();
-        if (common != null && !common.equals(own)) {
-          return false;
-        }
-        common = own;
-      }
-    }
-    return true;
-  }
-
   private static boolean changesCluster(JournalEvent event) {
     return event instanceof JournalEvent.ClusterEvent || event instanceof JournalEvent.NodeEvent;
-  }
-
-  private void addConvergence(ClusterSnapshot at, JournalEntry entry) {
-    if (at.operations().recent().isEmpty() || !StateIdenticon.isConverged(at)) {
-      return;
-    }
-    mayShowConvergence = true;
-    for (var node : at.running()) {
-      var direction = new Link(node.updatedBy(), node.name());
-      // The link may have been cut or removed since the delivery.
-      if (at.link(direction).filter(LinkSnapshot::isPassable).isPresent()) {
-        addArrival(MessageEffect.Kind.CONVERGED, direction, MessageShape.DELTA, "", entry);
-      }
-    }
   }
 
   private void add(ClusterSnapshot at, JournalEntry entry, Map<FrameKey, Long> sentAtNanos) {

@@ -4,6 +4,7 @@ import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Stamp;
 import hearsay.ui.draw.Surface;
+import hearsay.ui.graph.geometry.Point;
 import java.util.EnumMap;
 import java.util.Map;
 
@@ -62,6 +63,17 @@ public final class MessagePainter {
       } else {
         stamp.draw(surface, x, y);
       }
+    }
+  }
+
+  /// Draws the equals sign that a redundant message leaves at its receiver.
+  public void paintUnchanged(Surface surface, Point at, double opacity) {
+    var color = Argb.faded(palette.muted(), opacity);
+    surface.disc(at.x(), at.y(), radius, Argb.faded(palette.surface(), opacity));
+    surface.ring(at.x(), at.y(), radius, 1.2, color);
+    for (var side = -1; side <= 1; side += 2) {
+      var y = at.y() + 0.22 * side * radius;
+      surface.line(at.x() - radius / 2, y, at.x() + radius / 2, y, 0.18 * radius, color);
     }
   }
 

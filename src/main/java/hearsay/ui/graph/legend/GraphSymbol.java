@@ -2,7 +2,6 @@ package hearsay.ui.graph.legend;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CounterRule;
-import hearsay.engine.crdt.StateHash;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.Link;
 import hearsay.ui.draw.Palette;
@@ -19,14 +18,11 @@ import hearsay.ui.graph.link.LinkLine;
 import hearsay.ui.graph.link.LinkPainter;
 import hearsay.ui.graph.link.LinkState;
 import hearsay.ui.graph.model.LinkWeight;
-import hearsay.ui.graph.model.StateIdenticon;
 import hearsay.ui.graph.style.LossSign;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 
 /// A symbol used in the graph. Each has an explanation and a sample that the graph's painters draw.
@@ -58,9 +54,6 @@ public enum GraphSymbol {
 
   /// Draws a sample for the font size `em`, with `scale` physical pixels per logical pixel.
   public Node sample(double em, boolean isDark, double scale) {
-    if (this == STATE) {
-      return identicons();
-    }
     double width = Math.round(4.6 * em);
     double height = Math.round(1.9 * em);
     var layer = new PixelLayer();
@@ -71,15 +64,6 @@ public enum GraphSymbol {
     sample.setMinSize(width, height);
     sample.setMaxSize(width, height);
     return sample;
-  }
-
-  private static Node identicons() {
-    var pair = new HBox(new IdenticonView(), new IdenticonView());
-    pair.getChildren()
-        .forEach(icon -> ((IdenticonView) icon).show(StateIdenticon.of(StateHash.ZERO)));
-    pair.getStyleClass().add("mark-pair");
-    pair.setAlignment(Pos.CENTER);
-    return pair;
   }
 
   private void paint(Surface surface, Palette palette, double width, double height, double em) {

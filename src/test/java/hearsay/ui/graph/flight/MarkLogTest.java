@@ -6,7 +6,6 @@ import hearsay.engine.crdt.CounterRule;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
-import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.GraphWorld;
 import java.util.List;
@@ -56,19 +55,6 @@ class MarkLogTest {
     kindsAfter(Reception.REFUSED, 1_000_000_000);
 
     assertThat(visible().getFirst().text()).isEqualTo("its version is not higher");
-  }
-
-  @Test
-  void onceAllAgreeTheWayOfTheNewsLightsUp() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").click("n1", 1);
-    story.tell("n1", "n2").tell("n2", "n3").tell("n1", "n3");
-
-    log.add(ClusterSnapshot.EMPTY, story.entries());
-
-    assertThat(log.visible(story.entries().size(), 0))
-        .filteredOn(mark -> mark.kind() == MessageEffect.Kind.CONVERGED)
-        .extracting(MessageEffect::link)
-        .containsExactlyInAnyOrder(new Link("n1", "n2"), new Link("n2", "n3"));
   }
 
   @Test
@@ -138,7 +124,7 @@ class MarkLogTest {
     var entries = story.entries();
     var atOnce = marks(entries, entries.size());
 
-    assertThat(atOnce).anyMatch(mark -> mark.kind() == MessageEffect.Kind.CONVERGED);
+    assertThat(atOnce).anyMatch(mark -> mark.kind() == MessageEffect.Kind.APPLIED);
     for (var pulse = 1; pulse < 20; pulse++) {
       assertThat(marks(entries, pulse)).as("%d entries a pulse", pulse).isEqualTo(atOnce);
     }
@@ -152,37 +138,5 @@ class MarkLogTest {
       before = before.with(fresh);
     }
     return marks.visible(entries.size(), 0);
-  }
-
-  @Test
-  void aWayThatIsCutOrDeadDoesNotShine() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4").click("n1", 1);
-    story.tell("n1", "n2").cut("n1", "n2").tell("n2", "n3").tell("n3", "n4").crash("n4");
-
-    log.add(ClusterSnapshot.EMPTY, story.entries());
-
-    assertThat(log.visible(story.entries().size(), 0))
-        .filteredOn(mark -> mark.kind() == MessageEffect.Kind.CONVERGED)
-        .extracting(MessageEffect::link)
-        .containsExactly(new Link("n2", "n3"));
-  }
-
-  @Test
-  void noWayShinesOnceSomebodyLearnsSomethingElse() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").click("n1", 1);
-    story.tell("n1", "n2").tell("n2", "n3").click("n3", 1).tell("n3", "n2");
-
-    assertThat(marks(story.entries(), 1))
-        .noneMatch(mark -> mark.kind() == MessageEffect.Kind.CONVERGED);
-  }
-
-  @Test
-  void noWayShinesWhereAllAgreeOnATotalThatLacksAClick() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1).click("n2", 1);
-    story.click("n2", 1).tell("n2", "n1");
-
-    assertThat(story.snapshot().isAgreed()).isTrue();
-    assertThat(marks(story.entries(), 1))
-        .noneMatch(mark -> mark.kind() == MessageEffect.Kind.CONVERGED);
   }
 }
