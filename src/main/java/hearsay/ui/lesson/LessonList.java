@@ -2,17 +2,17 @@ package hearsay.ui.lesson;
 
 import hearsay.base.text.Texts;
 import hearsay.teach.lesson.Lesson;
+import hearsay.ui.model.lesson.Course;
 import hearsay.ui.model.lesson.Lessons;
 import java.util.List;
-import java.util.Locale;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// The lesson pane's start menu, which offers free exploration, built-in lessons and lesson files.
+/// The lesson pane's start menu, which offers free exploration, the [Course] and lesson files.
 record LessonList(Lessons lessons, Runnable openFile) {
   private static final Texts TEXTS = Texts.of(LessonList.class);
 
@@ -23,25 +23,14 @@ record LessonList(Lessons lessons, Runnable openFile) {
                 "justPlay",
                 TEXTS.get("choice.play"),
                 TEXTS.get("choice.play.about"),
-                "",
+                new Region(),
                 lessons::close));
-    var kind = Lesson.Kind.LESSON;
-    for (var lesson : known) {
-      if (lesson.kind() != kind) {
-        kind = lesson.kind();
-        var heading = TEXTS.get("choice." + kind.name().toLowerCase(Locale.ROOT));
-        column.getChildren().add(PageParts.label(heading, "entry-kind"));
+    for (var unit : Course.UNITS) {
+      var members = known.stream().filter(lesson -> unit.lessons().contains(lesson.id())).toList();
+      if (!members.isEmpty()) {
+        column.getChildren().add(PageParts.label(unit.heading(), "lesson-unit"));
+        members.forEach(lesson -> column.getChildren().add(entry(lesson)));
       }
-      column
-          .getChildren()
-          .add(
-              entry(
-                  "lesson-" + lesson.id(),
-                  lessons.text(lesson.title()),
-                  // Preview the first page, because the key idea would give away the answers.
-                  lessons.text(lesson.pages().getFirst().text()),
-                  TEXTS.get("choice.minutes", lesson.minutes()),
-                  () -> lessons.start(lesson)));
     }
     var open = new Button(TEXTS.get("choice.open"));
     open.setId("openLesson");
@@ -53,18 +42,35 @@ record LessonList(Lessons lessons, Runnable openFile) {
     return column;
   }
 
+  private Button entry(Lesson lesson) {
+    var id = lesson.id();
+    var isCompleted = lessons.completedProperty().get().contains(id);
+    var time = PageParts.label(TEXTS.get("choice.minutes", lesson.minutes()), "quiet");
+    time.setMinWidth(Region.USE_PREF_SIZE);
+    var button =
+        entry(
+            "lesson-" + id,
+            Course.number(id).orElseThrow() + " " + lessons.text(lesson.title()),
+            Course.summary(id),
+            isCompleted ? PageParts.mark(true) : time,
+            () -> lessons.start(lesson));
+    if (isCompleted) {
+      button.setAccessibleText(TEXTS.get("completed") + ": " + button.getAccessibleText());
+    } else if (lessons.nextLesson().filter(id::equals).isPresent()) {
+      button.getStyleClass().add("suggested");
+    }
+    return button;
+  }
+
   private static Button entry(
-      String id, String title, String about, String minutes, Runnable action) {
+      String id, String title, String about, Node status, Runnable action) {
     var name = PageParts.label(title, "entry-title");
     name.setMinHeight(Region.USE_PREF_SIZE);
     name.setMaxWidth(Double.MAX_VALUE);
     HBox.setHgrow(name, Priority.ALWAYS);
-    var time = new Label(minutes);
-    time.getStyleClass().add("quiet");
-    time.setMinWidth(Region.USE_PREF_SIZE);
     var more = PageParts.label(about, "quiet");
     more.setMinHeight(Region.USE_PREF_SIZE);
-    var button = PageParts.button(new VBox(new HBox(name, time), more));
+    var button = PageParts.button(new VBox(new HBox(name, status), more));
     button.setId(id);
     button.getStyleClass().add("entry");
     button.setMinWidth(0); // lets the text wrap

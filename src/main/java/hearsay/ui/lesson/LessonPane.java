@@ -8,6 +8,7 @@ import hearsay.base.text.Texts;
 import hearsay.teach.lesson.file.Problem;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
+import hearsay.ui.model.lesson.Course;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.css.PseudoClass;
 import javafx.geometry.Bounds;
+import javafx.geometry.Orientation;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -52,7 +54,8 @@ public final class LessonPane extends BorderPane {
   private final Label pageNumber = new Label();
   private final Button restart;
   private final Button allLessons = new Button();
-  private final ScrollPane scrollPane = new ScrollPane();
+  private final ScrollPane scrollPane = new PageScroller();
+  private final VBox content = new VBox(scrollPane);
 
   public LessonPane(Lessons lessons, Runnable openFile, Runnable saveVotes) {
     this.lessons = lessons;
@@ -84,9 +87,10 @@ public final class LessonPane extends BorderPane {
     pageNumber.getStyleClass().add("quiet");
     var navigation = new BorderPane(null, null, pageNumber, null, allLessons);
     BorderPane.setAlignment(pageNumber, Pos.CENTER);
-    scrollPane.layoutBoundsProperty().subscribe((_, _) -> Platform.runLater(this::fitAnswers));
+    content.layoutBoundsProperty().subscribe((_, _) -> Platform.runLater(this::fitAnswers));
     setTop(new VBox(navigation, header, new DraftProblems(lessons)));
-    setCenter(scrollPane);
+    content.setMinHeight(0);
+    setCenter(content);
     Runnable showAgain = () -> show(lessons.viewProperty().get());
     lessons.viewProperty().addListener(any -> showAgain.run());
     lessons.votes().stateProperty().addListener(any -> showAgain.run());
@@ -101,11 +105,7 @@ public final class LessonPane extends BorderPane {
   }
 
   void show(View view) {
-    pageNumber.setText(
-        view instanceof View.Playing(var lesson, var progress)
-                && progress.shownPage() < lesson.pages().size()
-            ? TEXTS.get("page.of", progress.shownPage() + 1, lesson.pages().size())
-            : "");
+    pageNumber.setText(position(view));
     Visibility.set(pageNumber, !pageNumber.getText().isEmpty());
     Visibility.set(allLessons, view instanceof View.Playing);
     Visibility.set(restart, view instanceof View.Playing);
@@ -113,7 +113,7 @@ public final class LessonPane extends BorderPane {
     var hadFocus = isFocusWithin();
     var isHelpFocused =
         HELP.stream().map(this::lookup).anyMatch(it -> it != null && it.isFocused());
-    setBottom(null);
+    content.getChildren().retainAll(scrollPane);
     var whatIf = lessons.comparison().shownProperty().get();
     pseudoClassStateChanged(WHAT_IF, whatIf != null);
     switch (view) {
@@ -131,7 +131,7 @@ public final class LessonPane extends BorderPane {
         var page = new PageView(lessons, playing, saveVotes);
         scrollPane.setContent(
             whatIf == null ? page.body() : new WhatIfView(lessons, whatIf).body());
-        setBottom(page.footer());
+        content.getChildren().add(page.footer());
       }
     }
     scrollPane.setVvalue(0);
@@ -144,13 +144,28 @@ public final class LessonPane extends BorderPane {
     }
   }
 
-  /// Shrinks the text of an unanswered question until every option is visible without scrolling.
+  /// Describes the user's position in the lesson or in the course.
+  private String position(View view) {
+    if (view instanceof View.Choice) {
+      var done = Course.LESSONS.stream().filter(lessons.completedProperty().get()::contains);
+      return TEXTS.get("choice.progress", done.count(), Course.LESSONS.size());
+    }
+    return view instanceof View.Playing(var lesson, var progress)
+            && progress.shownPage() < lesson.pages().size()
+        ? TEXTS.get("page.of", progress.shownPage() + 1, lesson.pages().size())
+        : "";
+  }
+
+  /// Shrinks the text until the answer options or the exam question are visible without scrolling.
   private void fitAnswers() {
     if (getScene() == null || !(scrollPane.getContent() instanceof Region page)) {
       return;
     }
-    var options = page.lookup(".answers");
-    var answers = options != null ? options : page.lookup(".answer-number");
+    var answers =
+        Stream.of(".answers", ".answer-number", ".lesson-exam")
+            .flatMap(selector -> page.lookupAll(selector).stream())
+            .findFirst()
+            .orElse(null);
     for (int size = 100; answers != null && size >= SMALLEST_TEXT; size -= TEXT_STEP) {
       page.setStyle("-fx-font-size: " + size / 100.0 + "em");
       applyCss();
@@ -167,13 +182,11 @@ public final class LessonPane extends BorderPane {
       return;
     }
     var outcome = page.lookup("#lessonHappened");
+    var verdict = page.lookup(".lesson-verdict");
     var exam = page.lookup(".lesson-exam.answered");
     var right = page.lookup(".vote-option.right");
     if (outcome != null) {
-      // Include the prediction if the outcome stays visible.
-      var said = requireNonNullElse(page.lookup(".compared.said"), outcome);
-      var least = within(page, outcome).getMaxY() - scrollPane.getViewportBounds().getHeight();
-      scroll(page, Math.min(Math.max(said.getLayoutY(), least), outcome.getLayoutY()));
+      scroll(page, verdict.getLayoutY());
     } else if (exam != null) {
       scroll(page, exam.getLayoutY());
     } else if (right != null) {
@@ -202,11 +215,26 @@ public final class LessonPane extends BorderPane {
             ".vote-hands",
             "#justPlay",
             "#lessonNext",
+            "#lessonFollowing",
             "#lessonOthers");
     return Stream.concat(before.stream(), usual)
         .flatMap(wanted -> lookupAll(wanted).stream())
         .filter(node -> !node.isDisabled())
         .findFirst();
+  }
+
+  /// A scroll pane that is only as tall as its page, so that the footer directly follows the text.
+  private static final class PageScroller extends ScrollPane {
+    @Override
+    public Orientation getContentBias() {
+      return Orientation.HORIZONTAL;
+    }
+
+    @Override
+    protected double computePrefHeight(double width) {
+      // The extra pixel prevents a scroll bar caused by rounding.
+      return getContent() == null ? 0 : getContent().prefHeight(width) + 1;
+    }
   }
 
   /// The list that shows a lesson's author the errors and warnings in the open lesson file.

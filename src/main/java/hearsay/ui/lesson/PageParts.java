@@ -17,6 +17,21 @@ final class PageParts {
     return label;
   }
 
+  /// Creates a filled banner with a tick or a cross that announces the result of a task.
+  static Label verdict(String content, boolean isRight) {
+    var banner = label(content, "lesson-verdict");
+    banner.getStyleClass().add(isRight ? "right" : "wrong");
+    banner.setGraphic(mark(isRight));
+    banner.setMaxWidth(Double.MAX_VALUE);
+    return banner;
+  }
+
+  static Region mark(boolean isTick) {
+    var mark = new Region();
+    mark.getStyleClass().add(isTick ? "lesson-tick" : "lesson-cross");
+    return mark;
+  }
+
   static Button button(String id, String content, Runnable action) {
     var button = new Button(content);
     button.setId(id);

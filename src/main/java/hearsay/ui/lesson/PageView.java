@@ -3,6 +3,7 @@ package hearsay.ui.lesson;
 import static hearsay.ui.lesson.PageParts.button;
 import static hearsay.ui.lesson.PageParts.label;
 import static hearsay.ui.lesson.PageParts.link;
+import static hearsay.ui.lesson.PageParts.verdict;
 import static hearsay.ui.lesson.PageParts.wide;
 
 import hearsay.base.text.Texts;
@@ -14,6 +15,8 @@ import hearsay.teach.lesson.play.ValueText;
 import hearsay.teach.lesson.vote.ClassVote;
 import hearsay.teach.lesson.vote.VoteOptions;
 import hearsay.ui.control.FormControls;
+import hearsay.ui.control.Visibility;
+import hearsay.ui.model.lesson.Course;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
 import java.util.List;
@@ -84,7 +87,7 @@ record PageView(Lessons lessons, View.Playing playing, Runnable saveVotes) {
       return;
     }
     if (phase() != Phase.TURN) {
-      parts.add(quiet(visit().isSolutionShown() ? "solved" : "turn.done"));
+      parts.add(visit().isSolutionShown() ? quiet("solved") : verdict(TEXTS.get("turn.done"), true));
       return;
     }
     parts.add(label(TEXTS.get("turn"), "lesson-turn"));
@@ -121,20 +124,23 @@ record PageView(Lessons lessons, View.Playing playing, Runnable saveVotes) {
     // The feedback refers to the prediction, so it is shown there.
     var because = outcome == null ? "" : lessons.text(outcome.feedback());
     var more = (answer.reason() + "\n" + because).strip();
-    parts.add(compared("said", values.of(answer.prediction()), more, "said"));
+    var prediction = values.of(answer.prediction());
     if (outcome == null) {
-      parts.add(quiet("locked"));
+      parts.addAll(compared("said", prediction, more, "pending"), quiet("locked"));
       return;
     }
+    var result = outcome.isRight() ? "right" : "wrong";
     // If several answers are correct, show the student's.
-    var truth = outcome.isRight() ? answer.prediction() : outcome.key().right();
     var happened =
-        compared("happened", values.of(truth), "", outcome.isRight() ? "right" : "wrong");
+        outcome.isRight()
+            ? compared("happened", prediction, more, "right")
+            : compared("happened", values.of(outcome.key().right()), "", "right");
     happened.setId("lessonHappened");
-    parts.addAll(
-        happened,
-        label(TEXTS.get(outcome.isRight() ? "right" : "wrong"), "lesson-turn"),
-        label(lessons.text(question.reveal().text()), "lesson-say"));
+    parts.addAll(verdict(TEXTS.get(result), outcome.isRight()), happened);
+    if (!outcome.isRight()) {
+      parts.add(compared("said", prediction, more, "wrong"));
+    }
+    parts.add(label(lessons.text(question.reveal().text()), "lesson-say"));
     addWhatIfLink(parts);
   }
 
@@ -221,19 +227,19 @@ record PageView(Lessons lessons, View.Playing playing, Runnable saveVotes) {
     var label = label("", "lesson-missing");
     label.setId("lessonMissing");
     label.textProperty().bind(lessons.missingProperty());
+    label.textProperty().subscribe(text -> Visibility.set(label, !text.isEmpty()));
     return label;
   }
 
-  /// Creates the navigation footer, which stays fixed while the page scrolls.
+  /// Creates the navigation footer, which stays visible while the page scrolls.
   Region footer() {
     var footer = FormControls.column("lesson-footer", navigation());
-    if (isSummary()) {
-      footer.getChildren().addFirst(wide("lessonOthers", TEXTS.get("others"), lessons::choose));
-    } else if (isAsking()) {
+    if (isAsking()) {
       var commit = wide("lessonCommit", TEXTS.get("commit"), lessons::commit);
       commit.disableProperty().bind(lessons.answer().draftProperty().isNull());
       footer.getChildren().addFirst(commit);
     }
+    footer.setMinHeight(Region.USE_PREF_SIZE);
     return footer;
   }
 
@@ -257,12 +263,22 @@ record PageView(Lessons lessons, View.Playing playing, Runnable saveVotes) {
     dots.setPrefWidth(0);
     dots.visibleProperty()
         .bind(dots.getChildren().getFirst().layoutXProperty().greaterThanOrEqualTo(0));
-    var turning = new HBox(back, dots);
+    var turning = new HBox(back, dots, isSummary() ? nextLesson() : next());
     turning.getStyleClass().add("page-turning");
-    if (!isSummary()) {
-      turning.getChildren().add(next());
-    }
     return turning;
+  }
+
+  private Button nextLesson() {
+    var button =
+        Course.after(playing.lesson().id()).isPresent()
+            ? button("lessonFollowing", TEXTS.get("next.lesson"), lessons::startNextLesson)
+            : button("lessonOthers", TEXTS.get("others"), lessons::choose);
+    button.getStyleClass().add("accent");
+    if (button.getText().length() > MAX_BUTTON_CHARACTERS) {
+      button.getStyleClass().add("long");
+    }
+    FormControls.ignoreSecondClick(button);
+    return button;
   }
 
   private Button next() {

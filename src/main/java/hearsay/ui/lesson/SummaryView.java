@@ -12,15 +12,19 @@ import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 
-/// The page that ends a lesson: key idea, terms, exam question and reference.
+/// The page that ends a lesson: key idea, exam question, terms and reference.
 record SummaryView(Lessons lessons, View.Playing playing) {
   private static final Texts TEXTS = Texts.of(SummaryView.class);
 
   List<Node> parts() {
     var summary = playing.lesson().summary();
     var parts = new ArrayList<Node>();
+    parts.add(PageParts.verdict(TEXTS.get("completed"), true));
     parts.add(label(TEXTS.get("idea"), "quiet"));
     parts.add(label(lessons.text(playing.lesson().idea()), "lesson-idea"));
+    if (!summary.question().isEmpty()) {
+      parts.add(exam());
+    }
     if (!summary.terms().isEmpty()) {
       parts.add(heading(SummarySection.TERMS));
     }
@@ -29,9 +33,6 @@ record SummaryView(Lessons lessons, View.Playing playing) {
           new VBox(
               label(lessons.text(term.name()), "entry-title"),
               label(lessons.text(term.definition()), "lesson-definition")));
-    }
-    if (!summary.question().isEmpty()) {
-      parts.add(exam());
     }
     if (!summary.reference().isEmpty()) {
       parts.add(heading(SummarySection.REFERENCE));

@@ -52,10 +52,14 @@ public record Progress(
     if (unlocked.contains(Control.CUT)) {
       unlocked.add(Control.HEAL); // so that a mistaken cut can be undone
     }
-    var isOver = phase == Phase.FINISHED || (phase.isDone() && visits.size() == pages.size());
-    return isOver || unlocked.contains(Control.EVERYTHING)
+    return isComplete(lesson) || unlocked.contains(Control.EVERYTHING)
         ? EnumSet.allOf(Control.class)
         : unlocked;
+  }
+
+  /// Whether the lesson's last page is complete.
+  public boolean isComplete(Lesson lesson) {
+    return phase == Phase.FINISHED || (phase.isDone() && visits.size() == lesson.pages().size());
   }
 
   public boolean hasTaskLeft(Lesson lesson) {

@@ -8,7 +8,6 @@ import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.task.BackgroundWork;
 import hearsay.ui.model.task.PendingCommand;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -18,17 +17,6 @@ import java.util.function.LongSupplier;
 /// the lesson unless a seed is set. Application thread only.
 final class LessonLoader {
   private static final Texts TEXTS = Texts.of(LessonLoader.class);
-
-  /// The IDs of the core lessons, in teaching order. The lesson chooser lists these lessons first.
-  private static final List<String> CORE =
-      List.of(
-          "one-click",
-          "two-at-once",
-          "partition-and-heal",
-          "merge-maximum",
-          "decrements",
-          "happens-before",
-          "cant-have-it-all");
 
   private final BackgroundWork reading = new BackgroundWork();
   private final Consumer<Notice> onError;
@@ -42,27 +30,22 @@ final class LessonLoader {
     seeds = () -> seed;
   }
 
-  /// Loads the built-in lessons in menu order, and passes them to `found` on a later frame.
-  void loadAll(Consumer<List<Lesson>> found) {
+  /// Loads the built-in lessons with the given IDs, and passes them to `found` on a later frame.
+  void loadBuiltIn(List<String> ids, Consumer<List<Lesson>> found) {
     reading.begin(
         TEXTS.get("lessons.reading"),
         progress -> {
-          var lessons = readAll();
+          var lessons = read(ids);
           return () -> found.accept(lessons);
         },
         this::failed);
   }
 
-  private List<Lesson> readAll() {
+  private List<Lesson> read(List<String> ids) {
     var library = LessonLibrary.open();
-    return library.ids().stream()
+    return ids.stream()
         .flatMap(id -> library.find(id, seeds.getAsLong()).stream())
         .flatMap(read -> read.lesson().stream())
-        .sorted(
-            Comparator.comparing(Lesson::kind)
-                .thenComparingInt(
-                    lesson -> CORE.contains(lesson.id()) ? CORE.indexOf(lesson.id()) : CORE.size())
-                .thenComparingInt(Lesson::minutes))
         .toList();
   }
 

@@ -20,13 +20,17 @@ import hearsay.ui.model.setup.ClusterChoice;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.beans.property.SimpleObjectProperty;
 import org.jspecify.annotations.Nullable;
 
 /// View model of the lesson pane: the list of lessons and the progress of the current one.
@@ -66,6 +70,7 @@ public final class Lessons {
   private final ReadOnlyStringWrapper missing = new ReadOnlyStringWrapper("");
 
   private final ReadOnlyBooleanWrapper known = new ReadOnlyBooleanWrapper();
+  private final ObjectProperty<Set<String>> completed = new SimpleObjectProperty<>(Set.of());
 
   private final ClassVotes votes = new ClassVotes();
   private final LessonReloader reloader = new LessonReloader();
@@ -112,6 +117,28 @@ public final class Lessons {
   /// Whether the user has ever used the lesson chooser.
   public ReadOnlyBooleanProperty knownProperty() {
     return known.getReadOnlyProperty();
+  }
+
+  /// The IDs of the lessons of the [Course] that the user has played to the end.
+  public ObjectProperty<Set<String>> completedProperty() {
+    return completed;
+  }
+
+  /// Returns the ID of the lesson after the current one. Outside a lesson, returns the first lesson
+  /// that is not yet completed.
+  public Optional<String> nextLesson() {
+    return player != null
+        ? Course.after(requireNonNull(lesson).id())
+        : Course.LESSONS.stream().filter(id -> !completed.get().contains(id)).findFirst();
+  }
+
+  /// Starts [#nextLesson], or shows the lesson chooser if there is none.
+  public void startNextLesson() {
+    nextLesson()
+        .filter(_ -> areOffered())
+        .ifPresentOrElse(
+            id -> loader.loadBuiltIn(List.of(id), found -> found.forEach(this::start)),
+            this::choose);
   }
 
   public void showChooserOnFirstUse() {
@@ -187,7 +214,8 @@ public final class Lessons {
     }
     leave(new View.Choice(List.of()));
     previous.restore();
-    loader.loadAll(
+    loader.loadBuiltIn(
+        Course.LESSONS,
         lessons -> {
           if (view.get() instanceof View.Choice) {
             view.set(new View.Choice(lessons));
@@ -300,6 +328,15 @@ public final class Lessons {
         answer.clear();
       }
       view.set(next);
+      recordCompletion(next);
+    }
+  }
+
+  private void recordCompletion(View.Playing playing) {
+    var id = playing.lesson().id();
+    var ids = new TreeSet<>(completed.get());
+    if (playing.progress().isComplete(playing.lesson()) && Course.LESSONS.contains(id) && ids.add(id)) {
+      completed.set(Set.copyOf(ids));
     }
   }
 

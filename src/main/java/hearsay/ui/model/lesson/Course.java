@@ -1,0 +1,59 @@
+package hearsay.ui.model.lesson;
+
+import hearsay.base.text.Texts;
+import java.util.List;
+import java.util.Optional;
+
+/// The built-in lessons, grouped into numbered units in teaching order. Lessons are named by ID.
+public final class Course {
+  private static final Texts TEXTS = Texts.of(Course.class, "course");
+
+  public static final List<Unit> UNITS =
+      List.of(
+          new Unit("replication", List.of("one-click", "two-at-once", "same-version")),
+          new Unit("crdts", List.of("partition-and-heal", "merge-maximum", "decrements")),
+          new Unit("consistency", List.of("happens-before", "cant-have-it-all")),
+          new Unit("gossip", List.of("one-way", "lossy", "late-joiner", "rumour")),
+          new Unit("systems", List.of("crash-and-recover", "never-forgets", "own-node")),
+          new Unit("challenges", List.of("corner", "one-bridge", "three-truths", "one-by-one")),
+          new Unit("hunts", List.of("deaf-node", "mute-node", "dead-link", "which-rule")));
+
+  /// The lessons of all units, in teaching order.
+  public static final List<String> LESSONS =
+      UNITS.stream().flatMap(unit -> unit.lessons().stream()).toList();
+
+  /// A group of lessons on one topic.
+  public record Unit(String key, List<String> lessons) {
+    public Unit {
+      lessons = List.copyOf(lessons);
+    }
+
+    public String heading() {
+      return TEXTS.get("heading", number(), TEXTS.get("unit." + key));
+    }
+
+    private int number() {
+      return UNITS.indexOf(this) + 1;
+    }
+  }
+
+  private Course() {}
+
+  /// Returns a lesson's number, such as `2.1`, or empty if the lesson is not part of the course.
+  public static Optional<String> number(String lesson) {
+    return UNITS.stream()
+        .filter(unit -> unit.lessons().contains(lesson))
+        .findFirst()
+        .map(unit -> unit.number() + "." + (unit.lessons().indexOf(lesson) + 1));
+  }
+
+  /// Returns a one-line description of a built-in lesson that does not reveal its answers.
+  public static String summary(String lesson) {
+    return TEXTS.get("summary." + lesson);
+  }
+
+  /// Returns the following lesson, or empty if `lesson` is the last or not part of the course.
+  public static Optional<String> after(String lesson) {
+    return LESSONS.stream().dropWhile(id -> !id.equals(lesson)).skip(1).findFirst();
+  }
+}
