@@ -23,18 +23,21 @@ steps:
       en: Each row of the table is one node’s state. It has an entry for every node that has made updates. The entries add up to the counter’s value.
       de: Jede Tabellenzeile ist der Zustand eines Knotens. Er hat einen Eintrag für jeden Knoten, der Updates ausgeführt hat. Die Summe der Einträge ist der Zählerwert.
       tr: Tablonun her satırı bir düğümün durumudur. Güncelleme yapmış her düğüm için bir girdi içerir. Girdilerin toplamı sayacın değeridir.
+    highlight: [n1, n2]
     do: ["together n1 +{first}, n2 +1"]
     until: total > 0 and settled
   - say:
       en: n3 is now isolated. n1 adds {more} and n3 adds 1. Each node updates only its own entry. Compare the rows.
       de: n3 ist jetzt isoliert. n1 addiert {more} und n3 addiert 1. Jeder Knoten erhöht nur seinen eigenen Eintrag. Vergleiche die Zeilen.
       tr: n3 artık yalıtılmış durumda. n1 {more}, n3 ise 1 ekliyor. Her düğüm yalnızca kendi girdisini artırır. Satırları karşılaştır.
+    highlight: [n1, n3]
     do: [isolate n3, "together n1 +{more}, n3 +1"]
     until: clicks(n3) > 0 and settled
   - say:
       en: What value will n3 show after its links are healed?
       de: Welchen Wert zeigt n3, wenn seine Verbindungen wiederhergestellt sind?
       tr: Bağlantıları onarılınca n3 hangi değeri gösterir?
+    highlight: [n1, n3]
     ask:
       form: number
       answer: value(n3)
@@ -49,6 +52,7 @@ steps:
       en: "n2 will raise its entry from 1 to 2. n3 will receive it twice: directly and through n1."
       de: "n2 erhöht gleich seinen Eintrag von 1 auf 2. n3 erhält ihn zweimal: direkt und über n1."
       tr: "n2 girdisini 1’den 2’ye çıkaracak. n3 bunu iki kez alacak: doğrudan ve n1 üzerinden."
+    highlight: [n2]
     ask:
       form: number
       text:
@@ -67,12 +71,14 @@ steps:
       en: n1 and n3 each add 1 concurrently. Each applies its own update first, yet their rows end up equal. A merge in which order does not matter is called commutative.
       de: n1 und n3 addieren nebenläufig je 1. Jeder wendet sein eigenes Update zuerst an, trotzdem sind ihre Zeilen am Ende gleich. Ein Merge, bei dem die Reihenfolge egal ist, heißt kommutativ.
       tr: n1 ve n3 eşzamanlı olarak 1 ekliyor. Her biri önce kendi güncellemesini uyguluyor, yine de satırları eşitleniyor. Sıranın önemli olmadığı birleştirmeye değişmeli denir.
+    highlight: [n1, n3]
     do: ["together n1 +1, n3 +1"]
     until: clicks(n3) = 2 and settled
   - say:
       en: n3 is isolated while n1 and n2 each add 1. It then receives their updates already merged, and reaches the same state. A merge in which grouping does not matter is called associative.
       de: n3 ist isoliert, während n1 und n2 je 1 addieren. Dann erhält er ihre Updates bereits zusammengeführt und erreicht denselben Zustand. Ein Merge, bei dem die Gruppierung egal ist, heißt assoziativ.
       tr: n1 ve n2 birer eklerken n3 yalıtılmış durumda. Sonra güncellemeleri birleştirilmiş olarak alıyor ve aynı duruma ulaşıyor. Gruplamanın önemli olmadığı birleştirmeye birleşmeli denir.
+    highlight: [n1, n2]
     do: [isolate n3, "together n1 +1, n2 +1", wait, heal everything]
     until: groups = 1 and settled
 terms:

@@ -11,12 +11,14 @@ import java.util.stream.Stream;
 /// @param unlocks the additional UI controls that the student may use from this page on
 /// @param entryCommands the commands that run when the page is entered
 /// @param ready the condition to wait for after `entryCommands` have run
+/// @param highlightedEntries the nodes whose counter entries are highlighted on every card
 public record Page(
     LocalizedText text,
     Set<Control> unlocks,
     List<Command> entryCommands,
     Expression ready,
-    Task task) {
+    Task task,
+    Set<String> highlightedEntries) {
   /// How long to wait for the cluster to meet a page's condition. The timeout does not depend on
   /// the message delay.
   public static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
@@ -24,6 +26,16 @@ public record Page(
   public Page {
     unlocks = Set.copyOf(unlocks);
     entryCommands = List.copyOf(entryCommands);
+    highlightedEntries = Set.copyOf(highlightedEntries);
+  }
+
+  public Page(
+      LocalizedText text,
+      Set<Control> unlocks,
+      List<Command> entryCommands,
+      Expression ready,
+      Task task) {
+    this(text, unlocks, entryCommands, ready, task, Set.of());
   }
 
   /// Returns the text of this page's question, or the page's own text if the question has no text.
@@ -34,7 +46,7 @@ public record Page(
   }
 
   Page withCommandsFirst(List<Command> first) {
-    return new Page(text, unlocks, joined(first, entryCommands), ready, task);
+    return new Page(text, unlocks, joined(first, entryCommands), ready, task, highlightedEntries);
   }
 
   Page withRevealCommandsFirst(List<Command> first) {
@@ -43,7 +55,7 @@ public record Page(
     }
     var reveal = question.reveal();
     var other = new Reveal(joined(first, reveal.commands()), reveal.ready(), reveal.text());
-    return new Page(text, unlocks, entryCommands, ready, question.with(other));
+    return new Page(text, unlocks, entryCommands, ready, question.with(other), highlightedEntries);
   }
 
   /// Returns a copy of the page whose solution is replaced by the page's `not-enough` commands.
@@ -52,7 +64,7 @@ public record Page(
       return this;
     }
     var partial = new Task.Turn(turn.goal(), turn.hints(), turn.notEnough(), List.of());
-    return new Page(text, unlocks, entryCommands, ready, partial);
+    return new Page(text, unlocks, entryCommands, ready, partial, highlightedEntries);
   }
 
   private static List<Command> joined(List<Command> first, List<Command> then) {

@@ -44,7 +44,7 @@ record LessonList(Lessons lessons, Runnable openFile) {
 
   private Button entry(Lesson lesson) {
     var id = lesson.id();
-    var isCompleted = lessons.completedProperty().get().contains(id);
+    var isCompleted = lessons.completed().contains(id);
     var time = PageParts.label(TEXTS.get("choice.minutes", lesson.minutes()), "quiet");
     time.setMinWidth(Region.USE_PREF_SIZE);
     var button =
@@ -62,8 +62,7 @@ record LessonList(Lessons lessons, Runnable openFile) {
     return button;
   }
 
-  private static Button entry(
-      String id, String title, String about, Node status, Runnable action) {
+  private static Button entry(String id, String title, String about, Node status, Runnable action) {
     var name = PageParts.label(title, "entry-title");
     name.setMinHeight(Region.USE_PREF_SIZE);
     name.setMaxWidth(Double.MAX_VALUE);

@@ -93,6 +93,7 @@ public final class LessonPane extends BorderPane {
     setCenter(content);
     Runnable showAgain = () -> show(lessons.viewProperty().get());
     lessons.viewProperty().addListener(any -> showAgain.run());
+    lessons.completed().subscribe(showAgain);
     lessons.votes().stateProperty().addListener(any -> showAgain.run());
     lessons.comparison().shownProperty().addListener(any -> showAgain.run());
     LocalizedBindings.bind(close.accessibleTextProperty(), () -> TEXTS.get("close"));
@@ -147,7 +148,7 @@ public final class LessonPane extends BorderPane {
   /// Describes the user's position in the lesson or in the course.
   private String position(View view) {
     if (view instanceof View.Choice) {
-      var done = Course.LESSONS.stream().filter(lessons.completedProperty().get()::contains);
+      var done = Course.LESSONS.stream().filter(lessons.completed()::contains);
       return TEXTS.get("choice.progress", done.count(), Course.LESSONS.size());
     }
     return view instanceof View.Playing(var lesson, var progress)

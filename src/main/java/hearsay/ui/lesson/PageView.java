@@ -87,7 +87,8 @@ record PageView(Lessons lessons, View.Playing playing, Runnable saveVotes) {
       return;
     }
     if (phase() != Phase.TURN) {
-      parts.add(visit().isSolutionShown() ? quiet("solved") : verdict(TEXTS.get("turn.done"), true));
+      parts.add(
+          visit().isSolutionShown() ? quiet("solved") : verdict(TEXTS.get("turn.done"), true));
       return;
     }
     parts.add(label(TEXTS.get("turn"), "lesson-turn"));

@@ -188,6 +188,7 @@ class AllPagesTest {
             "lessonCommit",
             "lessonBack",
             "lessonNext",
+            "lessonFollowing",
             "lessonOthers")
         .filter(id -> pane.lookup("#" + id) instanceof Node button && !isIn(button, scene))
         .toList();

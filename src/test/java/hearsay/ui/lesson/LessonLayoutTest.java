@@ -56,7 +56,7 @@ class LessonLayoutTest {
   @Test
   void entriesTableFollowsTheClusterOnlyDuringItsLesson() {
     model.cluster().operate("n2", -3).join();
-    play("decrements");
+    play("merge-maximum");
     until(
         () -> {
           model.pulse(System.nanoTime());

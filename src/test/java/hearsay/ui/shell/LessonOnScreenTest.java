@@ -8,6 +8,7 @@ import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.SmallLesson;
 import hearsay.ui.model.format.CurrentLanguage;
+import hearsay.ui.model.lesson.Course;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
 import java.util.List;
@@ -65,8 +66,8 @@ class LessonOnScreenTest {
     var choice = (View.Choice) lab.onFx(() -> lab.viewModel().lessons().viewProperty().get());
     var listed = choice.lessons().getFirst();
     assertThat(lab.node("#lesson-" + listed.id()).getAccessibleText())
-        .as("how it begins, and not what is to be predicted")
-        .contains(listed.pages().getFirst().text().in(Lessons.language()))
+        .as("its summary, and not what is to be predicted")
+        .contains(Course.summary(listed.id()))
         .doesNotContain(listed.idea().in(Lessons.language()));
     lab.until(
         () -> {

@@ -13,7 +13,7 @@ enum KnownKeys {
   TERM("term definition", ""),
   EXAM("question answer", ""),
   NEEDS("", "rule nodes topology log hop"),
-  STEP("say", "unlock do until turn ask"),
+  STEP("say", "unlock do until turn ask highlight"),
   TURN("goal", "hints solution not-enough"),
   ASK("form reveal", "text vote options answer why-literal"),
   OPTION("text", "right by because world"),

@@ -69,6 +69,7 @@ final class ReferenceCheck {
         }
       }
     }
+    checkNodes(page, new TreeSet<>(page.highlightedEntries()));
   }
 
   private void checkExpression(Expression expression) {

@@ -29,7 +29,8 @@ final class StepReader {
             unlocked(),
             step.commands("do"),
             step.condition("until"),
-            task()),
+            task(),
+            step.list("highlight").stream().map(YamlValue::text).collect(Collectors.toSet())),
         step.place());
   }
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// The built-in lessons, grouped into numbered units in teaching order. Lessons are named by ID.
 public final class Course {
-  private static final Texts TEXTS = Texts.of(Course.class, "course");
+  private static final Texts COURSE = Texts.of(Course.class, "course");
 
   public static final List<Unit> UNITS =
       List.of(
@@ -29,7 +29,7 @@ public final class Course {
     }
 
     public String heading() {
-      return TEXTS.get("heading", number(), TEXTS.get("unit." + key));
+      return COURSE.get("heading", number(), COURSE.get("unit." + key));
     }
 
     private int number() {
@@ -49,7 +49,7 @@ public final class Course {
 
   /// Returns a one-line description of a built-in lesson that does not reveal its answers.
   public static String summary(String lesson) {
-    return TEXTS.get("summary." + lesson);
+    return COURSE.get("summary." + lesson);
   }
 
   /// Returns the following lesson, or empty if `lesson` is the last or not part of the course.

@@ -20,17 +20,15 @@ import hearsay.ui.model.setup.ClusterChoice;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
-import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
-import javafx.beans.property.SimpleObjectProperty;
+import javafx.collections.FXCollections;
+import javafx.collections.ObservableSet;
 import org.jspecify.annotations.Nullable;
 
 /// View model of the lesson pane: the list of lessons and the progress of the current one.
@@ -70,7 +68,7 @@ public final class Lessons {
   private final ReadOnlyStringWrapper missing = new ReadOnlyStringWrapper("");
 
   private final ReadOnlyBooleanWrapper known = new ReadOnlyBooleanWrapper();
-  private final ObjectProperty<Set<String>> completed = new SimpleObjectProperty<>(Set.of());
+  private final ObservableSet<String> completed = FXCollections.observableSet();
 
   private final ClassVotes votes = new ClassVotes();
   private final LessonReloader reloader = new LessonReloader();
@@ -120,7 +118,7 @@ public final class Lessons {
   }
 
   /// The IDs of the lessons of the [Course] that the user has played to the end.
-  public ObjectProperty<Set<String>> completedProperty() {
+  public ObservableSet<String> completed() {
     return completed;
   }
 
@@ -129,7 +127,7 @@ public final class Lessons {
   public Optional<String> nextLesson() {
     return player != null
         ? Course.after(requireNonNull(lesson).id())
-        : Course.LESSONS.stream().filter(id -> !completed.get().contains(id)).findFirst();
+        : Course.LESSONS.stream().filter(id -> !completed.contains(id)).findFirst();
   }
 
   /// Starts [#nextLesson], or shows the lesson chooser if there is none.
@@ -328,15 +326,10 @@ public final class Lessons {
         answer.clear();
       }
       view.set(next);
-      recordCompletion(next);
-    }
-  }
-
-  private void recordCompletion(View.Playing playing) {
-    var id = playing.lesson().id();
-    var ids = new TreeSet<>(completed.get());
-    if (playing.progress().isComplete(playing.lesson()) && Course.LESSONS.contains(id) && ids.add(id)) {
-      completed.set(Set.copyOf(ids));
+      if (next.progress().isComplete(next.lesson())
+          && Course.LESSONS.contains(next.lesson().id())) {
+        completed.add(next.lesson().id());
+      }
     }
   }
 

@@ -44,6 +44,14 @@ public record ShownPage(View view) {
     return List.of();
   }
 
+  /// The names of the nodes whose counter entries the page points at.
+  public Set<String> highlightedEntries() {
+    return view instanceof View.Playing(var lesson, var progress)
+            && progress.shownPage() < lesson.pages().size()
+        ? lesson.pages().get(progress.shownPage()).highlightedEntries()
+        : Set.of();
+  }
+
   /// The controls that the lesson has unlocked so far, or all controls if no lesson is running.
   public Set<Control> unlocked() {
     return view instanceof View.Playing(var lesson, var progress)
