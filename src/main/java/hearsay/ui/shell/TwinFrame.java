@@ -1,7 +1,6 @@
 package hearsay.ui.shell;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.node.InjectedBug;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
@@ -10,6 +9,7 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.Twin;
 import hearsay.ui.model.narration.CostText;
 import hearsay.ui.model.narration.StoryLine;
+import hearsay.ui.model.narration.VerdictText;
 import hearsay.ui.shell.menu.ClusterMenus;
 import hearsay.ui.shell.menu.EngineBanner;
 import hearsay.ui.shell.menu.FileMenu;
@@ -30,7 +30,8 @@ final class TwinFrame extends HBox {
 
   private static final Texts TEXTS = Texts.of(TwinFrame.class);
 
-  private static final PseudoClass BROKEN = PseudoClass.getPseudoClass("broken");
+  private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
+  private static final PseudoClass PINNED = PseudoClass.getPseudoClass("pinned");
 
   private final Twin twin;
   private final ClusterMenus menus;
@@ -53,7 +54,9 @@ final class TwinFrame extends HBox {
     Visibility.bind(mainHeading, twin.shownProperty().isNotNull().and(twin.visibleProperty()));
     var side = new VBox(mainHeading, view);
     VBox.setVgrow(view, Priority.ALWAYS);
+    markWhenWrong(side, viewModel);
     add(side);
+    twin.pinnedProperty().subscribe(isPinned -> side.pseudoClassStateChanged(PINNED, isPinned));
 
     twin.shownProperty().subscribe(this::show);
   }
@@ -94,6 +97,16 @@ final class TwinFrame extends HBox {
     right.resizeRelocate(half, 0, half + line, getHeight());
   }
 
+  private static void markWhenWrong(Region column, LabViewModel model) {
+    column.getStyleClass().add("compared");
+    model
+        .verdict()
+        .verdictProperty()
+        .subscribe(
+            status ->
+                column.pseudoClassStateChanged(WRONG, status.tone() == VerdictText.Tone.WRONG));
+  }
+
   private void add(Region side) {
     side.setMinWidth(0);
     side.setPrefWidth(1);
@@ -120,7 +133,6 @@ final class TwinFrame extends HBox {
   private Region side(LabViewModel model) {
     var name = new TwinHeading(model.story(), "twinThere", ContentDisplay.RIGHT);
     LocalizedBindings.bind(name.textProperty(), twin::otherTitle, model.snapshotProperty());
-    name.getStyleClass().add("other");
     var side = new BorderPane(new GraphView(model));
     side.getStyleClass().add("middle");
     var time = model.timeline();
@@ -133,19 +145,16 @@ final class TwinFrame extends HBox {
     twinVerdict =
         (Region) LabWindow.load("verdict.fxml", LabWindow.statusControllers(model, files));
     side.setBottom(twinVerdict);
-    var end = FormControls.button(() -> TEXTS.get("beside.end"), "endComparison", twin::end);
-    end.getStyleClass().addAll("flat", "link");
+    var end =
+        FormControls.button(
+            () -> TEXTS.get("beside.end"), "endComparison", first.choice()::askToEndTwin);
     end.setMinWidth(USE_PREF_SIZE);
-    Visibility.bind(end, twin.pinnedProperty());
     HBox.setHgrow(name, Priority.ALWAYS);
     var head = new HBox(name, end);
     head.getStyleClass().add("twin-head");
     var column = new VBox(head, side);
     column.setId("twin");
-    model
-        .setupProperty()
-        .subscribe(
-            setup -> column.pseudoClassStateChanged(BROKEN, setup.bug() != InjectedBug.NONE));
+    markWhenWrong(column, model);
     column.getStyleClass().add("twin");
     VBox.setVgrow(side, Priority.ALWAYS);
     Visibility.bind(column, twin.visibleProperty());

@@ -1,18 +1,30 @@
 package hearsay.ui.model.narration;
 
+import hearsay.engine.crdt.CounterRule;
 import hearsay.journal.Journal;
 import hearsay.journal.analysis.LatestUpdates;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.function.Supplier;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/// View model of the narration line, which describes the latest update. Application thread only.
+/// View model of the narration line, which shows the first of these that applies: the sum after a
+/// healed partition, the arithmetic of a recent delivery, or how the latest update spread.
+/// Application thread only.
 public final class StoryLine {
   private final Supplier<Journal> journal;
   private final ReadOnlyObjectWrapper<StoryText> text = new ReadOnlyObjectWrapper<>(StoryText.NONE);
   private final ReadOnlyObjectWrapper<CostText> cost = new ReadOnlyObjectWrapper<>(CostText.NONE);
+  private final ReadOnlyBooleanWrapper headline = new ReadOnlyBooleanWrapper();
+  private final ReadOnlyBooleanWrapper merging = new ReadOnlyBooleanWrapper();
+  private final ArrivalNarrator arrivals = new ArrivalNarrator();
   private LatestUpdates updates = new LatestUpdates();
+  private StoryText summary = StoryText.NONE;
+
+  /// Whether the summary states a final result, which takes precedence over single deliveries.
+  private boolean isResult;
 
   public StoryLine(Supplier<Journal> journal) {
     this.journal = journal;
@@ -27,7 +39,28 @@ public final class StoryLine {
     return cost.getReadOnlyProperty();
   }
 
+  /// Whether the text is the sum after a healed partition.
+  public ReadOnlyBooleanProperty headlineProperty() {
+    return headline.getReadOnlyProperty();
+  }
+
+  /// Whether the text describes a step or the result of the merge after a healed partition.
+  public ReadOnlyBooleanProperty mergingProperty() {
+    return merging.getReadOnlyProperty();
+  }
+
   public void onFrame(ShownMoment showing) {
+    summarize(showing);
+    var line =
+        arrivals.onFrame(showing).filter(_ -> !isResult).map(StoryText::plain).orElse(summary);
+    var isHealed = showing.snapshot().partitionMerge() != null;
+    merging.set(headline.get() || (isHealed && !line.equals(summary)));
+    if (!line.equals(text.get())) {
+      text.set(line);
+    }
+  }
+
+  private void summarize(ShownMoment showing) {
     if (showing.isJump()) {
       updates = LatestUpdates.before(journal.get(), showing.snapshot().position());
     } else if (showing.fresh().isEmpty()) {
@@ -43,13 +76,14 @@ public final class StoryLine {
     if (!took.equals(cost.get())) {
       cost.set(took);
     }
-    var told =
-        updates
-            .externalUpdates()
-            .map(brought -> StoryText.of(brought, showing.snapshot()))
-            .orElseGet(() -> StoryText.of(found, showing.snapshot()));
-    if (!told.equals(text.get())) {
-      text.set(told);
-    }
+    var now = showing.snapshot();
+    var merged = MergeText.headline(now).map(StoryText::plain);
+    summary =
+        merged
+            .or(() -> updates.externalUpdates().map(brought -> StoryText.of(brought, now)))
+            .orElseGet(() -> StoryText.of(found, now));
+    isResult =
+        merged.isPresent() || (found.size() > 1 && now.rule() == CounterRule.PN && now.isAgreed());
+    headline.set(merged.isPresent());
   }
 }

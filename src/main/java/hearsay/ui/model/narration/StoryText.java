@@ -28,8 +28,12 @@ public record StoryText(String text, String more) {
 
   static final StoryText NONE = new StoryText("", "");
 
+  static StoryText plain(String text) {
+    return new StoryText(text, "");
+  }
+
   static StoryText sentence(String key, Object... arguments) {
-    return new StoryText(TEXTS.get(key, arguments), "");
+    return plain(TEXTS.get(key, arguments));
   }
 
   /// Narrates the latest update, which must be the last element of `updates`. Any earlier elements

@@ -163,6 +163,10 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
   /// to heal instead. Those links either lead to external nodes, or are needed because the nodes do
   /// not forward updates.
   VerdictText withPartition(ClusterSnapshot snapshot) {
+    if (tone == Tone.GOOD && snapshot.groups().size() > 1 && !snapshot.external().mayBridge()) {
+      var agreed = TEXTS.get("verdict.partitioned.agreed");
+      return new VerdictText(Shape.SLASHES, Tone.APART, PartitionStatus.of(snapshot), agreed, heal);
+    }
     if (shape == Shape.SLASHES && snapshot.groups().size() > 1) {
       return new VerdictText(shape, tone, PartitionStatus.of(snapshot), detail, heal);
     }

@@ -53,6 +53,15 @@ public final class VerdictController {
   private static final double BOLD = 1.25;
 
   private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
+  private static final PseudoClass HEADLINE = PseudoClass.getPseudoClass("headline");
+
+  /// The font sizes of the narration and of the headline after a heal, in ems.
+  private static final double STORY_EM = 1.45;
+
+  private static final double HEADLINE_EM = 1.8;
+
+  /// The font size at which two lines of narration fit the row, in ems.
+  private static final double TWO_LINES_EM = 1;
 
   private final LabViewModel viewModel;
 
@@ -167,13 +176,19 @@ public final class VerdictController {
   private void bindStory() {
     var text = viewModel.story().textProperty();
     storyWords.textProperty().bind(text.map(StoryText::text));
-    // Use two smaller lines for a long text, so that the graph does not move.
-    Runnable fit =
-        () ->
-            story.pseudoClassStateChanged(
-                LONG, text.get().text().length() * CHARACTER_EM * largeSize() > root.getWidth());
-    Stream.of(text, root.widthProperty(), viewModel.appearance().textSize())
-        .forEach(dependency -> dependency.subscribe(fit));
+    var headline = viewModel.story().headlineProperty();
+    Stream.of(text, headline, root.widthProperty(), viewModel.appearance().textSize())
+        .forEach(dependency -> dependency.subscribe(() -> fitStory(text.get(), headline.get())));
+    // The confirmation of a heal must not hide the merge that follows it.
+    viewModel
+        .story()
+        .mergingProperty()
+        .subscribe(
+            (_, isMerging) -> {
+              if (isMerging) {
+                viewModel.captions().withdrawOutdated();
+              }
+            });
     storyMore.textProperty().bind(text.map(StoryText::more));
     Visibility.bind(
         storyMore,
@@ -182,6 +197,15 @@ public final class VerdictController {
             text,
             messages.widthProperty(),
             storyWords.fontProperty()));
+  }
+
+  /// Shrinks a long narration, and finally wraps it, so that the graph does not move.
+  private void fitStory(StoryText narration, boolean isHeadline) {
+    var em = viewModel.appearance().textSize().get();
+    var fitting = (root.getWidth() - 2 * em) / (CHARACTER_EM * (narration.text().length() + 1));
+    var size = Math.clamp(fitting, TWO_LINES_EM * em, (isHeadline ? HEADLINE_EM : STORY_EM) * em);
+    story.getChildren().forEach(label -> label.setStyle("-fx-font-size: " + (int) size + "px"));
+    story.pseudoClassStateChanged(HEADLINE, isHeadline);
   }
 
   /// Measures the width of the narration text on one line. The widths reported by labels cannot be

@@ -1,0 +1,130 @@
+package hearsay.ui.model.narration;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Tally;
+import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.node.peer.Reception;
+import hearsay.engine.protocol.Message;
+import hearsay.journal.event.JournalEvent.FrameDelivered;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.PnOperations;
+import hearsay.ui.model.entry.Entry;
+import hearsay.ui.model.entry.Replicas;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/// Spells out the arithmetic of a merge, with the figures that the node cards show.
+public final class MergeText {
+  private static final Texts TEXTS = Texts.of(MergeText.class);
+
+  /// The maximum number of `max` terms in one line.
+  private static final int MAX_TERMS = 2;
+
+  private MergeText() {}
+
+  /// Returns the sum of the merged entries once the nodes agree after a healed partition.
+  public static Optional<String> headline(ClusterSnapshot now) {
+    var merge = now.partitionMerge();
+    if (merge == null
+        || merge.contributions().isEmpty()
+        || now.groups().size() != 1
+        || !hasCorrectMerge(now)
+        || !now.isAgreed()
+        || !(now.running().getFirst().state() instanceof PnCounter state)
+        || state.isEmpty()) {
+      return Optional.empty();
+    }
+    var total = NodeNames.number(state.value());
+    var merged =
+        state.size() > Replicas.MAX_ROW_ENTRIES
+            ? TEXTS.get("merge.many", state.size(), total)
+            : sum(Replicas.of(now).entries(state), total);
+    var updates = now.operations();
+    var isComplete =
+        now.external().isAllLocal()
+            && state.value().equals(updates.value())
+            && state.version().equals(updates.increments().add(updates.decrements()));
+    return Optional.of(isComplete ? TEXTS.get("merge.complete", merged) : merged);
+  }
+
+  /// Explains what a delivered message did to its receiver. The result is empty if nothing was
+  /// merged, as with a digest, or if an injected bug has replaced the merge rule.
+  public static Optional<String> arrival(
+      FrameDelivered delivery, Message message, ClusterSnapshot now) {
+    if (!hasCorrectMerge(now)) {
+      return Optional.empty();
+    }
+    var receiver = NodeNames.printable(now.displayName(delivery.link().to()));
+    var isChange = delivery.reception() == Reception.TAUGHT;
+    if (isChange && delivery.before() instanceof VersionedCounter old) {
+      return Optional.of(TEXTS.get("merge.overwrite", receiver, pair(old), pair(delivery.after())));
+    }
+    var before = PnOperations.of(delivery.before());
+    var carried = PnOperations.carried(message);
+    var isPlainMerge = isChange || delivery.reception() == Reception.KNEW;
+    if (carried.isEmpty() || !isPlainMerge || !before.merge(carried).equals(delivery.after())) {
+      return Optional.empty();
+    }
+    var terms = new ArrayList<String>();
+    for (var entry : Replicas.of(now).entries(carried)) {
+      terms.addAll(terms(entry, before.tally(entry.actor()), isChange));
+    }
+    var listed = String.join("; ", terms.subList(0, Math.min(terms.size(), MAX_TERMS)));
+    var all =
+        terms.size() > MAX_TERMS
+            ? TEXTS.get("merge.more", listed, terms.size() - MAX_TERMS)
+            : listed;
+    return terms.isEmpty()
+        ? Optional.empty()
+        : Optional.of(TEXTS.get(isChange ? "merge.changed" : "merge.redundant", receiver, all));
+  }
+
+  private static boolean hasCorrectMerge(ClusterSnapshot now) {
+    return !now.environment().bug().affectsMerge() && !now.isTraced();
+  }
+
+  /// Increments and decrements are merged separately, so each gets its own term.
+  private static List<String> terms(Entry sent, Tally own, boolean isChangesOnly) {
+    var floor = isChangesOnly ? own : Tally.ZERO;
+    var terms = new ArrayList<String>();
+    if (sent.increments() > floor.increments()) {
+      terms.add(term("merge.increments", sent, own.increments(), sent.increments()));
+    }
+    if (sent.decrements() > floor.decrements()) {
+      terms.add(term("merge.decrements", sent, own.decrements(), sent.decrements()));
+    }
+    return terms;
+  }
+
+  private static String term(String key, Entry entry, long own, long sent) {
+    // Digit grouping would make the comma between the arguments ambiguous.
+    return TEXTS.get(key, entry.label(), "max(" + own + ", " + sent + ") = " + Math.max(own, sent));
+  }
+
+  private static String pair(CounterState state) {
+    return TEXTS.get("merge.pair", state.version().toString(), NodeNames.number(state.value()));
+  }
+
+  private static String sum(List<Entry> entries, String total) {
+    var figures =
+        entries.stream()
+            .flatMapToLong(entry -> LongStream.of(entry.increments(), -entry.decrements()))
+            .filter(figure -> figure != 0)
+            .mapToObj(BigInteger::valueOf)
+            .toList();
+    if (figures.size() < 2) {
+      return TEXTS.get("merge.single", total);
+    }
+    var sum = new StringBuilder(NodeNames.number(figures.getFirst()));
+    for (var figure : figures.subList(1, figures.size())) {
+      sum.append(figure.signum() < 0 ? " − " : " + ").append(NodeNames.number(figure.abs()));
+    }
+    return TEXTS.get("merge.sum", sum + " = " + total);
+  }
+}
