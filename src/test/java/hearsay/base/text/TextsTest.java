@@ -69,7 +69,7 @@ class TextsTest {
   @MethodSource("rooms")
   void theRoomSaysWhatStandsInItsTextsAndNothingElse(Path file) throws IOException {
     var keys = read(file).stringPropertyNames();
-    var code = code(ROOMS.resolve(TEXTS.relativize(file)).getParent());
+    var code = code(ROOMS.resolve(TEXTS.relativize(file)).getParent()) + layouts(file);
 
     assertThat(keys).as("said by nobody").allMatch(key -> isSaid(key, code));
     assertThat(found(SAID, code)).as("without a text in %s", file).allMatch(keys::contains);
@@ -86,6 +86,15 @@ class TextsTest {
       return files
           .filter(file -> bundleOwner(file).equals(room))
           .filter(file -> file.toString().endsWith(".java"))
+          .map(TextsTest::content)
+          .collect(Collectors.joining("\n"));
+    }
+  }
+
+  private static String layouts(Path bundle) throws IOException {
+    try (var files = Files.list(bundle.getParent())) {
+      return files
+          .filter(file -> file.toString().endsWith(".fxml"))
           .map(TextsTest::content)
           .collect(Collectors.joining("\n"));
     }

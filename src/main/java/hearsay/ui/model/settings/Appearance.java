@@ -54,10 +54,10 @@ public final class Appearance {
 
   private void load(LabSettings settings) {
     level.set(settings.start().level());
-    dark.choose(settings.start().isDark());
+    dark.chosen.set(settings.start().isDark());
     projector.set(settings.start().isProjector());
     viewport.set(settings.start().sight());
-    reducedMotion.choose(settings.looks().isMotionReduced());
+    reducedMotion.chosen.set(settings.looks().isMotionReduced());
     scale.set(settings.looks().scale());
     language.set(settings.looks().language());
     keys.set(settings.looks().keys());
@@ -105,13 +105,23 @@ public final class Appearance {
   }
 
   public void followSystem() {
-    dark.choose(null);
-    reducedMotion.choose(null);
+    dark.chosen.set(null);
+    reducedMotion.chosen.set(null);
   }
 
   /// Whether the user chose dark mode; null if the theme follows the operating system.
   public @Nullable Boolean chosenDark() {
     return dark.chosen.get();
+  }
+
+  /// The user's choice of dark mode; null to follow the operating system.
+  public ObjectProperty<@Nullable Boolean> chosenDarkProperty() {
+    return dark.chosen;
+  }
+
+  /// The user's choice of reduced motion; null to follow the operating system.
+  public ObjectProperty<@Nullable Boolean> chosenReducedMotionProperty() {
+    return reducedMotion.chosen;
   }
 
   public BooleanProperty projectorProperty() {
@@ -147,7 +157,7 @@ public final class Appearance {
 
   public void show(WindowPreset preset) {
     level.set(preset.start().level());
-    dark.choose(preset.start().isDark());
+    dark.chosen.set(preset.start().isDark());
     projector.set(preset.start().isProjector());
     hidden.set(preset.hidden());
   }
@@ -226,17 +236,13 @@ public final class Appearance {
     private boolean isFollowing;
 
     SystemPreference() {
+      chosen.subscribe((_, _) -> show());
       shown.addListener(
           (property, before, now) -> {
             if (!isFollowing) {
               chosen.set(now);
             }
           });
-    }
-
-    void choose(@Nullable Boolean choice) {
-      chosen.set(choice);
-      show();
     }
 
     void follow(boolean isOn) {

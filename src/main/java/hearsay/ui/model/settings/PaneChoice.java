@@ -27,6 +27,7 @@ public final class PaneChoice {
   private final BooleanProperty right = new SimpleBooleanProperty();
   private final BooleanProperty bottom = new SimpleBooleanProperty();
   private final BooleanProperty cramped = new SimpleBooleanProperty();
+  private final BooleanProperty bottomCollapsed = new SimpleBooleanProperty();
   private final DoubleProperty rightWidth = new SimpleDoubleProperty();
   private final DoubleProperty bottomHeight = new SimpleDoubleProperty();
   private final IntegerProperty rightTab = new SimpleIntegerProperty();
@@ -135,6 +136,25 @@ public final class PaneChoice {
     } else {
       right.set(!right.get());
     }
+  }
+
+  /// Opens the right pane at a tab, even if that leaves little space for the graph.
+  public void showRightTab(int index) {
+    rightTab.set(index);
+    right.set(true);
+    maximized.set(cramped.get() && allowed().get() ? Maximized.RIGHT : Maximized.NONE);
+  }
+
+  /// Opens the bottom pane at a tab, and maximises the pane if the tab would not fit otherwise.
+  public void showBottomTab(int index) {
+    bottomTab.set(index);
+    bottom.set(true);
+    maximized.set(bottomCollapsed.get() && allowed().get() ? Maximized.BOTTOM : Maximized.NONE);
+  }
+
+  /// Whether the bottom pane has space only for the timeline slider. Set by the view.
+  public BooleanProperty bottomCollapsedProperty() {
+    return bottomCollapsed;
   }
 
   public void toggleBottom() {

@@ -1,0 +1,92 @@
+package hearsay.ui.shell.dialog;
+
+import hearsay.base.text.Texts;
+import hearsay.ui.control.FormControls;
+import hearsay.ui.control.LocalizedBindings;
+import hearsay.ui.model.StartChoice;
+import hearsay.ui.model.settings.Appearance;
+import hearsay.ui.shell.theme.LabTheme;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+import javafx.application.Platform;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import javafx.stage.Stage;
+
+/// Opens the Preferences, About and Glossary windows. They are not modal, and each is created on
+/// first use. JavaFX thread only.
+public final class Dialogs {
+  private static final Texts TEXTS = Texts.of(Dialogs.class);
+
+  /// The largest font size in pixels at which every dialog fits on a 1024 × 768 screen.
+  private static final double MAX_TEXT_SIZE = 20;
+
+  private final Stage owner;
+  private final Appearance appearance;
+  private final StartChoice start;
+  private final Map<String, Stage> windows = new HashMap<>();
+
+  public Dialogs(Stage owner, Appearance appearance, StartChoice start) {
+    this.owner = owner;
+    this.appearance = appearance;
+    this.start = start;
+  }
+
+  public void showPreferences() {
+    show("preferences", () -> new PreferencesForm(appearance, start, owner));
+  }
+
+  public void showAbout() {
+    show("about", AboutPane::new);
+  }
+
+  public void showGlossary() {
+    show("glossary", GlossaryPane::new);
+  }
+
+  private void show(String titleKey, Supplier<Node> content) {
+    var window = windows.computeIfAbsent(titleKey, _ -> create(titleKey, content.get()));
+    if (!window.isShowing()) {
+      // The font size is fixed while a dialog is open, so that no control moves under the mouse.
+      var size = Math.clamp(appearance.textSize().get(), Appearance.DESK_TEXT, MAX_TEXT_SIZE);
+      window.getScene().lookup(".dialog-body").setStyle("-fx-font-size: " + size + "px;");
+      window.sizeToScene();
+      window.show();
+    }
+    window.toFront();
+    window.requestFocus();
+  }
+
+  private Stage create(String titleKey, Node content) {
+    var window = new Stage();
+    var close = FormControls.button(() -> TEXTS.get("close"), "closeDialog", window::close);
+    var body = FormControls.column("dialog-body", content, close);
+    body.setAlignment(Pos.TOP_RIGHT);
+    VBox.setVgrow(content, Priority.ALWAYS);
+    var root = new StackPane(body);
+    root.getStyleClass().add("lab");
+    var scene = new Scene(root);
+    LabTheme.apply(scene, appearance);
+    scene.addEventFilter(
+        KeyEvent.KEY_PRESSED,
+        key -> {
+          if (key.getCode() == KeyCode.ESCAPE) {
+            window.close();
+          }
+        });
+    window.setScene(scene);
+    window.initOwner(owner);
+    window.getIcons().setAll(owner.getIcons());
+    LocalizedBindings.bind(window.titleProperty(), () -> TEXTS.get(titleKey));
+    // Translations differ in length.
+    appearance.languageProperty().subscribe((_, _) -> Platform.runLater(window::sizeToScene));
+    return window;
+  }
+}

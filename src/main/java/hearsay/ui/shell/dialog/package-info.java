@@ -1,0 +1,2 @@
+/// The Preferences, About and Glossary windows.
+package hearsay.ui.shell.dialog;
