@@ -38,6 +38,7 @@ final class SettingsSaver {
                 lab.lessons().knownProperty(),
                 lab.notes().placeProperty()),
             lab.appearance().savedProperties(),
+            lab.activity().savedProperties(),
             lab.panes().savedProperties())
         .flatMap(each -> each)
         .forEach(property -> property.addListener(changed));

@@ -50,7 +50,8 @@ final class PreferencesForm extends GridPane {
     smallerText.setOnAction(_ -> appearance.zoomOut());
     largerText.setOnAction(_ -> appearance.zoomIn());
     var scale = appearance.scaleProperty();
-    LocalizedBindings.bind(textScale.textProperty(), () -> TEXTS.get("text.scale", scale.get()), scale);
+    LocalizedBindings.bind(
+        textScale.textProperty(), () -> TEXTS.get("text.scale", scale.get()), scale);
     projectorMode.selectedProperty().bindBidirectional(appearance.projectorProperty());
     showKeys.selectedProperty().bindBidirectional(appearance.keysShownProperty());
     bindStartup(start, main);
