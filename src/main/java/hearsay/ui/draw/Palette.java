@@ -7,7 +7,7 @@ package hearsay.ui.draw;
 /// @param muted the colour of redundant messages
 /// @param down the colour of a crashed node's links
 /// @param cut the colour of cut links and lost messages
-/// @param accent the colour of pulses and gesture previews
+/// @param accent the neutral colour of selections and gesture previews
 /// @param good the colour that indicates convergence
 /// @param surface the colour of a card's background
 /// @param line the colour of a card's border
@@ -33,7 +33,7 @@ public record Palette(
           0xFF737D89,
           0xFFB8C0C8,
           0xFFD55E00,
-          0xFF0072B2,
+          0xFF39434F,
           0xFF00744F,
           0xFFFFFFFF,
           0xFFD0D7DE);
@@ -46,7 +46,7 @@ public record Palette(
           0xFF768290,
           0xFF4A525C,
           0xFFF0803C,
-          0xFF56B4E9,
+          0xFFCDD5DE,
           0xFF3DD6A3,
           0xFF1C232C,
           0xFF3D444D);
@@ -119,7 +119,7 @@ public record Palette(
   }
 
   public int partitionText() {
-    return isDark() ? 0xFFF5C25B : 0xFF7A5000;
+    return accent;
   }
 
   public int diagramBackground() {
@@ -127,7 +127,7 @@ public record Palette(
   }
 
   public int diagramPartition() {
-    return isDark() ? 0xFF2E2917 : 0xFFFCF3E0;
+    return isDark() ? 0xFF262D37 : 0xFFE9EDF1;
   }
 
   public int diagramPause() {
@@ -139,7 +139,7 @@ public record Palette(
   }
 
   public int chartPartition() {
-    return isDark() ? 0x59574A20 : 0x59F5DFA8;
+    return isDark() ? 0x269DA5AE : 0x2059636E;
   }
 
   public int chartBand() {
@@ -147,11 +147,11 @@ public record Palette(
   }
 
   public int scrubberPartition() {
-    return isDark() ? 0x42E69F00 : 0x38E69F00;
+    return isDark() ? 0x809DA5AE : 0x7059636E;
   }
 
   public int scrubberPause() {
-    return isDark() ? 0x4D9DA5AE : 0x4759636E;
+    return isDark() ? 0x339DA5AE : 0x2B59636E;
   }
 
   private boolean isDark() {

@@ -3,18 +3,14 @@ package hearsay.ui.graph;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.card.CardPopover;
 import hearsay.ui.graph.flight.FlightTable;
 import hearsay.ui.graph.flight.MessageEffect;
 import hearsay.ui.graph.link.GesturePane;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.link.LinkFrames;
-import hearsay.ui.graph.link.LinkPainter;
-import hearsay.ui.graph.link.OpeningLinks;
 import hearsay.ui.graph.model.BroadcastPaths;
 import hearsay.ui.graph.model.CardPlan;
-import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.history.Playback;
 import hearsay.ui.model.history.Timeline;
@@ -22,11 +18,11 @@ import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.OpenQuestion;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.SelectionState;
-import hearsay.ui.model.settings.Appearance;
 import java.util.List;
 
-/// The broadcast tree highlighted in the graph. If the mouse is over a node's + button, that node
-/// is the root. Otherwise the root is the node with the latest update.
+/// The broadcast tree highlighted in the graph. It is shown on request, and in clusters with too
+/// many links to draw. Its root is the node whose + button is hovered, or else the last updated
+/// node.
 final class BroadcastTreeDisplay {
   /// The minimum time between redraws of a large cluster's broadcast tree, which is slow to draw
   /// and changes often. Above [#LINES_PER_INTERVAL] links, the interval grows with the link count.
@@ -42,8 +38,6 @@ final class BroadcastTreeDisplay {
   private final SelectionState selectionState;
   private final Lessons lessons;
   private final OpenQuestion question;
-  private final Appearance appearance;
-  private final OpeningLinks opening = new OpeningLinks();
   private BroadcastPaths paths = BroadcastPaths.NONE;
   private long updatedAtNanos;
   private boolean isStale;
@@ -53,14 +47,12 @@ final class BroadcastTreeDisplay {
       OperationCommands operations,
       SelectionState selectionState,
       Lessons lessons,
-      OpenQuestion question,
-      Appearance appearance) {
+      OpenQuestion question) {
     this.timeline = timeline;
     this.operations = operations;
     this.selectionState = selectionState;
     this.lessons = lessons;
     this.question = question;
-    this.appearance = appearance;
   }
 
   /// Whether playback is in slow motion. In that case every message is drawn as a dot, and fading
@@ -78,8 +70,7 @@ final class BroadcastTreeDisplay {
   }
 
   boolean needsRedraw(ShownMoment now, LinkFrame drawn) {
-    var isOpening = isSlowMotion() ? opening.end() : opening.update(now);
-    if (isOpening || now.fresh().stream().anyMatch(this::changesTree)) {
+    if (now.fresh().stream().anyMatch(this::changesTree)) {
       isStale = true;
     }
     var intervalNanos =
@@ -92,6 +83,7 @@ final class BroadcastTreeDisplay {
 
   private boolean changesTree(JournalEntry entry) {
     return entry.event() instanceof JournalEvent.TreeChanged
+        || entry.event() instanceof JournalEvent.SocketOpened
         || entry.event() instanceof JournalEvent.SocketClosed
         || (entry.event() instanceof JournalEvent.OperationClicked click
             && !click.node().equals(paths.origin()));
@@ -100,12 +92,17 @@ final class BroadcastTreeDisplay {
   /// Recomputes the broadcast tree and returns which links to emphasise.
   LinkFrames.Emphasis update(ShownMoment now) {
     var hovered = now.isLive() && !question.isOpen() ? operations.hoveredNodeProperty().get() : "";
-    paths = BroadcastPaths.of(now.snapshot(), hovered.isEmpty() ? latestOrigin(now) : hovered);
+    var root = hovered.isEmpty() ? latestOrigin(now) : hovered;
+    paths = isShown(now.snapshot()) ? BroadcastPaths.of(now.snapshot(), root) : BroadcastPaths.NONE;
     isStale = false;
     updatedAtNanos = now.wallNanos();
     var selected = selectionState.selectedNodeProperty().get();
-    return new LinkFrames.Emphasis(
-        selected, paths, !hovered.isEmpty(), opening.links(), lessons.isHunt());
+    return new LinkFrames.Emphasis(selected, paths, !hovered.isEmpty(), lessons.isHunt());
+  }
+
+  boolean isShown(ClusterSnapshot snapshot) {
+    return selectionState.treeShownProperty().get()
+        || snapshot.links().size() > 2 * LinkFrame.MAX_STRONG;
   }
 
   BroadcastPaths shown() {
@@ -131,23 +128,6 @@ final class BroadcastTreeDisplay {
 
   private static List<MessageEffect> without(MessageEffect.Kind kind, List<MessageEffect> marks) {
     return marks.stream().filter(mark -> mark.kind() != kind).toList();
-  }
-
-  /// Paints the links and, in a large cluster, a ring around the root of the tree.
-  void paintLinks(Surface surface, LinkFrame frame, LinkPainter painter, CardPlan plan) {
-    painter.paint(surface, frame, plan.boxes().values());
-    var root = plan.boxes().get(paths.origin());
-    if (root != null
-        && frame.isThinned()
-        && paths.isTree()
-        && plan.metrics().size() == CardSize.DOT) {
-      painter.paintRoot(surface, root);
-    }
-  }
-
-  void paintOpening(Surface surface, LinkFrame frame, LinkPainter painter, ShownMoment now) {
-    var isMotionReduced = appearance.reducedMotionProperty().get();
-    opening.paint(surface, frame, painter, isMotionReduced, now.wallNanos());
   }
 
   /// Shows a tooltip that names the peers to which the hovered node would push an update.

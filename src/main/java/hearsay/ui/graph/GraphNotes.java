@@ -34,6 +34,7 @@ import javafx.scene.layout.Region;
 /// The labels at the edges of the graph: link count, legends and first-run hint.
 final class GraphNotes extends Pane {
   private static final Texts TEXTS = Texts.of(GraphNotes.class);
+  private static final Texts TREE = Texts.of(GraphNotes.class, "network");
 
   private static final double EDGE = 14;
 
@@ -90,20 +91,18 @@ final class GraphNotes extends Pane {
       ClusterSnapshot snapshot) {
     legend.show(snapshot.isTraced() ? null : snapshot.rule(), hasServer);
     this.groups = groups;
-    linkCount.setVisible(links.isThinned());
     legend.setVisible(level != DetailLevel.LECTURE);
     hint.setVisible(isFirstRun && level == DetailLevel.LECTURE);
   }
 
   /// Returns the area left for cards after reserving a line for the link count, if one is needed.
-  ///
-  /// @param links the number of directed links
-  Box reserveSpace(Box area, int links, TextSize text) {
-    var height = links > 2 * LinkFrame.MAX_STRONG ? NOTE_EMS * text.smallest() : 0;
+  Box reserveSpace(Box area, boolean isTreeShown, TextSize text) {
+    linkCount.setVisible(isTreeShown);
+    var height = isTreeShown ? NOTE_EMS * text.smallest() : 0;
     return new Box(area.x(), area.y(), area.width(), Math.max(1, area.height() - height));
   }
 
-  /// Shows how many links and messages are drawn, if some are omitted.
+  /// Shows how many links and messages are drawn, if some are omitted, and names the tree's root.
   void showCounts(LinkFrame links, BroadcastPaths paths, FlightTable flights) {
     if (links.isThinned()) {
       long inUse = links.shown().filter(line -> !line.isCut()).count();
@@ -121,6 +120,9 @@ final class GraphNotes extends Pane {
                 links.count());
       }
       linkCount.setText(hasRoomForHint ? drawn : hint.getText() + " · " + drawn);
+    } else if (linkCount.isVisible()) {
+      linkCount.setText(
+          paths.isTree() ? TREE.get("tree.shown", paths.origin()) : TREE.get("tree.none"));
     }
   }
 
@@ -152,21 +154,11 @@ final class GraphNotes extends Pane {
                     Stream.of(left, (left + right) / 2, right)
                         .map(x -> new Box(x, y, width, highlightLegend.getHeight())))
             .min(
-                Comparator.<Box>comparingDouble(box -> overlapArea(box, hard))
-                    .thenComparingDouble(box -> overlapArea(box, titles)))
+                Comparator.<Box>comparingDouble(box -> box.overlapArea(hard))
+                    .thenComparingDouble(box -> box.overlapArea(titles)))
             .orElseThrow();
     highlightLegend.relocate(spot.x(), spot.y());
-    highlightLegend.setOpacity(overlapArea(spot, hard) > 0 ? 0 : 1);
-  }
-
-  private static double overlapArea(Box box, Collection<Box> others) {
-    return others.stream()
-        .mapToDouble(
-            other ->
-                Math.max(0, Math.min(box.right(), other.right()) - Math.max(box.x(), other.x()))
-                    * Math.max(
-                        0, Math.min(box.bottom(), other.bottom()) - Math.max(box.y(), other.y())))
-        .sum();
+    highlightLegend.setOpacity(spot.overlapArea(hard) > 0 ? 0 : 1);
   }
 
   void hideHint() {

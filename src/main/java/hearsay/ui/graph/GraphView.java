@@ -60,6 +60,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.collections.MapChangeListener;
 import javafx.css.PseudoClass;
+import javafx.scene.control.MenuItem;
 import javafx.scene.layout.Region;
 
 /// The live graph of the cluster. From back to front, it shows partition outlines, links, messages
@@ -151,12 +152,7 @@ public final class GraphView extends Region {
         new ViewportPane(snapshots, selectionState, appearance, camera, focus::focusNode);
     treeDisplay =
         new BroadcastTreeDisplay(
-            model.timeline(),
-            operations,
-            selectionState,
-            model.lessons(),
-            model.question(),
-            appearance);
+            model.timeline(), operations, selectionState, model.lessons(), model.question());
     links = new LinkLayer(pixels, treeDisplay, server);
     getStyleClass().add("graph");
     setId("graph");
@@ -215,6 +211,7 @@ public final class GraphView extends Region {
             appearance.reducedMotionProperty(),
             appearance.viewportProperty(),
             viewportPane.searchingProperty(),
+            model.selection().treeShownProperty(),
             model.question().openProperty(),
             model.discovery().shownProperty(),
             model.timeline().speedProperty(),
@@ -242,6 +239,11 @@ public final class GraphView extends Region {
   /// The position of each node in the card area, independent of zoom.
   public Map<String, Session.Position> places() {
     return places.of(now.snapshot().nodes().keySet());
+  }
+
+  /// Sets the items of the background's context menu. They are requested each time it opens.
+  public void setBackgroundMenu(Supplier<List<MenuItem>> items) {
+    linkGestures.setBackgroundMenu(items);
   }
 
   public void search() {
@@ -344,7 +346,10 @@ public final class GraphView extends Region {
     var count = snapshot.nodes().size();
     var area =
         ViewportPane.reserveSpace(
-            free, notes.reserveSpace(free, snapshot.links().size(), textSize()), count);
+            free,
+            notes.reserveSpace(free, treeDisplay.isShown(snapshot), textSize()),
+            count,
+            textSize().smallest());
     camera.fit(area, count);
     var isMotionReduced = model.appearance().reducedMotionProperty().get();
     plan = places.at(now, textSize());
@@ -355,6 +360,7 @@ public final class GraphView extends Region {
     // The lines to the discovery server leave the card area.
     pixels.setClip(server.isVisible() ? null : camera.clip(area));
     server.connect(plan);
+    gestures.avoid(plan.boxes().values());
     groups = List.copyOf(snapshot.external().addToGroups(snapshot.sides()));
     painter = new GraphPainter(palette(), plan, isMotionReduced);
     serverPainter =
@@ -387,7 +393,7 @@ public final class GraphView extends Region {
   private void drawLinks() {
     paintedScale = outputScale();
     pixels.fit(getWidth(), getHeight(), paintedScale);
-    links.draw(now, palette(), serverPainter);
+    links.draw(now, palette(), serverPainter, model.appearance().projectorProperty().get());
     notes.showCounts(links.frame(), treeDisplay.shown(), flights);
     linkGestures.linksChanged();
     treeDisplay.refreshTooltip(gestures, plan, popover);
@@ -447,7 +453,6 @@ public final class GraphView extends Region {
         links.frame().isThinned() && flights.size() <= MessagePainter.MAX_ACTIVE_LINKS;
     pixels.draw(
         surface -> {
-          links.paintOpening(surface, now);
           server.paintExchanges(surface, serverPainter, wallNanos);
           painter.paint(
               surface,

@@ -19,8 +19,10 @@ import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import javafx.scene.Cursor;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
@@ -94,6 +96,7 @@ final class LinkGestures {
   private boolean isOnDot;
   private boolean isCutting;
   private @Nullable ContextMenu menu;
+  private Supplier<List<MenuItem>> backgroundItems = List::of;
 
   LinkGestures(
       LinkCommands links,
@@ -340,15 +343,22 @@ final class LinkGestures {
     return wasCutting;
   }
 
+  void setBackgroundMenu(Supplier<List<MenuItem>> items) {
+    backgroundItems = items;
+  }
+
   private void openMenu(ContextMenuEvent event) {
-    LinkHits.at(hitTester.links(), new Point(event.getX(), event.getY()))
-        .ifPresent(
-            line -> {
-              var items = linkMenu.items(line.pair()).toArray(MenuItem[]::new);
-              var opened = new ContextMenu(items);
-              opened.show(surface, event.getScreenX(), event.getScreenY());
-              menu = opened;
-              event.consume();
-            });
+    if (menu != null) {
+      menu.hide();
+    }
+    var items =
+        LinkHits.at(hitTester.links(), new Point(event.getX(), event.getY()))
+            .map(line -> linkMenu.items(line.pair()))
+            .orElseGet(backgroundItems);
+    if (!items.isEmpty()) {
+      menu = new ContextMenu(items.toArray(MenuItem[]::new));
+      menu.show(surface, event.getScreenX(), event.getScreenY());
+      event.consume();
+    }
   }
 }

@@ -4,7 +4,6 @@ import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
-import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.discovery.ServerPainter;
 import hearsay.ui.graph.discovery.ServerView;
 import hearsay.ui.graph.flight.GraphPainter;
@@ -26,7 +25,6 @@ final class LinkLayer {
   private CardPlan plan = CardPlan.EMPTY;
   private Set<Link> pairs = Set.of();
   private LinkFrame frame = LinkFrame.EMPTY;
-  private LinkPainter painter = new LinkPainter(Palette.of(false), 16);
   private @Nullable PendingRedraw pending;
   private @Nullable LinkFrame prepared;
 
@@ -77,25 +75,20 @@ final class LinkLayer {
   }
 
   /// Draws the links if their appearance has changed, reusing any work done by `isDue`.
-  void draw(ShownMoment now, Palette palette, ServerPainter serverPainter) {
+  void draw(ShownMoment now, Palette palette, ServerPainter serverPainter, boolean isProjector) {
     frame =
         prepared == null
             ? frame(new PendingRedraw(now.snapshot(), treeDisplay.update(now)))
             : prepared;
     invalidate();
-    painter = new LinkPainter(palette, GraphPainter.linkEm(plan.metrics()));
+    // Hundreds of wide links would hide the nodes.
+    var isWide = isProjector && !frame.isThinned();
+    var painter = new LinkPainter(palette, GraphPainter.linkEm(plan.metrics()), isWide);
     pixels.drawBase(
-        server.isVisible()
-            ? new Object()
-            : List.of(frame.drawn(), treeDisplay.shown().origin(), palette, plan.metrics()),
+        server.isVisible() ? new Object() : List.of(frame.drawn(), isWide, palette, plan.metrics()),
         surface -> {
           server.paintRoutes(surface, serverPainter);
-          treeDisplay.paintLinks(surface, frame, painter, plan);
+          painter.paint(surface, frame, plan.boxes().values());
         });
-  }
-
-  /// Paints the animation of links whose sockets have just opened.
-  void paintOpening(Surface surface, ShownMoment now) {
-    treeDisplay.paintOpening(surface, frame, painter, now);
   }
 }

@@ -114,11 +114,6 @@ class ShownWaysTest {
   private BroadcastTreeDisplay shownWays() {
     var model = lab.model();
     return new BroadcastTreeDisplay(
-        model.timeline(),
-        model.operations(),
-        model.selection(),
-        model.lessons(),
-        model.question(),
-        model.appearance());
+        model.timeline(), model.operations(), model.selection(), model.lessons(), model.question());
   }
 }

@@ -2,6 +2,7 @@ package hearsay.ui.graph.geometry;
 
 import static hearsay.base.contract.Contract.require;
 
+import java.util.Collection;
 import java.util.List;
 
 /// An axis-aligned rectangle whose top left corner is at (`x`, `y`).
@@ -54,6 +55,17 @@ public record Box(double x, double y, double width, double height) {
   /// Whether the boxes share any area; touching edges do not count.
   public boolean overlaps(Box other) {
     return x < other.right() && other.x < right() && y < other.bottom() && other.y < bottom();
+  }
+
+  /// The sum of the areas that this box shares with each of the others.
+  public double overlapArea(Collection<Box> others) {
+    return others.stream()
+        .filter(this::overlaps)
+        .mapToDouble(
+            other ->
+                (Math.min(right(), other.right()) - Math.max(x, other.x))
+                    * (Math.min(bottom(), other.bottom()) - Math.max(y, other.y)))
+        .sum();
   }
 
   /// This box, moved as little as needed to lie at least `margin` inside the area from (0, 0) to

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The outline and label of one side of a partition.
 ///
-/// @param group the side's index, which determines its letter, colour and pattern
+/// @param group the side's index, which determines its letter and pattern
 /// @param outline the outline's corners in order; empty if it would enclose another side's card
 /// @param label the label's top left corner; null if there is no free position
 /// @param isBrief whether the label has room only for its title

@@ -28,19 +28,18 @@ public final class HullLayout {
   private static final ConvexHull NO_OUTLINE = new ConvexHull(List.of());
 
   /// The margin between a clipped outline and the edge of the graph area, in pixels.
-  private static final double EDGE = 2;
+  private static final double EDGE = 6;
 
   /// The distance, in pixels, by which outlines may extend beyond the graph area when zoomed in.
   private static final double BEYOND = 20;
 
   private static final double LABEL_STEP = 12;
-  private static final double CLEARANCE = 6;
+  private static final double CLEARANCE = 4;
 
   // Penalties for a label position, in pixels of extra distance from the label's partition side.
-  private static final double OUTSIDE = 60;
-  private static final double ON_OUTLINE_IF_LONG = 80;
+  private static final double OUTSIDE = 140;
   private static final double COVERS_LINK = 150;
-  private static final double ON_OUTLINE = 190;
+  private static final double ON_OUTLINE = 20;
   private static final double UNDER_BANNER = 200;
 
   /// The cost added to a label position for each node of the label's own side that it would cover.
@@ -117,7 +116,7 @@ public final class HullLayout {
     for (var group : groups) {
       var isTooSmall = group.members().size() == 1 && groups.size() > MAX_GROUPS_WITH_SINGLES;
       var own = boxes(plan, group, true);
-      var margin = Math.max(10, Math.min(30, 1.5 * plan.metrics().em()));
+      var margin = Math.clamp(0.6 * plan.metrics().em(), 8, 16);
 
       if (!isTooSmall && !own.isEmpty()) {
         var outline = ConvexHull.around(own, margin);
@@ -257,11 +256,8 @@ public final class HullLayout {
       if (isInside(box)) {
         return 0;
       }
-      if (!outline.touches(box)) {
-        return OUTSIDE + ambiguityCost(box);
-      }
       var text = new Box(box.x(), box.y(), SHORT_TEXT_FRACTION * box.width(), box.height());
-      return (outline.touches(text) ? ON_OUTLINE : ON_OUTLINE_IF_LONG) + ambiguityCost(box);
+      return (outline.touches(text) ? ON_OUTLINE : OUTSIDE) + ambiguityCost(box);
     }
 
     private boolean isInside(Box box) {

@@ -109,7 +109,6 @@ public final class HullPane extends Pane {
     var polygon = Styles.styled(new Polygon(), "hull");
     hull.outline().forEach(corner -> polygon.getPoints().addAll(corner.x(), corner.y()));
     polygon.getStrokeDashArray().setAll(GroupStyle.dashes(hull.group()));
-    Styles.group(polygon, hull.group());
     // The animated layers above repaint this area 60 times a second; a bitmap is cheaper than a
     // path.
     Styles.keepAsBitmapInWindow(polygon);
@@ -122,7 +121,6 @@ public final class HullPane extends Pane {
     description.setVisible(!hull.isBrief());
     description.setManaged(!hull.isBrief());
     var labels = Styles.styled(new VBox(title, description), "hull-words");
-    Styles.group(labels, hull.group());
     var at = hull.label();
     labels.setVisible(at != null);
     if (at != null) {

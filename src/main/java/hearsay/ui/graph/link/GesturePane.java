@@ -6,6 +6,9 @@ import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.style.Styles;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
@@ -28,6 +31,7 @@ public final class GesturePane extends Pane {
   private final Pane crossed = new Pane();
   private final Line knife = Styles.styled(new Line(), "knife");
   private final Label tip = Styles.styled(new Label(), "tip");
+  private Collection<Box> cards = List.of();
 
   public GesturePane() {
     setMouseTransparent(true);
@@ -37,6 +41,11 @@ public final class GesturePane extends Pane {
     crossed.setManaged(false);
     getChildren().addAll(hovered, dot, knife, handle, tip);
     clear();
+  }
+
+  /// Sets the cards that tooltips should not cover.
+  public void avoid(Collection<Box> cards) {
+    this.cards = cards;
   }
 
   public void clear() {
@@ -150,15 +159,14 @@ public final class GesturePane extends Pane {
       tip.applyCss();
       tip.autosize();
     }
-    var below = tip(mouse, mouse.y() + 18);
-    var isHidingHandle = handle.isVisible() && below.overlaps(handle.box());
-    var box = isHidingHandle ? tip(mouse, handle.box().y() - 8 - tip.getHeight()) : below;
+    var obstacles = new ArrayList<>(cards);
+    var anchor = Box.around(mouse, 28, 36);
+    if (handle.isVisible()) {
+      obstacles.add(handle.box());
+    }
+    var area = new Box(0, 0, getWidth(), getHeight());
+    var box = TooltipPlacement.beside(anchor, tip.getWidth(), tip.getHeight(), area, obstacles);
     tip.relocate(box.x(), box.y());
-  }
-
-  private Box tip(Point mouse, double y) {
-    return new Box(mouse.x() + 14, y, tip.getWidth(), tip.getHeight())
-        .clampedTo(getWidth(), getHeight(), 4);
   }
 
   private static void place(Line line, Segment segment) {

@@ -5,7 +5,6 @@ import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.LinkSnapshot;
-import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.BroadcastPaths;
 import hearsay.ui.graph.model.CardPlan;
@@ -29,15 +28,9 @@ public final class LinkFrames {
   ///
   /// @param selected the node whose links are emphasised; empty for none
   /// @param isPreview whether the broadcast tree previews an update that has not been made yet
-  /// @param opening the directed links whose opening animation is running
   public record Emphasis(
-      String selected,
-      BroadcastPaths paths,
-      boolean isPreview,
-      Set<Link> opening,
-      boolean hidesFaults) {
-    public static final Emphasis NONE =
-        new Emphasis("", BroadcastPaths.NONE, false, Set.of(), false);
+      String selected, BroadcastPaths paths, boolean isPreview, boolean hidesFaults) {
+    public static final Emphasis NONE = new Emphasis("", BroadcastPaths.NONE, false, false);
   }
 
   /// The pairs of cards that are linked in at least one direction.
@@ -108,10 +101,10 @@ public final class LinkFrames {
     return new LinkLine(
         pair,
         segment,
-        isThinned ? forward : opened(snapshot, pair, forward, emphasis),
-        isThinned ? backward : opened(snapshot, pair.reversed(), backward, emphasis),
+        forward,
+        backward,
         (isCut && !emphasis.paths().isTreeEdge(pair)) || !isThinned
-            ? emphasis.paths().weight(pair, emphasis.isPreview())
+            ? weight(pair, emphasis, isCut)
             : thinned(pair, emphasis),
         emphasis.hidesFaults()
             ? LinkDegradation.NONE
@@ -144,31 +137,14 @@ public final class LinkFrames {
     return weight == LinkWeight.NEXT ? weight : LinkWeight.TREE;
   }
 
-  /// Changes `OPEN` to `CLOSED` if the link has no socket yet. Links to external nodes stay open,
-  /// because their sockets are not always recorded.
-  private static LinkState opened(
-      ClusterSnapshot snapshot, Link link, LinkState state, Emphasis emphasis) {
-    var isOpen =
-        state != LinkState.OPEN
-            || emphasis.hidesFaults()
-            || isExternal(snapshot, link.from())
-            || isExternal(snapshot, link.to())
-            || (hasSocket(snapshot, link) && !emphasis.opening().contains(link));
-    return isOpen ? state : LinkState.CLOSED;
-  }
-
-  private static boolean isExternal(ClusterSnapshot snapshot, String node) {
-    return snapshot.node(node).map(NodeSnapshot::isExternal).orElse(true);
+  private static LinkWeight weight(Link pair, Emphasis emphasis, boolean isCut) {
+    var weight = emphasis.paths().weight(pair, emphasis.isPreview());
+    var isOnTree = weight == LinkWeight.EAGER && emphasis.paths().isTree() && !isCut;
+    return isOnTree ? LinkWeight.TREE : weight;
   }
 
   private static LinkFaults faults(ClusterSnapshot snapshot, Link link) {
     return snapshot.link(link).map(LinkSnapshot::faults).orElse(LinkFaults.NONE);
-  }
-
-  private static boolean hasSocket(ClusterSnapshot snapshot, Link link) {
-    var found = snapshot.links().get(link);
-    // An imported trace records messages but no sockets.
-    return found != null && (found.openSockets() > 0 || snapshot.isTraced());
   }
 
   private static LinkState state(ClusterSnapshot snapshot, CollapsedNodes collapsed, Link link) {

@@ -29,16 +29,6 @@ public record LinkLine(
     this(pair, segment, forward, backward, weight, degradation, false);
   }
 
-  LinkLine reversed() {
-    return new LinkLine(
-        pair.reversed(), segment.reversed(), backward, forward, weight, degradation, isEncrypted);
-  }
-
-  /// Whether at least one direction has no socket yet.
-  boolean isOpening() {
-    return forward == LinkState.CLOSED || backward == LinkState.CLOSED;
-  }
-
   boolean isStrong() {
     return weight.compareTo(LinkWeight.FAINT) > 0;
   }

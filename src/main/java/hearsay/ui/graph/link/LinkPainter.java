@@ -25,7 +25,7 @@ public final class LinkPainter {
   private static final Texts TEXTS = Texts.of(LinkPainter.class);
 
   /// The total opacity shared among the drawn links. The more links, the paler each faint link is.
-  private static final double FAINT_OPACITY_BUDGET = 120;
+  private static final double FAINT_OPACITY_BUDGET = 80;
 
   /// If the mean link length is below this many pixels, links rarely overlap and are drawn darker.
   private static final double SHORT_LINK = 100;
@@ -44,8 +44,8 @@ public final class LinkPainter {
   /// The opacity factor of faint links between nodes that the broadcast tree does not reach.
   private static final double BEYOND_TREE = 1.8;
 
-  /// The opacity of a link on which updates are not pushed.
-  private static final double LAZY_OPACITY = 0.5;
+  /// The minimum width of a link in projector mode, in pixels.
+  private static final double PROJECTOR_WIDTH = 4;
 
   private static final double DASH = 3;
   private static final double DASH_GAP = 6;
@@ -65,9 +65,14 @@ public final class LinkPainter {
 
   /// Creates a painter whose line width is scaled to the cards' font size `em`.
   public LinkPainter(Palette palette, double em) {
+    this(palette, em, false);
+  }
+
+  public LinkPainter(Palette palette, double em, boolean isProjector) {
     this.palette = palette;
     // The width levels off at 3.2 pixels and grows again only on very large screens.
-    this.thickness = Math.clamp(em * 0.18, 1, Math.max(3.2, em * 0.1));
+    var scaled = Math.clamp(em * 0.18, 1, Math.max(3.2, em * 0.1));
+    this.thickness = isProjector ? Math.max(PROJECTOR_WIDTH, scaled) : scaled;
   }
 
   public void paint(Surface surface, LinkFrame frame) {
@@ -77,7 +82,7 @@ public final class LinkPainter {
   /// Paints the links, keeping delay labels clear of `cards`.
   public void paint(Surface surface, LinkFrame frame, Collection<Box> cards) {
     var drawn = frame.lines().size() - frame.walled().size();
-    var opacity = Math.clamp(FAINT_OPACITY_BUDGET / Math.max(1, drawn), 0.06, 0.3);
+    var opacity = Math.clamp(FAINT_OPACITY_BUDGET / Math.max(1, drawn), 0.04, 0.25);
     var length =
         frame.shown().mapToDouble(line -> line.segment().length()).average().orElse(SHORT_LINK);
     var clear = Math.clamp(SHORT_LINK / Math.max(1, length), 1, MAX_SHORT_BOOST);
@@ -121,7 +126,7 @@ public final class LinkPainter {
     for (var line : frame.lines()) {
       if (line.degradation().directions() == LinkDegradation.Directions.BOTH
           && line.isStrong()
-          && !(line.isCut() || line.isDown() || line.isOpening())) {
+          && !(line.isCut() || line.isDown())) {
         var strokes = new LinkStrokes(surface, line.degradation(), thickness);
         var free =
             strokes
@@ -145,11 +150,6 @@ public final class LinkPainter {
     }
   }
 
-  public void paintRoot(Surface surface, Box disc) {
-    var at = disc.center();
-    surface.ring(at.x(), at.y(), disc.width() / 2 + 4, 3, palette.muted());
-  }
-
   private static String name(LinkLine line) {
     return Stream.of(
             line.pair().toString(),
@@ -170,24 +170,14 @@ public final class LinkPainter {
       oneWay(
           surface, line.degradation(), isForwardCut ? line.segment() : line.segment().reversed());
     } else if (line.isDown()) {
-      line.segment().dashes(surface, thickness * 0.6, 1.5, 5, palette.down());
+      line.segment().dashes(surface, thickness * 0.6, 1.5, 7, palette.link());
     } else {
-      open(surface, line, tree);
+      open(surface, line, tree, frame.isThinned() ? 1.25 : 2);
     }
   }
 
-  private void open(Surface surface, LinkLine line, int tree) {
+  private void open(Surface surface, LinkLine line, int tree, double treeFactor) {
     var strokes = new LinkStrokes(surface, line.degradation(), thickness);
-    if (line.isOpening()) {
-      // Sockets open on first use, so a healthy link can stay like this. Dots would suggest a cut.
-      line.segment().draw(surface, thickness * 0.6, palette.link());
-      for (var segment : List.of(line, line.reversed())) {
-        if (segment.forward() == LinkState.OPEN) {
-          half(segment.segment()).draw(surface, thickness, palette.link());
-        }
-      }
-      return;
-    }
     if (line.degradation().directions() != LinkDegradation.Directions.BOTH) {
       var isForward = line.degradation().directions() == LinkDegradation.Directions.FORWARD;
       degradedOneWay(surface, strokes, isForward ? line.segment() : line.segment().reversed());
@@ -195,14 +185,9 @@ public final class LinkPainter {
     }
     switch (line.weight()) {
       case FAINT -> {}
-      case LAZY -> {
-        // Gaps already lighten a degraded link, and its fault must stay visible.
-        var opacity = line.degradation().equals(LinkDegradation.NONE) ? LAZY_OPACITY : 0.85;
-        strokes.draw(line.segment(), 0.7, Argb.faded(palette.link(), opacity));
-      }
-      case EAGER, SELECTED -> strokes.draw(line.segment(), 1, palette.link());
-      case TREE -> strokes.draw(line.segment(), 1.25, tree);
-      case NEXT -> strokes.draw(line.segment(), 1.25, palette.accent());
+      case LAZY, EAGER, SELECTED -> strokes.draw(line.segment(), 1, palette.link());
+      case TREE -> strokes.draw(line.segment(), treeFactor, tree);
+      case NEXT -> strokes.draw(line.segment(), treeFactor, palette.ink());
     }
     if (line.isEncrypted()) {
       new Padlock(surface, thickness).draw(line.segment(), palette);
@@ -215,21 +200,6 @@ public final class LinkPainter {
     strokes.draw(lane, 1, palette.cut());
     arrow(surface, lane, 0.88, palette.cut());
     strokes.paintDelay(lane, palette);
-  }
-
-  private static Segment half(Segment segment) {
-    return new Segment(segment.start(), segment.at(0.5));
-  }
-
-  /// Animates a new connection growing to the middle of the link as `age` goes from 0 to 1.
-  void paintOpening(Surface surface, Segment segment, double age, boolean isMotionReduced) {
-    if (isMotionReduced) {
-      half(segment).draw(surface, thickness, Argb.faded(palette.link(), age));
-      return;
-    }
-    var tip = segment.at(0.5 * (1 - (1 - age) * (1 - age)));
-    new Segment(segment.start(), tip).draw(surface, 1.25 * thickness, palette.accent());
-    surface.disc(tip.x(), tip.y(), 1.6 * thickness, palette.accent());
   }
 
   /// The position of the `//` mark on a cut link: the middle, unless an intact link crosses there.
@@ -248,7 +218,7 @@ public final class LinkPainter {
   }
 
   private void severed(Surface surface, Segment segment, double at) {
-    var color = Argb.faded(palette.cut(), 0.75);
+    var color = palette.cut();
     var gap = Math.min(0.2, 4.2 * thickness / segment.length());
     dashes(surface, new Segment(segment.start(), segment.at(at - gap)), color);
     dashes(surface, new Segment(segment.end(), segment.at(at + gap)), color);

@@ -4,8 +4,6 @@ package hearsay.ui.graph.link;
 public enum LinkState {
   /// Messages can pass.
   OPEN,
-  /// The link is healthy but has no socket yet.
-  CLOSED,
   /// The link is cut and has no socket.
   SEVERED,
   /// One of the link's nodes has crashed or left.

@@ -9,7 +9,7 @@ public enum LinkWeight {
   /// A link on which updates are pushed.
   EAGER,
 
-  /// An edge of the broadcast tree in a large cluster.
+  /// An edge of the highlighted broadcast tree.
   TREE,
   /// A link of the selected node in a large cluster.
   SELECTED,

@@ -30,8 +30,11 @@ public final class ViewportPane extends Pane {
   /// The minimum node count at which the navigation controls are always shown.
   static final int MANY = 30;
 
-  /// The button height, in pixels. It is large enough for touch and must match the style sheet.
+  /// The minimum button height, in pixels. It is large enough for touch and must match the style
+  /// sheet.
   static final double HEIGHT = 26;
+
+  private static final double HEIGHT_EMS = 1.625;
 
   private static final double GAP = 8;
   private static final double STEP = 1.6;
@@ -102,14 +105,15 @@ public final class ViewportPane extends Pane {
   }
 
   /// Reserves a row of `free` for the buttons, if needed, and returns the remaining area for cards.
-  public static Box reserveSpace(Box area, Box free, int nodes) {
+  public static Box reserveSpace(Box area, Box free, int nodes, double em) {
+    var height = Math.max(HEIGHT, HEIGHT_EMS * em);
     return nodes < MANY
         ? free
         : new Box(
             area.x(),
             area.y(),
             area.width(),
-            Math.max(1, Math.min(free.height(), area.height() - HEIGHT - GAP / 2)));
+            Math.max(1, Math.min(free.height(), area.height() - height - GAP / 2)));
   }
 
   public void show(

@@ -11,9 +11,11 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
@@ -51,6 +53,7 @@ public final class SelectionState {
       new ReadOnlyObjectWrapper<>(Highlight.NONE);
 
   private final ObjectProperty<Measure> measure = new SimpleObjectProperty<>(Measure.NONE);
+  private final BooleanProperty treeShown = new SimpleBooleanProperty();
   private final LineChoice lines;
 
   private @Nullable HighlightQuery<?> activeQuery;
@@ -65,6 +68,11 @@ public final class SelectionState {
     selection.addListener(
         (property, before, now) ->
             selectedNode.set(now instanceof Selection.Node(var name) ? name : ""));
+  }
+
+  /// Whether the graph highlights the broadcast tree.
+  public BooleanProperty treeShownProperty() {
+    return treeShown;
   }
 
   /// The name of the selected node; empty if none is selected. Kept in sync with

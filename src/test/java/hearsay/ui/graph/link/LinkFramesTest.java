@@ -87,27 +87,11 @@ class LinkFramesTest {
     var world = GraphWorld.mesh(20).open("n1", "n4").open("n4", "n6").open("n8", "n9");
     world.tree("n1", "n4", "n1", true).tree("n4", "n6", "n1", true);
     var ways = BroadcastPaths.of(world.snapshot(), "n1");
-    var interest = new LinkFrames.Emphasis("", ways, false, Set.of(), false);
+    var interest = new LinkFrames.Emphasis("", ways, false, false);
 
     assertThat(DrawnLinks.of(world.snapshot(), world.plan(), List.of(), interest).lines())
         .extracting(line -> line.pair() + " " + line.weight())
         .containsExactlyInAnyOrder("n1→n4 TREE", "n4→n6 TREE", "n8→n9 FAINT");
-  }
-
-  @Test
-  void healedLinkIsWholeOnceBothSocketsAreOpenAndHaveDrawnThemselves() {
-    var world = GraphWorld.mesh(2).open("n1", "n2");
-    assertThat(frame(world, "").lines().getFirst().forward()).isEqualTo(LinkState.OPEN);
-    assertThat(frame(world, "").lines().getFirst().backward()).isEqualTo(LinkState.CLOSED);
-
-    var snapshot = world.open("n2", "n1").snapshot();
-    var opening =
-        new LinkFrames.Emphasis(
-            "", BroadcastPaths.NONE, false, Set.of(new Link("n2", "n1")), false);
-
-    assertThat(frame(world, "").lines().getFirst().isOpening()).isFalse();
-    assertThat(DrawnLinks.of(snapshot, world.plan(), List.of(), opening).lines())
-        .allMatch(LinkLine::isOpening);
   }
 
   @Test
@@ -177,7 +161,7 @@ class LinkFramesTest {
   void linkDoesNotWearFaultsThatAreToBeFound() {
     var world = GraphWorld.mesh(2);
     world.fault("n1", "n2", new LinkFaults(false, 0, 0, 0.99, 0, 0));
-    var hunt = new LinkFrames.Emphasis("", BroadcastPaths.NONE, false, Set.of(), true);
+    var hunt = new LinkFrames.Emphasis("", BroadcastPaths.NONE, false, true);
 
     assertThat(DrawnLinks.of(world.snapshot(), world.plan(), List.of(), hunt).lines())
         .extracting(LinkLine::degradation)
@@ -197,7 +181,7 @@ class LinkFramesTest {
 
   private static LinkFrame frame(GraphWorld world, String selected) {
     var snapshot = world.snapshot();
-    var interest = new LinkFrames.Emphasis(selected, BroadcastPaths.NONE, false, Set.of(), false);
+    var interest = new LinkFrames.Emphasis(selected, BroadcastPaths.NONE, false, false);
     return DrawnLinks.of(snapshot, world.plan(), List.copyOf(snapshot.groups()), interest);
   }
 
@@ -208,7 +192,7 @@ class LinkFramesTest {
 
     world.names.subList(1, 39).forEach(node -> world.tree("n1", node, "n1", true));
     var ways = BroadcastPaths.of(world.snapshot(), "n1");
-    var interest = new LinkFrames.Emphasis("n9", ways, false, Set.of(), false);
+    var interest = new LinkFrames.Emphasis("n9", ways, false, false);
     var frame = DrawnLinks.of(world.snapshot(), world.plan(), List.of(), interest);
 
     var kept = Set.of("n1", "n9", "n40");
