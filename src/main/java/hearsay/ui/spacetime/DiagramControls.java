@@ -17,7 +17,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -30,8 +29,6 @@ final class DiagramControls extends HBox {
   private final SelectionState selectionState;
   private final HBox legend = new HBox();
   private final ToggleButton time = new ToggleButton();
-  private final ToggleButton order = new ToggleButton();
-  private final ToggleButton updatesOnly = new ToggleButton();
   private final ToggleButton all = new ToggleButton();
   private final ToggleButton compressIdle = new ToggleButton();
   private final Button clearHighlight = new Button();
@@ -40,6 +37,7 @@ final class DiagramControls extends HBox {
   private final Button fit = new Button();
   private final Button follow = new Button();
   private final IntegerProperty hiddenCount = new SimpleIntegerProperty();
+  private FrameFilter legendFilter = FrameFilter.UPDATES;
   private SelectionState.Highlight legendHighlight = SelectionState.Highlight.NONE;
 
   DiagramControls(
@@ -53,8 +51,6 @@ final class DiagramControls extends HBox {
     HBox.setHgrow(legend, Priority.ALWAYS);
     setAlignment(Pos.CENTER_LEFT);
     bindText(time, () -> TEXTS.get("time"), () -> TEXTS.get("time.tip"));
-    bindText(order, () -> TEXTS.get("order"), () -> TEXTS.get("order.tip"));
-    bindText(updatesOnly, () -> TEXTS.get("news"), () -> TEXTS.get("news.tip"));
     bindText(all, () -> TEXTS.get("all"), () -> TEXTS.get("all.tip"));
     bindText(clearHighlight, () -> TEXTS.get("lights_off"), () -> TEXTS.get("lights_off.tip"));
     bindText(compressIdle, () -> TEXTS.get("cut"), () -> TEXTS.get("cut.tip"));
@@ -64,24 +60,17 @@ final class DiagramControls extends HBox {
         hidden.textProperty(), () -> TEXTS.get("hidden", hiddenCount.get()), hiddenCount);
     bindText(fit, () -> TEXTS.get("fit"), () -> TEXTS.get("fit.tip"));
     bindText(follow, () -> TEXTS.get("follow"), () -> TEXTS.get("follow.tip"));
-    group(time, order);
-    group(updatesOnly, all);
-    time.setOnAction(
-        _ -> viewModel.setAxis(compressIdle.isSelected() ? Axis.BUSY_TIME : Axis.TIME));
+    time.setOnAction(_ -> viewModel.setAxis(selectedAxis()));
     compressIdle.setSelected(true);
     compressIdle.setOnAction(time.getOnAction());
     zoomIn.setOnAction(_ -> zoomToMeasured.run());
     hidden.setOnAction(
         _ -> selectionState.lines().change(selectionState.lines().order().showingAll()));
-    order.setOnAction(_ -> viewModel.setAxis(Axis.ORDER));
-    updatesOnly.setOnAction(_ -> viewModel.show(FrameFilter.UPDATES));
-    all.setOnAction(_ -> viewModel.show(FrameFilter.ALL));
+    all.setOnAction(_ -> viewModel.show(all.isSelected() ? FrameFilter.ALL : FrameFilter.UPDATES));
     fit.setOnAction(_ -> viewModel.fit());
     follow.setOnAction(_ -> viewModel.follow());
     clearHighlight.setOnAction(_ -> selectionState.clearHighlight());
     time.setId("diagramTime");
-    order.setId("diagramOrder");
-    updatesOnly.setId("diagramNews");
     all.setId("diagramAll");
     fit.setId("diagramFit");
     follow.setId("diagramFollow");
@@ -98,8 +87,7 @@ final class DiagramControls extends HBox {
             follow,
             fit,
             compressIdle,
-            pair(time, order),
-            pair(updatesOnly, all));
+            time, all);
     LocalizedBindings.onLanguageChange(legend, () -> updateLegend(legendHighlight));
     refresh(SelectionState.Highlight.NONE);
   }
@@ -107,16 +95,15 @@ final class DiagramControls extends HBox {
   void refresh(SelectionState.Highlight light) {
     var axis = viewModel.viewport().axis();
     time.setSelected(axis != Axis.ORDER);
-    order.setSelected(axis == Axis.ORDER);
     Visibility.set(compressIdle, axis != Axis.ORDER && viewModel.hasIdlePeriods());
     countHidden();
-    updatesOnly.setSelected(viewModel.filter() == FrameFilter.UPDATES);
-    all.setSelected(!updatesOnly.isSelected());
+    all.setSelected(viewModel.filter() == FrameFilter.ALL);
     Visibility.set(follow, viewModel.isBehind());
     // There is no room for a button that clears the measurement; any click clears it.
     Visibility.set(zoomIn, !(selectionState.measureProperty().get() instanceof Measure.None));
     Visibility.set(clearHighlight, !(light instanceof SelectionState.Highlight.None));
-    if (!light.equals(legendHighlight)) {
+    if (!light.equals(legendHighlight) || legendFilter != viewModel.filter()) {
+      legendFilter = viewModel.filter();
       legendHighlight = light;
       updateLegend(light);
     }
@@ -134,7 +121,7 @@ final class DiagramControls extends HBox {
     var entries = legend.getChildren();
     switch (light) {
       case SelectionState.Highlight.None _ -> {
-        entries.setAll(defaultLegend());
+        entries.setAll(defaultLegend(legendFilter));
         entries.forEach(sign -> hideIfClipped((Region) sign));
       }
       case SelectionState.Highlight.Cone _ ->
@@ -149,11 +136,12 @@ final class DiagramControls extends HBox {
     }
   }
 
-  static List<Label> defaultLegend() {
-    return List.of(
-        legendEntry(TEXTS.get("legend.taught"), "news"),
-        legendEntry(TEXTS.get("legend.old"), "quiet"),
-        legendEntry(TEXTS.get("legend.lost"), "cut"));
+  static List<Label> defaultLegend(FrameFilter filter) {
+    var changed = legendEntry(TEXTS.get("legend.taught"), "news");
+    var lost = legendEntry(TEXTS.get("legend.lost"), "cut");
+    return filter == FrameFilter.ALL
+        ? List.of(changed, legendEntry(TEXTS.get("legend.old"), "quiet"), lost)
+        : List.of(changed, lost);
   }
 
   private static Label legendEntry(String text, String styleClass) {
@@ -163,17 +151,11 @@ final class DiagramControls extends HBox {
     return label;
   }
 
-  private static void group(ToggleButton one, ToggleButton other) {
-    var group = new ToggleGroup();
-    one.setToggleGroup(group);
-    other.setToggleGroup(group);
-  }
-
-  private static HBox pair(ToggleButton one, ToggleButton other) {
-    var pair = new HBox(one, other);
-    pair.getStyleClass().add("diagram-pair");
-    pair.setMinWidth(Region.USE_PREF_SIZE);
-    return pair;
+  private Axis selectedAxis() {
+    if (!time.isSelected()) {
+      return Axis.ORDER;
+    }
+    return compressIdle.isSelected() ? Axis.BUSY_TIME : Axis.TIME;
   }
 
   private static void bindText(ButtonBase button, Supplier<String> text, Supplier<String> tip) {

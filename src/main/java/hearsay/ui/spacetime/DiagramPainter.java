@@ -22,6 +22,9 @@ import java.util.List;
 
 /// The renderer that draws a [DiagramFrame] on a [Surface].
 public final class DiagramPainter {
+  /// The angle between an arrow's shaft and each side of its head.
+  private static final double ARROWHEAD_RADIANS = 0.42;
+
   private final Surface surface;
   private final DiagramFrame frame;
   private final Plot plot;
@@ -59,6 +62,7 @@ public final class DiagramPainter {
     }
     frame.looseEnds().forEach(this::looseEnd);
     frame.marks().forEach(this::mark);
+    swatches();
     pins();
     if (!Double.isNaN(frame.dimFromX())) {
       var veil = Argb.faded(colors.diagramBackground(), 0.62);
@@ -111,11 +115,23 @@ public final class DiagramPainter {
         end.x(), end.y(), Math.clamp(0.16 * frame.lanes().pitch(), 1.5, 4), colors.muted());
   }
 
+  /// Draws each node's colour beside its name.
+  private void swatches() {
+    var lanes = frame.lanes();
+    var height = Math.min(plot.em(), 0.8 * lanes.pitch());
+    for (var row = 0; row < lanes.nodes().size() && height >= plot.em() / 2; row++) {
+      if (lanes.isVisible(row)) {
+        var color = strokes.nodeColor(lanes.nodes().get(row));
+        surface.fill(0.3 * plot.em(), lanes.y(row) - height / 2, 0.4 * plot.em(), height, color);
+      }
+    }
+  }
+
   private void pins() {
     var lanes = frame.lanes();
     for (var row = 0; row < lanes.pinned(); row++) {
       var half = Math.max(1, 0.3 * lanes.pitch());
-      surface.fill(0.3 * plot.em(), lanes.y(row) - half, 3, 2 * half, colors.accent());
+      surface.fill(0, lanes.y(row) - half, 2, 2 * half, colors.ink());
     }
     if (lanes.pinned() > 0) {
       surface.fill(0, lanes.scrollAreaTop(), plot.right(), 1, colors.muted());
@@ -127,7 +143,7 @@ public final class DiagramPainter {
     var x1 = Math.max(plot.left(), bracket.x1());
     var x2 = Math.min(plot.right(), bracket.x2());
     if (Double.isNaN(bracket.y1())) {
-      var tint = Argb.faded(colors.accent(), 0.1);
+      var tint = Argb.faded(colors.ink(), 0.1);
       surface.fill(x1, y, x2 - x1, plot.bottom() - y, tint);
     }
     surface.fill(x1, y, x2 - x1, 2, colors.ink());
@@ -209,7 +225,7 @@ public final class DiagramPainter {
             height * 0.5,
             density.of(Density.Kind.OTHER, row, column),
             strokes.redundantColor());
-        bar(x, y, height, density.of(Density.Kind.CHANGED, row, column), colors.accent());
+        bar(x, y, height, density.of(Density.Kind.CHANGED, row, column), colors.ink());
         bar(x, y, height * 0.4, density.of(Density.Kind.LOST, row, column), colors.cut());
       }
     }
@@ -227,17 +243,10 @@ public final class DiagramPainter {
     var color = strokes.color(arrow);
     var thickness = strokes.thickness(arrow);
     if (arrow.isSelected()) {
-      line(arrow, thickness + 5, Argb.faded(colors.accent(), 0.3), 0);
+      line(arrow, thickness + 5, Argb.faded(colors.ink(), 0.3), 0);
     }
     line(arrow, thickness, color, strokes.dash(arrow));
     var radius = strokes.radius(arrow);
-    if (arrow.hasStart() && radius > 0) {
-      if (StrokeStyles.isProminent(arrow)) {
-        surface.disc(arrow.x1(), arrow.y1(), radius, color);
-      } else {
-        hollow(arrow.x1(), arrow.y1(), radius, thickness, color);
-      }
-    }
     if (arrow.hasEnd()) {
       end(arrow, radius, thickness, color);
     }
@@ -247,21 +256,23 @@ public final class DiagramPainter {
     var x = arrow.x2();
     var y = arrow.y2();
     switch (arrow.outcome()) {
-      case CHANGED, REDUNDANT -> {
-        if (radius > 0) {
-          hollow(x, y, radius, thickness, color);
-        }
-      }
+      case CHANGED, REDUNDANT, IN_FLIGHT, STALE -> arrowhead(arrow, 3 * radius, color);
       case REFUSED -> surface.fill(x - 1, y - 2 * radius, 2, 4 * radius, color);
       case LOST -> cross(x, y, Math.max(2, 1.25 * radius), Math.max(1.4, thickness), color);
       case UNKNOWN -> surface.ring(x, y, Math.max(1.5, 0.8 * radius), 1, color);
-      case IN_FLIGHT, STALE -> {}
     }
   }
 
-  private void hollow(double x, double y, double radius, double thickness, int color) {
-    surface.disc(x, y, radius, colors.diagramBackground());
-    surface.ring(x, y, radius, Math.max(1, thickness), color);
+  private void arrowhead(ArrowShape arrow, double length, int color) {
+    var dx = arrow.x1() - arrow.x2();
+    var dy = arrow.y1() - arrow.y2();
+    var reach = Math.min(length, Math.hypot(dx, dy));
+    for (var side = -1; side <= 1 && reach > 0; side += 2) {
+      var angle = Math.atan2(dy, dx) + side * ARROWHEAD_RADIANS;
+      var x = arrow.x2() + reach * Math.cos(angle);
+      var y = arrow.y2() + reach * Math.sin(angle);
+      surface.line(x, y, arrow.x2(), arrow.y2(), strokes.thickness(arrow), color);
+    }
   }
 
   private void cross(double x, double y, double half, double thickness, int color) {
@@ -283,7 +294,7 @@ public final class DiagramPainter {
     var color = strokes.color(shape);
     var radius = strokes.markRadius();
     if (shape.isSelected() || shape.emphasis() == Emphasis.TRACED) {
-      surface.ring(shape.x(), shape.y(), radius + 3.5, 2, colors.accent());
+      surface.ring(shape.x(), shape.y(), radius + 3.5, 2, colors.ink());
     }
     switch (shape.mark().kind()) {
       case OPERATION -> surface.disc(shape.x(), shape.y(), radius, color);
@@ -334,11 +345,9 @@ public final class DiagramPainter {
         label.size(),
         label.isBold(),
         switch (label.role()) {
-          case PLAIN -> colors.ink();
+          case PLAIN, ACCENT, PARTITION -> colors.ink();
           case MUTED -> colors.muted();
-          case ACCENT -> colors.accent();
           case CUT -> colors.cutText();
-          case PARTITION -> colors.partitionText();
         });
   }
 }

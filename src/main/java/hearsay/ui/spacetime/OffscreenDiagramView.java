@@ -111,10 +111,10 @@ public final class OffscreenDiagramView {
     return pane;
   }
 
-  public static Region legend() {
+  public static Region legend(FrameFilter filter) {
     var legend = new HBox();
     legend.getStyleClass().add("diagram-legend");
-    legend.getChildren().setAll(DiagramControls.defaultLegend());
+    legend.getChildren().setAll(DiagramControls.defaultLegend(filter));
     return legend;
   }
 }

@@ -293,7 +293,7 @@ class SpaceTimeViewTest {
   @Test
   void theAxisCanBeTimeOrOrder() {
     click();
-    until(() -> ((ToggleButton) view.lookup("#diagramOrder")).isSelected());
+    until(() -> !((ToggleButton) view.lookup("#diagramTime")).isSelected());
 
     onFx(
         () -> {

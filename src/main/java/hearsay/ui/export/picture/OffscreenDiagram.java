@@ -24,7 +24,7 @@ final class OffscreenDiagram {
     var all = new VBox();
     caption = OffscreenGraph.addCaption(all, session, options);
     if (caption != null) {
-      all.getChildren().add(OffscreenDiagramView.legend());
+      all.getChildren().add(OffscreenDiagramView.legend(options.look().filter()));
       all.getChildren()
           .addAll(
               OffscreenGraph.label("picture-verdict", verdict.map(VerdictText::text)),

@@ -25,6 +25,9 @@ final class ArrowLayout {
   /// The maximum arrow length, in events, for a message whose outcome is unknown.
   private static final double UNKNOWN_STEPS = 3;
 
+  /// The distance, in steps, from the previous event to a send or loss that has no step of its own.
+  private static final double PARTIAL_STEP = 0.4;
+
   /// The maximum height of an arrow to a hidden node.
   private static final double LOOSE_EM = 1.6;
 
@@ -91,7 +94,8 @@ final class ArrowLayout {
   }
 
   private boolean isShown(Arrow arrow) {
-    return request.filter().isShown(arrow)
+    // A redundant message still creates a happens-before relation, so a highlight reveals it.
+    return (request.filter().isShown(arrow) || isSelected(arrow) || (arrow.carriesUpdate() && isHighlighted(arrow)))
         && (lanes.row(arrow.link().from()) >= 0 || lanes.row(arrow.link().to()) >= 0);
   }
 
@@ -107,11 +111,13 @@ final class ArrowLayout {
           case REDUNDANT, REFUSED, IN_FLIGHT, STALE, UNKNOWN -> Density.Kind.OTHER;
         };
     density.count(kind, lanes.row(arrow.link().to()), x - plot.left());
-    var isHighlighted =
-        isSelected(arrow) || (highlight.isOn() && highlight.of(arrow) != Emphasis.FADED);
-    if (isHighlighted && shapes.size() < MAX_PER_PIXEL * plot.span()) {
+    if ((isSelected(arrow) || isHighlighted(arrow)) && shapes.size() < MAX_PER_PIXEL * plot.span()) {
       layOut(arrow);
     }
+  }
+
+  private boolean isHighlighted(Arrow arrow) {
+    return highlight.isOn() && highlight.of(arrow) != Emphasis.FADED;
   }
 
   private boolean isSelected(Arrow arrow) {
@@ -130,20 +136,19 @@ final class ArrowLayout {
     if (arrow.outcome() == Arrow.Outcome.UNKNOWN && viewport.axis() == Axis.ORDER) {
       at = Math.min(at, sentAt(arrow) + UNKNOWN_STEPS);
     }
-    return plot.x(viewport, at);
+    return plot.x(viewport, viewport.axis() == Axis.ORDER ? Math.max(at, sentAt(arrow) + PARTIAL_STEP) : at);
   }
 
-  /// Returns the axis coordinate of the arrow's send event. If the filter hides that event, the
-  /// event-order axis places it half a step after the previous event.
+  /// Returns the axis coordinate at which the arrow starts.
   private double sentAt(Arrow arrow) {
-    var at =
-        index.coordinate(
-            viewport.axis(), request.filter(), arrow.sentPosition(), arrow.sentNanos());
-    var isBetween =
-        viewport.axis() == Axis.ORDER
-            && request.filter() == FrameFilter.UPDATES
-            && !arrow.carriesUpdate();
-    return isBetween ? at + 0.5 : at;
+    var filter = request.filter();
+    var at = index.coordinate(viewport.axis(), filter, arrow.sentPosition(), arrow.sentNanos());
+    if (viewport.axis() != Axis.ORDER || filter == FrameFilter.ALL) {
+      return at;
+    }
+    return arrow.triggerPosition() == Arrow.NO_TRIGGER
+        ? at + PARTIAL_STEP
+        : index.coordinate(Axis.ORDER, filter, arrow.triggerPosition());
   }
 
   private void layOut(Arrow arrow) {

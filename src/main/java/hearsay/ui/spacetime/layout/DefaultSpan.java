@@ -9,15 +9,15 @@ import java.util.ArrayList;
 /// The default span of the viewport, used until the user zooms.
 public final class DefaultSpan {
   /// The minimum default width of the viewport on the event-order axis, in events.
-  public static final double STEPS = 60;
+  public static final double STEPS = 36;
 
   /// The default number of visible events per node. The span grows with the number of nodes,
   /// because each update causes events at every node.
-  private static final double STEPS_PER_NODE = 12;
+  private static final double STEPS_PER_NODE = 4;
 
   /// The largest readable span, as a multiple of the default span. In a larger span, the arrows are
   /// too dense.
-  private static final double MAX_FACTOR = 3;
+  private static final double MAX_FACTOR = 9;
 
   /// The number of events that the viewport may show to fit a burst of updates, even in a small
   /// cluster. Showing 600 events leaves about two pixels per event.

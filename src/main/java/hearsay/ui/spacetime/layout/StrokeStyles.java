@@ -1,5 +1,6 @@
 package hearsay.ui.spacetime.layout;
 
+import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
@@ -18,7 +19,7 @@ public final class StrokeStyles {
 
   private static final double FAINT = 0.22;
 
-  /// The spacing of the nodes' lines, in pixels, below which circles and dashes are omitted.
+  /// The spacing of the nodes' lines, in pixels, below which arrowheads and dashes are omitted.
   private static final double DENSE_PITCH = 4;
 
   private final Palette colors;
@@ -57,7 +58,7 @@ public final class StrokeStyles {
 
   public int color(ArrowShape arrow) {
     return switch (arrow.emphasis()) {
-      case PAST, TRACED, FUTURE -> colors.accent();
+      case PAST, TRACED, FUTURE -> colors.ink();
       case FADED -> Argb.faded(plain(arrow), arrow.isSelected() ? 1 : FAINT);
       case PLAIN -> plain(arrow);
     };
@@ -67,7 +68,15 @@ public final class StrokeStyles {
     if (arrow.outcome() == Arrow.Outcome.LOST) {
       return colors.cut();
     }
-    return isProminent(arrow) ? colors.accent() : Argb.faded(colors.muted(), 0.75);
+    if (!isProminent(arrow)) {
+      return redundantColor();
+    }
+    var origin = arrow.arrow().origin();
+    return origin == null ? colors.ink() : nodeColor(origin);
+  }
+
+  public int nodeColor(String node) {
+    return colors.node(Replicas.colour(node));
   }
 
   public double thickness(ArrowShape arrow) {
@@ -91,7 +100,7 @@ public final class StrokeStyles {
     };
   }
 
-  /// Returns the radius of the circles at an arrow's ends, or 0 if the nodes' lines are too close
+  /// Returns half the width of the mark at an arrow's tip, or 0 if the nodes' lines are too close
   /// together.
   public double radius(ArrowShape arrow) {
     return pitch < DENSE_PITCH
@@ -100,13 +109,13 @@ public final class StrokeStyles {
   }
 
   public double markRadius() {
-    return Math.max(1.6, 3.4 * scale);
+    return Math.max(1.6, 4 * scale);
   }
 
   public int color(MarkShape shape) {
     var plain =
         switch (shape.mark().kind()) {
-          case OPERATION -> colors.accent();
+          case OPERATION -> nodeColor(shape.mark().node());
           case REFUSED, IN_DOUBT, CRASHED, FAILED, GONE -> colors.cut();
           case STARTED, REMOVED -> colors.muted();
         };
@@ -126,7 +135,7 @@ public final class StrokeStyles {
     // Fade dense lines, so that they do not hide the arrows.
     var strength = pitch < DENSE_PITCH ? 0.45 : 1;
     return switch (rail.emphasis()) {
-      case PAST, TRACED, FUTURE -> Argb.faded(colors.accent(), strength);
+      case PAST, TRACED, FUTURE -> Argb.faded(colors.ink(), strength);
       case FADED -> Argb.faded(colors.line(), 0.6 * strength);
       case PLAIN ->
           rail.kind() == Interval.Kind.CRASHED
@@ -152,6 +161,6 @@ public final class StrokeStyles {
   }
 
   public int partitionEdge() {
-    return Argb.faded(colors.partitionText(), 0.35);
+    return colors.muted();
   }
 }

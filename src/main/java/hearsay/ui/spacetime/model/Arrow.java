@@ -1,5 +1,8 @@
 package hearsay.ui.spacetime.model;
 
+import hearsay.journal.snapshot.PnOperations;
+import hearsay.engine.protocol.Message;
+import org.jspecify.annotations.Nullable;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.FrameKey;
@@ -10,6 +13,8 @@ import hearsay.journal.event.Link;
 public final class Arrow {
   /// The value used as the arrow's end position while the message is still in flight.
   static final long OPEN = Long.MAX_VALUE;
+
+  public static final long NO_TRIGGER = -1;
 
   public enum Outcome {
     IN_FLIGHT,
@@ -43,6 +48,8 @@ public final class Arrow {
   private Outcome outcome = Outcome.STALE;
   private long endPosition = OPEN;
   private long endNanos;
+  private long triggerPosition = NO_TRIGGER;
+  private @Nullable String origin;
 
   /// Creates a message in flight.
   ///
@@ -78,7 +85,25 @@ public final class Arrow {
   Arrow copy(FrameKey copyKey) {
     var copy = new Arrow(copyKey, link, kind, sentPosition, sentNanos, dueNanos, isExternal);
     copy.setCarriesUpdate(carriesUpdate);
+    copy.triggerPosition = triggerPosition;
+    copy.origin = origin;
     return copy;
+  }
+
+  void setSource(Message message, long trigger) {
+    var entries = PnOperations.carried(message);
+    origin = entries.size() == 1 ? entries.actorAt(0).name() : null;
+    triggerPosition = trigger;
+  }
+
+  /// Returns the node whose entry the message carries, or null unless it carries exactly one entry.
+  public @Nullable String origin() {
+    return origin;
+  }
+
+  /// Returns the journal position of the event that triggered the message, or [#NO_TRIGGER].
+  public long triggerPosition() {
+    return triggerPosition;
   }
 
   void dueAt(long nanos) {

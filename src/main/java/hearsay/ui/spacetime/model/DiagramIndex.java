@@ -47,7 +47,7 @@ public final class DiagramIndex {
   private long hopNanos;
   private long end;
   private final RedundantReplies redundantReplies = new RedundantReplies();
-
+  private final SendTriggers triggers = new SendTriggers();
   private boolean isRedundant;
 
   private long updateSteps;
@@ -73,6 +73,7 @@ public final class DiagramIndex {
               flight.sentAtNanos(),
               flight.dueNanos(),
               flight.isExternal());
+      arrow.setSource(flight.message(), Arrow.NO_TRIGGER);
       earlierArrows.add(arrow);
       open.add(arrow);
     }
@@ -172,6 +173,7 @@ public final class DiagramIndex {
       }
     }
     bands.accept(entry);
+    triggers.accept(entry);
   }
 
   private void sent(JournalEntry entry, JournalEvent.FrameSent event) {
@@ -186,6 +188,8 @@ public final class DiagramIndex {
             entry.atNanos() + hopNanos(),
             lifetimes.isExternal(event.link().to()) || event.isOutcomeUnknown());
     arrow.setCarriesUpdate(arrow.carriesUpdate() && !isRedundant);
+    var trigger = triggers.of(event.link().from(), entry.atNanos());
+    arrow.setSource(event.message(), event.note() == null ? trigger : entry.position());
     blocks.getLast().add(arrow);
     open.add(arrow);
   }

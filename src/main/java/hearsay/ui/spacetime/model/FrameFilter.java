@@ -6,25 +6,27 @@ import hearsay.journal.event.JournalEvent;
 
 /// The filter that selects which messages the diagram shows.
 public enum FrameFilter {
-  /// Only messages that carry updates or change the receiver's state.
+  /// Messages that changed the receiver's state or may still do so, and updates that failed.
   UPDATES,
   ALL;
 
   public boolean isShown(Arrow arrow) {
     return this == ALL
-        || arrow.carriesUpdate()
-        || arrow.outcome() == Arrow.Outcome.CHANGED
-        || arrow.outcome() == Arrow.Outcome.IN_FLIGHT;
+        || switch (arrow.outcome()) {
+          case CHANGED, IN_FLIGHT -> true;
+          case LOST, REFUSED, UNKNOWN -> arrow.carriesUpdate();
+          case REDUNDANT, STALE -> false;
+        };
   }
 
-  /// Whether the event passes this filter. An event that passes takes up a step on the event-order
-  /// axis.
+  /// Whether the event takes up a step on the event-order axis. Under [#UPDATES], a send does so
+  /// only in an imported trace. Other messages start at the event that triggered them.
   public boolean isShown(JournalEvent event) {
     return switch (event) {
-      case JournalEvent.FrameSent sent -> this == ALL || carriesUpdate(sent.message().kind());
+      case JournalEvent.FrameSent sent -> this == ALL || sent.note() != null;
       case JournalEvent.FrameDelivered delivered ->
           this == ALL
-              || carriesUpdate(delivered.kind())
+              || (carriesUpdate(delivered.kind()) && delivered.reception() != Reception.KNEW)
               || delivered.reception() == Reception.TAUGHT;
       case JournalEvent.FrameLost _ -> this == ALL;
       case JournalEvent.Paused _, JournalEvent.Resumed _ -> true;
