@@ -115,6 +115,7 @@ public final class ExportCommand implements Callable<Integer> {
           baseName(),
           first(journal),
           positionOr(to, journal, journal.end()),
+          at,
           target,
           part -> {});
     }

@@ -79,15 +79,7 @@ final class DiagramControls extends HBox {
     zoomIn.setId("diagramZoomIn");
     compressIdle.setId("diagramSilence");
     getChildren()
-        .addAll(
-            legend,
-            hidden,
-            clearHighlight,
-            zoomIn,
-            follow,
-            fit,
-            compressIdle,
-            time, all);
+        .addAll(legend, hidden, clearHighlight, zoomIn, follow, fit, compressIdle, time, all);
     LocalizedBindings.onLanguageChange(legend, () -> updateLegend(legendHighlight));
     refresh(SelectionState.Highlight.NONE);
   }

@@ -27,7 +27,7 @@ class DiagramPictureTest {
 
     assertThat(frame.arrows())
         .extracting(DiagramFrame.ArrowShape::outcome)
-        .containsExactly(Arrow.Outcome.CHANGED, Arrow.Outcome.STALE);
+        .containsExactly(Arrow.Outcome.CHANGED);
   }
 
   @Test

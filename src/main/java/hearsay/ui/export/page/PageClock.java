@@ -59,6 +59,11 @@ final class PageClock {
     return millis;
   }
 
+  /// The playback time of a wall-clock time between the current journal entry and the next.
+  long atOrAfter(long wallMillis) {
+    return isSlowed() ? millis : Math.max(millis, wallMillis - originMillis);
+  }
+
   /// The playback time of the next journal entry.
   long millisOf(JournalEntry next, ClusterSnapshot before) {
     if (!isSlowed()) {

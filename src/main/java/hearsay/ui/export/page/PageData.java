@@ -19,7 +19,8 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.layout.ClusterLayout;
 import hearsay.ui.graph.link.LinkDegradation;
-import hearsay.ui.graph.model.StateIdenticon;
+import hearsay.ui.model.entry.Replicas;
+import hearsay.ui.model.format.PointInTime;
 import hearsay.ui.model.history.Playback;
 import hearsay.ui.model.narration.VerdictText;
 import hearsay.ui.model.narration.VerdictViewModel;
@@ -74,6 +75,8 @@ final class PageData {
   private final Map<Link, ArrayNode> links = new LinkedHashMap<>();
   private final Set<String> left = new HashSet<>();
   private final Map<Link, LinkStatus> linkStates = new HashMap<>();
+  private final PageEntries entries = new PageEntries();
+  private final Map<String, Integer> rows = new HashMap<>();
   private final PageMessages frames;
   private final ArrayNode clock = page.putArray("clock");
   private final ArrayNode operations = page.putArray("operations");
@@ -113,20 +116,21 @@ final class PageData {
             origin,
             begin,
             QuickRun.changes(journal, Math.max(first, Playback.start(journal)), last));
-    frames = new PageMessages(this::nodeIndex, time);
+    frames = new PageMessages(this::nodeIndex, time, entries);
   }
 
   private int nodeIndex(String node) {
     return nodes.computeIfAbsent(node, _ -> nodes.size());
   }
 
+  /// @param at the time at which the page opens, or null to open it once the nodes have started
   /// @param progress receives values from 0 to 1
-  ObjectNode read(DoubleConsumer progress) throws InterruptedIOException {
+  ObjectNode read(@Nullable PointInTime at, DoubleConsumer progress) throws InterruptedIOException {
     var shown = journal.snapshotAt(first);
     page.put("begin", time.millis()).put("start", 0);
     sample(shown);
     long sampledMillis = time.millis();
-    long start = Playback.start(journal); // before that the page would be empty
+    long start = at == null ? Playback.start(journal) : Math.min(at.positionIn(journal), last);
     var isChanged = false;
     var marks = new ArrayDeque<>(session.bookmarks());
     addBookmarks(marks, first);
@@ -154,7 +158,11 @@ final class PageData {
             shown.nodes().size() <= MAX_EXACT_NODES
                 && (areLinksDirty || StepSize.STATE.stopsAt(entry.event()));
         if (shown.position() == start) {
-          page.put("start", isChanged ? now : now + STEP_MILLIS);
+          page.put(
+              "start",
+              at != null
+                  ? time.atOrAfter(at.wallMillisIn(journal))
+                  : now + (isChanged ? 0 : STEP_MILLIS));
         }
       }
     }
@@ -196,17 +204,20 @@ final class PageData {
 
   private void sample(ClusterSnapshot shown) {
     tick(time.ticks(shown.atNanos()));
+    entries.advanceTo(shown);
     for (var node : shown.nodes().values()) {
       var before = seen.put(node.name(), node);
       var isGone = shown.isGone(node);
       var hasComeOrGone = isGone ? left.add(node.name()) : left.remove(node.name());
-      if (before == null || hasComeOrGone || !isSame(before, node)) {
+      Integer row = node.hasKnownValue() ? entries.row(node.state()) : PageEntries.NO_ROW;
+      var isNewRow = !row.equals(rows.put(node.name(), row));
+      if (before == null || hasComeOrGone || isNewRow || !isSame(before, node)) {
         state(node.name())
             .add(time.millis())
             .add(shown.displayName(node.name()))
             .add(node.hasKnownValue() ? NodeNames.number(node.shownValue()) : "?")
             .add(node.isTraced() ? "" : NodeNames.number(node.shownVersion()))
-            .add(node.isTraced() ? "" : StateIdenticon.of(node.shownHash()).path())
+            .add(row)
             .add(isGone ? "left" : node.lifecycle().name().toLowerCase(Locale.ROOT))
             .add(node.hasKnownValue() && !node.isDown() && !isGone ? node.shownValue() : null)
             .add(node.lost().equals(Tally.ZERO) ? "" : NodeNames.signed(node.lost()));
@@ -220,7 +231,7 @@ final class PageData {
             .add(shown.displayName(gone))
             .add("")
             .add("")
-            .add("")
+            .add(PageEntries.NO_ROW)
             .add("gone")
             .addNull()
             .add("");
@@ -251,7 +262,7 @@ final class PageData {
       sidesChangedMillis = time.millis();
       var row = sides.addArray().add(time.millis()).addArray();
       for (var side : now) {
-        var members = row.addArray().add(side.index()).add(side.letter()).addArray();
+        var members = row.addArray().add(side.letter()).addArray();
         NodeNames.sorted(side.members()).forEach(node -> members.add(nodeIndex(node)));
       }
     }
@@ -373,7 +384,11 @@ final class PageData {
     var cards = page.putArray("nodes");
     for (var node : nodes.keySet()) {
       var box = plan.boxes().get(node);
-      var card = cards.addObject().put("name", node);
+      var card =
+          cards
+              .addObject()
+              .put("name", node)
+              .put("colour", "node-" + Replicas.colour(end.displayName(node)));
       if (box != null) {
         card.putArray("box").add(box.x()).add(box.y()).add(box.width()).add(box.height());
       }
@@ -383,6 +398,7 @@ final class PageData {
     links.forEach(
         (pair, states) ->
             pairs.addArray().add(nodeIndex(pair.from())).add(nodeIndex(pair.to())).add(states));
+    entries.writeTo(page);
     page.set("frames", frames.list());
   }
 }

@@ -31,18 +31,21 @@ final class PageMessages {
   private static final int UNKNOWN = 3;
 
   /// @param sentMillis the send time on the page's clock, which keeps running during a pause
+  /// @param row the index of the message's content in [PageEntries]
   private record SentMessage(
-      int from, int to, int kind, long sent, long end, int outcome, long sentMillis) {}
+      int from, int to, int kind, long sent, long end, int outcome, long sentMillis, int row) {}
 
   private final ToIntFunction<String> nodeIndex;
   private final PageClock time;
+  private final PageEntries entries;
   private final Map<FrameKey, SentMessage> messages = new LinkedHashMap<>();
 
   /// The ticks at which each message becomes redundant or stops being redundant. A message can stop
   /// being redundant if its receiver loses state.
   private final Map<FrameKey, List<Long>> toggles = new HashMap<>();
 
-  PageMessages(ToIntFunction<String> nodeIndex, PageClock time) {
+  PageMessages(ToIntFunction<String> nodeIndex, PageClock time, PageEntries entries) {
+    this.entries = entries;
     this.time = time;
     this.nodeIndex = nodeIndex;
   }
@@ -61,7 +64,8 @@ final class PageMessages {
                   ticks,
                   ticks,
                   UNKNOWN,
-                  time.millis()));
+                  time.millis(),
+                  entries.row(message)));
       case JournalEvent.FrameDelivered delivered ->
           end(
               delivered.frame(),
@@ -104,7 +108,8 @@ final class PageMessages {
                 flight.sent(),
                 ticks,
                 outcome,
-                flight.sentMillis()));
+                flight.sentMillis(),
+                flight.row()));
   }
 
   /// The messages as a flat array, ordered by send time.
@@ -122,7 +127,7 @@ final class PageMessages {
         var unseen = flight.outcome() == APPLIED ? List.of(flight.sent()) : List.<Long>of();
         var ink = list.addArray();
         toggles.getOrDefault(entry.getKey(), unseen).forEach(at -> ink.add(at - flight.sent()));
-        list.add(flight.sentMillis());
+        list.add(flight.sentMillis()).add(flight.row());
       }
     }
     return list;

@@ -95,7 +95,9 @@ final class ArrowLayout {
 
   private boolean isShown(Arrow arrow) {
     // A redundant message still creates a happens-before relation, so a highlight reveals it.
-    return (request.filter().isShown(arrow) || isSelected(arrow) || (arrow.carriesUpdate() && isHighlighted(arrow)))
+    return (request.filter().isShown(arrow)
+            || isSelected(arrow)
+            || (arrow.carriesUpdate() && isHighlighted(arrow)))
         && (lanes.row(arrow.link().from()) >= 0 || lanes.row(arrow.link().to()) >= 0);
   }
 
@@ -111,7 +113,8 @@ final class ArrowLayout {
           case REDUNDANT, REFUSED, IN_FLIGHT, STALE, UNKNOWN -> Density.Kind.OTHER;
         };
     density.count(kind, lanes.row(arrow.link().to()), x - plot.left());
-    if ((isSelected(arrow) || isHighlighted(arrow)) && shapes.size() < MAX_PER_PIXEL * plot.span()) {
+    if ((isSelected(arrow) || isHighlighted(arrow))
+        && shapes.size() < MAX_PER_PIXEL * plot.span()) {
       layOut(arrow);
     }
   }
@@ -136,7 +139,8 @@ final class ArrowLayout {
     if (arrow.outcome() == Arrow.Outcome.UNKNOWN && viewport.axis() == Axis.ORDER) {
       at = Math.min(at, sentAt(arrow) + UNKNOWN_STEPS);
     }
-    return plot.x(viewport, viewport.axis() == Axis.ORDER ? Math.max(at, sentAt(arrow) + PARTIAL_STEP) : at);
+    return plot.x(
+        viewport, viewport.axis() == Axis.ORDER ? Math.max(at, sentAt(arrow) + PARTIAL_STEP) : at);
   }
 
   /// Returns the axis coordinate at which the arrow starts.

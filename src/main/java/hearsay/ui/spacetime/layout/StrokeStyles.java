@@ -1,8 +1,8 @@
 package hearsay.ui.spacetime.layout;
 
-import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
+import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.Emphasis;
 import hearsay.ui.spacetime.layout.DiagramFrame.MarkShape;

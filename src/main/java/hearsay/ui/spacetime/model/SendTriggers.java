@@ -6,8 +6,9 @@ import hearsay.journal.event.JournalEvent;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Finds the update or merge that triggered a message, so that the arrows of one broadcast can start
-/// at one point. A trigger is always the sender's latest event, which preserves happens-before.
+/// Finds the update or merge that triggered a message, so that the arrows of one broadcast can
+/// start at one point. A trigger is always the sender's latest event, which preserves
+/// happens-before.
 final class SendTriggers {
   /// The longest cluster time between a state change and a message that it triggers.
   private static final long MAX_DELAY_NANOS = 20_000_000;
@@ -20,7 +21,8 @@ final class SendTriggers {
       lastChanges.put(applied.node(), entry);
     } else if (event instanceof JournalEvent.FrameDelivered delivered) {
       lastChanges.compute(
-          delivered.link().to(), (_, _) -> delivered.reception() == Reception.TAUGHT ? entry : null);
+          delivered.link().to(),
+          (_, _) -> delivered.reception() == Reception.TAUGHT ? entry : null);
     } else if (event instanceof JournalEvent.LinkFaultsChanged || NodeMark.isMark(event)) {
       lastChanges.clear(); // an arrow must not start before the heal or restart that allowed it
     }

@@ -25,10 +25,11 @@ const line = (pen, x1, y1, x2, y2) => { pen.beginPath(); pen.moveTo(x1, y1); pen
 // A band marks a partition; a cross and a dotted line mark a crashed node.
 function drawTroubles(pen, x, y) {
   const place = (moment = time) => x(clusterTime(Math.min(moment, time)));
-  pen.fillStyle = pen.strokeStyle = colour('cut');
-  pen.globalAlpha = 0.1;
+  pen.fillStyle = colour('muted');
+  pen.globalAlpha = 0.14;
   data.cuts.forEach((at, turn) => turn % 2 || pen.fillRect(place(at), 0, place(data.cuts[turn + 1]) - place(at), 1e4));
   pen.globalAlpha = 1;
+  pen.fillStyle = pen.strokeStyle = colour('cut');
   pen.setLineDash([2, 4]);
   nodes.forEach((node, number) => {
     for (let at = 0; node.box && node.states[at] <= time; at += STATES) {
@@ -49,7 +50,7 @@ function drawDiagram(now) {
   rows.forEach((node, row) => {
     pen.strokeStyle = colour('line');
     line(pen, LEFT, TOP + row * gap, width - RIGHT, TOP + row * gap);
-    pen.fillStyle = colour('ink');
+    pen.fillStyle = colour(node.colour);
     pen.fillText(fitted(title(node), text => pen.measureText(text).width <= LEFT - 8), 4, TOP + row * gap);
   });
   pen.save();
@@ -57,23 +58,25 @@ function drawDiagram(now) {
   pen.rect(LEFT, 0, width, 1e4);
   pen.clip();
   drawTroubles(pen, x, y);
+  pen.lineWidth = 1.6;
   for (let at = Math.max(0, find(data.frames, FRAME, begin - longest)); at < data.frames.length; at += FRAME) {
-    const [sent, took, outcome, from, to, kind, ink] = data.frames.slice(at, at + FRAME);
+    const [sent, took, outcome, from, to, kind, ink, , row] = data.frames.slice(at, at + FRAME);
     if (sent > end) break;
-    // In slow motion, a redundant push may be the point of the recording.
-    const isPush = kind === DISC && (outcome === 3 || data.real.length && took > 100 * pace);
-    if (outcome !== 0 && outcome !== 2 && !ink.length && !isPush || sent > now) continue;
-    const arrived = Math.min(sent + took, now), part = took > 0 ? (arrived - sent) / took : 1;
-    pen.strokeStyle = pen.fillStyle = colour(outcome === 2 ? 'cut' : outcome === 0 || isNews(ink, arrived - sent) ? 'accent' : 'link');
-    pen.setLineDash(outcome === 2 ? [5, 4] : []);
-    line(pen, x(sent), y(from), x(arrived), y(from) + (y(to) - y(from)) * part);
-    if (part === 1 && outcome === 0) { pen.beginPath(); pen.arc(x(arrived), y(to), 3.5, 0, 7); pen.fill(); }
+    const arrived = Math.min(sent + took, now), part = took > 0 ? (arrived - sent) / took : 1, isLost = outcome === 2;
+    const isShown = outcome === 0 || (outcome === 1 ? part < 1 && isNews(ink, arrived - sent) : kind === DISC || kind === SQUARE);
+    if (!isShown || sent > now) continue;
+    pen.strokeStyle = pen.fillStyle = colour(isLost ? 'cut' : originColour(row));
+    pen.setLineDash(isLost ? [5, 4] : []);
+    const tipX = x(arrived), tipY = y(from) + (y(to) - y(from)) * part * (isLost ? 0.6 : 1), back = Math.atan2(y(from) - tipY, x(sent) - tipX);
+    line(pen, x(sent), y(from), tipX, tipY);
+    if (isLost) pen.fillText(part === 1 ? '✕' : '', tipX - 6, tipY + 1);
+    else for (const angle of [back - 0.42, back + 0.42]) line(pen, tipX, tipY, tipX + 9 * Math.cos(angle), tipY + 9 * Math.sin(angle));
   }
   pen.setLineDash([]);
   const written = []; // the end of the last label, by node
   for (const [made, at, number, amount] of data.operations) {
     if (at < begin || made > time) continue;
-    pen.fillStyle = colour('accent');
+    pen.fillStyle = colour(nodes[number].colour);
     pen.beginPath(); pen.arc(x(at), y(number), 4.5, 0, 7); pen.fill();
     const words = typeof amount === 'string' ? amount : (amount < 0 ? '−' : '+') + Math.abs(amount);
     if (x(at) < written[number]) continue;
@@ -98,9 +101,9 @@ function drawValues(time) {
   [0, 0.5, 1].map(part => [part, told(data.begin + part * length).slice(0, -1)])
     .forEach(([part, words]) => pen.fillText(words, x(data.begin + part * length) - part * pen.measureText(words).width, height + 4));
   pen.lineWidth = 1.5;
-  pen.strokeStyle = colour('accent');
   pen.globalAlpha = 0.65;
   for (const node of rows) {
+    pen.strokeStyle = colour(node.colour);
     pen.beginPath();
     let last = null;
     for (let at = 0; at < node.states.length; at += STATES) {

@@ -1,6 +1,6 @@
 // Draws the graph and its status text for a given playback time.
-const graph = byId('graph'), lines = svg('g', graph), delays = svg('g', graph), flying = svg('g', graph), cards = svg('g', graph);
-const em = data.em, STATES = 8, FRAME = 8, DISC = 0, SQUARE = 1, DIAMOND = 2;
+const graph = byId('graph'), lines = svg('g', graph), delays = svg('g', graph), cards = svg('g', graph), flying = svg('g', graph);
+const em = data.em, STATES = 8, FRAME = 9, DISC = 0, SQUARE = 1, DIAMOND = 2;
 const middle = node => node.box ? [node.box[0] + node.box[2] / 2, node.box[1] + node.box[3] / 2] : [500, 280];
 // The point where a link leaves a card. Messages travel from edge to edge.
 function edge(node, other) {
@@ -24,16 +24,20 @@ const nodes = data.nodes.map(node => {
   const [x, y, width, height] = node.box, isFull = data.card === 'full', isDot = data.card === 'dot';
   const card = svg('g', cards, { transform: `translate(${x} ${y})` });
   svg('rect', card, { class: 'card', width, height, rx: isDot ? width / 2 : 0.8 * em });
-  const size = isFull ? 3.4 * em : isDot ? Math.max(8, 0.4 * width) : 1.8 * em;
+  const hasRow = !isDot && data.rows.length > 0 && height > 3 * em, pad = (isFull ? 0.55 : 0.25) * em;
+  const rowHeight = hasRow ? (isFull ? 0.29 : 0.44) * height : 0, rowBox = hasRow && [pad, height - pad - rowHeight, width - 2 * pad, rowHeight];
+  const size = isFull ? 0.38 * height : isDot ? Math.max(8, 0.4 * width) : 1.8 * em;
   const text = (name, left, top, size) => svg('text', card, { class: name, x: left, y: top, 'font-size': size });
-  const isNamed = width >= 34, inDisc = height * (isNamed ? 0.64 : 0.5) + size * 0.35;
-  const value = text('value', width / 2, isFull ? height * 0.68 : isDot ? inDisc : height * 0.72, size);
-  const label = isDot ? text('name middle', isNamed ? width / 2 : -1e4, 0.4 * height, 0.27 * width) : text('name', 0.7 * em, 1.4 * em, em);
-  const version = text('version', isFull ? width - 2.2 * em : -1e4, 1.4 * em, em);
-  const life = text('life', width / 2, height - 0.7 * em, em), loss = text('life loss', width / 2, 0.35 * em, em);
-  const mark = svg('path', card, { class: 'mark', transform: `translate(${width - 1.8 * em} ${0.5 * em}) scale(${em / 4.4})` });
-  const room = isDot ? 0.85 * width : width - (isFull ? 5 : 2.6) * em;
-  return { ...node, card, value, label, version, mark, life, loss, isDot, room, size, whole: svg('title', card) };
+  const isNamed = width >= 34, inDisc = height * (isNamed ? 0.64 : 0.5) + size * 0.35, header = pad + 1.1 * em;
+  const isInline = !isFull && !isDot && (hasRow || height <= 3 * em), valueRoom = (isInline ? 0.46 : 0.88) * width;
+  const value = isInline ? text('value', 0.74 * width, 1.7 * em, size)
+    : text('value', width / 2, isDot ? inDisc : height * (hasRow ? 0.57 : isFull ? 0.68 : 0.88), size);
+  const chip = svg('rect', isDot ? null : card, { x: pad, y: pad, height: 1.5 * em, rx: 4, fill: `var(--${node.colour})` });
+  const label = isDot ? text('name middle', isNamed ? width / 2 : -1e4, 0.4 * height, 0.27 * width) : text('name chip', pad + 0.4 * em, header, em);
+  const version = text('version', isFull ? width - pad : -1e4, header, em);
+  const life = text('life loss', width / 2, height + 0.6 * em, em), loss = text('life loss', width / 2, 0.35 * em, em);
+  const room = isDot ? 0.85 * width : isInline ? 0.4 * width : width - (isFull ? 5 : 1.4) * em, entries = card.insertBefore(svg('g'), life);
+  return { ...node, card, value, valueRoom, chip, label, version, entries, rowBox, life, loss, isDot, room, size, whole: svg('title', card) };
 });
 
 const isDown = state => ['crashed', 'failed', 'left'].includes(state.life);
@@ -41,12 +45,15 @@ const isDown = state => ['crashed', 'failed', 'left'].includes(state.life);
 function stateOf(node, time) {
   const at = find(node.states, STATES, time);
   if (at < 0) return { title: node.name, life: 'gone' };
-  const [, title, value, version, mark, life, , lost] = node.states.slice(at, at + STATES);
-  return { title, value, version, mark, life, lost };
+  const [, title, value, version, row, life, , lost] = node.states.slice(at, at + STATES);
+  return { title, value, version, row, life, lost };
 }
 
+// How long a changed entry stays outlined, in milliseconds.
+const HIGHLIGHT = 1200;
+
 function showNode(node, time) {
-  const state = stateOf(node, time);
+  const state = { ...stateOf(node, time), before: stateOf(node, time - HIGHLIGHT).row };
   node.card.style.display = state.life === 'gone' || !node.box ? 'none' : '';
   if (node.shown === JSON.stringify(state) || !node.box) return state;
   node.shown = JSON.stringify(state);
@@ -56,27 +63,25 @@ function showNode(node, time) {
   fitted(state.title, text => { node.label.textContent = text; return node.label.getComputedTextLength() <= node.room; });
   node.value.textContent = state.value;
   node.value.setAttribute('font-size', node.size);
-  node.value.setAttribute('font-size', node.size * Math.min(1, 0.88 * node.box[2] / node.value.getComputedTextLength()));
+  node.value.setAttribute('font-size', node.size * Math.min(1, node.valueRoom / node.value.getComputedTextLength()));
   node.version.textContent = state.version && 'v' + (state.version.length > 6 ? brief(Number(state.version.replace(/\D/g, ''))) : state.version);
   node.life.textContent = state.life === 'running' || data.card !== 'full' ? '' : say[state.life];
-  node.mark.setAttribute('d', node.isDot ? '' : state.mark || '');
+  node.chip.setAttribute('width', node.label.getComputedTextLength() + 0.8 * em);
+  node.entries.replaceChildren();
+  if (node.rowBox) drawEntries(node.entries, state.row, node.rowBox, state.before);
   return state;
 }
 
-// During a partition, each card shows the colour and letter of its side.
+// During a partition, each card shows the letter of its side.
 let shownSides;
 function showSides(time) {
   const sides = data.sides.findLast(([at]) => at <= time);
   if (sides === shownSides) return;
   shownSides = sides;
-  for (const node of nodes) {
-    node.card.style.removeProperty('--side');
-    node.badge?.remove();
-  }
-  for (const [index, letter, members] of sides?.[1] ?? []) {
+  nodes.forEach(node => node.badge?.remove());
+  for (const [letter, members] of sides?.[1] ?? []) {
     for (const node of members.map(number => nodes[number]).filter(member => member.box)) {
-      const size = node.isDot ? 0.2 * node.box[2] : 0.8 * em, corner = node.isDot ? 0.04 * node.box[2] : 0;
-      node.card.style.setProperty('--side', `var(--side-${index % 6})`);
+      const size = node.isDot ? 0.2 * node.box[2] : 0.8 * em, corner = node.isDot ? 0.04 * node.box[2] : -0.2 * em;
       node.badge = svg('g', node.card, { class: 'side', transform: `translate(${corner} ${corner})` });
       svg('circle', node.badge, { r: size });
       svg('text', node.badge, { y: 0.45 * size, 'font-size': 1.3 * size }).textContent = letter;
@@ -119,19 +124,22 @@ function showFrames(now, time) {
   flying.replaceChildren();
   let at = Math.max(0, find(data.frames, FRAME, now - longest - LOST));
   for (; at < data.frames.length && data.frames[at] <= now; at += FRAME) {
-    const [sent, took, outcome, from, to, kind, ink, left] = data.frames.slice(at, at + FRAME);
+    const [sent, took, outcome, from, to, kind, ink, left, row] = data.frames.slice(at, at + FRAME);
     const isLost = outcome === 2, stays = isLost ? LOST : 0;
     if (left > time || took <= 0 && !isLost || now >= sent + took + stays || flying.childElementCount >= SHOWN_FRAMES) continue;
     const part = Math.min(1, (now - sent) / Math.max(1, took)) * (isLost ? 0.6 : 1);
     const [x1, y1] = edge(data.nodes[from], data.nodes[to]), [x2, y2] = edge(data.nodes[to], data.nodes[from]);
-    const lane = 5 / Math.max(1, Math.hypot(x2 - x1, y2 - y1)); // each direction has its own lane
+    const hasEntries = row >= 0 && data.card !== 'dot', isNew = isNews(ink, now - sent), height = (isNew ? 2.1 : 1.5) * em;
+    const lane = (hasEntries ? 0.55 * height : 5) / Math.max(1, Math.hypot(x2 - x1, y2 - y1)); // each direction has its own lane
     const transform = `translate(${x1 + (x2 - x1) * part - (y2 - y1) * lane} ${y1 + (y2 - y1) * part + (x2 - x1) * lane})`;
     if (isLost && now >= sent + took) { svg('path', flying, { class: 'frame lost', transform, d: 'M-7-7L7 7M7-7L-7 7' }); continue; }
-    const style = { class: isNews(ink, now - sent) ? 'frame' : 'frame old', transform };
-    if (kind === DISC) svg('circle', flying, { ...style, r: 8 });
+    const style = { class: isNew ? 'frame' : 'frame old', transform };
+    if (hasEntries) drawMessage(svg('g', flying, style), row, Math.atan2(y2 - y1, x2 - x1), height);
+    else if (kind === DISC) svg('circle', flying, { ...style, r: 8 });
     else if (kind === SQUARE) svg('rect', flying, { ...style, x: -7, y: -7, width: 14, height: 14 });
     else svg('path', flying, { ...style, d: kind === DIAMOND ? 'M0-6L6 0L0 6L-6 0Z' : 'M-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0' });
   }
+  flying.prepend(...flying.querySelectorAll('.old')); // redundant messages never cover the others
 }
 
 // How long a bookmark's text stays visible, in milliseconds.
@@ -143,7 +151,6 @@ function showWords(time, states) {
   if (verdict.judged !== judged && judged) {
     verdict.judged = judged;
     verdict.className = judged[1];
-    graph.classList.toggle('agreed', judged[1] === 'good');
     verdict.firstElementChild.textContent = judged[2];
     verdict.lastElementChild.textContent = judged[3];
   }
