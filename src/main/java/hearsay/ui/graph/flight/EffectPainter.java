@@ -81,7 +81,7 @@ final class EffectPainter {
   }
 
   private void unchanged(Surface surface, MessageShape kind, Segment segment, double age) {
-    if (cardSize != CardSize.DOT && (kind == MessageShape.DELTA || kind == MessageShape.STATE)) {
+    if (cardSize != CardSize.DOT && kind.transfersState()) {
       var at = segment.at(Math.max(0.5, 1 - 1.6 * dots.radius() / Math.max(1, segment.length())));
       dots.paintUnchanged(surface, at, isMotionReduced ? 1 : 3 * (1 - age));
     }

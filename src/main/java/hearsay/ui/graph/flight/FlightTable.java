@@ -1,5 +1,10 @@
 package hearsay.ui.graph.flight;
 
+import java.util.function.Function;
+import hearsay.engine.protocol.Message;
+import hearsay.ui.graph.model.CardSize;
+import hearsay.ui.model.entry.Replicas;
+import hearsay.ui.model.entry.EntryStyle;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -25,6 +30,15 @@ public final class FlightTable {
   /// The minimum transit time of a message drawn as a dot. A faster message makes its link flash.
   static final long SHORTEST_SHOWN_NANOS = 50_000_000;
 
+  /// The number of messages with new state above which all are drawn as dots instead of badges.
+  private static final int MAX_BADGES = 48;
+
+  /// Redundant messages have badges only while at most this many messages carry state.
+  private static final int MAX_REDUNDANT_BADGES = 16;
+
+  /// The most entries that a badge lists between small cards, where links are short.
+  private static final int MAX_SMALL_CELLS = 3;
+
   public static final FlightTable EMPTY = new FlightTable(List.of());
 
   /// A dot that represents one or more messages.
@@ -43,7 +57,8 @@ public final class FlightTable {
       long sentAtNanos,
       long dueNanos,
       FrameKey frame,
-      long position) {}
+      long position,
+      MessageContent content) {}
 
   private final List<Dot> dots;
   private final boolean isBeforeFirstUpdate;
@@ -79,18 +94,39 @@ public final class FlightTable {
 
   private static FlightTable sampled(
       ClusterSnapshot snapshot, CardPlan plan, FlightSample sample, Map<FrameKey, Long> arrivals) {
-    var dots = dots(sample.informative(), true, plan, arrivals);
-    dots.addAll(dots(sample.redundant(), false, plan, arrivals));
+    var informative = sample.informative().size();
+    Function<Message, MessageContent> none = _ -> MessageContent.NONE;
+    var content = informative > MAX_BADGES ? none : contents(snapshot, plan.metrics().size());
+    var redundant = sample.redundant().stream().filter(it -> transfersState(it.message())).count();
+    var hasRoom =
+        informative + redundant <= MAX_REDUNDANT_BADGES
+            && !snapshot.operations().acknowledged().isEmpty();
+    Function<Message, MessageContent> redundantContent =
+        message -> (hasRoom && transfersState(message) ? content : none).apply(message);
+    var dots = dots(sample.informative(), true, plan, arrivals, content);
+    dots.addAll(dots(sample.redundant(), false, plan, arrivals, redundantContent));
     var shown = dots.size() + sample.omitted() > MAX_UNMERGED ? merged(dots) : dots;
     shown.sort(FlightTable::topFirst);
     return new FlightTable(shown, snapshot.operations().acknowledged().isEmpty(), sample.omitted());
+  }
+
+  private static boolean transfersState(Message message) {
+    return MessageShape.of(message.kind()).transfersState();
+  }
+
+  private static Function<Message, MessageContent> contents(ClusterSnapshot snapshot, CardSize size) {
+    var replicas = Replicas.of(snapshot);
+    var maxCells = size == CardSize.FULL ? Replicas.MAX_ROW_ENTRIES : MAX_SMALL_CELLS;
+    return size == CardSize.DOT || replicas.style() == EntryStyle.DOT
+        ? _ -> MessageContent.NONE
+        : message -> MessageContent.of(message, replicas, maxCells);
   }
 
   private static List<Dot> dots(
       List<InFlightMessage> flights,
       boolean haveNewState,
       CardPlan plan,
-      Map<FrameKey, Long> arrivals) {
+      Map<FrameKey, Long> arrivals, Function<Message, MessageContent> content) {
     var dots = new ArrayList<Dot>();
     for (var flight : flights) {
       var from = plan.find(flight.link().from());
@@ -107,7 +143,8 @@ public final class FlightTable {
                 flight.sentAtNanos(),
                 arrivals.getOrDefault(flight.frame(), flight.dueNanos()),
                 flight.frame(),
-                flight.position()));
+                flight.position(),
+ content.apply(flight.message())));
       }
     }
     return dots;
@@ -153,7 +190,7 @@ public final class FlightTable {
         foremost.sentAtNanos(),
         foremost.dueNanos(),
         foremost.frame(),
-        foremost.position());
+        foremost.position(), MessageContent.NONE);
   }
 
   /// Whether the counter has never been updated. Messages are drawn paler until the first update.
@@ -176,6 +213,10 @@ public final class FlightTable {
 
   MessageShape kind(int dot) {
     return dots.get(dot).kind();
+  }
+
+  MessageContent content(int dot) {
+    return dots.get(dot).content();
   }
 
   int count(int dot) {

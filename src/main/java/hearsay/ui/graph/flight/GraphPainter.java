@@ -1,5 +1,7 @@
 package hearsay.ui.graph.flight;
 
+import java.util.Map;
+import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.model.CardMetrics;
@@ -14,6 +16,10 @@ public final class GraphPainter {
   /// small, fast dots are hard to click.
   private static final double HIT_RADIUS_FACTOR = 4;
 
+  /// The smallest font size of a badge, in pixels.
+  private static final double MIN_BADGE_EM = 13;
+
+  private final BadgePainter badgePainter;
   private final MessagePainter messagePainter;
   private final EffectPainter effectPainter;
   private final HighlightPainter highlightPainter;
@@ -22,6 +28,7 @@ public final class GraphPainter {
   public GraphPainter(Palette palette, CardPlan plan, boolean isMotionReduced) {
     var em = dotEm(plan.metrics());
     this.plan = plan;
+    this.badgePainter = new BadgePainter(palette, Math.max(MIN_BADGE_EM, em));
     this.messagePainter = new MessagePainter(palette, em, isMotionReduced);
     this.highlightPainter = new HighlightPainter(palette, plan, messagePainter);
     this.effectPainter =
@@ -64,8 +71,18 @@ public final class GraphPainter {
     }
     highlightPainter.paintLinks(surface, highlights);
     effectPainter.paint(surface, effects, plan, realNanos);
-    messagePainter.paint(surface, flights, clusterNanos);
-    highlightPainter.paintSelectedMessage(surface, highlights, flights, clusterNanos);
+    var badges = badges(flights, clusterNanos);
+    messagePainter.paint(surface, flights, badges.keySet(), clusterNanos);
+    badges.forEach(
+        (dot, box) ->
+            badgePainter.paint(
+                surface, flights.content(dot), flights.hasNewState(dot), box, flights.segment(dot)));
+    highlightPainter.paintSelectedMessage(surface, highlights, flights, badges, clusterNanos);
+  }
+
+  /// The bounds of the messages that are drawn as badges, by their index in `flights`.
+  Map<Integer, Box> badges(FlightTable flights, long clusterNanos) {
+    return BadgeLayout.of(flights, badgePainter, clusterNanos);
   }
 
   double hitRadius(MessageShape kind) {

@@ -1,5 +1,7 @@
 package hearsay.ui.graph.flight;
 
+import java.util.Map;
+import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
@@ -52,12 +54,13 @@ final class HighlightPainter {
   }
 
   void paintSelectedMessage(
-      Surface surface, Highlights highlights, FlightTable flights, long clusterNanos) {
+      Surface surface, Highlights highlights, FlightTable flights, Map<Integer, Box> badges, long clusterNanos) {
     var key = highlights.frame();
     for (var dot = 0; key != null && dot < flights.size(); dot++) {
       if (flights.frame(dot).equals(key)) {
-        var at = flights.pointAt(dot, clusterNanos);
-        surface.ring(at.x(), at.y(), dots.radius(flights.kind(dot)) + RING, 3, palette.accent());
+        var size = 2 * dots.radius(flights.kind(dot));
+        var box = badges.getOrDefault(dot, Box.around(flights.pointAt(dot, clusterNanos), size, size));
+        BadgePainter.box(surface, box.grown(RING), size / 2 + RING, 3, palette.accent());
       }
     }
   }

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.flight;
 
+import java.util.Map;
 import hearsay.journal.event.Link;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.link.LinkFrame;
@@ -60,12 +61,21 @@ public final class MessageHits {
               linkAtRisk.filter(flights.link(dot).undirected()::equals).isPresent()
                   ? ALONG_LINK
                   : painter.hitRadius(flights.kind(dot));
-      var found = flights.near(point, isCutting, reach, since(now), nanos);
+      var badges = painter.badges(flights, nanos);
+      var onBadge =
+          badges.entrySet().stream()
+              .filter(badge -> badge.getValue().contains(point))
+              .mapToInt(Map.Entry::getKey)
+              .filter(dot -> !isCutting || flights.hasNewState(dot))
+              .findFirst();
+      var found =
+          onBadge.isPresent() ? onBadge : flights.near(point, isCutting, reach, since(now), nanos);
       if (found.isPresent()) {
         var dot = found.getAsInt();
         var frame =
             new Selection.Frame(flights.frame(dot), flights.link(dot), flights.position(dot));
-        return Optional.of(
+        var box = badges.get(dot);
+        return Optional.of(box != null ? new MessageHit(frame, box.center(), Math.hypot(box.width(), box.height()) / 2) :
             new MessageHit(frame, flights.pointAt(dot, nanos), painter.dotRadius() + RING));
       }
       if (isStill) {

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.flight;
 
+import java.util.Set;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Stamp;
@@ -8,7 +9,7 @@ import hearsay.ui.graph.geometry.Point;
 import java.util.EnumMap;
 import java.util.Map;
 
-/// The painter that draws each message in flight as a dot. A message that carries new state is
+/// The painter that draws messages without a badge as dots. A message that carries new state is
 /// drawn as a filled dot. A redundant message is drawn as a small, hollow grey dot.
 public final class MessagePainter {
   /// Above this number of dots, drawing is sped up by omitting trails and snapping dots to pixels.
@@ -44,12 +45,13 @@ public final class MessagePainter {
     return radius;
   }
 
-  public void paint(Surface surface, FlightTable flights, long clusterNanos) {
+  /// Paints all messages except those whose indexes are in `badges`.
+  public void paint(Surface surface, FlightTable flights, Set<Integer> badges, long clusterNanos) {
     var dots = flights.size();
     var isTailed = hasTails && dots <= MAX_TAILS;
     for (var dot = dots - 1; dot >= 0; dot--) {
       var fraction = flights.fraction(dot, clusterNanos);
-      if (flights.isGone(dot, fraction)) {
+      if (flights.isGone(dot, fraction) || badges.contains(dot)) {
         continue;
       }
       var x = flights.x(dot, fraction);

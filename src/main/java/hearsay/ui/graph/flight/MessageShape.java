@@ -13,6 +13,11 @@ public enum MessageShape {
   /// A message without counter state, drawn as a tiny disc.
   CONTROL;
 
+  /// Whether the purpose of such a message is to deliver state.
+  boolean transfersState() {
+    return this == DELTA || this == STATE;
+  }
+
   public static MessageShape of(MessageKind kind) {
     return switch (kind) {
       case DELTA, PUSH -> DELTA;

@@ -1,5 +1,8 @@
 package hearsay.ui.graph.legend;
 
+import hearsay.ui.graph.flight.BadgePainter;
+import hearsay.ui.graph.flight.MessageContent;
+import hearsay.ui.graph.flight.MessageContent.Cell;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.journal.event.FrameKey;
@@ -27,16 +30,25 @@ import javafx.scene.layout.Pane;
 
 /// A symbol used in the graph. Each has an explanation and a sample that the graph's painters draw.
 public enum GraphSymbol {
-  NEWS,
+  STATE,
+  DELTA,
+  PAIR,
   REPAIR,
-  QUESTION,
+  BAR,
   OLD,
+  UNCHANGED,
+  NEWS,
+  QUESTION,
+  CONTROL,
   LOST,
   CUT,
   ONE_WAY,
-  STATE;
+  DOWN,
+  LOSSY,
+  TREE,
+  ENCRYPTED;
 
-  private static final Texts TEXTS = Texts.of(GraphSymbol.class);
+  private static final Texts TEXTS = Texts.of(GraphSymbol.class, "symbols");
 
   private static final Link LINK = new Link("a", "b");
 
@@ -45,7 +57,11 @@ public enum GraphSymbol {
 
   /// Whether the symbol can appear in a cluster with the given counter type.
   public boolean isUsedUnder(CounterRule rule) {
-    return this != REPAIR || rule == CounterRule.PN;
+    return switch (this) {
+      case STATE, DELTA, REPAIR, BAR, CONTROL, TREE -> rule == CounterRule.PN;
+      case PAIR -> rule != CounterRule.PN;
+      case OLD, UNCHANGED, NEWS, QUESTION, LOST, CUT, ONE_WAY, DOWN, LOSSY, ENCRYPTED -> true;
+    };
   }
 
   public String meaning() {
@@ -55,7 +71,7 @@ public enum GraphSymbol {
   /// Draws a sample for the font size `em`, with `scale` physical pixels per logical pixel.
   public Node sample(double em, boolean isDark, double scale) {
     double width = Math.round(4.6 * em);
-    double height = Math.round(1.9 * em);
+    double height = Math.round((this == REPAIR ? 2.9 : 1.9) * em);
     var layer = new PixelLayer();
     layer.fit(width, height, scale);
     layer.drawBase(surface -> paint(surface, Palette.of(isDark), width, height, em));
@@ -68,26 +84,56 @@ public enum GraphSymbol {
 
   private void paint(Surface surface, Palette palette, double width, double height, double em) {
     var segment = new Segment(new Point(1, height / 2), new Point(width - 1, height / 2));
-    var forward = this == CUT ? LinkState.SEVERED : LinkState.OPEN;
-    var backward = this == ONE_WAY ? LinkState.SEVERED : forward;
-    var line =
-        new LinkLine(LINK, segment, forward, backward, LinkWeight.EAGER, LinkDegradation.NONE);
-    new LinkPainter(palette, em)
-        .paint(surface, new LinkFrame(List.of(line), Set.of(), List.of(), Set.of()));
+    if (this != STATE) {
+      new LinkPainter(palette, em)
+          .paint(surface, new LinkFrame(List.of(line(segment)), Set.of(), List.of(), Set.of()));
+    }
     var dots = new MessagePainter(palette, 0.8 * em, false);
+    var badges = new BadgePainter(palette, this == OLD ? em : 0.8 * em);
+    var middle = segment.at(0.5);
     switch (this) {
-      case NEWS, OLD -> dots.paint(surface, dot(segment, MessageShape.DELTA), DOT_AT);
-      case REPAIR -> dots.paint(surface, dot(segment, MessageShape.STATE), DOT_AT);
-      case QUESTION -> dots.paint(surface, dot(segment, MessageShape.DIGEST), DOT_AT);
-      case LOST -> LossSign.paint(surface, palette, segment.at(0.5), dots.radius(), 0);
-      case CUT, ONE_WAY, STATE -> {}
+      case STATE -> {
+        surface.box(middle.x(), middle.y(), 1.1 * em, height / 2, 0.3 * em, 0, palette.node(0));
+        var ink = palette.onNode();
+        surface.text("n1", middle.x(), 0.75 * em, Surface.Anchor.MIDDLE, 0.7 * em, false, ink);
+        surface.text("3−1", middle.x(), 1.65 * em, Surface.Anchor.MIDDLE, 0.9 * em, true, ink);
+      }
+      case DELTA, PAIR, REPAIR, BAR, OLD -> {
+        var bounds = badges.bounds(content(), this != OLD, middle);
+        badges.paint(surface, content(), this != OLD, bounds, segment);
+      }
+      case UNCHANGED -> dots.paintUnchanged(surface, middle, 1);
+      case NEWS -> dots.paint(surface, dot(segment, MessageShape.DELTA), Set.of(), DOT_AT);
+      case QUESTION -> dots.paint(surface, dot(segment, MessageShape.DIGEST), Set.of(), DOT_AT);
+      case CONTROL -> dots.paint(surface, dot(segment, MessageShape.CONTROL), Set.of(), DOT_AT);
+      case LOST -> LossSign.paint(surface, palette, middle, dots.radius(), 0);
+      case CUT, ONE_WAY, DOWN, LOSSY, TREE, ENCRYPTED -> {}
     }
   }
 
+  private LinkLine line(Segment segment) {
+    var forward = this == CUT ? LinkState.SEVERED : this == DOWN ? LinkState.DOWN : LinkState.OPEN;
+    return new LinkLine(
+        LINK,
+        segment,
+        forward,
+        this == ONE_WAY ? LinkState.SEVERED : forward,
+        this == TREE ? LinkWeight.TREE : LinkWeight.EAGER,
+        new LinkDegradation(this == LOSSY ? 0.3 : 0, 0, "", LinkDegradation.Directions.BOTH),
+        this == ENCRYPTED);
+  }
+
+  private MessageContent content() {
+    var cells =
+        this == PAIR
+            ? List.of(new Cell("v4", "2", Cell.NEUTRAL, 1))
+            : List.of(new Cell("n1", "3", 0, 3), new Cell("n2", "1", 1, 1), new Cell("n3", "2", 2, 2));
+    return new MessageContent(this == BAR ? cells : cells.subList(0, this == REPAIR ? 2 : 1), this == BAR);
+  }
+
   private FlightTable dot(Segment segment, MessageShape kind) {
-    var hasNewState = this == NEWS || this == REPAIR;
     var frame = new FrameKey(0, 0, 0);
     return new FlightTable(
-        List.of(new FlightTable.Dot(LINK, kind, 1, hasNewState, false, segment, 0, 100, frame, 0)));
+        List.of(new FlightTable.Dot(LINK, kind, 1, this == NEWS, false, segment, 0, 100, frame, 0, MessageContent.NONE)));
   }
 }

@@ -1,5 +1,7 @@
 package hearsay.ui.graph.legend;
 
+import hearsay.ui.model.entry.Replicas;
+import hearsay.ui.model.entry.EntryStyle;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -15,8 +17,12 @@ import org.jspecify.annotations.Nullable;
 /// The legend of message shapes for the current counter type.
 public final class Legend extends GridPane {
   private static final Texts TEXTS = Texts.of(Legend.class);
+  private static final Texts SYMBOLS = Texts.of(Legend.class, "symbols");
   private static final PseudoClass COLUMN = PseudoClass.getPseudoClass("column");
 
+  private final Label entry = entry(new Label("n1 3"), "legend-entry");
+  private final Label pair = entry(new Label("v4 2"), "legend-pair");
+  private final Label unchanged = entry(new Label("="), "legend-unchanged");
   private final Label pushed = entry("legend-delta");
   private final Label repair = entry("legend-state");
   private final Label digest = entry("legend-digest");
@@ -29,20 +35,29 @@ public final class Legend extends GridPane {
 
     setMouseTransparent(true);
     setManaged(false);
-    getChildren().addAll(pushed, repair, digest, redundant, lost, discovery);
+    getChildren().addAll(entry, pair, pushed, repair, redundant, unchanged, digest, lost, discovery);
   }
 
   /// Creates a single-row legend for an exported image.
   public static Region row(ClusterSnapshot cluster) {
     var legend = new Legend();
-    legend.show(cluster.isTraced() ? null : cluster.rule(), false);
+    legend.show(cluster, false);
     legend.arrange(false);
     legend.setManaged(true);
     return legend;
   }
 
-  /// Updates the entries. `rule` is null for an imported trace.
+  /// Lists the symbols that the messages of this cluster use.
+  public void show(ClusterSnapshot cluster, boolean showsDiscovery) {
+    show(cluster.isTraced() ? null : cluster.rule(), Replicas.of(cluster).style() != EntryStyle.DOT, showsDiscovery);
+  }
+
   public void show(@Nullable CounterRule rule, boolean showsDiscovery) {
+    show(rule, false, showsDiscovery);
+  }
+
+  /// Updates the entries. `rule` is null for an imported trace.
+  private void show(@Nullable CounterRule rule, boolean hasBadges, boolean showsDiscovery) {
     var isPn = rule == CounterRule.PN;
     pushed.setText(
         rule == null ? TEXTS.get("legend.message") : isPn ? TEXTS.get("legend.delta") : "PUSH");
@@ -51,7 +66,14 @@ public final class Legend extends GridPane {
     redundant.setText(TEXTS.get("legend.old"));
     lost.setText(TEXTS.get("legend.lost"));
     discovery.setText(TEXTS.get("legend.discovery"));
-    Visibility.set(repair, isPn);
+    entry.setText(SYMBOLS.get("short.entry"));
+    pair.setText(SYMBOLS.get("short.pair"));
+    unchanged.setText(SYMBOLS.get("short.unchanged"));
+    Visibility.set(entry, hasBadges && isPn);
+    Visibility.set(pair, hasBadges && !isPn);
+    Visibility.set(unchanged, hasBadges);
+    Visibility.set(pushed, !hasBadges);
+    Visibility.set(repair, !hasBadges && isPn);
     Visibility.set(digest, rule != null);
     Visibility.set(discovery, showsDiscovery);
   }
@@ -67,8 +89,11 @@ public final class Legend extends GridPane {
   }
 
   private static Label entry(String styleClass) {
-    var sign = new Region();
-    sign.getStyleClass().addAll("legend-sign", styleClass);
+    return entry(Styles.styled(new Region(), "legend-sign"), styleClass);
+  }
+
+  private static Label entry(Region sign, String styleClass) {
+    sign.getStyleClass().add(styleClass);
     sign.setMinSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
     sign.setMaxSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
     var slot = Styles.styled(new StackPane(sign), "legend-slot");

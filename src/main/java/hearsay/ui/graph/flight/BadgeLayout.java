@@ -1,0 +1,113 @@
+package hearsay.ui.graph.flight;
+
+import java.util.stream.IntStream;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Segment;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Positions message badges so that they do not cover each other. Badges that meet move aside, and
+/// a message that still has no room is drawn as a dot. The result depends only on the cluster time,
+/// so history and exports match the live view.
+final class BadgeLayout {
+  /// The fraction of its link that a badge travels even if the cards then cover part of it.
+  private static final double MIN_TRAVEL = 0.15;
+
+  /// The space between badges, in pixels.
+  private static final double GAP = 4;
+
+  /// How far badges keep to the right of their link, in pixels, so that opposing ones can pass.
+  private static final double LANE = 5;
+
+  private static final int SEPARATION_PASSES = 8;
+
+  private static final class Badge {
+    private final int dot;
+    private final Box preferred;
+    private Box box;
+
+    Badge(int dot, Box preferred) {
+      this.dot = dot;
+      this.preferred = preferred;
+      this.box = preferred;
+    }
+
+    void move(double dx, double dy) {
+      box = new Box(box.x() + dx, box.y() + dy, box.width(), box.height());
+    }
+  }
+
+  private BadgeLayout() {}
+
+  /// Returns the bounds of each badge by its index in `flights`.
+  static Map<Integer, Box> of(FlightTable flights, BadgePainter painter, long clusterNanos) {
+    var badges = new ArrayList<Badge>();
+    for (int dot : byPriority(flights, clusterNanos)) {
+      var link = flights.segment(dot);
+      var size = painter.bounds(flights.content(dot), flights.hasNewState(dot), link.start());
+      var box = along(link, size, painter.arrowLength(), flights.fraction(dot, clusterNanos));
+      // Separating a burst on one link would push its messages out of order.
+      if (badges.stream()
+          .noneMatch(it -> it.box.overlaps(box) && flights.link(it.dot).equals(flights.link(dot)))) {
+        badges.add(new Badge(dot, box));
+      }
+    }
+    for (var pass = 0; pass < SEPARATION_PASSES; pass++) {
+      for (var i = 1; i < badges.size(); i++) {
+        for (var earlier : badges.subList(0, i)) {
+          var isPeer = flights.hasNewState(earlier.dot) == flights.hasNewState(badges.get(i).dot);
+          separate(earlier, badges.get(i), isPeer ? 0.5 : 0);
+        }
+      }
+    }
+    var placed = new LinkedHashMap<Integer, Box>();
+    for (var badge : badges) {
+      if (badge.box.grown(GAP).overlaps(badge.preferred)
+          && placed.values().stream().noneMatch(badge.box::overlaps)) {
+        placed.put(badge.dot, badge.box);
+      }
+    }
+    return placed;
+  }
+
+  /// Lists the messages that have content: those with new state first, then the oldest first.
+  private static List<Integer> byPriority(FlightTable flights, long clusterNanos) {
+    return IntStream.range(0, flights.size())
+        .filter(dot -> !flights.content(dot).cells().isEmpty() && flights.segment(dot).length() > 1)
+        .filter(dot -> !flights.isGone(dot, flights.fraction(dot, clusterNanos)))
+        .boxed()
+        .sorted(
+            Comparator.<Integer, Boolean>comparing(dot -> !flights.hasNewState(dot))
+                .thenComparingLong(flights::position))
+        .toList();
+  }
+
+  /// Moves a badge from the start of its link along the part where neither card covers it.
+  private static Box along(Segment link, Box atStart, double arrow, double fraction) {
+    var beyond = link.extended(atStart.width() + atStart.height()).end();
+    var inset = atStart.exitToward(beyond).distance(link.start()) + GAP;
+    var travel = Math.max(MIN_TRAVEL, 1 - (2 * inset + arrow) / link.length());
+    var middle = 0.5 - arrow / 2 / link.length();
+    var center = link.offset(LANE).at(middle + travel * (fraction - 0.5));
+    return Box.around(center, atStart.width(), atStart.height());
+  }
+
+  /// Pushes overlapping badges apart along the line between their centres, so that they slide
+  /// around each other. `share` is the fraction of the distance that `one` moves.
+  private static void separate(Badge one, Badge other, double share) {
+    var dx = other.box.center().x() - one.box.center().x();
+    var dy = other.box.center().y() - one.box.center().y();
+    var clearance =
+        Math.max(
+            Math.abs(dx) / ((one.box.width() + other.box.width()) / 2 + GAP),
+            Math.abs(dy) / ((one.box.height() + other.box.height()) / 2 + GAP));
+    if (clearance > 0 && clearance < 1) {
+      var push = 1 / clearance - 1;
+      one.move(-share * push * dx, -share * push * dy);
+      other.move((1 - share) * push * dx, (1 - share) * push * dy);
+    }
+  }
+}

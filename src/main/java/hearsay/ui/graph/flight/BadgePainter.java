@@ -1,0 +1,135 @@
+package hearsay.ui.graph.flight;
+
+import hearsay.ui.draw.Palette;
+import hearsay.ui.draw.Surface;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.geometry.Segment;
+
+/// Draws a message as a badge: its [MessageContent] in a frame, with an arrowhead that points to
+/// the receiver. A redundant message is smaller and has no colour. Constants are in ems.
+public final class BadgePainter {
+  private static final double CELL_HEIGHT = 1.45;
+  private static final double CELL_PADDING = 0.3;
+  private static final double FRAME = 0.14;
+  private static final double CORNER = 0.3;
+  private static final double ARROW = 0.55;
+  private static final double LABEL_SIZE = 0.8;
+  private static final double FIGURE_SIZE = 1.1;
+  private static final double BAR_WIDTH = 3.6;
+  private static final double REDUNDANT_SCALE = 0.75;
+
+  /// The width of a bold digit. Text is not measured, so that layout needs no JavaFX toolkit.
+  private static final double CHARACTER_WIDTH = 0.64;
+
+  private static final int MAX_SINGLE_COLUMN = 3;
+
+  private final Palette palette;
+  private final double fontSize;
+
+  public BadgePainter(Palette palette, double fontSize) {
+    this.palette = palette;
+    this.fontSize = fontSize;
+  }
+
+  /// How far the arrowhead extends beyond the frame, in pixels.
+  double arrowLength() {
+    return ARROW * fontSize;
+  }
+
+  /// The bounds of a badge's frame.
+  public Box bounds(MessageContent content, boolean hasNewState, Point center) {
+    var em = em(hasNewState);
+    if (content.isBar()) {
+      return Box.around(center, BAR_WIDTH * em, em);
+    }
+    var text = 0.0;
+    for (var cell : content.cells()) {
+      text =
+          Math.max(text, LABEL_SIZE * cell.label().length() + FIGURE_SIZE * cell.figure().length());
+    }
+    return Box.around(
+        center,
+        em * (FRAME + columns(content) * (CHARACTER_WIDTH * text + 3 * CELL_PADDING + FRAME)),
+        em * (FRAME + rows(content) * (CELL_HEIGHT + FRAME)));
+  }
+
+  /// Draws a badge that travels along `link`.
+  public void paint(
+      Surface surface, MessageContent content, boolean hasNewState, Box bounds, Segment link) {
+    var em = em(hasNewState);
+    // Text is drawn at whole pixels, and would shake inside a frame that is not.
+    var frame = bounds.snapped();
+    var outline = hasNewState ? palette.ink() : palette.muted();
+    arrowhead(surface, frame, link, ARROW * em, outline);
+    box(surface, frame, (CORNER + FRAME) * em, 0, palette.surface());
+    box(surface, frame, (CORNER + FRAME) * em, 1.2, outline);
+    if (content.isBar()) {
+      bar(surface, content, hasNewState, frame.grown(-1.6 * FRAME * em));
+      return;
+    }
+    var grid = frame.grown(-FRAME * em / 2);
+    var columns = columns(content);
+    var width = grid.width() / columns;
+    var height = grid.height() / rows(content);
+    for (var i = 0; i < content.cells().size(); i++) {
+      int row = i / columns;
+      var slot = new Box(grid.x() + (i % columns) * width, grid.y() + row * height, width, height);
+      cell(surface, content.cells().get(i), hasNewState, slot.grown(-FRAME * em / 2));
+    }
+  }
+
+  private void cell(Surface surface, MessageContent.Cell cell, boolean hasNewState, Box box) {
+    var em = em(hasNewState);
+    if (hasNewState) {
+      box(surface, box, CORNER * em, 0, cell.argb(palette));
+    }
+    var ink = hasNewState ? palette.onNode() : palette.muted();
+    var y = box.center().y() + 0.4 * em;
+    var left = box.x() + CELL_PADDING * em;
+    var right = box.right() - CELL_PADDING * em;
+    surface.text(cell.label(), left, y, Surface.Anchor.START, LABEL_SIZE * em, false, ink);
+    surface.text(cell.figure(), right, y, Surface.Anchor.END, FIGURE_SIZE * em, true, ink);
+  }
+
+  private void bar(Surface surface, MessageContent content, boolean hasNewState, Box box) {
+    var total = content.cells().stream().mapToDouble(MessageContent.Cell::updates).sum();
+    var x = box.x();
+    for (var cell : content.cells()) {
+      var width = box.width() * cell.updates() / Math.max(1, total);
+      var color = hasNewState ? cell.argb(palette) : palette.line();
+      surface.fill(x, box.y(), width - 1, box.height(), color);
+      x += width;
+    }
+  }
+
+  /// Draws a square turned by 45° to the link. The frame later covers its rear half.
+  private static void arrowhead(Surface surface, Box frame, Segment link, double length, int argb) {
+    var dx = (link.end().x() - link.start().x()) / Math.max(1, link.length());
+    var dy = (link.end().y() - link.start().y()) / Math.max(1, link.length());
+    var center = frame.center();
+    var far = frame.width() + frame.height();
+    var at = frame.exitToward(new Point(center.x() + far * dx, center.y() + far * dy));
+    var x = length * (dx - dy) / 2;
+    var y = length * (dx + dy) / 2;
+    surface.line(at.x() - x, at.y() - y, at.x() + x, at.y() + y, Math.sqrt(2) * length, argb);
+  }
+
+  static void box(Surface surface, Box box, double radius, double thickness, int argb) {
+    var at = box.center();
+    surface.box(at.x(), at.y(), box.width() / 2, box.height() / 2, radius, thickness, argb);
+  }
+
+  /// A whole font size, so that cached text is reused while the cards are resized.
+  private double em(boolean hasNewState) {
+    return Math.rint(hasNewState ? fontSize : REDUNDANT_SCALE * fontSize);
+  }
+
+  private static int columns(MessageContent content) {
+    return content.cells().size() <= MAX_SINGLE_COLUMN ? 1 : 2;
+  }
+
+  private static int rows(MessageContent content) {
+    return Math.ceilDiv(content.cells().size(), columns(content));
+  }
+}

@@ -1,0 +1,110 @@
+package hearsay.ui.graph.flight;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.engine.crdt.CounterRule;
+import hearsay.journal.Story;
+import hearsay.ui.draw.Palette;
+import hearsay.ui.draw.SvgSurface;
+import hearsay.ui.graph.GraphWorld;
+import hearsay.ui.graph.model.Highlights;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class MessageBadgeTest {
+  private static final Palette PALETTE = Palette.of(false);
+  private static final long HOP = GraphWorld.HOP_NANOS;
+
+  private final GraphWorld world = GraphWorld.mesh(5);
+  private final GraphPainter painter = new GraphPainter(PALETTE, world.plan(), false);
+
+  @Test
+  void drawsTheEntriesThatWereSentInTheColoursOfTheirOrigins() {
+    var story = Story.of(CounterRule.PN, "n1", "n2", "n3");
+    story.click("n1", 3).tell("n1", "n2").click("n2", 2).click("n2", -1).send("n2", "n3");
+    story.click("n2", 5);
+
+    assertThat(texts(svg(story))).containsExactly("n1", "3", "n2", "2−1");
+    assertThat(svg(story)).contains(colour(0), colour(1)).doesNotContain(colour(2));
+  }
+
+  @Test
+  void drawsARedundantMessageWithoutColour() {
+    var story = Story.of(CounterRule.PN, "n1", "n2");
+    story.click("n1", 3).tell("n1", "n2").send("n1", "n2");
+
+    assertThat(texts(svg(story))).containsExactly("n1", "3");
+    assertThat(svg(story)).doesNotContain(colour(0));
+  }
+
+  @Test
+  void drawsTheVersionAndValueOfAVersionedCounter() {
+    var story = Story.of(CounterRule.PART0, "n1", "n2");
+    story.click("n1", 3).click("n1", -1).send("n1", "n2");
+
+    assertThat(texts(svg(story))).containsExactly("v4", "2");
+  }
+
+  @Test
+  void drawsMoreThanEightEntriesAsABar() {
+    world.knowing("n1", 8).click("n1").send("n1", "n2", HOP);
+
+    assertThat(svg(flights(world))).contains(colour(0), colour(1)).doesNotContain("<text");
+  }
+
+  @Test
+  void drawsDotsInALargeCluster() {
+    var large = GraphWorld.mesh(30).click("n1");
+    large.send("n1", "n2", HOP);
+
+    assertThat(svg(flights(large))).contains("<circle").doesNotContain("<text");
+  }
+
+  @Test
+  void badgesThatMeetOrCrossStayVisibleAndApart() {
+    world.click("n1").click("n2").click("n3");
+    world.send("n1", "n3", HOP);
+    world.send("n3", "n1", HOP);
+    world.send("n2", "n4", HOP);
+    var flights = flights(world);
+
+    for (var percent = 0; percent <= 100; percent++) {
+      var boxes = painter.badges(flights, HOP * percent / 100).values();
+      assertThat(boxes)
+          .as("at %d percent", percent)
+          .hasSize(3)
+          .allMatch(box -> boxes.stream().filter(box::overlaps).count() == 1);
+    }
+  }
+
+  @Test
+  void onlyTheFirstMessageOfABurstHasABadge() {
+    world.click("n1").send("n1", "n3", HOP);
+    world.click("n1").send("n1", "n3", HOP);
+
+    assertThat(texts(svg(flights(world)))).containsExactly("n1", "1");
+  }
+
+  private static FlightTable flights(GraphWorld world) {
+    return FlightTable.of(world.snapshot(), world.plan());
+  }
+
+  private String svg(Story story) {
+    return svg(FlightTable.inSlowMotion(story.snapshot(), world.plan(), List.of()));
+  }
+
+  private String svg(FlightTable flights) {
+    var surface = new SvgSurface(1280, 650, "");
+    painter.paint(surface, flights, List.of(), false, Highlights.NONE, HOP / 2, 0);
+    return surface.document();
+  }
+
+  private static List<String> texts(String svg) {
+    return Pattern.compile(">([^<]*)</text>").matcher(svg).results().map(it -> it.group(1)).toList();
+  }
+
+  private static String colour(int node) {
+    return "#%06X".formatted(PALETTE.node(node) & 0xFFFFFF);
+  }
+}
