@@ -128,6 +128,22 @@ public final class PixelSurface implements Surface {
     }
   }
 
+  @Override
+  public void arrowhead(double x, double y, double dx, double dy, double halfWidth, int argb) {
+    var length = Math.hypot(dx, dy);
+    var side = Math.hypot(length, halfWidth);
+    for (int py = top((y - side) * scale); py < bottom((y + side) * scale); py++) {
+      var fromY = (py + 0.5) / scale - y;
+      for (int px = left((x - side) * scale); px < right((x + side) * scale); px++) {
+        var fromX = (px + 0.5) / scale - x;
+        var along = (fromX * dx + fromY * dy) / length;
+        var across = Math.abs(fromX * dy - fromY * dx) / length;
+        var outside = larger(-along, (across * length + (along - length) * halfWidth) / side);
+        blend(py * width + px, argb, 0.5 - outside * scale);
+      }
+    }
+  }
+
   /// Draws a rounded rectangle. An outline takes time proportional to its perimeter, not its area.
   @Override
   public void box(

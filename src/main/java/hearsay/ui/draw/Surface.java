@@ -22,6 +22,10 @@ public interface Surface {
 
   void diamond(double x, double y, double radius, int argb);
 
+  /// Fills a triangle whose base is centred on a point and whose tip is (`dx`, `dy`) from there.
+  /// The offset must not be zero.
+  void arrowhead(double x, double y, double dx, double dy, double halfWidth, int argb);
+
   default void square(double x, double y, double halfSide, int argb) {
     box(x, y, halfSide, halfSide, Math.min(1.5, halfSide / 3), 0, argb);
   }

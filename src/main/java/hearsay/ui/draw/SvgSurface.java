@@ -57,6 +57,21 @@ public final class SvgSurface implements Surface {
   }
 
   @Override
+  public void arrowhead(double x, double y, double dx, double dy, double halfWidth, int argb) {
+    var ratio = halfWidth / Math.hypot(dx, dy);
+    path("M%s %sL%s %sL%s %sZ"
+            .formatted(
+                number(x + dx),
+                number(y + dy),
+                number(x - ratio * dy),
+                number(y + ratio * dx),
+                number(x + ratio * dy),
+                number(y - ratio * dx)))
+        .paint("fill", argb)
+        .end();
+  }
+
+  @Override
   public void box(
       double x,
       double y,

@@ -1,6 +1,5 @@
 package hearsay.ui.graph.flight;
 
-import java.util.stream.IntStream;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Segment;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /// Positions message badges so that they do not cover each other. Badges that meet move aside, and
 /// a message that still has no room is drawn as a dot. The result depends only on the cluster time,
@@ -51,7 +51,8 @@ final class BadgeLayout {
       var box = along(link, size, painter.arrowLength(), flights.fraction(dot, clusterNanos));
       // Separating a burst on one link would push its messages out of order.
       if (badges.stream()
-          .noneMatch(it -> it.box.overlaps(box) && flights.link(it.dot).equals(flights.link(dot)))) {
+          .noneMatch(
+              it -> it.box.overlaps(box) && flights.link(it.dot).equals(flights.link(dot)))) {
         badges.add(new Badge(dot, box));
       }
     }

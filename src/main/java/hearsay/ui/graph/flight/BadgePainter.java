@@ -13,7 +13,7 @@ public final class BadgePainter {
   private static final double CELL_PADDING = 0.3;
   private static final double FRAME = 0.14;
   private static final double CORNER = 0.3;
-  private static final double ARROW = 0.55;
+  private static final double ARROW = 0.85;
   private static final double LABEL_SIZE = 0.8;
   private static final double FIGURE_SIZE = 1.1;
   private static final double BAR_WIDTH = 3.6;
@@ -103,16 +103,16 @@ public final class BadgePainter {
     }
   }
 
-  /// Draws a square turned by 45° to the link. The frame later covers its rear half.
   private static void arrowhead(Surface surface, Box frame, Segment link, double length, int argb) {
-    var dx = (link.end().x() - link.start().x()) / Math.max(1, link.length());
-    var dy = (link.end().y() - link.start().y()) / Math.max(1, link.length());
+    var dx = (link.end().x() - link.start().x()) / link.length();
+    var dy = (link.end().y() - link.start().y()) / link.length();
     var center = frame.center();
     var far = frame.width() + frame.height();
-    var at = frame.exitToward(new Point(center.x() + far * dx, center.y() + far * dy));
-    var x = length * (dx - dy) / 2;
-    var y = length * (dx + dy) / 2;
-    surface.line(at.x() - x, at.y() - y, at.x() + x, at.y() + y, Math.sqrt(2) * length, argb);
+    var at =
+        frame
+            .grown(0.1 * length)
+            .exitToward(new Point(center.x() + far * dx, center.y() + far * dy));
+    surface.arrowhead(at.x(), at.y(), length * dx, length * dy, 0.45 * length, argb);
   }
 
   static void box(Surface surface, Box box, double radius, double thickness, int argb) {

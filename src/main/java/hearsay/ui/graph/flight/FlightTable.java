@@ -1,10 +1,6 @@
 package hearsay.ui.graph.flight;
 
-import java.util.function.Function;
 import hearsay.engine.protocol.Message;
-import hearsay.ui.graph.model.CardSize;
-import hearsay.ui.model.entry.Replicas;
-import hearsay.ui.model.entry.EntryStyle;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -14,11 +10,15 @@ import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.model.CardSize;
+import hearsay.ui.model.entry.EntryStyle;
+import hearsay.ui.model.entry.Replicas;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
 
 /// An immutable, indexed list of the message dots to draw. The table is rebuilt only when the
@@ -114,7 +114,8 @@ public final class FlightTable {
     return MessageShape.of(message.kind()).transfersState();
   }
 
-  private static Function<Message, MessageContent> contents(ClusterSnapshot snapshot, CardSize size) {
+  private static Function<Message, MessageContent> contents(
+      ClusterSnapshot snapshot, CardSize size) {
     var replicas = Replicas.of(snapshot);
     var maxCells = size == CardSize.FULL ? Replicas.MAX_ROW_ENTRIES : MAX_SMALL_CELLS;
     return size == CardSize.DOT || replicas.style() == EntryStyle.DOT
@@ -126,7 +127,8 @@ public final class FlightTable {
       List<InFlightMessage> flights,
       boolean haveNewState,
       CardPlan plan,
-      Map<FrameKey, Long> arrivals, Function<Message, MessageContent> content) {
+      Map<FrameKey, Long> arrivals,
+      Function<Message, MessageContent> content) {
     var dots = new ArrayList<Dot>();
     for (var flight : flights) {
       var from = plan.find(flight.link().from());
@@ -144,7 +146,7 @@ public final class FlightTable {
                 arrivals.getOrDefault(flight.frame(), flight.dueNanos()),
                 flight.frame(),
                 flight.position(),
- content.apply(flight.message())));
+                content.apply(flight.message())));
       }
     }
     return dots;
@@ -190,7 +192,8 @@ public final class FlightTable {
         foremost.sentAtNanos(),
         foremost.dueNanos(),
         foremost.frame(),
-        foremost.position(), MessageContent.NONE);
+        foremost.position(),
+        MessageContent.NONE);
   }
 
   /// Whether the counter has never been updated. Messages are drawn paler until the first update.

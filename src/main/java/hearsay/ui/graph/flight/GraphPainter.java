@@ -1,13 +1,13 @@
 package hearsay.ui.graph.flight;
 
-import java.util.Map;
-import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
+import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Highlights;
 import java.util.List;
+import java.util.Map;
 
 /// The painter of the graph's animated layer: messages, their effects and highlights. Painting
 /// needs no window, so it can be benchmarked headless.
@@ -76,7 +76,11 @@ public final class GraphPainter {
     badges.forEach(
         (dot, box) ->
             badgePainter.paint(
-                surface, flights.content(dot), flights.hasNewState(dot), box, flights.segment(dot)));
+                surface,
+                flights.content(dot),
+                flights.hasNewState(dot),
+                box,
+                flights.segment(dot)));
     highlightPainter.paintSelectedMessage(surface, highlights, flights, badges, clusterNanos);
   }
 

@@ -1,14 +1,14 @@
 package hearsay.ui.graph.flight;
 
-import java.util.Map;
-import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
+import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.model.LinkHighlight;
+import java.util.Map;
 
 /// The painter of highlights: arrows along links and a ring around the selected message.
 final class HighlightPainter {
@@ -54,12 +54,17 @@ final class HighlightPainter {
   }
 
   void paintSelectedMessage(
-      Surface surface, Highlights highlights, FlightTable flights, Map<Integer, Box> badges, long clusterNanos) {
+      Surface surface,
+      Highlights highlights,
+      FlightTable flights,
+      Map<Integer, Box> badges,
+      long clusterNanos) {
     var key = highlights.frame();
     for (var dot = 0; key != null && dot < flights.size(); dot++) {
       if (flights.frame(dot).equals(key)) {
         var size = 2 * dots.radius(flights.kind(dot));
-        var box = badges.getOrDefault(dot, Box.around(flights.pointAt(dot, clusterNanos), size, size));
+        var box =
+            badges.getOrDefault(dot, Box.around(flights.pointAt(dot, clusterNanos), size, size));
         BadgePainter.box(surface, box.grown(RING), size / 2 + RING, 3, palette.accent());
       }
     }

@@ -16,6 +16,8 @@ public record MessageContent(List<Cell> cells, boolean isBar) {
   /// The content of a message that is drawn as a dot.
   public static final MessageContent NONE = new MessageContent(List.of(), false);
 
+  /// One entry, or the versioned pair.
+  ///
   /// @param colour the index of a node colour, or [#NEUTRAL]
   /// @param updates the cell's weight in a stacked bar
   public record Cell(String label, String figure, int colour, double updates) {

@@ -1,6 +1,5 @@
 package hearsay.ui.graph.flight;
 
-import java.util.Map;
 import hearsay.journal.event.Link;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.link.LinkFrame;
@@ -9,6 +8,7 @@ import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 
@@ -75,8 +75,10 @@ public final class MessageHits {
         var frame =
             new Selection.Frame(flights.frame(dot), flights.link(dot), flights.position(dot));
         var box = badges.get(dot);
-        return Optional.of(box != null ? new MessageHit(frame, box.center(), Math.hypot(box.width(), box.height()) / 2) :
-            new MessageHit(frame, flights.pointAt(dot, nanos), painter.dotRadius() + RING));
+        return Optional.of(
+            box != null
+                ? new MessageHit(frame, box.center(), Math.hypot(box.width(), box.height()) / 2)
+                : new MessageHit(frame, flights.pointAt(dot, nanos), painter.dotRadius() + RING));
       }
       if (isStill) {
         break; // stationary dots need no allowance for reaction time

@@ -1,6 +1,5 @@
 package hearsay.ui.graph.flight;
 
-import java.util.Set;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Stamp;
@@ -8,6 +7,7 @@ import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Point;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Set;
 
 /// The painter that draws messages without a badge as dots. A message that carries new state is
 /// drawn as a filled dot. A redundant message is drawn as a small, hollow grey dot.

@@ -1,8 +1,5 @@
 package hearsay.ui.graph.legend;
 
-import hearsay.ui.graph.flight.BadgePainter;
-import hearsay.ui.graph.flight.MessageContent;
-import hearsay.ui.graph.flight.MessageContent.Cell;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.journal.event.FrameKey;
@@ -10,7 +7,10 @@ import hearsay.journal.event.Link;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.Surface;
+import hearsay.ui.graph.flight.BadgePainter;
 import hearsay.ui.graph.flight.FlightTable;
+import hearsay.ui.graph.flight.MessageContent;
+import hearsay.ui.graph.flight.MessageContent.Cell;
 import hearsay.ui.graph.flight.MessagePainter;
 import hearsay.ui.graph.flight.MessageShape;
 import hearsay.ui.graph.geometry.Point;
@@ -127,13 +127,27 @@ public enum GraphSymbol {
     var cells =
         this == PAIR
             ? List.of(new Cell("v4", "2", Cell.NEUTRAL, 1))
-            : List.of(new Cell("n1", "3", 0, 3), new Cell("n2", "1", 1, 1), new Cell("n3", "2", 2, 2));
-    return new MessageContent(this == BAR ? cells : cells.subList(0, this == REPAIR ? 2 : 1), this == BAR);
+            : List.of(
+                new Cell("n1", "3", 0, 3), new Cell("n2", "1", 1, 1), new Cell("n3", "2", 2, 2));
+    return new MessageContent(
+        this == BAR ? cells : cells.subList(0, this == REPAIR ? 2 : 1), this == BAR);
   }
 
   private FlightTable dot(Segment segment, MessageShape kind) {
     var frame = new FrameKey(0, 0, 0);
     return new FlightTable(
-        List.of(new FlightTable.Dot(LINK, kind, 1, this == NEWS, false, segment, 0, 100, frame, 0, MessageContent.NONE)));
+        List.of(
+            new FlightTable.Dot(
+                LINK,
+                kind,
+                1,
+                this == NEWS,
+                false,
+                segment,
+                0,
+                100,
+                frame,
+                0,
+                MessageContent.NONE)));
   }
 }

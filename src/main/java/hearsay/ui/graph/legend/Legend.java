@@ -1,12 +1,12 @@
 package hearsay.ui.graph.legend;
 
-import hearsay.ui.model.entry.Replicas;
-import hearsay.ui.model.entry.EntryStyle;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.style.Styles;
+import hearsay.ui.model.entry.EntryStyle;
+import hearsay.ui.model.entry.Replicas;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
@@ -35,7 +35,8 @@ public final class Legend extends GridPane {
 
     setMouseTransparent(true);
     setManaged(false);
-    getChildren().addAll(entry, pair, pushed, repair, redundant, unchanged, digest, lost, discovery);
+    getChildren()
+        .addAll(entry, pair, pushed, repair, redundant, unchanged, digest, lost, discovery);
   }
 
   /// Creates a single-row legend for an exported image.
@@ -49,7 +50,10 @@ public final class Legend extends GridPane {
 
   /// Lists the symbols that the messages of this cluster use.
   public void show(ClusterSnapshot cluster, boolean showsDiscovery) {
-    show(cluster.isTraced() ? null : cluster.rule(), Replicas.of(cluster).style() != EntryStyle.DOT, showsDiscovery);
+    show(
+        cluster.isTraced() ? null : cluster.rule(),
+        Replicas.of(cluster).style() != EntryStyle.DOT,
+        showsDiscovery);
   }
 
   public void show(@Nullable CounterRule rule, boolean showsDiscovery) {

@@ -101,7 +101,11 @@ class MessageBadgeTest {
   }
 
   private static List<String> texts(String svg) {
-    return Pattern.compile(">([^<]*)</text>").matcher(svg).results().map(it -> it.group(1)).toList();
+    return Pattern.compile(">([^<]*)</text>")
+        .matcher(svg)
+        .results()
+        .map(it -> it.group(1))
+        .toList();
   }
 
   private static String colour(int node) {
