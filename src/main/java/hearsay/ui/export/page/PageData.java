@@ -78,6 +78,7 @@ final class PageData {
   private final PageEntries entries = new PageEntries();
   private final Map<String, Integer> rows = new HashMap<>();
   private final PageMessages frames;
+  private final PageCaptions captions;
   private final ArrayNode clock = page.putArray("clock");
   private final ArrayNode operations = page.putArray("operations");
   private final ArrayNode verdicts = page.putArray("verdicts");
@@ -117,6 +118,7 @@ final class PageData {
             begin,
             QuickRun.changes(journal, Math.max(first, Playback.start(journal)), last));
     frames = new PageMessages(this::nodeIndex, time, entries);
+    captions = new PageCaptions(journal, page.putArray("captions"));
   }
 
   private int nodeIndex(String node) {
@@ -179,6 +181,7 @@ final class PageData {
   }
 
   private void addEntry(JournalEntry entry) {
+    captions.add(entry);
     switch (entry.event()) {
       case JournalEvent.FrameEvent frame -> frames.add(frame, time.ticks(entry.atNanos()));
       case JournalEvent.OperationsApplied applied -> {
@@ -244,6 +247,7 @@ final class PageData {
     }
     sampleSides(shown);
     sampleVerdict(shown);
+    captions.sample(shown, time.millis());
   }
 
   private void sampleSides(ClusterSnapshot shown) {

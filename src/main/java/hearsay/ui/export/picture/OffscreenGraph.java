@@ -64,9 +64,13 @@ final class OffscreenGraph {
   private static VBox withNarration(LabViewModel model) {
     var graph = new GraphView(model);
     VBox.setVgrow(graph, Priority.ALWAYS);
+    var story = label("picture-story", model.story().textProperty().map(StoryText::text));
+    story
+        .styleProperty()
+        .bind(model.story().headlineProperty().map(is -> is ? "-fx-font-weight: bold" : ""));
     return new VBox(
         graph,
-        label("picture-story", model.story().textProperty().map(StoryText::text)),
+        story,
         label("picture-verdict", model.verdict().verdictProperty().map(VerdictText::text)),
         label("picture-detail", model.verdict().verdictProperty().map(VerdictText::detail)));
   }

@@ -36,6 +36,7 @@ class PageEntriesTest {
       assertThat(page.says(TEXTS.formatted("flying", ".entry"))).isEqualTo("n1 3−1");
 
       page.says("jump(data.end)");
+      assertThat(page.says("byId('caption').textContent")).contains("max(0, 3) = 3");
       assertThat(page.says(TEXTS.formatted(RECEIVER, ".entry"))).isEqualTo("n1 3−1 n2 2");
       assertThat(page.says(TEXTS.formatted(RECEIVER, ".changed"))).isEqualTo("n1 3−1");
     }
