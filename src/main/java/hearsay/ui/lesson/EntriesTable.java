@@ -5,6 +5,7 @@ import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.model.entry.Replicas;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -36,7 +37,7 @@ final class EntriesTable extends GridPane {
         states.put(node.name(), state);
       }
     }
-    var rows = rows(states);
+    var rows = rows(states, Replicas.of(cluster));
     if (rows.equals(shown)) {
       return;
     }
@@ -52,11 +53,11 @@ final class EntriesTable extends GridPane {
   }
 
   /// Returns the cell texts, starting with the row of headings.
-  static List<List<String>> rows(Map<String, PnCounter> states) {
+  private static List<List<String>> rows(Map<String, PnCounter> states, Replicas replicas) {
     var all = new TreeSet<ActorId>();
     states.values().forEach(state -> state.forEach((id, _) -> all.add(id)));
     var headings = new ArrayList<>(List.of(TEXTS.get("entries.heading")));
-    all.forEach(id -> headings.add(id.name()));
+    all.forEach(id -> headings.add(replicas.label(id)));
     var rows = new ArrayList<>(List.of(limited(headings, "…")));
     states.forEach(
         (node, state) -> {
@@ -65,7 +66,8 @@ final class EntriesTable extends GridPane {
           var row = new ArrayList<>(List.of(TEXTS.get("entries.state", node)));
           for (var id : all) {
             var entry = entries.getOrDefault(id, Tally.ZERO);
-            row.add("+" + entry.increments() + " −" + entry.decrements());
+            row.add(
+                entry.increments() + (entry.decrements() == 0 ? "" : " −" + entry.decrements()));
           }
           rows.add(limited(row, "…"));
         });

@@ -171,7 +171,9 @@ public final class LessonPane extends BorderPane {
       page.setStyle("-fx-font-size: " + size / 100.0 + "em");
       applyCss();
       layout();
-      if (within(page, answers).getMaxY() <= scrollPane.getHeight()) {
+      // An exam question that shows its model answer is scrolled to the top.
+      var top = answers.getStyleClass().contains("answered") ? answers.getLayoutY() : 0;
+      if (within(page, answers).getMaxY() - top <= scrollPane.getHeight()) {
         return;
       }
     }

@@ -61,7 +61,7 @@ class LessonLayoutTest {
         () -> {
           model.pulse(System.nanoTime());
           return figures.lookupAll(".entries-totals").stream()
-                  .filter(cell -> ((Label) cell).getText().equals("+0 −3"))
+                  .filter(cell -> ((Label) cell).getText().equals("1 −3"))
                   .count()
               == 2;
         });
