@@ -77,7 +77,7 @@ class ValuesOnCardsTest {
     root.applyCss();
     root.layout();
     var value = (Label) lab.node("#value-n1");
-    return value.getWidth() >= value.prefWidth(-1) && isOnCard(".plus") && isOnCard(".mark");
+    return value.getWidth() >= value.prefWidth(-1) && isOnCard(".plus") && isOnCard(".card-menu");
   }
 
   private boolean isOnCard(String selector) {

@@ -57,9 +57,8 @@ public final class CardPane extends Pane {
   /// menu may be open.
   private String pinned = "";
 
-  private record PaintedDiscs(
-      List<PaintedDisc> discs, Palette palette, double em, boolean isAgreed) {
-    static final PaintedDiscs NONE = new PaintedDiscs(List.of(), Palette.of(false), 0, false);
+  private record PaintedDiscs(List<PaintedDisc> discs, Palette palette, boolean isAgreed) {
+    static final PaintedDiscs NONE = new PaintedDiscs(List.of(), Palette.of(false), false);
   }
 
   /// Creates a pane that paints node discs on `pixels`, the layer directly behind the pane.
@@ -200,7 +199,7 @@ public final class CardPane extends Pane {
 
   private void paint(List<PaintedDisc> discs) {
     var palette = Palette.of(appearance.darkProperty().get());
-    var next = new PaintedDiscs(discs, palette, plan.metrics().em(), isAgreed);
+    var next = new PaintedDiscs(discs, palette, isAgreed);
     if (discs.isEmpty()) {
       pixels.dropCover();
     } else if (!next.equals(painted)) {
@@ -211,7 +210,7 @@ public final class CardPane extends Pane {
                   disc ->
                       surface.named(
                           () -> Objects.requireNonNull(current.get(disc.name())).accessibleText(),
-                          () -> disc.paint(surface, palette, next.em(), next.isAgreed()))));
+                          () -> disc.paint(surface, palette, next.isAgreed()))));
     }
     painted = next;
   }

@@ -1,7 +1,6 @@
 package hearsay.ui.graph.card;
 
 import hearsay.ui.control.Visibility;
-import hearsay.ui.graph.legend.IdenticonView;
 import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
@@ -18,7 +17,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 
 /// A node drawn as a clickable disc. Depending on its size, the disc shows the node's name and
-/// value, only the value, or the state identicon. A crashed node shows a cross.
+/// value, only the value, or nothing. A crashed node shows a cross.
 final class DiscFace implements CardFace {
   private static final int MOST_DIGITS = 3;
 
@@ -28,16 +27,15 @@ final class DiscFace implements CardFace {
   private static final Duration TOOLTIP_DELAY = Duration.millis(150);
 
   private final Button disc = new Button();
-  private final IdenticonView identicon = new IdenticonView();
   private final Label name = Styles.styled(new Label(), "disc-name");
   private final Label value = Styles.styled(new Label(), "disc-value");
   private final Region down = Styles.styled(new Region(), "down-sign");
-  private final VBox labels;
 
   DiscFace(String node, Runnable open) {
     value.setId("value-" + node);
-    labels = new VBox(name, value, down);
+    var labels = new VBox(name, value, down);
     labels.setAlignment(Pos.CENTER);
+    disc.setGraphic(labels);
     disc.setId("open-" + node);
     disc.getStyleClass().setAll("disc");
     disc.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
@@ -58,22 +56,21 @@ final class DiscFace implements CardFace {
 
   @Override
   public void show(CardModel model, CardMetrics metrics) {
-    var isReadable = isReadable(model, metrics);
+    var valueSize = valueSize(model, metrics);
     name.setText(model.shortTitle(NAME_CHARACTERS));
     value.setText(model.value());
     Visibility.set(name, metrics.fit() == CardFit.ROOMY);
-    if (!isReadable) {
-      identicon.show(model.identicon());
-    }
-    Visibility.set(value, !model.isDown());
+    value.setStyle(valueSize > 0 && valueSize < metrics.em() ? Styles.fontSize(valueSize) : "");
+    Styles.toggle(disc, "blank", valueSize == 0 && !model.isDown() && !model.isGone());
+    Visibility.set(value, !model.isDown() && valueSize > 0);
     Visibility.set(down, model.isDown());
-    var graphic = isReadable || model.isDown() ? labels : identicon;
-    disc.setGraphic(graphic);
     disc.setAccessibleText(model.accessibleText());
   }
 
-  static boolean isReadable(CardModel model, CardMetrics metrics) {
-    return metrics.em() >= CardMetrics.SMALLEST_VALUE && model.value().length() <= MOST_DIGITS;
+  /// Returns the font size at which the value fits on the disc, or 0 if it would be illegible.
+  static double valueSize(CardModel model, CardMetrics metrics) {
+    var size = metrics.em() * Math.min(1, (double) MOST_DIGITS / model.value().length());
+    return size >= CardMetrics.SMALLEST_VALUE ? size : 0;
   }
 
   /// Creates the tooltip on first hover, because every tooltip allocates a window and a scene.

@@ -2,6 +2,7 @@ package hearsay.ui.graph.card;
 
 import hearsay.base.text.Language;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.geometry.Box;
@@ -12,10 +13,10 @@ import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.CollapsedNodes;
 import hearsay.ui.graph.model.GraphDescription;
-import hearsay.ui.graph.style.GroupStyle;
 import hearsay.ui.graph.style.Styles;
 import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.command.OperationCommands;
+import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.selection.SelectionState;
 import java.util.List;
 import java.util.Locale;
@@ -28,10 +29,9 @@ import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
-import javafx.scene.shape.Line;
 import org.jspecify.annotations.Nullable;
 
-/// The control for one node: a [CardFace] plus partition stripe, anti-entropy timer bar and badges.
+/// The control for one node: a [CardFace] plus the badges on its edges.
 public final class NodeCard extends Region {
   /// The pseudo-class of a node that is ahead of its peers. Unlike a style class, a pseudo-class
   /// can change without making JavaFX match the CSS selectors again.
@@ -43,8 +43,8 @@ public final class NodeCard extends Region {
   private final SelectionState selectionState;
   private final String name;
   private final Runnable open;
-  private final Line stripeGaps = Styles.styled(new Line(), "stripe-gaps");
-  private final Region roundBar = Styles.styled(new Region(), "round-bar");
+  private final Label letter = Styles.styled(new Label(), "letter");
+  private final Label line = Styles.styled(new Label(), "happening");
   private final Label badge = Styles.styled(new Label(), "badge");
   private final Region highlight = Styles.styled(new Region(), "light");
   private final Label highlightBadge = Styles.styled(new Label(), "light-badge");
@@ -81,13 +81,14 @@ public final class NodeCard extends Region {
     setAccessibleRole(AccessibleRole.PARENT);
     Styles.keepAsBitmapInWindow(this);
     setManaged(false);
+    line.setId("happening-" + name);
     badge.setId("badge-" + name);
     highlightBadge.setId("light-" + name);
-    for (var decoration : List.of(stripeGaps, roundBar, badge, highlight, highlightBadge)) {
+    for (var decoration : List.of(letter, line, badge, highlight, highlightBadge)) {
       decoration.setManaged(false);
       decoration.setMouseTransparent(true);
     }
-    getChildren().addAll(stripeGaps, roundBar, highlight, badge, highlightBadge);
+    getChildren().addAll(highlight, letter, line, badge, highlightBadge);
     Visibility.detachWhileHidden(getChildren());
   }
 
@@ -112,6 +113,7 @@ public final class NodeCard extends Region {
       setStyle(Styles.fontSize(size.em()));
       needsCss = true;
     }
+    needsCss |= shown == null || !shown.state().equals(next.state());
     shown = next;
     metrics = size;
     locale = language;
@@ -170,12 +172,10 @@ public final class NodeCard extends Region {
     Styles.toggle(this, "armed", next.armed() != 0);
     Styles.toggle(this, "lost", next.hasLost());
     Styles.toggle(this, "refused", next.lineKind() == CardModel.LineKind.REFUSAL);
-    Styles.group(this, next.group());
+    StateCell.colour(this, Replicas.colour(next.title()));
     var isDot = size.size() == CardSize.DOT;
-    Styles.toggle(this, "grouped", next.group() >= 0 && !isDot);
-    stripeGaps.setVisible(
-        next.group() >= 0 && !isDot && !GroupStyle.dashes(next.group()).isEmpty());
-    roundBar.setVisible(next.roundPercent() >= 0 && size.size() == CardSize.FULL);
+    letter.setText(next.group() < 0 ? "" : Group.letter(next.group()));
+    letter.setVisible(next.group() >= 0 && (!isDot || size.fit() == CardFit.ROOMY));
     if (isDot) {
       badge.setText(next.armed() == 0 ? "" : next.armed() > 0 ? "+1" : "−1");
     } else {
@@ -183,6 +183,12 @@ public final class NodeCard extends Region {
     }
     badge.setVisible(!badge.getText().isEmpty());
     showHighlight(next.highlight(), isDot);
+    var hasLine =
+        next.lineKind() == CardModel.LineKind.REFUSAL
+            ? !isDot
+            : face instanceof FullFace && next.lineKind() != CardModel.LineKind.CHANGE;
+    line.setText(hasLine && !next.isDown() ? next.line() : "");
+    line.setVisible(!line.getText().isEmpty() && !highlightBadge.isVisible());
   }
 
   private void showHighlight(CardHighlight lit, boolean isDot) {
@@ -219,20 +225,24 @@ public final class NodeCard extends Region {
     }
     var em = metrics.em();
     face.node().resizeRelocate(0, 0, getWidth(), getHeight());
-    layoutGaps(em);
-    var barWidth = getWidth() - 2 * em;
-    roundBar.resizeRelocate(
-        em,
-        getHeight() - Math.max(3, 0.28 * em),
-        barWidth * shown.roundPercent() / 100,
-        Math.max(2, 0.14 * em));
     // Children added since the last CSS pass need styles; text changes alone do not.
-    if (needsCss || badge.isVisible() || highlightBadge.isVisible()) {
+    if (needsCss
+        || letter.isVisible()
+        || line.isVisible()
+        || badge.isVisible()
+        || highlightBadge.isVisible()) {
       applyCss();
       needsCss = false;
     }
     if (badge.isVisible()) {
       center(badge, 0, 0.55);
+    }
+    if (line.isVisible()) {
+      center(line, getHeight(), 0.2);
+    }
+    if (letter.isVisible()) {
+      letter.autosize();
+      letter.relocate(Math.rint(-0.6 * letter.getWidth()), Math.rint(-0.6 * letter.getHeight()));
     }
     var edge = 0.28 * em;
     highlight.resizeRelocate(-edge, -edge, getWidth() + 2 * edge, getHeight() + 2 * edge);
@@ -244,28 +254,11 @@ public final class NodeCard extends Region {
   /// Centres a badge on the card's top or bottom edge. The badge is snapped to whole pixels,
   /// because JavaFX renders fractional edges slightly differently each time.
   private void center(Label onEdge, double edge, double above) {
-    onEdge.resize(Math.ceil(onEdge.prefWidth(-1)), Math.ceil(onEdge.prefHeight(-1)));
+    var maxWidth = onEdge.equals(line) ? 1.25 * getWidth() : Double.MAX_VALUE;
+    onEdge.resize(
+        Math.ceil(Math.min(maxWidth, onEdge.prefWidth(-1))), Math.ceil(onEdge.prefHeight(-1)));
     onEdge.relocate(
         (double) Math.round((getWidth() - onEdge.getWidth()) / 2),
         (double) Math.round(edge - onEdge.getHeight() * above));
-  }
-
-  /// Gives the card's partition stripe the same dash pattern as the outline around the node's side
-  /// of the partition.
-  private void layoutGaps(double em) {
-    var stripeHeight = 0.42 * em;
-    if (shown == null || shown.group() < 0) {
-      return;
-    }
-    var dashes = GroupStyle.dashes(shown.group());
-    stripeGaps.setStartX(0.9 * em);
-    stripeGaps.setEndX(getWidth() - 0.9 * em);
-    stripeGaps.setStartY(stripeHeight / 2);
-    stripeGaps.setEndY(stripeHeight / 2);
-    stripeGaps.setStrokeWidth(stripeHeight);
-    stripeGaps.getStrokeDashArray().clear();
-    for (var i = 0; i + 1 < dashes.size(); i += 2) {
-      stripeGaps.getStrokeDashArray().addAll(dashes.get(i + 1), dashes.get(i));
-    }
   }
 }

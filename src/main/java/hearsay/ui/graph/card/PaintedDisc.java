@@ -9,30 +9,18 @@ import hearsay.ui.graph.model.CardHighlight;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardSize;
-import hearsay.ui.graph.model.StateIdenticon;
-import org.jspecify.annotations.Nullable;
 
 /// A node disc that looks like [DiscFace] but is painted as pixels, because controls are too slow
 /// for large clusters. [CardModel] documents the record components.
 ///
-/// @param identicon shown instead of the value; null if the value is legible
+/// @param valueSize the font size of the value; 0 if the disc is too small to show it
 record PaintedDisc(
-    String name,
-    Box box,
-    String value,
-    @Nullable StateIdenticon identicon,
-    boolean isAhead,
-    int group,
-    boolean isArmed) {
-  /// The normal outline width in pixels. During a partition, `GROUP_LINE` (in ems) is used instead.
+    String name, Box box, String value, double valueSize, boolean isAhead, boolean isArmed) {
+  /// The outline width in pixels.
   private static final double LINE = 1.5;
-
-  private static final double GROUP_LINE = 0.22;
 
   /// The width of the ring that marks a queued update, in pixels.
   private static final double RING = 3;
-
-  private static final double IDENTICON_EM = 1.57;
 
   /// The distance from the centre of the digits to their baseline, in em.
   private static final double BASE_LINE = 0.36;
@@ -49,28 +37,32 @@ record PaintedDisc(
   }
 
   static PaintedDisc of(CardModel card, CardMetrics metrics, Box box) {
-    var identicon = DiscFace.isReadable(card, metrics) ? null : card.identicon();
     return new PaintedDisc(
-        card.name(), box, card.value(), identicon, card.isAhead(), card.group(), card.armed() != 0);
+        card.name(),
+        box,
+        card.value(),
+        DiscFace.valueSize(card, metrics),
+        card.isAhead(),
+        card.armed() != 0);
   }
 
-  void paint(Surface surface, Palette palette, double em, boolean isAgreed) {
+  void paint(Surface surface, Palette palette, boolean isAgreed) {
     var at = box.center();
     var radius = box.width() / 2;
-    var face = isAhead ? palette.ink() : palette.surface();
-    var line = group >= 0 ? palette.group(group) : isAhead ? face : palette.line();
+    var face =
+        isAhead ? palette.ink() : isAgreed && valueSize == 0 ? palette.good() : palette.surface();
+    var line = isAhead ? face : palette.muted();
     var ink = isAhead ? palette.surface() : palette.ink();
     if (isArmed) {
       surface.disc(at.x(), at.y(), radius + RING, palette.accent());
     }
     surface.disc(at.x(), at.y(), radius, line);
     if (line != face) {
-      surface.disc(at.x(), at.y(), radius - (group >= 0 ? GROUP_LINE * em : LINE), face);
+      surface.disc(at.x(), at.y(), radius - LINE, face);
     }
-    if (identicon == null) {
-      surface.text(value, at.x(), at.y() + BASE_LINE * em, Surface.Anchor.MIDDLE, em, true, ink);
-    } else {
-      identicon.paint(surface, at, IDENTICON_EM * em, isAgreed ? palette.good() : ink);
+    if (valueSize > 0) {
+      var baseline = at.y() + BASE_LINE * valueSize;
+      surface.text(value, at.x(), baseline, Surface.Anchor.MIDDLE, valueSize, true, ink);
     }
   }
 }

@@ -1,12 +1,10 @@
 package hearsay.ui.graph.card;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot.Lifecycle;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
-import hearsay.ui.graph.legend.IdenticonView;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.style.Styles;
@@ -21,39 +19,32 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// A compact card with name, identicon, value, + and −. A crashed node shows a restart button.
+/// A compact card with name, value, buttons and entries. A crashed node shows a restart button.
 final class SmallFace implements CardFace {
   private static final Texts TEXTS = Texts.of(SmallFace.class);
 
-  private final HBox box = Styles.styled(new HBox(), "face", "small-face");
+  private final VBox box = Styles.styled(new VBox(), "face", "small-face");
 
   private static final int NAME_CHARACTERS = 6;
 
-  /// The minimum font size at which the − button is large enough to click.
-  private static final double SMALLEST_EM_WITH_MINUS = 12;
-
-  private final VBox buttons = Styles.styled(new VBox(), "buttons");
-  private final Label name = Styles.styled(new Label(), "name");
-  private final Label letter = Styles.styled(new Label(), "letter");
-  private final IdenticonView identicon = IdenticonView.withTooltip();
+  private final HBox buttons = Styles.styled(new HBox(), "buttons");
+  private final Label name = Styles.styled(new Label(), "name", "name-chip");
   private final Region down = Styles.styled(new Region(), "down-sign");
   private final Button restart = new Button("", down);
+  private final StateRow entries;
   private final ValueLabel value;
   private final OperationButton plus;
   private final OperationButton minus;
 
   SmallFace(OperationCommands operations, NodeCommands nodes, String node) {
     name.setMinWidth(Region.USE_PREF_SIZE);
+    entries = new StateRow(node);
     value = new ValueLabel(node);
     plus = new OperationButton(operations, node, 1);
-    // The − goes below the +: directly before the value, it would look like a minus sign.
+    // The − follows the +: directly before the value, it would look like a minus sign.
     minus = new OperationButton(operations, node, -1);
     buttons.setAlignment(Pos.CENTER);
     buttons.getChildren().addAll(plus, minus);
-    var signs = Styles.styled(new HBox(identicon, letter), "signs");
-    signs.setAlignment(Pos.CENTER_LEFT);
-    var side = Styles.styled(new VBox(name, signs), "side");
-    side.setAlignment(Pos.CENTER_LEFT);
     value.setMinWidth(Region.USE_PREF_SIZE);
     value.setMaxWidth(Double.MAX_VALUE);
     value.setAlignment(Pos.CENTER);
@@ -64,7 +55,11 @@ final class SmallFace implements CardFace {
     restart.setOnAction(any -> nodes.restart(node));
     LocalizedBindings.bind(restart.accessibleTextProperty(), () -> TEXTS.get("menu.restart", node));
     Tooltips.install(restart, () -> TEXTS.get("menu.restart", node));
-    box.getChildren().addAll(side, value, buttons, restart);
+    var header =
+        Styles.styled(new HBox(name, value, buttons, restart, new CardMenuButton(node)), "header");
+    header.setAlignment(Pos.CENTER);
+    VBox.setVgrow(header, Priority.ALWAYS);
+    box.getChildren().addAll(header, entries);
   }
 
   @Override
@@ -75,17 +70,14 @@ final class SmallFace implements CardFace {
   @Override
   public void show(CardModel model, CardMetrics metrics) {
     name.setText(model.shortTitle(NAME_CHARACTERS));
-    letter.setText(model.group() >= 0 ? Group.letter(model.group()) : "");
-    letter.setVisible(model.group() >= 0);
-    identicon.show(model.identicon());
+    var em = metrics.em();
+    entries.show(model.state(), Math.floor(metrics.width() - 0.7 * em), Math.rint(1.85 * em));
+    Visibility.set(entries, !model.state().cells().isEmpty());
     value.show(model.value());
-    var hasMinus = metrics.em() >= SMALLEST_EM_WITH_MINUS;
     Visibility.set(
         buttons, model.lifecycle() != Lifecycle.TRACED && !model.isExternal() && !model.isDown());
     Visibility.set(restart, model.isDown());
     restart.setDisable(model.isPast() || model.version().isEmpty());
-    Visibility.set(minus, hasMinus);
-    Styles.toggle(buttons, "both", hasMinus);
     buttons.setDisable(model.isPast());
   }
 }

@@ -15,10 +15,9 @@ import org.jspecify.annotations.Nullable;
 /// @param title the display name
 /// @param titles the titles of all cards, used to abbreviate this one unambiguously
 /// @param version for example "v5"; empty if the state is unknown
-/// @param identicon null if the state is unknown
+/// @param state the entries or the versioned pair; without cells if they are unknown
 /// @param isAhead whether the node has every update of its group while other members do not
 /// @param line the latest event, a rejection, or the time until the next anti-entropy round
-/// @param roundPercent progress toward the next round, 0 to 100; -1 to hide it
 /// @param recoveryText what a crashed node will recover, or why an external node counts as gone;
 ///   else empty
 /// @param group the index of the node's side of a partition; -1 if there is no partition
@@ -31,11 +30,10 @@ public record CardModel(
     CardTitles titles,
     String value,
     String version,
-    @Nullable StateIdenticon identicon,
+    CardState state,
     boolean isAhead,
     String line,
     LineKind lineKind,
-    int roundPercent,
     String recoveryText,
     int group,
     NodeSnapshot.Lifecycle lifecycle,
@@ -47,8 +45,52 @@ public record CardModel(
     CardHighlight highlight) {
   private static final Texts TEXTS = Texts.of(CardModel.class);
 
+  @SuppressWarnings("unused")
+  CardModel(
+      String name,
+      String title,
+      CardTitles titles,
+      String value,
+      String version,
+      @Nullable CardState unused,
+      boolean isAhead,
+      String line,
+      LineKind lineKind,
+      int round,
+      String recoveryText,
+      int group,
+      NodeSnapshot.Lifecycle lifecycle,
+      boolean isPaused,
+      int armed,
+      Tally lost,
+      boolean isSelected,
+      boolean isPast,
+      CardHighlight highlight) {
+    this(
+        name,
+        title,
+        titles,
+        value,
+        version,
+        CardState.NONE,
+        isAhead,
+        line,
+        lineKind,
+        recoveryText,
+        group,
+        lifecycle,
+        isPaused,
+        armed,
+        lost,
+        isSelected,
+        isPast,
+        highlight);
+  }
+
   /// The content of the status line at the bottom of a card.
   public enum LineKind {
+    /// An update or a merge. The highlighted entries show it, so the text is only spoken.
+    CHANGE,
     EVENT,
     ROUND,
     REFUSAL
@@ -64,11 +106,10 @@ public record CardModel(
         titles,
         value,
         version,
-        identicon,
+        state,
         isAhead,
         isRound ? "" : line,
         isRound ? LineKind.EVENT : lineKind,
-        -1,
         recoveryText,
         group,
         lifecycle,
@@ -88,11 +129,10 @@ public record CardModel(
         titles,
         value,
         version,
-        identicon,
+        state,
         isAhead,
         line,
         lineKind,
-        roundPercent,
         isDown() ? "" : recoveryText,
         group,
         lifecycle,
@@ -164,10 +204,10 @@ public record CardModel(
     }
     var text =
         Stream.of(
-                identicon == null
+                version.isEmpty()
                     ? lifecycle == NodeSnapshot.Lifecycle.TRACED ? value : ""
-                    : TEXTS.get(
-                        "spoken", value, version.substring(1), Integer.toString(identicon.cells())),
+                    : TEXTS.get("spoken", value, version.substring(1)),
+                state.form() == CardState.Form.SUM ? state.entriesText() : "",
                 accessibleState(),
                 group < 0 ? "" : TEXTS.get("spoken.side", Group.letter(group)),
                 armedText(),

@@ -4,12 +4,15 @@ import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.verdict.Verdict;
 import hearsay.ui.graph.style.AddressText;
 import hearsay.ui.graph.style.NumberText;
+import hearsay.ui.model.entry.Replicas;
 import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -47,7 +50,17 @@ public final class CardModels {
       Map<String, Detail> refusals,
       String selected,
       boolean showsCountdown,
-      boolean isPast) {
+      boolean isPast,
+      CardMarks marks) {
+    public UiState(
+        Map<String, Integer> armed,
+        Map<String, Detail> refusals,
+        String selected,
+        boolean showsCountdown,
+        boolean isPast) {
+      this(armed, refusals, selected, showsCountdown, isPast, CardMarks.NONE);
+    }
+
     static UiState none(boolean showsCountdown, boolean isPast) {
       return new UiState(Map.of(), Map.of(), "", showsCountdown, isPast);
     }
@@ -88,6 +101,7 @@ public final class CardModels {
           CollapsedNodes.NAME,
           collapsed.model(uiState.selected().equals(CollapsedNodes.NAME), uiState.isPast()));
     }
+    var replicas = Replicas.of(snapshot);
     var titles =
         new CardTitles(apart.stream().map(node -> snapshot.displayName(node.name())).toList());
     for (var node : apart) {
@@ -105,11 +119,10 @@ public final class CardModels {
               isStateKnown
                   ? "v" + numbers.computeIfAbsent(node.shownVersion(), NumberText::of)
                   : "",
-              isStateKnown ? StateIdenticon.of(node.shownHash()) : null,
+              CardState.of(node, replicas, uiState.marks()),
               front.contains(node.name()),
               line.text(),
               line.kind(),
-              rounds.contains(node.name()) ? roundPercent(node, clusterNanos) : -1,
               snapshot.isGone(node)
                   ? TEXTS.get("gone.why")
                   : RecoveryText.of(node, snapshot.environment()),
@@ -183,7 +196,15 @@ public final class CardModels {
         ? new Line(
             TEXTS.get("round", Long.toString((long) Math.ceil(untilNanos / 1e9))),
             CardModel.LineKind.ROUND)
-        : new Line(happening, CardModel.LineKind.EVENT);
+        : new Line(happening, kindOf(node.activity()));
+  }
+
+  private static CardModel.LineKind kindOf(Detail activity) {
+    return activity.hasKey("card.clicked")
+            || activity.hasKey("card.counted")
+            || activity.hasKey("card.heard")
+        ? CardModel.LineKind.CHANGE
+        : CardModel.LineKind.EVENT;
   }
 
   private static Detail withDisplayNames(ClusterSnapshot snapshot, Detail detail) {
@@ -215,9 +236,22 @@ public final class CardModels {
     return (long) (clusterNanos / Math.max(1e-9, snapshot.clockRate()));
   }
 
-  private static int roundPercent(NodeSnapshot node, long clusterNanos) {
-    var waited = clusterNanos - node.lastRoundAtNanos();
-    var wait = node.nextRoundAtNanos() - node.lastRoundAtNanos();
-    return (int) Math.max(0, Math.min(100, 100 * waited / wait));
+  /// Whether all running nodes, including external ones, have converged on the correct state.
+  public static boolean isConverged(ClusterSnapshot snapshot) {
+    if (snapshot.running().isEmpty() || !snapshot.isAgreed()) {
+      return false;
+    }
+    var own = snapshot.running().getFirst();
+    boolean isSumRight =
+        own.state().value().equals(snapshot.operations().value())
+            && snapshot.nodes().values().stream().allMatch(node -> node.lost().equals(Tally.ZERO));
+    // The local sum does not include updates made by external nodes.
+    return (isSumRight || Verdict.of(snapshot) instanceof Verdict.Converged)
+        && snapshot.nodes().values().stream()
+            .filter(node -> node.isExternal() && node.hasKnownValue() && !snapshot.isGone(node))
+            .allMatch(
+                node ->
+                    node.shownHash().equals(own.shownHash())
+                        && !snapshot.external().isUnreachable(node));
   }
 }

@@ -3,8 +3,8 @@ package hearsay.ui.graph.model;
 /// The level of detail of a node card. Larger clusters show less detail.
 public enum CardSize {
   FULL,
-  /// A card with name, identicon, value, a + button and, if it is large enough, a − button.
+  /// A card with name, value and buttons on one line, above the entries.
   SMALL,
-  /// A disc that shows only the counter value or identicon. Clicking it opens a full card.
+  /// A disc that shows only the counter value. Clicking it opens a full card.
   DOT
 }

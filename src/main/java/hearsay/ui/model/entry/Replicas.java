@@ -26,7 +26,7 @@ public final class Replicas {
   public static final int MAX_ROW_ENTRIES = 8;
 
   /// Entries are not drawn in a cluster with more nodes or entries than these limits.
-  private static final int MAX_BAR_NODES = 24;
+  public static final int MAX_BAR_NODES = 24;
 
   private static final int MAX_BAR_ENTRIES = 256;
 

@@ -1,6 +1,5 @@
 package hearsay.ui.graph.model;
 
-import static hearsay.base.text.Wording.ANY;
 import static hearsay.base.text.Wording.GRAPH;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -69,8 +68,8 @@ class CardModelsTest {
 
     var shown = shown(world, NONE);
 
-    assertThat(shown.get("n1").identicon()).isEqualTo(shown.get("n3").identicon());
-    assertThat(shown.get("n1").identicon()).isNotEqualTo(shown.get("n2").identicon());
+    assertThat(shown.get("n1").state()).isEqualTo(shown.get("n3").state());
+    assertThat(shown.get("n1").state()).isNotEqualTo(shown.get("n2").state());
   }
 
   @Test
@@ -136,7 +135,7 @@ class CardModelsTest {
 
     assertThat(card.isDown()).isTrue();
     assertThat(card.accessibleText())
-        .matches("n1: " + GRAPH.pattern("spoken", 0, 0, ANY) + ".*")
+        .matches("n1: " + GRAPH.pattern("spoken", 0, 0) + ".*")
         .contains(", " + GRAPH.text("crashed"));
   }
 
@@ -154,7 +153,7 @@ class CardModelsTest {
     assertThat(card.isExternal()).isTrue();
     assertThat(card.value()).isEqualTo("?");
     assertThat(card.version()).isEmpty();
-    assertThat(card.identicon()).isNull();
+    assertThat(card.state().cells()).isEmpty();
     assertThat(card.line()).isEqualTo(GRAPH.text("silent"));
     assertThat(card.accessibleText())
         .isEqualTo("127.0.0.1:9001: " + GRAPH.text("spoken.foreign") + ", " + GRAPH.text("silent"));
@@ -180,8 +179,8 @@ class CardModelsTest {
     var shown = shown(world, NONE);
     assertThat(shown.get("127.0.0.1:9001").value()).isEqualTo("1");
     assertThat(shown.get("127.0.0.1:9001").version()).isEqualTo("v1");
-    assertThat(shown.get("127.0.0.1:9001").identicon()).isEqualTo(shown.get("n1").identicon());
-    assertThat(shown.get("n2").identicon()).isNotEqualTo(shown.get("n1").identicon());
+    assertThat(shown.get("127.0.0.1:9001").state()).isEqualTo(shown.get("n1").state());
+    assertThat(shown.get("n2").state()).isNotEqualTo(shown.get("n1").state());
   }
 
   @ParameterizedTest

@@ -1,0 +1,81 @@
+package hearsay.ui.graph.card;
+
+import hearsay.ui.graph.model.CardCell;
+import hearsay.ui.graph.style.Styles;
+import hearsay.ui.model.entry.Replicas;
+import javafx.css.PseudoClass;
+import javafx.scene.Node;
+import javafx.scene.layout.Region;
+import javafx.scene.text.Text;
+
+/// One cell of a [StateRow]: a label above a figure. All sizes are fractions of the cell's height.
+final class StateCell extends Region {
+  private static final PseudoClass CHANGED = PseudoClass.getPseudoClass("changed");
+
+  private static final double LABEL_FONT = 0.34;
+  private static final double FIGURE_FONT = 0.54;
+  private static final double POINTER = 0.36;
+
+  private final Text label = Styles.styled(new Text(), "entry-label");
+  private final Text figure = Styles.styled(new Text(), "entry-figure");
+  private final Region plus = Styles.styled(new Region(), "entry-plus");
+  private final Region pointer = Styles.styled(new Region(), "entry-pointer");
+
+  StateCell() {
+    getStyleClass().add("entry");
+    setManaged(false);
+    getChildren().addAll(label, figure, plus, pointer);
+  }
+
+  /// Estimates the ratio of width to height at which the texts fit without shrinking.
+  static double aspect(String label, String figure) {
+    return 0.14 + 0.66 * Math.max(LABEL_FONT * label.length(), FIGURE_FONT * figure.length());
+  }
+
+  /// Sets the style class that gives `node` a node colour. A negative index removes the class.
+  static void colour(Node node, int colour) {
+    for (var i = 0; i < Replicas.COLOURS; i++) {
+      Styles.toggle(node, "origin-" + i, i == colour);
+    }
+  }
+
+  /// @param textScale the factor by which the texts shrink; 0 hides them
+  void show(CardCell cell, String shortLabel, double textScale, boolean isSegment) {
+    colour(this, cell.colour());
+    Styles.toggle(this, "zero", cell.colour() == CardCell.EMPTY);
+    Styles.toggle(this, "segment", isSegment);
+    pseudoClassStateChanged(CHANGED, cell.isChanged());
+    show(label, shortLabel, textScale * LABEL_FONT);
+    show(figure, cell.figure(), textScale * FIGURE_FONT);
+    pointer.setVisible(cell.isPointedAt());
+    requestLayout();
+  }
+
+  private void show(Text text, String content, double font) {
+    text.setVisible(font > 0);
+    text.setText(content);
+    // Whole sizes limit the number of fonts that JavaFX has to cache.
+    text.setStyle(Styles.fontSize(Math.max(1, Math.rint(font * getHeight()))));
+  }
+
+  /// Draws a plus sign in the gap to the left of the cell, unless the gap is 0 pixels wide.
+  void showPlus(double gap) {
+    var size = Math.rint(0.66 * gap);
+    plus.setVisible(gap > 0);
+    plus.resizeRelocate(
+        Math.rint(-(gap + size) / 2), Math.rint(0.68 * getHeight() - size / 2), size, size);
+  }
+
+  @Override
+  protected void layoutChildren() {
+    centre(label, 0.36);
+    centre(figure, 0.88);
+    var size = Math.rint(POINTER * getHeight());
+    pointer.resizeRelocate(Math.rint((getWidth() - size) / 2), getHeight() + 3, size, size);
+  }
+
+  private void centre(Text text, double baseline) {
+    text.setLayoutX(Math.rint((getWidth() - text.getLayoutBounds().getWidth()) / 2));
+    text.setLayoutY(Math.rint(baseline * getHeight()));
+  }
+}

@@ -1,0 +1,93 @@
+package hearsay.ui.graph.card;
+
+import hearsay.base.text.ShortNames;
+import hearsay.base.text.Texts;
+import hearsay.ui.control.Tooltips;
+import hearsay.ui.graph.model.CardCell;
+import hearsay.ui.graph.model.CardState;
+import hearsay.ui.graph.model.CardTitles;
+import java.util.Arrays;
+import java.util.List;
+import javafx.scene.layout.Pane;
+import org.jspecify.annotations.Nullable;
+
+/// A node's state, drawn as a row of cells or, if those would be illegible, as a stacked bar.
+final class StateRow extends Pane {
+  private static final Texts TEXTS = Texts.of(StateRow.class);
+
+  /// The gaps between cells without and with a plus sign, as fractions of the row's height.
+  private static final double GAP = 0.07;
+
+  private static final double PLUS_GAP = 0.24;
+
+  /// The factor by which text may shrink before the row becomes a bar.
+  private static final double MIN_SCALE = 0.45;
+
+  private @Nullable CardState shown;
+
+  StateRow(String node) {
+    setId("entries-" + node);
+    getStyleClass().add("state-row");
+    setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
+    setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
+    Tooltips.install(this, this::explanation);
+  }
+
+  private String explanation() {
+    return shown != null && shown.form() == CardState.Form.PAIR
+        ? TEXTS.get("pair.tip")
+        : TEXTS.get("entries.tip");
+  }
+
+  void show(CardState state, double width, double height) {
+    if (state.equals(shown) && width == getPrefWidth() && height == getPrefHeight()) {
+      return;
+    }
+    shown = state;
+    setPrefSize(width, height);
+    var cells = state.cells();
+    var labels = shortLabels(state);
+    var needed = new double[cells.size()];
+    Arrays.setAll(needed, i -> height * StateCell.aspect(labels.get(i), cells.get(i).figure()));
+    var total = Arrays.stream(needed).sum();
+    var gaps = cells.size() - 1;
+    var hasPlus = state.form() == CardState.Form.SUM && total + gaps * PLUS_GAP * height <= width;
+    var gap = (hasPlus || state.form() == CardState.Form.PAIR ? PLUS_GAP : GAP) * height;
+    var scale = Math.min(1, (width - gaps * gap) / total);
+    var isBar =
+        state.form() == CardState.Form.BAR
+            || (state.form() == CardState.Form.SUM && scale < MIN_SCALE);
+    var spare = (width - gaps * gap - scale * total) / cells.size();
+    var updates = Math.max(1, cells.stream().mapToDouble(CardCell::updates).sum());
+    setCellCount(cells.size());
+    var x = 0.0;
+    for (var i = 0; i < cells.size(); i++) {
+      var view = (StateCell) getChildren().get(i);
+      var size = isBar ? width * cells.get(i).updates() / updates : scale * needed[i] + spare;
+      var fit = isBar ? Math.min(1, size / needed[i]) : scale;
+      var pixels = Math.rint(x + size) - Math.rint(x);
+      view.resizeRelocate(Math.rint(x), 0, isBar && pixels > 2 ? pixels - 1 : pixels, height);
+      view.show(cells.get(i), labels.get(i), isBar && fit < 1.5 * MIN_SCALE ? 0 : fit, isBar);
+      view.showPlus(hasPlus && i > 0 ? gap : 0);
+      x += size + (isBar ? 0 : gap);
+    }
+  }
+
+  private static List<String> shortLabels(CardState state) {
+    var labels = state.cells().stream().map(CardCell::label).toList();
+    var width = CardTitles.MIN_WIDTH;
+    if (state.form() == CardState.Form.PAIR) {
+      return labels;
+    }
+    var tooLong = labels.stream().filter(label -> label.length() > width).toList();
+    var shortened = ShortNames.of(tooLong, width, name -> ShortNames.withoutMiddle(name, width));
+    return labels.stream().map(label -> shortened.getOrDefault(label, label)).toList();
+  }
+
+  private void setCellCount(int count) {
+    while (getChildren().size() < count) {
+      getChildren().add(new StateCell());
+    }
+    getChildren().remove(count, getChildren().size());
+  }
+}

@@ -1,0 +1,60 @@
+package hearsay.ui.graph.model;
+
+import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.PnCounter;
+import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.model.entry.Replicas;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/// The input that decides which entries the cards emphasise.
+///
+/// @param earlierStates for each node that has just changed, its state before the change
+/// @param pointedAt the nodes whose entries a lesson points at
+public record CardMarks(Map<String, CounterState> earlierStates, Set<String> pointedAt) {
+  public static final CardMarks NONE = new CardMarks(Map.of(), Set.of());
+
+  /// How long a change stays highlighted while the cluster runs, in real time.
+  static final long HIGHLIGHT_NANOS = 2_000_000_000L;
+
+  /// The number of journal entries searched. In a busier cluster, highlights end sooner.
+  private static final int MAX_SEARCHED = 512;
+
+  /// Reads the recent changes from the journal, so that history and exports match the live view.
+  /// Changes age in cluster time, so they stay highlighted during a pause.
+  public static CardMarks of(
+      Journal journal, ClusterSnapshot snapshot, long clusterNanos, Set<String> pointedAt) {
+    var earlier = new HashMap<String, CounterState>();
+    var from = Math.max(journal.begin(), snapshot.position() - MAX_SEARCHED);
+    var to = Math.min(journal.end(), snapshot.position());
+    if (from < to && snapshot.nodes().size() <= Replicas.MAX_BAR_NODES) {
+      var sinceNanos = clusterNanos - (long) (HIGHLIGHT_NANOS * snapshot.clockRate());
+      for (var entry : journal.read(from, (int) (to - from))) {
+        if (entry.atNanos() >= sinceNanos) {
+          collect(entry, earlier);
+        }
+      }
+    }
+    return new CardMarks(earlier, pointedAt);
+  }
+
+  private static void collect(JournalEntry entry, Map<String, CounterState> earlier) {
+    if (entry.event() instanceof JournalEvent.OperationsApplied update) {
+      earlier.merge(update.node(), update.before(), CardMarks::baseline);
+    } else if (entry.event() instanceof JournalEvent.FrameDelivered delivery
+        && !delivery.before().equals(delivery.after())) {
+      earlier.merge(delivery.link().to(), delivery.before(), CardMarks::baseline);
+    } else if (entry.event() instanceof JournalEvent.NodeStarted start) {
+      earlier.remove(start.node());
+    }
+  }
+
+  /// A PN-counter shows all recent changes. A versioned counter shows the last pair overwritten.
+  private static CounterState baseline(CounterState older, CounterState newer) {
+    return older instanceof PnCounter ? older : newer;
+  }
+}
