@@ -64,8 +64,10 @@ function drawDiagram(now) {
     if (sent > end) break;
     const arrived = Math.min(sent + took, now), part = took > 0 ? (arrived - sent) / took : 1, isLost = outcome === 2;
     const isShown = outcome === 0 || (outcome === 1 ? part < 1 && isNews(ink, arrived - sent) : kind === DISC || kind === SQUARE);
-    if (!isShown || sent > now) continue;
-    pen.strokeStyle = pen.fillStyle = colour(isLost ? 'cut' : originColour(row));
+    // In slow motion, a push that changes nothing may be the point of the recording.
+    const isSlowPush = kind === DISC && data.real.length && took > 100 * pace;
+    if (!isShown && !isSlowPush || sent > now) continue;
+    pen.strokeStyle = pen.fillStyle = colour(isLost ? 'cut' : isShown ? originColour(row) : 'link');
     pen.setLineDash(isLost ? [5, 4] : []);
     const tipX = x(arrived), tipY = y(from) + (y(to) - y(from)) * part * (isLost ? 0.6 : 1), back = Math.atan2(y(from) - tipY, x(sent) - tipX);
     line(pen, x(sent), y(from), tipX, tipY);

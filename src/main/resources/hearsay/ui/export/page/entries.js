@@ -9,6 +9,7 @@ const CHARACTER = 0.62;
 function drawEntries(parent, row, [x, y, width, height], before = row) {
   const cells = cellsOf(row), old = cellsOf(before), total = cells.reduce((sum, cell) => sum + cell[3], 0);
   const isStacked = isBar(row) && cells.length > 1, gap = isStacked ? 0.5 : 3;
+  if (isStacked) [y, height] = [y + 0.2 * height, 0.6 * height];
   for (const cell of cells) {
     const [label, text, colour, weight] = cell, step = (width + gap) * (isStacked ? weight / total : 1 / cells.length);
     const room = Math.max(0.5, step - gap), state = !weight ? 'empty' : old.includes(cell) ? '' : 'changed';
@@ -25,12 +26,15 @@ function drawEntries(parent, row, [x, y, width, height], before = row) {
   }
 }
 
-// Draws a message around the origin, with an arrowhead where the direction `angle` leaves its outline.
-function drawMessage(parent, row, angle, height) {
+function messageWidth(row, height) {
   const cells = cellsOf(row), longestCell = Math.max(...cells.map(([label, text]) => Math.max(0.65 * Math.min(8, label.length), text.length)));
-  const width = isBar(row) && cells.length > 1 ? 1.6 * height : cells.length * height * Math.min(2, 0.35 + 0.3 * longestCell);
+  return isBar(row) && cells.length > 1 ? 1.6 * height : cells.length * height * Math.min(2, 0.35 + 0.3 * longestCell);
+}
+
+// Draws a message around the origin, with an arrowhead where the direction `angle` leaves its outline.
+function drawMessage(parent, row, angle, width, height) {
   const reach = Math.min((width / 2 + 3) / Math.abs(Math.cos(angle)), (height / 2 + 3) / Math.abs(Math.sin(angle)));
-  svg('path', parent, { d: `M${reach - 2}-7l12 7l-12 7z`, transform: `rotate(${angle * 180 / Math.PI})` });
+  svg('path', parent, { d: `M${reach + 1}-6l12 6l-12 6z`, transform: `rotate(${angle * 180 / Math.PI})` });
   svg('rect', parent, { x: -width / 2 - 3, y: -height / 2 - 3, width: width + 6, height: height + 6, rx: 6 });
   drawEntries(parent, row, [-width / 2, -height / 2, width, height]);
 }

@@ -1,11 +1,11 @@
 // Draws the graph and its status text for a given playback time.
-const graph = byId('graph'), lines = svg('g', graph), delays = svg('g', graph), cards = svg('g', graph), flying = svg('g', graph);
+const graph = byId('graph'), lines = svg('g', graph), delays = svg('g', graph), flying = svg('g', graph), cards = svg('g', graph);
 const em = data.em, STATES = 8, FRAME = 9, DISC = 0, SQUARE = 1, DIAMOND = 2;
 const middle = node => node.box ? [node.box[0] + node.box[2] / 2, node.box[1] + node.box[3] / 2] : [500, 280];
-// The point where a link leaves a card. Messages travel from edge to edge.
-function edge(node, other) {
+// The point where a link leaves a card, or where a message of the given size is clear of the card.
+function edge(node, other, [wide, high] = [0, 0]) {
   const [x, y] = middle(node), [toX, toY] = middle(other), [, , width, height] = node.box || [0, 0, 0, 0];
-  const part = Math.min(1, width / 2 / Math.max(1, Math.abs(toX - x)), height / 2 / Math.max(1, Math.abs(toY - y)));
+  const part = Math.min(wide ? 0.47 : 1, (width + wide) / 2 / Math.max(1, Math.abs(toX - x)), (height + high) / 2 / Math.max(1, Math.abs(toY - y)));
   return [x + (toX - x) * part, y + (toY - y) * part];
 }
 const links = data.links.map(([from, to, states]) => {
@@ -128,13 +128,14 @@ function showFrames(now, time) {
     const isLost = outcome === 2, stays = isLost ? LOST : 0;
     if (left > time || took <= 0 && !isLost || now >= sent + took + stays || flying.childElementCount >= SHOWN_FRAMES) continue;
     const part = Math.min(1, (now - sent) / Math.max(1, took)) * (isLost ? 0.6 : 1);
-    const [x1, y1] = edge(data.nodes[from], data.nodes[to]), [x2, y2] = edge(data.nodes[to], data.nodes[from]);
     const hasEntries = row >= 0 && data.card !== 'dot', isNew = isNews(ink, now - sent), height = (isNew ? 2.1 : 1.5) * em;
+    const width = hasEntries && messageWidth(row, height), room = hasEntries ? [width + 2 * em, height + 2 * em] : [0, 0];
+    const [x1, y1] = edge(data.nodes[from], data.nodes[to], room), [x2, y2] = edge(data.nodes[to], data.nodes[from], room);
     const lane = (hasEntries ? 0.55 * height : 5) / Math.max(1, Math.hypot(x2 - x1, y2 - y1)); // each direction has its own lane
     const transform = `translate(${x1 + (x2 - x1) * part - (y2 - y1) * lane} ${y1 + (y2 - y1) * part + (x2 - x1) * lane})`;
     if (isLost && now >= sent + took) { svg('path', flying, { class: 'frame lost', transform, d: 'M-7-7L7 7M7-7L-7 7' }); continue; }
     const style = { class: isNew ? 'frame' : 'frame old', transform };
-    if (hasEntries) drawMessage(svg('g', flying, style), row, Math.atan2(y2 - y1, x2 - x1), height);
+    if (hasEntries) drawMessage(svg('g', flying, style), row, Math.atan2(y2 - y1, x2 - x1), width, height);
     else if (kind === DISC) svg('circle', flying, { ...style, r: 8 });
     else if (kind === SQUARE) svg('rect', flying, { ...style, x: -7, y: -7, width: 14, height: 14 });
     else svg('path', flying, { ...style, d: kind === DIAMOND ? 'M0-6L6 0L0 6L-6 0Z' : 'M-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0' });
