@@ -240,10 +240,10 @@ class PictureExportTest {
         .anyMatch(
             text ->
                 text.endsWith(
-                    view == View.GRAPH ? GRAPH.text("legend.old") : SPACETIME.text("legend.old")));
+                    view == View.GRAPH ? GRAPH.text("legend.old") : SPACETIME.text("legend.lost")));
     assertThat(document.getDocumentElement().getTextContent())
         .containsOnlyOnce(
-            view == View.GRAPH ? GRAPH.text("legend.old") : SPACETIME.text("legend.old"));
+            view == View.GRAPH ? GRAPH.text("legend.old") : SPACETIME.text("legend.lost"));
     assertThat(document.getDocumentElement().getAttribute("viewBox")).isEqualTo("0 0 900 600");
   }
 
