@@ -25,6 +25,7 @@ public final class CardPositions {
   private final Camera camera;
 
   private final CardAnimation animation = new CardAnimation();
+  private final StableLayout layout = new StableLayout();
   private @Nullable LayoutKey layoutKey;
   private CardPlan whole = CardPlan.EMPTY;
   private @Nullable ZoomKey zoomKey;
@@ -99,7 +100,7 @@ public final class CardPositions {
             text);
     if (!wanted.equals(layoutKey)) {
       layoutKey = wanted;
-      whole = ClusterLayout.plan(area.width(), area.height(), snapshot, positions, text);
+      whole = layout.plan(area, snapshot, positions, text);
     }
   }
 

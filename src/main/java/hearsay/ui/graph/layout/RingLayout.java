@@ -1,5 +1,9 @@
 package hearsay.ui.graph.layout;
 
+import java.util.stream.IntStream;
+import java.util.Comparator;
+import java.util.Collections;
+import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import java.util.ArrayList;
@@ -13,10 +17,14 @@ import java.util.stream.Stream;
 /// band between an outer and an inner ellipse.
 final class RingLayout {
   /// The ellipse's maximum aspect ratio in a small cluster. The limit avoids a large empty centre.
-  private static final double MAX_ASPECT = 2.3;
+  private static final double MAX_ASPECT = 2.8;
 
   /// The minimum horizontal radius, in card widths. It keeps links long enough for a message dot.
   private static final double LEAST_RADIUS = 1.8;
+
+  /// How far the side cards of a five-card ring should lie below the top card, in card heights. At
+  /// this distance, a message between them passes clear of the top card.
+  private static final double SIDE_DROP = 0.62;
 
   private static final int FEW = 9;
   private static final int SAMPLES = 2_880;
@@ -48,7 +56,7 @@ final class RingLayout {
             Math.min(radiusY, Math.max(cell.height(), MAX_ASPECT * radiusX)));
     return Stream.of(round, full)
         .map(ellipse -> equalAngles(ellipse, count))
-        .map(even -> count == 5 ? withRaisedSides(even, cell) : even)
+        .map(even -> count == 5 ? withLongLinks(even, cell) : even)
         .filter(even -> isClear(even, cell))
         .findFirst()
         .orElseGet(() -> equalSteps(round, count, cell));
@@ -61,30 +69,53 @@ final class RingLayout {
     for (var i = 0; i < count; i++) {
       centers.add(ellipse.at(first + (double) i / count));
     }
-    return count == 2 ? centers : fullHeight(centers, ellipse);
+    return count == 2 ? centers : stretched(centers, ellipse);
   }
 
-  /// Moves the left and right cards of a five-card ring up, away from the bottom two cards. The
-  /// movement is limited so that the link between the moved cards does not pass behind the top
-  /// card.
-  private static List<Point> withRaisedSides(List<Point> five, Box cell) {
-    var highest = five.getFirst().y() + cell.height() / 2;
-    var clear = five.get(2).y() - cell.height() - 1;
-    var y = Math.max(highest, Math.min(five.get(1).y(), clear));
-    var raised = new ArrayList<>(five);
-    raised.set(1, new Point(five.get(1).x(), y));
-    raised.set(4, new Point(five.get(4).x(), y));
-    return raised;
+  /// Adjusts a five-card ring so that its shortest link is as long as possible. The side cards move
+  /// up or down, and the bottom cards move apart.
+  private static List<Point> withLongLinks(List<Point> five, Box cell) {
+    var top = five.getFirst();
+    var side = five.get(1);
+    var bottom = five.get(2);
+    var lowest = Math.max(top.y() + cell.height() / 2, bottom.y() - cell.height() - 1);
+    var highest = Math.min(lowest, top.y() + SIDE_DROP * cell.height());
+    var candidates = new ArrayList<List<Point>>();
+    for (var spread : List.of(0.0, 0.2, 0.4, 0.6)) {
+      for (var drop : List.of(0.38, 0.34, 0.42, 0.3, 0.46, 0.26, 0.5)) {
+        var y = Math.clamp(top.toward(bottom, drop).y(), highest, lowest);
+        var x = bottom.toward(side, spread).x();
+        candidates.add(
+            List.of(top, new Point(side.x(), y), new Point(x, bottom.y()),
+                new Point(2 * top.x() - x, bottom.y()), new Point(five.getLast().x(), y)));
+      }
+    }
+    // Once all links are long enough, the first and most regular candidate wins.
+    return Collections.max(
+        candidates,
+        Comparator.comparingDouble(ring -> Math.min(cell.width() / 2, shortestLink(ring, cell))));
   }
 
-  /// Stretches the ring to the full height. A ring with an odd number of cards has no card at its
-  /// lowest point, so it would otherwise leave space unused.
-  private static List<Point> fullHeight(List<Point> centers, Ellipse ellipse) {
+  private static double shortestLink(List<Point> ring, Box cell) {
+    var boxes = ring.stream().map(at -> Box.around(at, cell.width(), cell.height())).toList();
+    return isClear(ring, cell)
+        ? IntStream.range(1, boxes.size())
+            .mapToDouble(i -> Segment.between(boxes.get(i - 1), boxes.get(i)).length())
+            .min()
+            .orElseThrow()
+        : 0;
+  }
+
+  /// Stretches the ring to the ellipse's bounds, which the cards would not always reach.
+  private static List<Point> stretched(List<Point> centers, Ellipse ellipse) {
     var top = ellipse.center().y() - ellipse.radiusY();
     var lowest = centers.stream().mapToDouble(Point::y).max().orElse(top);
     var stretch = lowest > top ? 2 * ellipse.radiusY() / (lowest - top) : 1;
+    var middle = ellipse.center().x();
+    var rightmost = centers.stream().mapToDouble(Point::x).max().orElse(middle);
+    var widen = rightmost > middle ? ellipse.radiusX() / (rightmost - middle) : 1;
     return centers.stream()
-        .map(center -> new Point(center.x(), top + (center.y() - top) * stretch))
+        .map(center -> new Point(middle + (center.x() - middle) * widen, top + (center.y() - top) * stretch))
         .toList();
   }
 

@@ -1,0 +1,79 @@
+package hearsay.ui.graph.layout;
+
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.draw.TextSize;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Clearance;
+import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.geometry.Separation;
+import hearsay.ui.graph.model.CardPlan;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps the arrangement of a large cluster when the graph is resized. A new spiral layout would
+/// shuffle the nodes, so the layout for the earlier size is stretched as long as the cards fit.
+final class StableLayout {
+  /// The node count above which a second layout per resize would take too long.
+  private static final int MAX_NODES = 200;
+
+  /// The preferred gap between cards and the margin around the area, in pixels.
+  private static final double GAP = 6;
+
+  private static final double MARGIN = 14;
+
+  private record Basis(double width, double height, TextSize text, Set<String> nodes) {}
+
+  private @Nullable Basis basis;
+
+  /// See [CardLayout#plan] for the parameters.
+  CardPlan plan(Box area, ClusterSnapshot snapshot, Map<String, double[]> positions, TextSize text) {
+    var fresh = ClusterLayout.plan(area.width(), area.height(), snapshot, positions, text);
+    var wanted = new Basis(area.width(), area.height(), text, snapshot.nodes().keySet());
+    var from = basis;
+    if (from != null
+        && !from.equals(wanted)
+        && from.nodes().equals(wanted.nodes())
+        && isSimilar(from.width(), area.width())
+        && isSimilar(from.height(), area.height())
+        && from.nodes().size() <= MAX_NODES
+        && NodePlacement.isFree(snapshot)) {
+      var earlier = ClusterLayout.plan(from.width(), from.height(), snapshot, positions, from.text());
+      var stretched = stretch(earlier, from, fresh, wanted, positions.keySet());
+      if (stretched.isPresent()) {
+        return stretched.get();
+      }
+    }
+    basis = wanted;
+    return fresh;
+  }
+
+  private static boolean isSimilar(double length, double other) {
+    return Math.max(length, other) < 2.5 * Math.min(length, other);
+  }
+
+  /// Puts the cards of `fresh` at the relative positions of `earlier`; empty if they do not fit.
+  private static Optional<CardPlan> stretch(
+      CardPlan earlier, Basis from, CardPlan fresh, Basis to, Set<String> dragged) {
+    if (!earlier.boxes().keySet().equals(to.nodes()) || !fresh.boxes().keySet().equals(to.nodes())) {
+      return Optional.empty(); // external nodes share a card of another size
+    }
+    var names = List.copyOf(fresh.boxes().keySet());
+    var metrics = fresh.metrics();
+    var scaled =
+        names.stream()
+            .map(name -> earlier.box(name).center())
+            .map(at -> new Point(at.x() * to.width() / from.width(), at.y() * to.height() / from.height()))
+            .map(at -> Box.around(at, metrics.width(), metrics.height()))
+            .map(box -> box.clampedTo(to.width(), to.height(), MARGIN))
+            .toList();
+    var isPinned = names.stream().map(dragged::contains).toList();
+    var placed = Separation.separate(scaled, isPinned, to.width(), to.height(), GAP);
+    var boxes = new LinkedHashMap<String, Box>();
+    names.forEach(name -> boxes.put(name, placed.get(boxes.size())));
+    return Clearance.areApart(placed, 1) ? Optional.of(new CardPlan(metrics, boxes)) : Optional.empty();
+  }
+}
