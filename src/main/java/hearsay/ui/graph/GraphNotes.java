@@ -89,9 +89,9 @@ final class GraphNotes extends Pane {
       boolean isFirstRun,
       boolean hasServer,
       ClusterSnapshot snapshot) {
-    legend.show(snapshot.isTraced() ? null : snapshot.rule(), hasServer);
+    legend.show(snapshot, hasServer);
     this.groups = groups;
-    legend.setVisible(level != DetailLevel.LECTURE);
+    legend.setVisible(true);
     hint.setVisible(isFirstRun && level == DetailLevel.LECTURE);
   }
 
@@ -202,7 +202,7 @@ final class GraphNotes extends Pane {
     }
     if (spot.isEmpty()) {
       legend.arrange(false);
-      spot = corner(area, cards, hulls, EDGE);
+      spot = corner(area, cards, hulls, 2);
     }
     put(legend, spot);
   }
@@ -215,7 +215,8 @@ final class GraphNotes extends Pane {
     return Stream.of(
             new Point(right, bottom),
             new Point(area.x() + EDGE, bottom),
-            new Point(right, area.y() + EDGE))
+            new Point(right, area.y() + EDGE),
+            new Point(right, area.y() + 2))
         .map(at -> new Box(at.x(), at.y(), legend.getWidth(), legend.getHeight()))
         .filter(area::contains)
         .filter(box -> cards.stream().noneMatch(card -> card.grown(clearance).overlaps(box)))

@@ -18,34 +18,45 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LinkVisibilityTest {
-@ParameterizedTest
-@ValueSource(doubles = {7, 16, 24})
-void aLinkWithoutSocketsIsOpaqueAndFourPixelsWideOnAProjector(double em) {
-var world = GraphWorld.mesh(2);
-var frame = DrawnLinks.of(world.snapshot(), world.plan(), List.of(), LinkFrames.Emphasis.NONE);
-var surface = new PixelSurface(1280, 650, 1);
+  @ParameterizedTest
+  @ValueSource(doubles = {7, 16, 24})
+  void aLinkWithoutSocketsIsOpaqueAndFourPixelsWideOnAProjector(double em) {
+    var world = GraphWorld.mesh(2);
+    var frame = DrawnLinks.of(world.snapshot(), world.plan(), List.of(), LinkFrames.Emphasis.NONE);
+    var surface = new PixelSurface(1280, 650, 1);
 
-new LinkPainter(Palette.of(false), em, true).paint(surface, frame);
+    new LinkPainter(Palette.of(false), em, true).paint(surface, frame);
 
-var column = IntStream.range(0, 650).map(y -> surface.pixels()[y * 1280 + 640]).toArray();
-assertThat(column).contains(Palette.of(false).link());
-assertThat(IntStream.of(column).map(pixel -> pixel >>> 24).sum() / 255.0).isGreaterThan(3.95);
-}
+    var column = IntStream.range(0, 650).map(y -> surface.pixels()[y * 1280 + 640]).toArray();
+    assertThat(column).contains(Palette.of(false).link());
+    assertThat(IntStream.of(column).map(pixel -> pixel >>> 24).sum() / 255.0).isGreaterThan(3.95);
+  }
 
-@Test
-void theBroadcastTreeIsHighlightedOnlyOnRequest() throws IOException {
-var world = GraphWorld.mesh(3).openAll().tree("n1", "n3", "n1", false).tree("n3", "n1", "n1", false);
-var now = world.snapshot();
-var moment = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), 0);
-try (var lab = new PulsedLab()) {
-var model = lab.model();
-var tree = new BroadcastTreeDisplay(model.timeline(), model.operations(), model.selection(), model.lessons(), model.question());
-model.operations().hoveredNodeProperty().set("n1");
-assertThat(DrawnLinks.of(now, world.plan(), List.of(), tree.update(moment)).lines()).extracting(LinkLine::weight).containsOnly(LinkWeight.EAGER);
+  @Test
+  void theBroadcastTreeIsHighlightedOnlyOnRequest() throws IOException {
+    var world =
+        GraphWorld.mesh(3).openAll().tree("n1", "n3", "n1", false).tree("n3", "n1", "n1", false);
+    var now = world.snapshot();
+    var moment = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), 0);
+    try (var lab = new PulsedLab()) {
+      var model = lab.model();
+      var tree =
+          new BroadcastTreeDisplay(
+              model.timeline(),
+              model.operations(),
+              model.selection(),
+              model.lessons(),
+              model.question());
+      model.operations().hoveredNodeProperty().set("n1");
+      assertThat(DrawnLinks.of(now, world.plan(), List.of(), tree.update(moment)).lines())
+          .extracting(LinkLine::weight)
+          .containsOnly(LinkWeight.EAGER);
 
-model.selection().treeShownProperty().set(true);
+      model.selection().treeShownProperty().set(true);
 
-assertThat(DrawnLinks.of(now, world.plan(), List.of(), tree.update(moment)).lines()).extracting(LinkLine::weight).containsExactly(LinkWeight.NEXT, LinkWeight.LAZY, LinkWeight.TREE);
-}
-}
+      assertThat(DrawnLinks.of(now, world.plan(), List.of(), tree.update(moment)).lines())
+          .extracting(LinkLine::weight)
+          .containsExactly(LinkWeight.NEXT, LinkWeight.LAZY, LinkWeight.TREE);
+    }
+  }
 }

@@ -21,6 +21,15 @@ public final class Clearance {
     return true;
   }
 
+  /// The length of the shortest line between consecutive boxes; infinite if there is only one box.
+  public static double shortestLink(List<Box> boxes) {
+    var shortest = Double.POSITIVE_INFINITY;
+    for (var i = 1; i < boxes.size(); i++) {
+      shortest = Math.min(shortest, Segment.between(boxes.get(i - 1), boxes.get(i)).length());
+    }
+    return shortest;
+  }
+
   /// Whether the line between every pair of boxes stays at least `gap` pixels away from all other
   /// boxes. This check takes O(n³) time.
   public static boolean haveLineOfSight(List<Box> boxes, double gap) {

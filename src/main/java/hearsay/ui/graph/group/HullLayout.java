@@ -38,7 +38,7 @@ public final class HullLayout {
 
   // Penalties for a label position, in pixels of extra distance from the label's partition side.
   private static final double OUTSIDE = 140;
-  private static final double COVERS_LINK = 150;
+  private static final double COVERS_LINK = 500;
   private static final double ON_OUTLINE = 20;
   private static final double UNDER_BANNER = 200;
 
@@ -170,8 +170,8 @@ public final class HullLayout {
       var area = around.area();
       @Nullable Point best = null;
       var bestCost = FORBIDDEN;
-      for (var y = area.y() + 4; y + label.height() < area.bottom(); y += LABEL_STEP) {
-        for (var x = area.x() + 4; x + label.width() < area.right(); x += LABEL_STEP) {
+      for (var y = area.y() + EDGE; y + label.height() < area.bottom(); y += LABEL_STEP) {
+        for (var x = area.x() + EDGE; x + label.width() < area.right(); x += LABEL_STEP) {
           var box = new Box(x, y, label.width(), label.height());
           var text = new Box(x, y, SHORT_TEXT_FRACTION * label.width(), label.height());
           var distance = distance(own, text) + DOWNWARD * (y - area.y());

@@ -12,6 +12,7 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -49,6 +50,9 @@ public final class CardLayout {
   /// The minimum gap, in pixels, between a link and a card it passes. A cut symbol fits in the gap.
   private static final double LINK_CLEARANCE = 6;
 
+  /// The length, in pixels, of a link that has room for a message with one entry.
+  private static final double MESSAGE_ROOM = 80;
+
   private CardLayout() {}
 
   /// Lays out the nodes in an area of `width` × `height` pixels.
@@ -74,17 +78,22 @@ public final class CardLayout {
         .orElseGet(() -> fallbackGrid(area, names));
   }
 
-  /// The number of candidate card sizes to skip so that no link passes behind a full card. The
-  /// check ignores where the user has dragged cards, so dragging never resizes them.
+  /// The number of candidate card sizes to skip so that no link passes behind a full card and, if
+  /// possible, each link has room for a message. The check ignores where the user has dragged
+  /// cards, so dragging never resizes them.
   private static int sizesHidingLinks(List<CardMetrics> sizes, Box area, List<String> names) {
     return sizes.stream()
         .filter(metrics -> metrics.size() == CardSize.FULL)
         .flatMap(metrics -> place(area, names, "mesh", Map.of(), metrics).stream())
         .filter(
             plan -> Clearance.haveLineOfSight(List.copyOf(plan.boxes().values()), LINK_CLEARANCE))
-        .findFirst()
+        .max(Comparator.comparingDouble(plan -> Math.min(MESSAGE_ROOM, shortestLink(plan))))
         .map(plan -> sizes.indexOf(plan.metrics()))
         .orElse(0);
+  }
+
+  private static double shortestLink(CardPlan plan) {
+    return Clearance.shortestLink(List.copyOf(plan.boxes().values()));
   }
 
   /// The sizes to try for `count` cards in an area of `pixels` square pixels, best first.
@@ -100,8 +109,12 @@ public final class CardLayout {
             : text.smallestName();
     var full = steps(text.largest(), text.smallest(), 0.96).mapToObj(CardMetrics::full);
     var tight = Stream.of(CardMetrics.tight(text.smallest()));
+    // A full card shows its entries, which is worth a smaller font.
+    var smallestDense =
+        count <= FEW ? Math.min(text.smallest(), smallestOfFew(text)) : text.smallest();
     var dense =
-        Stream.of(CardMetrics.dense(text.smallest()))
+        steps(text.smallest(), smallestDense, 0.96)
+            .mapToObj(CardMetrics::dense)
             .filter(metrics -> CardMetrics.canBeDense(metrics.em()));
     var small = steps(text.preferred(), text.smallest(), 0.96).mapToObj(CardMetrics::small);
     var least =

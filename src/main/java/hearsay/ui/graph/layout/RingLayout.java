@@ -1,12 +1,11 @@
 package hearsay.ui.graph.layout;
 
-import java.util.stream.IntStream;
-import java.util.Comparator;
-import java.util.Collections;
-import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Clearance;
 import hearsay.ui.graph.geometry.Point;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -86,8 +85,12 @@ final class RingLayout {
         var y = Math.clamp(top.toward(bottom, drop).y(), highest, lowest);
         var x = bottom.toward(side, spread).x();
         candidates.add(
-            List.of(top, new Point(side.x(), y), new Point(x, bottom.y()),
-                new Point(2 * top.x() - x, bottom.y()), new Point(five.getLast().x(), y)));
+            List.of(
+                top,
+                new Point(side.x(), y),
+                new Point(x, bottom.y()),
+                new Point(2 * top.x() - x, bottom.y()),
+                new Point(five.getLast().x(), y)));
       }
     }
     // Once all links are long enough, the first and most regular candidate wins.
@@ -98,12 +101,7 @@ final class RingLayout {
 
   private static double shortestLink(List<Point> ring, Box cell) {
     var boxes = ring.stream().map(at -> Box.around(at, cell.width(), cell.height())).toList();
-    return isClear(ring, cell)
-        ? IntStream.range(1, boxes.size())
-            .mapToDouble(i -> Segment.between(boxes.get(i - 1), boxes.get(i)).length())
-            .min()
-            .orElseThrow()
-        : 0;
+    return isClear(ring, cell) ? Clearance.shortestLink(boxes) : 0;
   }
 
   /// Stretches the ring to the ellipse's bounds, which the cards would not always reach.
@@ -115,7 +113,10 @@ final class RingLayout {
     var rightmost = centers.stream().mapToDouble(Point::x).max().orElse(middle);
     var widen = rightmost > middle ? ellipse.radiusX() / (rightmost - middle) : 1;
     return centers.stream()
-        .map(center -> new Point(middle + (center.x() - middle) * widen, top + (center.y() - top) * stretch))
+        .map(
+            center ->
+                new Point(
+                    middle + (center.x() - middle) * widen, top + (center.y() - top) * stretch))
         .toList();
   }
 

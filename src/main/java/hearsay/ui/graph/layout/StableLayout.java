@@ -30,7 +30,8 @@ final class StableLayout {
   private @Nullable Basis basis;
 
   /// See [CardLayout#plan] for the parameters.
-  CardPlan plan(Box area, ClusterSnapshot snapshot, Map<String, double[]> positions, TextSize text) {
+  CardPlan plan(
+      Box area, ClusterSnapshot snapshot, Map<String, double[]> positions, TextSize text) {
     var fresh = ClusterLayout.plan(area.width(), area.height(), snapshot, positions, text);
     var wanted = new Basis(area.width(), area.height(), text, snapshot.nodes().keySet());
     var from = basis;
@@ -41,7 +42,8 @@ final class StableLayout {
         && isSimilar(from.height(), area.height())
         && from.nodes().size() <= MAX_NODES
         && NodePlacement.isFree(snapshot)) {
-      var earlier = ClusterLayout.plan(from.width(), from.height(), snapshot, positions, from.text());
+      var earlier =
+          ClusterLayout.plan(from.width(), from.height(), snapshot, positions, from.text());
       var stretched = stretch(earlier, from, fresh, wanted, positions.keySet());
       if (stretched.isPresent()) {
         return stretched.get();
@@ -58,7 +60,8 @@ final class StableLayout {
   /// Puts the cards of `fresh` at the relative positions of `earlier`; empty if they do not fit.
   private static Optional<CardPlan> stretch(
       CardPlan earlier, Basis from, CardPlan fresh, Basis to, Set<String> dragged) {
-    if (!earlier.boxes().keySet().equals(to.nodes()) || !fresh.boxes().keySet().equals(to.nodes())) {
+    if (!earlier.boxes().keySet().equals(to.nodes())
+        || !fresh.boxes().keySet().equals(to.nodes())) {
       return Optional.empty(); // external nodes share a card of another size
     }
     var names = List.copyOf(fresh.boxes().keySet());
@@ -66,7 +69,10 @@ final class StableLayout {
     var scaled =
         names.stream()
             .map(name -> earlier.box(name).center())
-            .map(at -> new Point(at.x() * to.width() / from.width(), at.y() * to.height() / from.height()))
+            .map(
+                at ->
+                    new Point(
+                        at.x() * to.width() / from.width(), at.y() * to.height() / from.height()))
             .map(at -> Box.around(at, metrics.width(), metrics.height()))
             .map(box -> box.clampedTo(to.width(), to.height(), MARGIN))
             .toList();
@@ -74,6 +80,8 @@ final class StableLayout {
     var placed = Separation.separate(scaled, isPinned, to.width(), to.height(), GAP);
     var boxes = new LinkedHashMap<String, Box>();
     names.forEach(name -> boxes.put(name, placed.get(boxes.size())));
-    return Clearance.areApart(placed, 1) ? Optional.of(new CardPlan(metrics, boxes)) : Optional.empty();
+    return Clearance.areApart(placed, 1)
+        ? Optional.of(new CardPlan(metrics, boxes))
+        : Optional.empty();
   }
 }
