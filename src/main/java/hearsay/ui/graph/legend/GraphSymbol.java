@@ -31,6 +31,9 @@ import javafx.scene.layout.Pane;
 /// A symbol used in the graph. Each has an explanation and a sample that the graph's painters draw.
 public enum GraphSymbol {
   STATE,
+  CHANGED,
+  RESTARTED,
+  DISCS,
   DELTA,
   PAIR,
   REPAIR,
@@ -58,9 +61,10 @@ public enum GraphSymbol {
   /// Whether the symbol can appear in a cluster with the given counter type.
   public boolean isUsedUnder(CounterRule rule) {
     return switch (this) {
-      case STATE, DELTA, REPAIR, BAR, CONTROL, TREE -> rule == CounterRule.PN;
+      case STATE, CHANGED, RESTARTED, DELTA, REPAIR, BAR, CONTROL, TREE -> rule == CounterRule.PN;
       case PAIR -> rule != CounterRule.PN;
-      case OLD, UNCHANGED, NEWS, QUESTION, LOST, CUT, ONE_WAY, DOWN, LOSSY, ENCRYPTED -> true;
+      case DISCS, OLD, UNCHANGED, NEWS, QUESTION, LOST, CUT, ONE_WAY, DOWN, LOSSY, ENCRYPTED ->
+          true;
     };
   }
 
@@ -70,8 +74,8 @@ public enum GraphSymbol {
 
   /// Draws a sample for the font size `em`, with `scale` physical pixels per logical pixel.
   public Node sample(double em, boolean isDark, double scale) {
-    double width = Math.round(4.6 * em);
-    double height = Math.round((this == REPAIR ? 2.9 : 1.9) * em);
+    double width = Math.round(5 * em);
+    double height = Math.round((this == REPAIR ? 2.9 : this == CHANGED ? 2.5 : 1.9) * em);
     var layer = new PixelLayer();
     layer.fit(width, height, scale);
     layer.drawBase(surface -> paint(surface, Palette.of(isDark), width, height, em));
@@ -84,7 +88,7 @@ public enum GraphSymbol {
 
   private void paint(Surface surface, Palette palette, double width, double height, double em) {
     var segment = new Segment(new Point(1, height / 2), new Point(width - 1, height / 2));
-    if (this != STATE) {
+    if (!Set.of(STATE, CHANGED, RESTARTED, DISCS).contains(this)) {
       new LinkPainter(palette, em)
           .paint(surface, new LinkFrame(List.of(line(segment)), Set.of(), List.of(), Set.of()));
     }
@@ -92,11 +96,11 @@ public enum GraphSymbol {
     var badges = new BadgePainter(palette, this == OLD ? em : 0.8 * em);
     var middle = segment.at(0.5);
     switch (this) {
-      case STATE -> {
-        surface.box(middle.x(), middle.y(), 1.1 * em, height / 2, 0.3 * em, 0, palette.node(0));
-        var ink = palette.onNode();
-        surface.text("n1", middle.x(), 0.75 * em, Surface.Anchor.MIDDLE, 0.7 * em, false, ink);
-        surface.text("3−1", middle.x(), 1.65 * em, Surface.Anchor.MIDDLE, 0.9 * em, true, ink);
+      case STATE, CHANGED, RESTARTED -> paintEntry(surface, palette, middle, em);
+      case DISCS -> {
+        surface.ring(middle.x() - 1.5 * em, middle.y(), 0.55 * em, 1.5, palette.link());
+        surface.disc(middle.x(), middle.y(), 0.6 * em, palette.ink());
+        surface.disc(middle.x() + 1.5 * em, middle.y(), 0.6 * em, palette.good());
       }
       case DELTA, PAIR, REPAIR, BAR, OLD -> {
         var bounds = badges.bounds(content(), this != OLD, middle);
@@ -109,6 +113,18 @@ public enum GraphSymbol {
       case LOST -> LossSign.paint(surface, palette, middle, dots.radius(), 0);
       case CUT, ONE_WAY, DOWN, LOSSY, TREE, ENCRYPTED -> {}
     }
+  }
+
+  private void paintEntry(Surface surface, Palette palette, Point at, double em) {
+    surface.box(at.x(), at.y(), 1.1 * em, 0.92 * em, 0.3 * em, 0, palette.node(0));
+    if (this == CHANGED) {
+      surface.box(at.x(), at.y(), 1.3 * em, 1.12 * em, 0.5 * em, 0.15 * em, palette.ink());
+    }
+    var label = this == RESTARTED ? "n1′" : "n1";
+    var figure = this == STATE ? "3−1" : "3";
+    var ink = palette.onNode();
+    surface.text(label, at.x(), at.y() - 0.2 * em, Surface.Anchor.MIDDLE, 0.7 * em, false, ink);
+    surface.text(figure, at.x(), at.y() + 0.7 * em, Surface.Anchor.MIDDLE, 0.9 * em, true, ink);
   }
 
   private LinkLine line(Segment segment) {
