@@ -4,6 +4,8 @@ import hearsay.ui.control.FormControls;
 import javafx.geometry.Orientation;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
 /// Factory methods for the labels and buttons on lesson pages.
@@ -18,11 +20,12 @@ final class PageParts {
   }
 
   /// Creates a filled banner with a tick or a cross that announces the result of a task.
-  static Label verdict(String content, boolean isRight) {
-    var banner = label(content, "lesson-verdict");
-    banner.getStyleClass().add(isRight ? "right" : "wrong");
-    banner.setGraphic(mark(isRight));
-    banner.setMaxWidth(Double.MAX_VALUE);
+  static Region verdict(String content, boolean isRight) {
+    var text = label(content, "entry-title");
+    text.setMaxWidth(Double.MAX_VALUE);
+    HBox.setHgrow(text, Priority.ALWAYS);
+    var banner = new HBox(mark(isRight), text);
+    banner.getStyleClass().addAll("lesson-verdict", isRight ? "right" : "wrong");
     return banner;
   }
 
