@@ -11,6 +11,7 @@ import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.PnOperations;
+import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.entry.Entry;
 import hearsay.ui.model.entry.Replicas;
 import java.math.BigInteger;
@@ -28,18 +29,23 @@ public final class MergeText {
 
   private MergeText() {}
 
-  /// Returns the sum of the merged entries once the nodes agree after a healed partition.
+  /// Returns the sum of the merged entries once the nodes agree after a healed partition. For a
+  /// versioned counter that has lost updates, names the version that won instead.
   public static Optional<String> headline(ClusterSnapshot now) {
     var merge = now.partitionMerge();
-    if (merge == null
-        || merge.contributions().isEmpty()
-        || now.groups().size() != 1
-        || !hasCorrectMerge(now)
-        || !now.isAgreed()
-        || !(now.running().getFirst().state() instanceof PnCounter state)
-        || state.isEmpty()) {
+    if (merge == null || now.groups().size() != 1 || !hasCorrectMerge(now) || !now.isAgreed()) {
       return Optional.empty();
     }
+    var state = now.running().getFirst().state();
+    if (state instanceof PnCounter counter) {
+      return merge.contributions().isEmpty() ? Optional.empty() : Optional.of(merged(counter, now));
+    }
+    return Verdict.of(now) instanceof Verdict.AgreeButWrong
+        ? Optional.of(TEXTS.get("merge.won", state.version().toString()))
+        : Optional.empty();
+  }
+
+  private static String merged(PnCounter state, ClusterSnapshot now) {
     var total = NodeNames.number(state.value());
     var merged =
         state.size() > Replicas.MAX_ROW_ENTRIES
@@ -50,7 +56,7 @@ public final class MergeText {
         now.external().isAllLocal()
             && state.value().equals(updates.value())
             && state.version().equals(updates.increments().add(updates.decrements()));
-    return Optional.of(isComplete ? TEXTS.get("merge.complete", merged) : merged);
+    return isComplete ? TEXTS.get("merge.complete", merged) : merged;
   }
 
   /// Explains what a delivered message did to its receiver. The result is empty if nothing was

@@ -22,6 +22,7 @@ public final class StoryLine {
   private final ArrivalNarrator arrivals = new ArrivalNarrator();
   private LatestUpdates updates = new LatestUpdates();
   private StoryText summary = StoryText.NONE;
+  private boolean isMerged;
 
   /// Whether the summary states a final result, which takes precedence over single deliveries.
   private boolean isResult;
@@ -39,7 +40,7 @@ public final class StoryLine {
     return cost.getReadOnlyProperty();
   }
 
-  /// Whether the text is the sum after a healed partition.
+  /// Whether the text is the outcome of a healed partition.
   public ReadOnlyBooleanProperty headlineProperty() {
     return headline.getReadOnlyProperty();
   }
@@ -54,7 +55,8 @@ public final class StoryLine {
     var line =
         arrivals.onFrame(showing).filter(_ -> !isResult).map(StoryText::plain).orElse(summary);
     var isHealed = showing.snapshot().partitionMerge() != null;
-    merging.set(headline.get() || (isHealed && !line.equals(summary)));
+    headline.set(isMerged && line.equals(summary));
+    merging.set(isMerged || (isHealed && !line.equals(summary)));
     if (!line.equals(text.get())) {
       text.set(line);
     }
@@ -83,7 +85,8 @@ public final class StoryLine {
             .or(() -> updates.externalUpdates().map(brought -> StoryText.of(brought, now)))
             .orElseGet(() -> StoryText.of(found, now));
     isResult =
-        merged.isPresent() || (found.size() > 1 && now.rule() == CounterRule.PN && now.isAgreed());
-    headline.set(merged.isPresent());
+        now.rule() == CounterRule.PN
+            && (merged.isPresent() || (found.size() > 1 && now.isAgreed()));
+    isMerged = merged.isPresent();
   }
 }

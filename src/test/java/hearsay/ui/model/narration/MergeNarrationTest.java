@@ -105,6 +105,15 @@ class MergeNarrationTest {
   }
 
   @Test
+  void aVersionedHealShowsTheOverwriteAndThenTheLoss() {
+    story = Story.of(CounterRule.PART0, "n1", "n2").cut("n1", "n2").click("n1", 3).click("n2", 1);
+    heal().tell("n1", "n2");
+
+    assertThat(frameAt(0)).contains(LAB.text("merge.pair", 1, 1));
+    assertThat(frameAt(READING_NANOS)).isEqualTo(LAB.text("merge.won", 3));
+  }
+
+  @Test
   void manyEntriesAreCounted() {
     IntStream.range(0, 8)
         .forEach(_ -> story.click("n2", 2).tell("n2", "n1").crash("n2").start("n2"));
