@@ -5,7 +5,6 @@ package hearsay.ui.draw;
 ///
 /// @param ink the colour of messages and text
 /// @param muted the colour of redundant messages
-/// @param down the colour of a crashed node's links
 /// @param cut the colour of cut links and lost messages
 /// @param accent the neutral colour of selections and gesture previews
 /// @param good the colour that indicates convergence
@@ -16,7 +15,6 @@ public record Palette(
     int background,
     int muted,
     int link,
-    int down,
     int cut,
     int accent,
     int good,
@@ -31,7 +29,6 @@ public record Palette(
           0xFFF6F8FA,
           0xFF59636E,
           0xFF737D89,
-          0xFFB8C0C8,
           0xFFD55E00,
           0xFF39434F,
           0xFF00744F,
@@ -44,7 +41,6 @@ public record Palette(
           0xFF0D1117,
           0xFF9DA5AE,
           0xFF768290,
-          0xFF4A525C,
           0xFFF0803C,
           0xFFCDD5DE,
           0xFF3DD6A3,
@@ -58,22 +54,6 @@ public record Palette(
 
   private static final int[] HOPS_DARK = {
     0xFFE6F5FF, 0xFF9AD3F4, 0xFF56B4E9, 0xFF2A78AA, 0xFF1F5F8A
-  };
-
-  private static final int[] GROUPS_LIGHT = {
-    0xFF0072B2, 0xFFE69F00, 0xFF009E73, 0xFFCC79A7, 0xFF6E7781, 0xFFB8A200
-  };
-
-  private static final int[] GROUPS_DARK = {
-    0xFF56B4E9, 0xFFE69F00, 0xFF2BC79A, 0xFFE29AC3, 0xFFB1BAC4, 0xFFF0E442
-  };
-
-  private static final int[] SERIES_LIGHT = {
-    0xFF332288, 0xFF117733, 0xFFAA4499, 0xFF8C4A1A, 0xFF2B8A7E, 0xFF882255, 0xFF6B6B14, 0xFF4A6FA5
-  };
-
-  private static final int[] SERIES_DARK = {
-    0xFFA397F0, 0xFF5FC27E, 0xFFDC8AD6, 0xFFE0A36B, 0xFF5FD3C4, 0xFFE8799F, 0xFFD4CC5E, 0xFF9DBBE8
   };
 
   private static final int[] NODES_LIGHT = {
@@ -99,19 +79,16 @@ public record Palette(
     return isDark() ? background : surface;
   }
 
-  /// The colour of the partition side with this zero-based index; the colours repeat cyclically.
-  public int group(int group) {
-    return (isDark() ? GROUPS_DARK : GROUPS_LIGHT)[group % GROUPS_LIGHT.length];
-  }
 
   /// The colour of nodes and links that an update reached after `hop` hops (from 0 to 4).
   public int hop(int hop) {
     return (isDark() ? HOPS_DARK : HOPS_LIGHT)[hop];
   }
 
-  /// The colour of chart line `index` (0 to 7), distinct from the colours of partition sides.
+
+  /// The colour of chart line `index`.
   public int series(int index) {
-    return (isDark() ? SERIES_DARK : SERIES_LIGHT)[index];
+    return node(index);
   }
 
   public int cutText() {

@@ -1,5 +1,7 @@
 package hearsay.ui.graph;
 
+import hearsay.ui.graph.model.CardMarks;
+import hearsay.ui.model.lesson.ShownPage;
 import hearsay.base.text.Detail;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.JournalEvent;
@@ -43,7 +45,6 @@ import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.GraphDescription;
 import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.model.LayoutChanges;
-import hearsay.ui.graph.model.StateIdenticon;
 import hearsay.ui.graph.navigate.GraphFocus;
 import hearsay.ui.graph.navigate.ViewportGestures;
 import hearsay.ui.graph.navigate.ViewportPane;
@@ -74,7 +75,7 @@ import javafx.scene.layout.Region;
 /// Layout, links and groups are expensive to compute, so they are recomputed only when they may
 /// have changed. JavaFX thread only.
 public final class GraphView extends Region {
-  /// The CSS pseudo-class that turns all state identicons green after convergence.
+  /// The CSS pseudo-class that turns discs without a value green after convergence.
   private static final PseudoClass AGREED = PseudoClass.getPseudoClass("agreed");
 
   /// The CSS pseudo-class that dims the + and − buttons. The buttons stay enabled, so that a click
@@ -220,6 +221,7 @@ public final class GraphView extends Region {
         .forEach(cause -> cause.addListener(any -> requestLayout()));
     model.selection().selectedNodeProperty().addListener(any -> select());
     model.selection().selectionProperty().addListener(any -> refresh());
+    model.lessons().viewProperty().map(view -> new ShownPage(view).highlightedEntries()).subscribe((_, _) -> refresh());
     model.selection().highlightProperty().addListener(any -> refresh());
     model.operations().hoveredNodeProperty().addListener(any -> previewUpdate());
     model.positions().addListener((MapChangeListener<String, double[]>) any -> requestLayout());
@@ -295,9 +297,9 @@ public final class GraphView extends Region {
     if ((isServerChanged || areLinksDue) && !isStale) {
       drawLinks();
     }
-    // Full cards show a countdown to the next round; other cards change only with their node.
+    // Countdowns and highlights on cards expire; discs change only with their node.
     var isCounting =
-        isLater && (plan.metrics().size() == CardSize.FULL || !popover.node().isEmpty());
+        isLater && (plan.metrics().size() != CardSize.DOT || !popover.node().isEmpty());
     if (isStale
         || isCounting
         || highlights != Highlights.NONE
@@ -426,7 +428,12 @@ public final class GraphView extends Region {
             model.operations().refusals(),
             model.selection().selectedNodeProperty().get(),
             level() != DetailLevel.LECTURE,
-            !now.isLive());
+            !now.isLive(),
+            CardMarks.of(
+                model.timeline().journal(),
+                now.snapshot(),
+                now.timerNanos(),
+                new ShownPage(model.lessons().viewProperty().get()).highlightedEntries()));
     var models =
         CardModels.of(
             now.snapshot(), groups, plan.collapsed(), uiState, highlights, now.timerNanos());
@@ -434,7 +441,7 @@ public final class GraphView extends Region {
     if (isPredicting) {
       models.replaceAll((_, card) -> card.withoutConclusions());
     }
-    var isAgreed = !isPredicting && StateIdenticon.isConverged(now.snapshot());
+    var isAgreed = !isPredicting && CardModels.isConverged(now.snapshot());
     cards.show(models, plan, isAgreed);
     answers.show(plan);
     tags.show(plan);

@@ -153,8 +153,8 @@ class ArchitectureOnScreenTest {
     assertThat(isShown("#plus-" + FOREIGN)).isFalse();
     assertThat(isShown("#minus-" + FOREIGN)).isFalse();
     assertThat(isShown("#plus-n1")).isTrue();
-    assertThat(isShown("#mark-" + FOREIGN)).isFalse();
-    assertThat(isShown("#mark-n1")).isTrue();
+    assertThat(isShown("#entries-" + FOREIGN)).isFalse();
+    assertThat(isShown("#entries-n1")).isTrue();
   }
 
   @Test

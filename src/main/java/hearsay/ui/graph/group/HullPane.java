@@ -2,7 +2,6 @@ package hearsay.ui.graph.group;
 
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
-import hearsay.ui.graph.style.GroupStyle;
 import hearsay.ui.graph.style.Styles;
 import java.util.List;
 import javafx.animation.KeyFrame;
@@ -23,6 +22,10 @@ import javafx.util.Duration;
 public final class HullPane extends Pane {
   private static final double FADE_MILLIS = 600;
   private static final PseudoClass MEETING = PseudoClass.getPseudoClass("meeting");
+
+  /// The dash patterns that tell the outlines apart. The first outline is solid.
+  private static final List<List<Double>> DASHES =
+      List.of(List.of(), List.of(9.0, 6.0), List.of(2.0, 5.0), List.of(14.0, 5.0, 2.0, 5.0));
 
   private final Pane labels = new Pane();
   private List<Hull> shown = List.of();
@@ -108,7 +111,7 @@ public final class HullPane extends Pane {
   private static Node outline(Hull hull) {
     var polygon = Styles.styled(new Polygon(), "hull");
     hull.outline().forEach(corner -> polygon.getPoints().addAll(corner.x(), corner.y()));
-    polygon.getStrokeDashArray().setAll(GroupStyle.dashes(hull.group()));
+    polygon.getStrokeDashArray().setAll(DASHES.get(hull.group() % DASHES.size()));
     // The animated layers above repaint this area 60 times a second; a bitmap is cheaper than a
     // path.
     Styles.keepAsBitmapInWindow(polygon);

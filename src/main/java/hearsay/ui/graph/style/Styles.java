@@ -38,10 +38,4 @@ public final class Styles {
     }
   }
 
-  /// Sets the style class for a partition side's colour, or removes the class if `group` is -1.
-  public static void group(Node node, int group) {
-    for (var i = 0; i < GroupStyle.COLOURS; i++) {
-      toggle(node, GroupStyle.styleClass(i), group >= 0 && group % GroupStyle.COLOURS == i);
-    }
-  }
 }

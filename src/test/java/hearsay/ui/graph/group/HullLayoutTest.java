@@ -97,7 +97,7 @@ class HullLayoutTest {
   void whereItsWordsHaveNoRoomASideKeepsItsTitle() {
     var sides = Map.of("n1", 0, "n2", 1, "n3", 1, "n4", 0, "n5", 0);
 
-    var hulls = new Picture(sides, 800, 410, true).hulls();
+    var hulls = new Picture(sides, 650, 510, true).hulls();
 
     assertThat(hulls).anyMatch(Hull::isBrief).noneMatch(hull -> hull.label() == null);
     assertThat(hulls)

@@ -32,16 +32,6 @@ class PaletteTest {
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({".root, false", ".root.dark, true"})
-  void paintedGroupsHaveTheColoursOfThoseThatAreStyled(String block, boolean isDark)
-      throws IOException {
-    for (var group = 0; group < GroupStyle.COLOURS; group++) {
-      assertThat("%08X".formatted(Palette.of(isDark).group(group)))
-          .isEqualTo("FF" + colours(block).get(GroupStyle.styleClass(group)));
-    }
-  }
-
   /// The opaque colours that a block of the sheet names.
   private static Map<String, String> colours(String block) throws IOException {
     var sheet = text(SHEET);
