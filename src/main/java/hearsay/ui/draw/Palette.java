@@ -79,12 +79,10 @@ public record Palette(
     return isDark() ? background : surface;
   }
 
-
   /// The colour of nodes and links that an update reached after `hop` hops (from 0 to 4).
   public int hop(int hop) {
     return (isDark() ? HOPS_DARK : HOPS_LIGHT)[hop];
   }
-
 
   /// The colour of chart line `index`.
   public int series(int index) {

@@ -1,7 +1,5 @@
 package hearsay.ui.graph;
 
-import hearsay.ui.graph.model.CardMarks;
-import hearsay.ui.model.lesson.ShownPage;
 import hearsay.base.text.Detail;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.JournalEvent;
@@ -39,6 +37,7 @@ import hearsay.ui.graph.link.GesturePane;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.link.LinkHits;
 import hearsay.ui.graph.link.LinkMenu;
+import hearsay.ui.graph.model.CardMarks;
 import hearsay.ui.graph.model.CardModels;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
@@ -50,6 +49,7 @@ import hearsay.ui.graph.navigate.ViewportGestures;
 import hearsay.ui.graph.navigate.ViewportPane;
 import hearsay.ui.graph.style.Styles;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.lesson.ShownPage;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.DetailLevel;
@@ -221,7 +221,11 @@ public final class GraphView extends Region {
         .forEach(cause -> cause.addListener(any -> requestLayout()));
     model.selection().selectedNodeProperty().addListener(any -> select());
     model.selection().selectionProperty().addListener(any -> refresh());
-    model.lessons().viewProperty().map(view -> new ShownPage(view).highlightedEntries()).subscribe((_, _) -> refresh());
+    model
+        .lessons()
+        .viewProperty()
+        .map(view -> new ShownPage(view).highlightedEntries())
+        .subscribe((_, _) -> refresh());
     model.selection().highlightProperty().addListener(any -> refresh());
     model.operations().hoveredNodeProperty().addListener(any -> previewUpdate());
     model.positions().addListener((MapChangeListener<String, double[]>) any -> requestLayout());

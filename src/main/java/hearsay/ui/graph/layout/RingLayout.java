@@ -58,7 +58,17 @@ final class RingLayout {
         .map(even -> count == 5 ? withLongLinks(even, cell) : even)
         .filter(even -> isClear(even, cell))
         .findFirst()
-        .orElseGet(() -> equalSteps(round, count, cell));
+        .orElseGet(
+            () ->
+                count == 6 && 2 * radiusY / 3 > 0.9 * cell.height()
+                    ? fourRows(full)
+                    : equalSteps(round, count, cell));
+  }
+
+  /// Six cards in four evenly spaced rows, for an area too narrow for three cards side by side.
+  private static List<Point> fourRows(Ellipse ellipse) {
+    var side = Math.acos(1.0 / 3) / (2 * Math.PI);
+    return Stream.of(0.0, side, 0.5 - side, 0.5, 0.5 + side, 1 - side).map(ellipse::at).toList();
   }
 
   private static List<Point> equalAngles(Ellipse ellipse, int count) {

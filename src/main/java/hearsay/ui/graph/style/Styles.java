@@ -37,5 +37,4 @@ public final class Styles {
       classes.remove(styleClass);
     }
   }
-
 }
