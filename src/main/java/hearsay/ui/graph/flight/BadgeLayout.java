@@ -1,5 +1,6 @@
 package hearsay.ui.graph.flight;
 
+import java.util.stream.Collectors;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Segment;
 import java.util.ArrayList;
@@ -18,9 +19,6 @@ final class BadgeLayout {
 
   /// The space between badges, in pixels.
   private static final double GAP = 4;
-
-  /// How far badges keep to the right of their link, in pixels, so that opposing ones can pass.
-  private static final double LANE = 5;
 
   private static final int SEPARATION_PASSES = 8;
 
@@ -45,10 +43,13 @@ final class BadgeLayout {
   /// Returns the bounds of each badge by its index in `flights`.
   static Map<Integer, Box> of(FlightTable flights, BadgePainter painter, long clusterNanos) {
     var badges = new ArrayList<Badge>();
-    for (int dot : byPriority(flights, clusterNanos)) {
+    var dots = byPriority(flights, clusterNanos);
+    var busy = dots.stream().map(flights::link).collect(Collectors.toSet());
+    for (int dot : dots) {
       var link = flights.segment(dot);
       var size = painter.bounds(flights.content(dot), flights.hasNewState(dot), link.start());
-      var box = along(link, size, painter.arrowLength(), flights.fraction(dot, clusterNanos));
+      var lane = busy.contains(flights.link(dot).reversed()) ? rightLane(link, size) : link;
+      var box = along(lane, size, painter.arrowLength(), flights.fraction(dot, clusterNanos));
       // Separating a burst on one link would push its messages out of order.
       if (badges.stream()
           .noneMatch(
@@ -86,13 +87,21 @@ final class BadgeLayout {
         .toList();
   }
 
+  /// Shifts a link just far enough that badges in opposite directions pass each other.
+  private static Segment rightLane(Segment link, Box size) {
+    var dx = Math.abs(link.end().x() - link.start().x());
+    var dy = Math.abs(link.end().y() - link.start().y());
+    return link.offset((GAP + (size.width() * dy + size.height() * dx) / link.length()) / 2);
+  }
+
   /// Moves a badge from the start of its link along the part where neither card covers it.
-  private static Box along(Segment link, Box atStart, double arrow, double fraction) {
+  private static Box along(Segment link, Box size, double arrow, double fraction) {
+    var atStart = Box.around(link.start(), size.width(), size.height());
     var beyond = link.extended(atStart.width() + atStart.height()).end();
     var inset = atStart.exitToward(beyond).distance(link.start()) + GAP;
     var travel = Math.max(MIN_TRAVEL, 1 - (2 * inset + arrow) / link.length());
     var middle = 0.5 - arrow / 2 / link.length();
-    var center = link.offset(LANE).at(middle + travel * (fraction - 0.5));
+    var center = link.at(middle + travel * (fraction - 0.5));
     return Box.around(center, atStart.width(), atStart.height());
   }
 

@@ -54,14 +54,13 @@ public final class BadgePainter {
         em * (FRAME + rows(content) * (CELL_HEIGHT + FRAME)));
   }
 
-  /// Draws a badge that travels along `link`.
+  /// Draws the frame and content of a badge.
   public void paint(
-      Surface surface, MessageContent content, boolean hasNewState, Box bounds, Segment link) {
+      Surface surface, MessageContent content, boolean hasNewState, Box bounds) {
     var em = em(hasNewState);
     // Text is drawn at whole pixels, and would shake inside a frame that is not.
     var frame = bounds.snapped();
     var outline = hasNewState ? palette.ink() : palette.muted();
-    arrowhead(surface, frame, link, ARROW * em, outline);
     box(surface, frame, (CORNER + FRAME) * em, 0, palette.surface());
     box(surface, frame, (CORNER + FRAME) * em, 1.2, outline);
     if (content.isBar()) {
@@ -103,7 +102,11 @@ public final class BadgePainter {
     }
   }
 
-  private static void arrowhead(Surface surface, Box frame, Segment link, double length, int argb) {
+  /// Draws the arrowhead of a badge that travels along `link`.
+  public void paintArrowhead(Surface surface, boolean hasNewState, Box bounds, Segment link) {
+    var frame = bounds.snapped();
+    var length = ARROW * em(hasNewState);
+    var argb = hasNewState ? palette.ink() : palette.muted();
     var dx = (link.end().x() - link.start().x()) / link.length();
     var dy = (link.end().y() - link.start().y()) / link.length();
     var center = frame.center();

@@ -70,17 +70,12 @@ public final class GraphPainter {
       messagePainter.paintActiveLinks(surface, flights);
     }
     highlightPainter.paintLinks(surface, highlights);
-    effectPainter.paint(surface, effects, plan, realNanos);
     var badges = badges(flights, clusterNanos);
     messagePainter.paint(surface, flights, badges.keySet(), clusterNanos);
-    badges.forEach(
-        (dot, box) ->
-            badgePainter.paint(
-                surface,
-                flights.content(dot),
-                flights.hasNewState(dot),
-                box,
-                flights.segment(dot)));
+    effectPainter.paint(surface, effects, plan, realNanos);
+    // All arrowheads come first, so that none covers another badge's text.
+    badges.forEach((dot, box) -> badgePainter.paintArrowhead(surface, flights.hasNewState(dot), box, flights.segment(dot)));
+    badges.forEach((dot, box) -> badgePainter.paint(surface, flights.content(dot), flights.hasNewState(dot), box));
     highlightPainter.paintSelectedMessage(surface, highlights, flights, badges, clusterNanos);
   }
 

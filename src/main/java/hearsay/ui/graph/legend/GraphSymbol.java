@@ -104,7 +104,8 @@ public enum GraphSymbol {
       }
       case DELTA, PAIR, REPAIR, BAR, OLD -> {
         var bounds = badges.bounds(content(), this != OLD, middle);
-        badges.paint(surface, content(), this != OLD, bounds, segment);
+        badges.paint(surface, content(), this != OLD, bounds);
+        badges.paintArrowhead(surface, this != OLD, bounds, segment);
       }
       case UNCHANGED -> dots.paintUnchanged(surface, middle, 1);
       case NEWS -> dots.paint(surface, dot(segment, MessageShape.DELTA), Set.of(), DOT_AT);

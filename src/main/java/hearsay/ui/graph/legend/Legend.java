@@ -12,7 +12,6 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
-import org.jspecify.annotations.Nullable;
 
 /// The legend of message shapes for the current counter type.
 public final class Legend extends GridPane {
@@ -50,18 +49,8 @@ public final class Legend extends GridPane {
 
   /// Lists the symbols that the messages of this cluster use.
   public void show(ClusterSnapshot cluster, boolean showsDiscovery) {
-    show(
-        cluster.isTraced() ? null : cluster.rule(),
-        Replicas.of(cluster).style() != EntryStyle.DOT,
-        showsDiscovery);
-  }
-
-  public void show(@Nullable CounterRule rule, boolean showsDiscovery) {
-    show(rule, false, showsDiscovery);
-  }
-
-  /// Updates the entries. `rule` is null for an imported trace.
-  private void show(@Nullable CounterRule rule, boolean hasBadges, boolean showsDiscovery) {
+    var rule = cluster.isTraced() ? null : cluster.rule();
+    var hasBadges = Replicas.of(cluster).style() != EntryStyle.DOT;
     var isPn = rule == CounterRule.PN;
     pushed.setText(
         rule == null ? TEXTS.get("legend.message") : isPn ? TEXTS.get("legend.delta") : "PUSH");
