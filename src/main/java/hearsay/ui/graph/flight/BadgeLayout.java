@@ -1,13 +1,14 @@
 package hearsay.ui.graph.flight;
 
-import java.util.stream.Collectors;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Segment;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Positions message badges so that they do not cover each other. Badges that meet move aside, and
@@ -33,6 +34,20 @@ final class BadgeLayout {
       this.box = preferred;
     }
 
+    /// Moves out from under a card by the shortest way.
+    void leave(Box card) {
+      if (box.overlaps(card)) {
+        var dx = shorter(card.x() - box.right(), card.right() - box.x());
+        var dy = shorter(card.y() - box.bottom(), card.bottom() - box.y());
+        var isSideways = Math.abs(dx) < Math.abs(dy);
+        move(isSideways ? dx : 0, isSideways ? 0 : dy);
+      }
+    }
+
+    private static double shorter(double one, double other) {
+      return Math.abs(one) < Math.abs(other) ? one : other;
+    }
+
     void move(double dx, double dy) {
       box = new Box(box.x() + dx, box.y() + dy, box.width(), box.height());
     }
@@ -41,7 +56,8 @@ final class BadgeLayout {
   private BadgeLayout() {}
 
   /// Returns the bounds of each badge by its index in `flights`.
-  static Map<Integer, Box> of(FlightTable flights, BadgePainter painter, long clusterNanos) {
+  static Map<Integer, Box> of(
+      FlightTable flights, BadgePainter painter, Collection<Box> cards, long clusterNanos) {
     var badges = new ArrayList<Badge>();
     var dots = byPriority(flights, clusterNanos);
     var busy = dots.stream().map(flights::link).collect(Collectors.toSet());
@@ -58,6 +74,7 @@ final class BadgeLayout {
       }
     }
     for (var pass = 0; pass < SEPARATION_PASSES; pass++) {
+      badges.forEach(badge -> cards.forEach(badge::leave));
       for (var i = 1; i < badges.size(); i++) {
         for (var earlier : badges.subList(0, i)) {
           var isPeer = flights.hasNewState(earlier.dot) == flights.hasNewState(badges.get(i).dot);

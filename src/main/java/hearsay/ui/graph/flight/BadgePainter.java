@@ -17,7 +17,9 @@ public final class BadgePainter {
   private static final double LABEL_SIZE = 0.8;
   private static final double FIGURE_SIZE = 1.1;
   private static final double BAR_WIDTH = 3.6;
-  private static final double REDUNDANT_SCALE = 0.75;
+
+  /// The relative size of a badge that is redundant or has several entries.
+  private static final double REDUCED_SCALE = 0.8;
 
   /// The width of a bold digit. Text is not measured, so that layout needs no JavaFX toolkit.
   private static final double CHARACTER_WIDTH = 0.64;
@@ -39,7 +41,7 @@ public final class BadgePainter {
 
   /// The bounds of a badge's frame.
   public Box bounds(MessageContent content, boolean hasNewState, Point center) {
-    var em = em(hasNewState);
+    var em = em(content, hasNewState);
     if (content.isBar()) {
       return Box.around(center, BAR_WIDTH * em, em);
     }
@@ -55,9 +57,8 @@ public final class BadgePainter {
   }
 
   /// Draws the frame and content of a badge.
-  public void paint(
-      Surface surface, MessageContent content, boolean hasNewState, Box bounds) {
-    var em = em(hasNewState);
+  public void paint(Surface surface, MessageContent content, boolean hasNewState, Box bounds) {
+    var em = em(content, hasNewState);
     // Text is drawn at whole pixels, and would shake inside a frame that is not.
     var frame = bounds.snapped();
     var outline = hasNewState ? palette.ink() : palette.muted();
@@ -74,12 +75,12 @@ public final class BadgePainter {
     for (var i = 0; i < content.cells().size(); i++) {
       int row = i / columns;
       var slot = new Box(grid.x() + (i % columns) * width, grid.y() + row * height, width, height);
-      cell(surface, content.cells().get(i), hasNewState, slot.grown(-FRAME * em / 2));
+      cell(surface, content.cells().get(i), hasNewState, slot.grown(-FRAME * em / 2), em);
     }
   }
 
-  private void cell(Surface surface, MessageContent.Cell cell, boolean hasNewState, Box box) {
-    var em = em(hasNewState);
+  private void cell(
+      Surface surface, MessageContent.Cell cell, boolean hasNewState, Box box, double em) {
     if (hasNewState) {
       box(surface, box, CORNER * em, 0, cell.argb(palette));
     }
@@ -105,7 +106,7 @@ public final class BadgePainter {
   /// Draws the arrowhead of a badge that travels along `link`.
   public void paintArrowhead(Surface surface, boolean hasNewState, Box bounds, Segment link) {
     var frame = bounds.snapped();
-    var length = ARROW * em(hasNewState);
+    var length = arrowLength() * (hasNewState ? 1 : REDUCED_SCALE);
     var argb = hasNewState ? palette.ink() : palette.muted();
     var dx = (link.end().x() - link.start().x()) / link.length();
     var dy = (link.end().y() - link.start().y()) / link.length();
@@ -124,8 +125,9 @@ public final class BadgePainter {
   }
 
   /// A whole font size, so that cached text is reused while the cards are resized.
-  private double em(boolean hasNewState) {
-    return Math.rint(hasNewState ? fontSize : REDUNDANT_SCALE * fontSize);
+  private double em(MessageContent content, boolean hasNewState) {
+    return Math.rint(
+        hasNewState && content.cells().size() == 1 ? fontSize : REDUCED_SCALE * fontSize);
   }
 
   private static int columns(MessageContent content) {

@@ -14,7 +14,9 @@ import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.model.entry.EntryStyle;
 import hearsay.ui.model.entry.Replicas;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -33,8 +35,8 @@ public final class FlightTable {
   /// The number of messages with new state above which all are drawn as dots instead of badges.
   private static final int MAX_BADGES = 48;
 
-  /// Redundant messages have badges only while at most this many messages carry state.
-  private static final int MAX_REDUNDANT_BADGES = 16;
+  /// Redundant messages have badges only while about this many entries or fewer are in flight.
+  private static final int MAX_REDUNDANT_ENTRIES = 16;
 
   /// The most entries that a badge lists between small cards, where links are short.
   private static final int MAX_SMALL_CELLS = 3;
@@ -58,7 +60,22 @@ public final class FlightTable {
       long dueNanos,
       FrameKey frame,
       long position,
-      MessageContent content) {}
+      MessageContent content) {
+    private Dot asRedundant() {
+      return new Dot(
+          link,
+          kind,
+          count,
+          false,
+          isExternal,
+          segment,
+          sentAtNanos,
+          dueNanos,
+          frame,
+          position,
+          MessageContent.NONE);
+    }
+  }
 
   private final List<Dot> dots;
   private final boolean isBeforeFirstUpdate;
@@ -97,17 +114,34 @@ public final class FlightTable {
     var informative = sample.informative().size();
     Function<Message, MessageContent> none = _ -> MessageContent.NONE;
     var content = informative > MAX_BADGES ? none : contents(snapshot, plan.metrics().size());
-    var redundant = sample.redundant().stream().filter(it -> transfersState(it.message())).count();
+    var redundant =
+        sample.redundant().stream()
+            .filter(it -> transfersState(it.message()))
+            .mapToInt(it -> Math.max(1, it.message().size()))
+            .sum();
     var hasRoom =
-        informative + redundant <= MAX_REDUNDANT_BADGES
+        informative + redundant <= MAX_REDUNDANT_ENTRIES
             && !snapshot.operations().acknowledged().isEmpty();
     Function<Message, MessageContent> redundantContent =
         message -> (hasRoom && transfersState(message) ? content : none).apply(message);
     var dots = dots(sample.informative(), true, plan, arrivals, content);
+    markCopies(dots);
     dots.addAll(dots(sample.redundant(), false, plan, arrivals, redundantContent));
     var shown = dots.size() + sample.omitted() > MAX_UNMERGED ? merged(dots) : dots;
     shown.sort(FlightTable::topFirst);
     return new FlightTable(shown, snapshot.operations().acknowledged().isEmpty(), sample.omitted());
+  }
+
+  /// After a heal, several peers send a node the same entries. Only the copy that is due first can
+  /// change its state, so the others are drawn as redundant, which leaves room for one large badge.
+  private static void markCopies(List<Dot> dots) {
+    var seen = new HashSet<Map.Entry<String, MessageContent>>();
+    dots.sort(Comparator.comparingLong(Dot::dueNanos).thenComparingLong(Dot::position));
+    dots.replaceAll(
+        dot ->
+            dot.content().cells().size() < 2 || seen.add(Map.entry(dot.link().to(), dot.content()))
+                ? dot
+                : dot.asRedundant());
   }
 
   private static boolean transfersState(Message message) {

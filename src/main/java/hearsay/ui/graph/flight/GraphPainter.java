@@ -74,14 +74,19 @@ public final class GraphPainter {
     messagePainter.paint(surface, flights, badges.keySet(), clusterNanos);
     effectPainter.paint(surface, effects, plan, realNanos);
     // All arrowheads come first, so that none covers another badge's text.
-    badges.forEach((dot, box) -> badgePainter.paintArrowhead(surface, flights.hasNewState(dot), box, flights.segment(dot)));
-    badges.forEach((dot, box) -> badgePainter.paint(surface, flights.content(dot), flights.hasNewState(dot), box));
+    badges.forEach(
+        (dot, box) ->
+            badgePainter.paintArrowhead(
+                surface, flights.hasNewState(dot), box, flights.segment(dot)));
+    badges.forEach(
+        (dot, box) ->
+            badgePainter.paint(surface, flights.content(dot), flights.hasNewState(dot), box));
     highlightPainter.paintSelectedMessage(surface, highlights, flights, badges, clusterNanos);
   }
 
   /// The bounds of the messages that are drawn as badges, by their index in `flights`.
   Map<Integer, Box> badges(FlightTable flights, long clusterNanos) {
-    return BadgeLayout.of(flights, badgePainter, clusterNanos);
+    return BadgeLayout.of(flights, badgePainter, plan.boxes().values(), clusterNanos);
   }
 
   double hitRadius(MessageShape kind) {

@@ -93,7 +93,7 @@ public enum GraphSymbol {
           .paint(surface, new LinkFrame(List.of(line(segment)), Set.of(), List.of(), Set.of()));
     }
     var dots = new MessagePainter(palette, 0.8 * em, false);
-    var badges = new BadgePainter(palette, this == OLD ? em : 0.8 * em);
+    var badges = new BadgePainter(palette, 0.9 * em);
     var middle = segment.at(0.5);
     switch (this) {
       case STATE, CHANGED, RESTARTED -> paintEntry(surface, palette, middle, em);

@@ -86,6 +86,16 @@ class MessageBadgeTest {
     assertThat(texts(svg(flights(world)))).containsExactly("n1", "1");
   }
 
+  @Test
+  void copiesOfAStateForOneReceiverShareABadge() {
+    var story = Story.of(CounterRule.PN, "n1", "n2", "n4");
+    story.click("n1", 3).tell("n1", "n2").click("n2", 1).tell("n2", "n1");
+    story.send("n1", "n4");
+    story.send("n2", "n4");
+
+    assertThat(texts(svg(story))).containsExactly("n1", "3", "n2", "1");
+  }
+
   private static FlightTable flights(GraphWorld world) {
     return FlightTable.of(world.snapshot(), world.plan());
   }
