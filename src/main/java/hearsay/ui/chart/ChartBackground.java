@@ -60,15 +60,20 @@ final class ChartBackground {
       if (isCut && Double.isNaN(from)) {
         from = axis.x(bucketStart(series, bucket));
       } else if (!isCut && !Double.isNaN(from)) {
-        surface.fill(
-            from, plot.top(), axis.x(bucketStart(series, bucket)), bottom, colors.chartPartition());
+        markCut(from, axis.x(bucketStart(series, bucket)), plot.top(), bottom);
         from = Double.NaN;
       }
     }
     if (series.size() > 0 && series.cuts(series.size() - 1) > 0) {
       double last = axis.x(bucketStart(series, series.size()));
-      surface.fill(last, plot.top(), plot.right(), bottom, colors.chartPartition());
+      markCut(last, plot.right(), plot.top(), bottom);
     }
+  }
+
+  /// Shades a period with cut links. The bar distinguishes it from the shaded range of values.
+  private void markCut(double left, double right, double top, double bottom) {
+    surface.fill(left, top, right, bottom, colors.chartPartition());
+    surface.fill(left, top - 0.25 * em, right, top, colors.cut());
   }
 
   void drawCursors(TimeAxis axis, Area plot) {

@@ -46,9 +46,9 @@ record FailureDrawing(List<MassFailure> failures) implements ExperimentChart {
 
     int color(Palette colors) {
       return switch (this) {
-        case REPAIRED -> colors.accent();
-        case LAST -> colors.series(1);
-        case FIRST -> colors.cut();
+        case REPAIRED -> colors.ink();
+        case LAST -> colors.node(3);
+        case FIRST -> colors.node(4);
       };
     }
 

@@ -1,10 +1,12 @@
 package hearsay.ui.chart;
 
-import static hearsay.ui.control.FormControls.button;
-import static hearsay.ui.control.FormControls.label;
-import static hearsay.ui.control.FormControls.section;
-import static hearsay.ui.control.FormControls.sections;
 
+import javafx.fxml.FXML;
+import hearsay.ui.control.FxmlForm;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+import javafx.scene.control.SpinnerValueFactory.IntegerSpinnerValueFactory;
 import hearsay.base.text.Texts;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.GossipSettings;
@@ -21,12 +23,10 @@ import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.function.Supplier;
 import javafx.beans.InvalidationListener;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
 import javafx.beans.value.ObservableValue;
-import javafx.scene.Node;
 import javafx.scene.control.Spinner;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -48,17 +48,22 @@ public final class MeasurePane extends StackPane {
   private final Trials trials;
   private final Appearance appearance;
   private final PixelLayer pixels = new PixelLayer();
-  private final Pane chart = new Pane(pixels);
-  private final Spinner<Integer> fanout = spinner("fanout", 1, GossipSettings.MAX_PEERS, 1);
-  private final Spinner<Integer> interval =
-      spinner(
-          "syncInterval",
-          GossipSettings.MIN_INTERVAL_MILLIS,
-          GossipSettings.MAX_INTERVAL_MILLIS,
-          100);
-  private final Spinner<Integer> peers = spinner("syncPeers", 1, GossipSettings.MAX_PEERS, 1);
-
   private final BooleanBinding isChanged;
+
+  @FXML private Button runTrials;
+  @FXML private HBox applyFirst;
+  @FXML private Button gossipApplyFirst;
+  @FXML private Button cancelTrials;
+  @FXML private Label trialsProgress;
+  @FXML private VBox trialsResults;
+  @FXML private Pane chart;
+  @FXML private Label trialsWords;
+  @FXML private Label trialsBefore;
+  @FXML private VBox gossipForm;
+  @FXML private Spinner<Integer> fanout;
+  @FXML private Spinner<Integer> syncInterval;
+  @FXML private Spinner<Integer> syncPeers;
+  @FXML private Button gossipApply;
 
   public MeasurePane(
       ClusterChoice choice,
@@ -72,32 +77,21 @@ public final class MeasurePane extends StackPane {
     this.selectionState = selectionState;
     this.trials = trials;
     this.appearance = appearance;
-    setId("measurePane");
-    getStyleClass().addAll("faults", "measure");
+    FxmlForm.load(this, "measure.fxml", TEXTS);
+    configure(fanout, 1, GossipSettings.MAX_PEERS, 1);
+    configure(syncInterval, GossipSettings.MIN_INTERVAL_MILLIS, GossipSettings.MAX_INTERVAL_MILLIS, 100);
+    configure(syncPeers, 1, GossipSettings.MAX_PEERS, 1);
     choice.gossipProperty().subscribe(this::show);
     isChanged =
         Bindings.createBooleanBinding(
             () -> !enteredSettings().equals(choice.gossipProperty().get()),
             fanout.valueProperty(),
-            interval.valueProperty(),
-            peers.valueProperty(),
+            syncInterval.valueProperty(),
+            syncPeers.valueProperty(),
             choice.gossipProperty());
-    var gossip = gossipSection();
-    Visibility.bind(gossip, hasGossip);
-    getChildren().add(sections(trialsSection(), gossip));
-  }
-
-  private Node gossipSection() {
-    for (var number : List.of(fanout, interval, peers)) {
-      number.addEventHandler(KeyEvent.KEY_PRESSED, key -> applyOnEnter(key, number));
-    }
-    return section(
-        label(() -> TEXTS.get("gossip"), "heading"),
-        row(() -> TEXTS.get("gossip.fanout"), fanout, () -> TEXTS.get("gossip.peers")),
-        row(() -> TEXTS.get("gossip.every"), interval, () -> TEXTS.get("gossip.millis")),
-        row(() -> TEXTS.get("gossip.asks"), peers, () -> TEXTS.get("gossip.peers")),
-        label(() -> TEXTS.get("gossip.about"), "quiet"),
-        applyButton("gossipApply"));
+    Visibility.bind(gossipForm, hasGossip);
+    List.of(gossipApply, gossipApplyFirst).forEach(this::bindApply);
+    bindTrials();
   }
 
   /// Applies the spinner's value when Enter is pressed. The spinner then gives up the focus, so
@@ -112,10 +106,8 @@ public final class MeasurePane extends StackPane {
     }
   }
 
-  private Node applyButton(String id) {
-    var apply = button(() -> TEXTS.get("gossip.apply"), id, () -> choice.gossip(enteredSettings()));
-    apply.getStyleClass().add("accent");
-    apply.setMinWidth(USE_PREF_SIZE);
+  private void bindApply(Button apply) {
+    apply.setOnAction(_ -> choice.gossip(enteredSettings()));
     apply
         .disableProperty()
         .bind(
@@ -124,7 +116,6 @@ public final class MeasurePane extends StackPane {
                 isChanged,
                 gate.obstacleProperty(),
                 gate.progressProperty()));
-    return apply;
   }
 
   private String originNode() {
@@ -138,40 +129,28 @@ public final class MeasurePane extends StackPane {
     return !gate.obstacleProperty().get().isEmpty() || !gate.progressProperty().get().isEmpty();
   }
 
-  private Node trialsSection() {
-    var start =
-        button(
-            () -> TEXTS.get("trials.start", Trials.RUNS),
-            "runTrials",
-            () -> trials.start(originNode()));
-    start.disableProperty().bind(gate.obstacleProperty().isNotEmpty());
+  private void bindTrials() {
+    LocalizedBindings.bind(runTrials.textProperty(), () -> TEXTS.get("trials.start", Trials.RUNS));
+    runTrials.setOnAction(_ -> trials.start(originNode()));
+    runTrials.disableProperty().bind(gate.obstacleProperty().isNotEmpty());
     var isRunning = trials.progressProperty().isNotEmpty();
     // Edited settings must be applied first, or the results would not match the fields.
-    var first =
-        new HBox(applyButton("gossipApplyFirst"), label(() -> TEXTS.get("gossip.first"), "quiet"));
-    first.getStyleClass().add("field");
-    Visibility.bind(first, isChanged.and(isRunning.not()));
-    Visibility.bind(start, isChanged.or(isRunning).not());
-    var cancel = button(() -> TEXTS.get("cancel"), "cancelTrials", trials::cancel);
-    cancel.setMinWidth(USE_PREF_SIZE);
-    Visibility.bind(cancel, isRunning);
-    List.of(start, cancel).forEach(FormControls::ignoreSecondClick);
-    var progress = label("", "quiet");
-    progress.textProperty().bind(trials.progressProperty());
-    var actions = new HBox(start, first, cancel, progress);
-    actions.getStyleClass().add("field");
-    var caption = label("", "words");
-    caption.setId("trialsWords");
+    Visibility.bind(applyFirst, isChanged.and(isRunning.not()));
+    Visibility.bind(runTrials, isChanged.or(isRunning).not());
+    cancelTrials.setOnAction(_ -> trials.cancel());
+    Visibility.bind(cancelTrials, isRunning);
+    List.of(runTrials, cancelTrials).forEach(FormControls::ignoreSecondClick);
+    trialsProgress.textProperty().bind(trials.progressProperty());
     LocalizedBindings.bind(
-        caption.textProperty(), () -> TrialsDrawing.of(trials.runs()).text(), trials.runs());
-    var earlier = label("", "quiet");
-    earlier.setId("trialsBefore");
+        trialsWords.textProperty(), () -> TrialsDrawing.of(trials.runs()).text(), trials.runs());
     LocalizedBindings.bind(
-        earlier.textProperty(),
+        trialsBefore.textProperty(),
         () -> TEXTS.get("trials.before", TrialsDrawing.of(trials.earlier()).text()),
         trials.earlier());
-    Visibility.bind(earlier, Bindings.isNotEmpty(trials.earlier()));
-    chart.setMinSize(0, 0);
+    Visibility.bind(trialsBefore, Bindings.isNotEmpty(trials.earlier()));
+    // An empty chart would push the gossip settings out of view.
+    Visibility.bind(trialsResults, Bindings.isNotEmpty(trials.runs()).or(isRunning));
+    chart.getChildren().add(pixels);
     InvalidationListener changed = any -> draw();
     trials.runs().addListener(changed);
     chart.widthProperty().addListener((property, before, now) -> draw());
@@ -179,13 +158,6 @@ public final class MeasurePane extends StackPane {
     appearance.darkProperty().addListener((property, before, now) -> draw());
     appearance.textSize().addListener((property, before, now) -> draw());
     LocalizedBindings.onLanguageChange(chart, this::draw);
-    return section(
-        label(() -> TEXTS.get("trials"), "heading"),
-        label(() -> TEXTS.get("trials.about"), "quiet"),
-        actions,
-        chart,
-        caption,
-        earlier);
   }
 
   private void draw() {
@@ -206,17 +178,17 @@ public final class MeasurePane extends StackPane {
 
   private void show(GossipSettings now) {
     fanout.getValueFactory().setValue(now.fanout());
-    interval.getValueFactory().setValue(now.syncIntervalMillis());
-    peers.getValueFactory().setValue(now.maxSyncPeers());
+    syncInterval.getValueFactory().setValue(now.syncIntervalMillis());
+    syncPeers.getValueFactory().setValue(now.maxSyncPeers());
   }
 
   private GossipSettings enteredSettings() {
-    return new GossipSettings(fanout.getValue(), interval.getValue(), peers.getValue());
+    return new GossipSettings(fanout.getValue(), syncInterval.getValue(), syncPeers.getValue());
   }
 
-  private static Spinner<Integer> spinner(String id, int min, int max, int step) {
-    var spinner = new Spinner<Integer>(min, max, min, step);
-    spinner.setId(id);
+  private void configure(Spinner<Integer> spinner, int min, int max, int step) {
+    spinner.addEventHandler(KeyEvent.KEY_PRESSED, key -> applyOnEnter(key, spinner));
+    spinner.setValueFactory(new IntegerSpinnerValueFactory(min, max, min, step));
     spinner
         .getValueFactory()
         .setConverter(
@@ -231,8 +203,6 @@ public final class MeasurePane extends StackPane {
                 }
               }
             });
-    spinner.setEditable(true);
-    return spinner;
   }
 
   /// Shows `number` in the spinner's editor. JavaFX does not refresh the editor's text if the
@@ -240,13 +210,5 @@ public final class MeasurePane extends StackPane {
   private static int showInEditor(Spinner<Integer> spinner, double number) {
     spinner.getEditor().setText(Integer.toString((int) number));
     return (int) number;
-  }
-
-  private static Node row(Supplier<String> name, Spinner<Integer> number, Supplier<String> unit) {
-    var caption = label(name, "name");
-    caption.setLabelFor(number);
-    var row = new HBox(caption, number, label(unit, "unit"));
-    row.getStyleClass().add("field");
-    return row;
   }
 }

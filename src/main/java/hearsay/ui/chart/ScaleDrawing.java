@@ -73,9 +73,9 @@ record ScaleDrawing(List<ScalePoint> points, int maxNodes) implements Experiment
 
   private static int color(Dissemination strategy, Palette colors) {
     return switch (strategy) {
-      case HEARSAY -> colors.accent();
-      case PUSH_PULL -> colors.series(1);
-      case PUSH -> colors.cut();
+      case HEARSAY -> colors.ink();
+      case PUSH_PULL -> colors.node(3);
+      case PUSH -> colors.node(4);
     };
   }
 

@@ -3,6 +3,7 @@ package hearsay.ui.chart;
 import static hearsay.ui.control.FormControls.button;
 import static hearsay.ui.control.FormControls.label;
 
+import hearsay.ui.control.Tooltips;
 import hearsay.base.text.Texts;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
@@ -176,11 +177,11 @@ public final class ScalePane extends VBox {
         () ->
             isRunning.get()
                 ? TEXTS.get("percent", Math.min(99, Math.round(100 * lab.progressProperty().get())))
-                : isFailureExperiment.get() || maxNodes.getItems().contains(ScaleSweep.MAX_NODES)
-                    ? ""
-                    : TEXTS.get("scale.memory"),
-        lab.progressProperty(),
-        isFailureExperiment);
+                : "",
+        lab.progressProperty());
+    if (!maxNodes.getItems().contains(ScaleSweep.MAX_NODES)) {
+      Tooltips.install(maxNodes, () -> TEXTS.get("scale.memory"));
+    }
     HBox.setHgrow(progress, Priority.ALWAYS);
     var upTo = label("", "name");
     LocalizedBindings.bind(

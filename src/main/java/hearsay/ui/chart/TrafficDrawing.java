@@ -130,7 +130,7 @@ final class TrafficDrawing implements TimeChartRenderer {
               strip.bottom() - strip.height() * share,
               right(rates, times, cell),
               strip.bottom(),
-              Argb.faded(colors.cut(), 0.8));
+              colors.ink());
         }
       }
       double middle = strip.top() + strip.height() / 2;
@@ -156,7 +156,7 @@ final class TrafficDrawing implements TimeChartRenderer {
       double x = plot.left();
       x = legendEntry(x, y, TEXTS.get("traffic.messages"), true, Argb.faded(colors.muted(), 0.55));
       x = legendEntry(x, y, TEXTS.get("traffic.bytes"), false, colors.accent());
-      legendEntry(x, y, TEXTS.get("traffic.useless"), true, Argb.faded(colors.cut(), 0.8));
+      legendEntry(x, y, TEXTS.get("traffic.useless"), true, colors.ink());
     }
 
     /// Draws a legend entry if it fits, and returns the x coordinate for the next entry.

@@ -1,5 +1,6 @@
 package hearsay.ui.chart;
 
+import hearsay.ui.model.entry.Replicas;
 import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.analysis.TimeSeries;
@@ -20,7 +21,7 @@ final class ValuesDrawing implements TimeChartRenderer {
   private static final Texts TEXTS = Texts.of(ValuesDrawing.class);
 
   /// The maximum number of nodes drawn in distinct colours; larger clusters get grey lines.
-  private static final int MAX_COLOURED = 8;
+  private static final int MAX_COLOURED = Replicas.COLOURS;
 
   private static final double HOVER_DISTANCE_EM = 1.2;
 
@@ -178,14 +179,18 @@ final class ValuesDrawing implements TimeChartRenderer {
       double shift = isColoured ? Math.min(2, unit / (2.0 * nodes.size())) : 0;
       for (int i = 0; i < nodes.size(); i++) {
         if (!nodes.get(i).equals(highlighted)) {
-          int color = isColoured ? colors.series(i) : Argb.faded(colors.muted(), 0.55);
+          int color = isColoured ? nodeColor(nodes.get(i)) : Argb.faded(colors.muted(), 0.55);
           line(lines.get(i), times, values, shift(i, shift), isColoured ? 2 : 1, color);
         }
       }
       int index = nodes.indexOf(highlighted);
       if (index >= 0) {
-        line(lines.get(index), times, values, shift(index, shift), 3, colors.ink());
+        line(lines.get(index), times, values, shift(index, shift), 4, nodeColor(highlighted));
       }
+    }
+
+    private int nodeColor(String node) {
+      return colors.node(Replicas.colour(node));
     }
 
     private double shift(int index, double shift) {
@@ -283,7 +288,7 @@ final class ValuesDrawing implements TimeChartRenderer {
       if (!backdrop.isMouseOver(plot)) {
         var signs = new ArrayList<>(List.of(TEXTS.get("values"), TEXTS.get("values.grey")));
         if (IntStream.range(0, series.size()).anyMatch(bucket -> series.cuts(bucket) > 0)) {
-          signs.add(TEXTS.get("values.yellow"));
+          signs.add(TEXTS.get("values.cut"));
         }
         signs.add(TEXTS.get("values.below"));
         backdrop.drawLegend(plot, colors.muted(), signs);

@@ -1,19 +1,16 @@
 package hearsay.ui.faults;
 
 import static hearsay.ui.control.FormControls.button;
-import static hearsay.ui.control.FormControls.column;
 import static hearsay.ui.control.FormControls.label;
-import static hearsay.ui.control.FormControls.section;
-import static hearsay.ui.control.FormControls.sections;
 
+import javafx.fxml.FXML;
+import hearsay.ui.control.FxmlForm;
 import hearsay.base.text.Texts;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
-import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
@@ -27,44 +24,46 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 /// The pane for editing link faults, bound to a [FaultsViewModel]. Application thread only.
-public final class FaultsPane extends StackPane {
-  private static final int LIST_ROWS = 5;
-
-  private static final double ROW_EMS = 2.2;
-
+public final class FaultsPane extends VBox {
   private static final Texts TEXTS = Texts.of(FaultsPane.class);
 
   private final FaultsViewModel model;
 
+  @FXML private VBox faultEditor;
+  @FXML private FlowPane faultScopes;
+  @FXML private Label faultsHint;
+  @FXML private FlowPane faultPresets;
+  @FXML private CheckBox faultCut;
+  @FXML private VBox faultFields;
+  @FXML private Button faultsApply;
+  @FXML private Button faultsReset;
+  @FXML private Button faultsUndo;
+  @FXML private Button faultsRedo;
+  @FXML private Label faultsPreview;
+  @FXML private Label faultsTime;
+  @FXML private Label faultyLinksTitle;
+  @FXML private ListView<FaultyLinkRow> faultyLinks;
+  @FXML private Label faultsObstacle;
+  @FXML private VBox pickedFrame;
+  @FXML private Label pickedFrameText;
+  @FXML private Button dropFrame;
+  @FXML private Button duplicateFrame;
+
   public FaultsPane(FaultsViewModel model) {
     this.model = model;
-    setId("faultsPane");
-    getStyleClass().add("faults");
-    // Parts that appear during editing come last, so that nothing moves under the mouse.
-    var change =
-        section(scopes(), hint(), presets(), cut(), fields(), buttons(), preview(), time());
-    var body = column("sections", change);
-    body.disableProperty().bind(model.obstacleProperty().isNotEmpty());
-    var scroll = sections(body, list());
-    VBox.setVgrow(scroll, Priority.ALWAYS);
-    getChildren().add(new VBox(scroll, obstacle(), frame()));
+    FxmlForm.load(this, "faults.fxml", TEXTS);
+    addScopes();
+    bindEditor();
+    bindList();
+    bindPickedFrame();
+    bindOrHide(faultsObstacle, model.obstacleProperty());
   }
 
-  private Node obstacle() {
-    var words = text(model.obstacleProperty(), "obstacle");
-    words.setId("faultsObstacle");
-    words.setMinHeight(USE_PREF_SIZE);
-    return words;
-  }
-
-  private Node scopes() {
+  private void addScopes() {
     var group = new ToggleGroup();
-    var row = new FlowPane();
-    row.getStyleClass().add("scopes");
     for (var scope : Scope.values()) {
       var button = new ToggleButton();
       button.setId("scope-" + scope);
@@ -82,69 +81,36 @@ public final class FaultsPane extends StackPane {
             button.setSelected(true);
           });
       model.scopeProperty().subscribe(chosen -> button.setSelected(chosen == scope));
-      row.getChildren().add(button);
+      faultScopes.getChildren().add(button);
     }
-    return row;
   }
 
-  private Node hint() {
-    var hint = label("", "quiet");
+  private void bindEditor() {
+    faultEditor.disableProperty().bind(model.obstacleProperty().isNotEmpty());
     LocalizedBindings.bind(
-        hint.textProperty(),
+        faultsHint.textProperty(),
         () -> TEXTS.get(model.linkProperty().get() == null ? "hint" : "hint.other"),
         model.linkProperty());
-    return hint;
-  }
-
-  /// Creates the preset buttons. Presets are easy to undo, so they are applied without
-  /// confirmation.
-  private Node presets() {
-    return row(Stream.of(FaultPreset.values()).map(this::preset).toArray(Node[]::new));
-  }
-
-  private Node preset(FaultPreset preset) {
-    var button = button(preset::title, "preset-" + preset, () -> model.apply(preset));
-    Tooltips.install(button, preset::tip);
-    return button;
-  }
-
-  private Node cut() {
-    var cut = new CheckBox();
-    LocalizedBindings.bind(cut.textProperty(), () -> TEXTS.get("cut"));
-    cut.setWrapText(true);
-    cut.setId("faultCut");
-    cut.selectedProperty().bindBidirectional(model.form().cutProperty());
-    cut.indeterminateProperty().bindBidirectional(model.form().cutMixedProperty());
-    return cut;
-  }
-
-  private Node fields() {
-    return column(
-        "fields",
-        model.form().fields().stream()
-            .map(field -> new FaultRow(field, model::apply))
-            .toArray(Node[]::new));
-  }
-
-  private Node preview() {
-    var words = text(model.previewProperty(), "preview");
-    words.setId("faultsPreview");
-    return words;
-  }
-
-  private Node time() {
-    return text(model.timeProperty(), "quiet");
-  }
-
-  private Node buttons() {
-    var apply = button(() -> TEXTS.get("apply"), "faultsApply", model::apply);
-    apply.getStyleClass().add("accent");
-    apply.disableProperty().bind(model.applicableProperty().not());
-    var undo = button(() -> TEXTS.get("undo"), "faultsUndo", model::undo);
-    var redo = button(() -> TEXTS.get("redo"), "faultsRedo", model::redo);
-    explain(undo, "undo.step", model.undoableProperty());
-    explain(redo, "redo.step", model.redoableProperty());
-    return row(apply, button(() -> TEXTS.get("reset"), "faultsReset", model::reset), undo, redo);
+    // Presets are easy to undo, so they are applied without confirmation.
+    for (var preset : FaultPreset.values()) {
+      var button = button(preset::title, "preset-" + preset, () -> model.apply(preset));
+      Tooltips.install(button, preset::tip);
+      faultPresets.getChildren().add(button);
+    }
+    faultCut.selectedProperty().bindBidirectional(model.form().cutProperty());
+    faultCut.indeterminateProperty().bindBidirectional(model.form().cutMixedProperty());
+    for (var field : model.form().fields()) {
+      faultFields.getChildren().add(new FaultRow(field, model::apply));
+    }
+    faultsApply.disableProperty().bind(model.applicableProperty().not());
+    faultsApply.setOnAction(_ -> model.apply());
+    faultsReset.setOnAction(_ -> model.reset());
+    faultsUndo.setOnAction(_ -> model.undo());
+    faultsRedo.setOnAction(_ -> model.redo());
+    explain(faultsUndo, "undo.step", model.undoableProperty());
+    explain(faultsRedo, "redo.step", model.redoableProperty());
+    bindOrHide(faultsPreview, model.previewProperty());
+    bindOrHide(faultsTime, model.timeProperty());
   }
 
   private static void explain(Button button, String key, ObservableValue<String> step) {
@@ -154,30 +120,22 @@ public final class FaultsPane extends StackPane {
     button.disableProperty().bind(step.map(String::isEmpty));
   }
 
-  private Node frame() {
+  private void bindPickedFrame() {
     var frame = model.frame();
-    var drop = button(() -> TEXTS.get("frame.drop"), "dropFrame", frame::drop);
-    var duplicate = button(() -> TEXTS.get("frame.duplicate"), "duplicateFrame", frame::duplicate);
-    drop.disableProperty().bind(frame.inFlightProperty().not());
-    duplicate.disableProperty().bind(frame.inFlightProperty().not());
-    var section =
-        section(
-            label(() -> TEXTS.get("frame"), "heading"),
-            text(frame.textProperty(), "words"),
-            row(drop, duplicate));
-    section.getStyleClass().add("picked-frame");
-    section.disableProperty().bind(model.obstacleProperty().isNotEmpty());
-    Visibility.bind(section, Bindings.isNotEmpty(frame.textProperty()));
-    return section;
+    dropFrame.setOnAction(_ -> frame.drop());
+    duplicateFrame.setOnAction(_ -> frame.duplicate());
+    dropFrame.disableProperty().bind(frame.inFlightProperty().not());
+    duplicateFrame.disableProperty().bind(frame.inFlightProperty().not());
+    pickedFrameText.textProperty().bind(frame.textProperty());
+    pickedFrame.disableProperty().bind(model.obstacleProperty().isNotEmpty());
+    Visibility.bind(pickedFrame, Bindings.isNotEmpty(frame.textProperty()));
   }
 
-  private Node list() {
-    var list = new ListView<>(model.faultyLinks());
-    list.setId("faultyLinks");
-    list.setCellFactory(FaultyLinkCell::new);
-    list.setPlaceholder(label(() -> TEXTS.get("list.none"), "quiet"));
-    list.setStyle("-fx-pref-height: " + LIST_ROWS * ROW_EMS + "em;");
-    list.getSelectionModel()
+  private void bindList() {
+    faultyLinks.setItems(model.faultyLinks());
+    faultyLinks.setCellFactory(FaultyLinkCell::new);
+    faultyLinks.setPlaceholder(label(() -> TEXTS.get("list.none"), "quiet"));
+    faultyLinks.getSelectionModel()
         .selectedItemProperty()
         .subscribe(
             row -> {
@@ -185,13 +143,10 @@ public final class FaultsPane extends StackPane {
                 model.select(row.link());
               }
             });
-    var heading = label("", "heading");
     LocalizedBindings.bind(
-        heading.textProperty(),
+        faultyLinksTitle.textProperty(),
         () -> TEXTS.get("list", model.faultyLinks().size()),
         model.faultyLinks());
-    list.accessibleTextProperty().bind(heading.textProperty());
-    return section(heading, list);
   }
 
   private static final class FaultyLinkCell extends ListCell<FaultyLinkRow> {
@@ -209,17 +164,10 @@ public final class FaultsPane extends StackPane {
     }
   }
 
-  private static Label text(ObservableValue<String> words, String style) {
-    var label = label("", style);
-    label.textProperty().bind(words);
-    Visibility.bind(label, words.map(text -> !text.isEmpty()));
-    return label;
-  }
-
-  private static Node row(Node... buttons) {
-    var row = new FlowPane(buttons);
-    row.getStyleClass().add("buttons");
-    return row;
+  /// Binds a label's text, and hides the label while the text is empty.
+  private static void bindOrHide(Label label, ObservableValue<String> text) {
+    label.textProperty().bind(text);
+    Visibility.bind(label, label.textProperty().isNotEmpty());
   }
 
   private static final class FaultRow extends VBox {
@@ -251,7 +199,9 @@ public final class FaultsPane extends StackPane {
       unit.getStyleClass().add("unit");
       var line = new HBox(name, slider, text, unit);
       line.getStyleClass().add("field");
-      getChildren().addAll(line, text(field.errorProperty(), "error"));
+      var error = label("", "error");
+      bindOrHide(error, field.errorProperty());
+      getChildren().addAll(line, error);
     }
   }
 }

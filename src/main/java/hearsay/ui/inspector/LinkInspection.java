@@ -86,7 +86,7 @@ final class LinkInspection {
   }
 
   private Tone tone() {
-    return severed() == 0 ? Tone.GOOD : Tone.CUT;
+    return severed() == 0 ? Tone.PLAIN : Tone.CUT;
   }
 
   private Section state() {

@@ -55,7 +55,7 @@ final class MergeSection {
     var isNameEnough = actors.stream().map(ActorId::name).distinct().count() == actors.size();
     for (var actor : actors) {
       var label = isNameEnough ? NodeNames.printable(actor.name()) : InspectorFormat.actor(actor);
-      rows.add(row(label, mine.tally(actor), theirs.tally(actor)));
+      rows.add(row(Cell.ofNode(label, actor.name()), mine.tally(actor), theirs.tally(actor)));
     }
     rows.add(Row.text(outcome));
     return Section.of(title(one, other), SectionColumn.MERGE, rows);
@@ -73,11 +73,11 @@ final class MergeSection {
         Cell.quiet(""));
   }
 
-  private static Row row(String label, Tally mine, Tally theirs) {
+  private static Row row(Cell label, Tally mine, Tally theirs) {
     var max = mine.max(theirs);
     var cells =
         List.of(
-            Cell.of(label),
+            label,
             cell(InspectorFormat.plus(mine.increments()), mine.increments() > theirs.increments()),
             cell(InspectorFormat.minus(mine.decrements()), mine.decrements() > theirs.decrements()),
             Cell.quiet(winner(mine, theirs)),

@@ -228,7 +228,7 @@ record MessageInspection(
   }
 
   private Tone tone() {
-    return endOf(story).map(end -> isLost(end) ? Tone.CUT : Tone.GOOD).orElse(Tone.QUIET);
+    return endOf(story).map(end -> isLost(end) ? Tone.CUT : Tone.PLAIN).orElse(Tone.QUIET);
   }
 
   private static boolean isLost(JournalEvent end) {

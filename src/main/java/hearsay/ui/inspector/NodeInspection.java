@@ -84,7 +84,7 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
 
   private Tone tone() {
     return switch (node.lifecycle()) {
-      case RUNNING -> Tone.GOOD;
+      case RUNNING -> Tone.PLAIN;
       case CRASHED, FAILED -> Tone.CUT;
       case FOREIGN, TRACED -> Tone.QUIET;
     };

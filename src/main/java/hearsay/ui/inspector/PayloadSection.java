@@ -76,7 +76,7 @@ record PayloadSection(JournalEvent.@Nullable FrameDelivered delivery, String rec
     var isChanged = isChanged(actor);
     var cells =
         List.of(
-            Cell.of(NodeNames.printable(actor.name())),
+            Cell.ofNode(NodeNames.printable(actor.name()), actor.name()),
             Cell.of(InspectorFormat.plus(tally.increments())),
             Cell.quiet(InspectorFormat.minus(tally.decrements())),
             Cell.quiet(effectText(actor, tally, isChanged)));

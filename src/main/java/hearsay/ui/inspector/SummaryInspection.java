@@ -39,7 +39,7 @@ final class SummaryInspection {
         TEXTS.get("cluster.nodes", context.snapshot().nodes().size()),
         TEXTS.get(
             isPaused ? "cluster.paused" : context.canAct() ? "cluster.running" : "cluster.ran"),
-        isPaused || !context.canAct() ? Tone.QUIET : Tone.GOOD,
+        isPaused || !context.canAct() ? Tone.QUIET : Tone.PLAIN,
         sections,
         List.of());
   }

@@ -93,7 +93,7 @@ final class VectorSection {
     }
     rows.add(
         Row.cells(
-            Cell.strong(NodeNames.printable(name)),
+            Cell.ofNode(NodeNames.printable(name), name),
             Cell.of(""),
             Cell.of(""),
             Cell.quiet(TEXTS.get("vector.incarnations", entries.size()))));
@@ -106,7 +106,7 @@ final class VectorSection {
     var changed = changed(actor, tally);
     var cells =
         List.of(
-            Cell.of(label),
+            Cell.ofNode(label, actor.name()),
             Cell.of(InspectorFormat.plus(tally.increments())),
             Cell.quiet(InspectorFormat.minus(tally.decrements())),
             Cell.quiet(behind.isEmpty() ? changed : behind));

@@ -79,7 +79,7 @@ record ScrubberPainter(GraphicsContext pen, Palette colors, ScrubberAxis axis, d
     var left = Math.max(axis.left(), axis.x(beginMillis));
     pen.setFill(color(colors.muted()));
     pen.fillRoundRect(left, trackY(), axis.x(endMillis) - left, TRACK, TRACK, TRACK);
-    pen.setFill(isLive ? color(colors.good()) : color(colors.cutText()));
+    pen.setFill(color(isLive ? colors.muted() : colors.ink()));
     pen.fillRoundRect(left, trackY(), axis.x(shownMillis) - left, TRACK, TRACK, TRACK);
   }
 
@@ -114,7 +114,7 @@ record ScrubberPainter(GraphicsContext pen, Palette colors, ScrubberAxis axis, d
         pen.strokeLine(x + 0.8, bottom, x + 3.8, top);
       }
       case HEAL -> {
-        pen.setStroke(color(colors.good()));
+        pen.setStroke(color(colors.ink()));
         pen.strokeOval(x - size, top, 2 * size, 2 * size);
       }
       case CRASH -> {
@@ -191,7 +191,7 @@ record ScrubberPainter(GraphicsContext pen, Palette colors, ScrubberAxis axis, d
   void playhead(long shownMillis, boolean isLive) {
     var x = Math.rint(axis.x(shownMillis));
     var radius = 0.5 * em;
-    pen.setFill(isLive ? color(colors.good()) : color(colors.cutText()));
+    pen.setFill(color(isLive ? colors.muted() : colors.ink()));
     pen.fillRect(x - 1, 0, 2, trackY());
     pen.setStroke(color(colors.diagramBackground()));
     pen.setLineWidth(2);

@@ -1,5 +1,6 @@
 package hearsay.ui.timeline;
 
+import javafx.css.PseudoClass;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.control.PaneTabs;
 import hearsay.ui.control.TimeScaleEvent;
@@ -23,6 +24,8 @@ import javafx.stage.Window;
 public final class TimelinePane extends VBox {
   /// The height in pixels below which the tab's content is hidden.
   private static final double MIN_TAB_HEIGHT = 60;
+
+  private static final PseudoClass COLLAPSED = PseudoClass.getPseudoClass("collapsed");
 
   private final PaneTabs tabs;
   private final TimeBar bar;
@@ -70,6 +73,7 @@ public final class TimelinePane extends VBox {
   private void showTab() {
     var room = getHeight() - minHeight(-1);
     var isShown = isVisible() && room >= MIN_TAB_HEIGHT;
+    pseudoClassStateChanged(COLLAPSED, !isShown);
     if (isShown != tabs.content().isVisible()) {
       Visibility.set(tabs.content(), isShown);
       // Deferred, because layout requests made during a layout pass are ignored.

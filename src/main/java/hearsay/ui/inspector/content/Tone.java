@@ -7,7 +7,6 @@ public enum Tone {
   PLAIN,
   QUIET,
   STRONG,
-  GOOD,
   CUT;
 
   public String style() {

@@ -40,7 +40,7 @@ final class CellsPane extends Region {
 
   private static Label label(Cell cell, SectionColumn column) {
     var label = new Label(cell.text());
-    label.getStyleClass().addAll("cell", cell.tone().style());
+    label.getStyleClass().addAll("cell", cell.style());
     if (column.isFigures()) {
       label.getStyleClass().add("figures");
     }
@@ -62,9 +62,9 @@ final class CellsPane extends Region {
     for (int i = 0; i < labels.size(); i++) {
       var cell = cells.get(i);
       labels.get(i).setText(cell.text());
-      if (cell.tone() != shown.get(i).tone()) {
-        labels.get(i).getStyleClass().remove(shown.get(i).tone().style());
-        labels.get(i).getStyleClass().add(cell.tone().style());
+      if (!cell.style().equals(shown.get(i).style())) {
+        labels.get(i).getStyleClass().remove(shown.get(i).style());
+        labels.get(i).getStyleClass().add(cell.style());
       }
     }
     shown = cells;

@@ -11,6 +11,9 @@ public record PaneSizes(double rightWidth, double bottomHeight) {
   /// Extra width for the comparison graph, so that a confirmation prompt fits over either graph.
   public static final double SECOND_GRAPH_WIDTH = 260;
 
+  /// Extra width for the graph in projector mode, where it must be legible from a distance.
+  public static final double PROJECTOR_GRAPH_WIDTH = 160;
+
   public static final double MIN_RIGHT_WIDTH = 240;
 
   static final double MIN_TAB_HEIGHT = 84;
@@ -27,10 +30,16 @@ public record PaneSizes(double rightWidth, double bottomHeight) {
       double scrubber,
       double zoom) {
     return new PaneSizes(
-        wantedRight == 0 ? 0 : right(width - MIN_GRAPH_WIDTH * zoom, wantedRight * zoom, zoom),
+        wantedRight == 0 ? 0 : right(width - MIN_GRAPH_WIDTH * zoom, wantedRight * growth(zoom), zoom),
         wantedBottom == 0
             ? 0
-            : bottom(height - minHeight(zoom), wantedBottom * zoom, scrubber, zoom));
+            : bottom(height - MIN_GRAPH_HEIGHT * growth(zoom), wantedBottom * growth(zoom), scrubber, zoom));
+  }
+
+  /// Returns the factor by which the panes grow at a text scale. They grow more slowly than the
+  /// text, so that the graph keeps most of the window.
+  public static double growth(double zoom) {
+    return Math.min(zoom, (1 + zoom) / 2);
   }
 
   /// Whether this width is too small for both the graph and the right pane.
@@ -39,14 +48,8 @@ public record PaneSizes(double rightWidth, double bottomHeight) {
   }
 
   private static double right(double available, double wanted, double zoom) {
-    var given = Math.min(wanted, available);
-    return given < MIN_RIGHT_WIDTH * zoom ? 0 : Math.floor(given);
-  }
-
-  /// Returns the graph's minimum height, which grows more slowly than the text size. This leaves
-  /// room for the charts: the graph's node cards can shrink to fit, but charts cannot.
-  private static double minHeight(double zoom) {
-    return MIN_GRAPH_HEIGHT * Math.min(zoom, (1 + zoom) / 2);
+    var min = MIN_RIGHT_WIDTH * zoom;
+    return available < min ? 0 : Math.floor(Math.clamp(wanted, min, available));
   }
 
   private static double bottom(double available, double wanted, double scrubber, double zoom) {

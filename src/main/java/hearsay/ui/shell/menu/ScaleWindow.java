@@ -66,6 +66,7 @@ public final class ScaleWindow {
     LocalizedBindings.onLanguageChange(
         export, () -> export.getItems().setAll(exports(opened, pane)));
     var scene = new Scene(new StackPane(pane), WIDTH, HEIGHT);
+    scene.getRoot().getStyleClass().add("lab");
     LabTheme.apply(scene, appearance);
     // Use a filter, because the choice box consumes Esc.
     scene.addEventFilter(

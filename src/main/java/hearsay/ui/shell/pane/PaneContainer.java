@@ -32,14 +32,9 @@ final class PaneContainer extends Region {
 
   private static final double KEY_STEP = 16;
 
-  private final BooleanProperty twinned =
-      new SimpleBooleanProperty() {
-        @Override
-        protected void invalidated() {
-          requestLayout();
-        }
-      };
-
+  private final BooleanProperty twinned = new SimpleBooleanProperty();
+  private final BooleanProperty projector = new SimpleBooleanProperty();
+  private final BooleanProperty predicting = new SimpleBooleanProperty();
   private final Region center;
   private final PaneChoice choice;
   private final BooleanExpression isAllowed;
@@ -62,8 +57,11 @@ final class PaneContainer extends Region {
             choice.rightWidthProperty(),
             choice.bottomHeightProperty(),
             choice.maximizedProperty(),
+            twinned,
+            projector,
+            predicting,
             isAllowed)) {
-      dependency.addListener(changed -> requestLayout());
+      dependency.addListener((_, _, _) -> requestLayout());
     }
     // Create the panes lazily, because Lecture level does not show them.
     isAllowed.subscribe(
@@ -100,6 +98,16 @@ final class PaneContainer extends Region {
   /// Whether the centre area shows the graphs of two clusters side by side.
   BooleanProperty twinnedProperty() {
     return twinned;
+  }
+
+  BooleanProperty projectorProperty() {
+    return projector;
+  }
+
+  /// Whether a lesson awaits a prediction. The bottom pane is then hidden, because its charts and
+  /// events would reveal the answer.
+  BooleanProperty predictingProperty() {
+    return predicting;
   }
 
   private Region divider(Orientation orientation, DoubleConsumer resize, DoubleSupplier size) {
@@ -141,7 +149,7 @@ final class PaneContainer extends Region {
   /// Stores a pane's size, scaled to the default font size. The lower bound `min` keeps the pane's
   /// divider reachable.
   private void resize(DoubleProperty size, double wanted, double min) {
-    size.set(Math.clamp(wanted / zoom, min, LabSettings.Panes.MAX_SIDE));
+    size.set(Math.clamp(wanted / PaneSizes.growth(zoom), min, LabSettings.Panes.MAX_SIDE));
   }
 
   @Override
@@ -160,29 +168,40 @@ final class PaneContainer extends Region {
       case RIGHT ->
           new PaneSizes(
               Math.floor(Math.min(PaneSizes.MIN_RIGHT_WIDTH * zoom, 0.6 * getWidth())), 0);
-      case NONE ->
-          PaneSizes.of(
-              width(),
-              getHeight(),
-              isAllowed.get() && choice.rightProperty().get()
-                  ? choice.rightWidthProperty().get()
-                  : 0,
-              isAllowed.get() && choice.bottomProperty().get()
-                  ? choice.bottomHeightProperty().get()
-                  : 0,
-              sides.bottom().minHeight(getWidth()),
-              zoom);
+      case NONE -> {
+        var both = sizesIfShown(sides);
+        yield new PaneSizes(
+            isAllowed.get() && choice.rightProperty().get() ? both.rightWidth() : 0,
+            isAllowed.get() && choice.bottomProperty().get() ? both.bottomHeight() : 0);
+      }
     };
   }
 
-  /// Returns the width available to one graph and the right pane.
+  private PaneSizes sizesIfShown(Sides sides) {
+    return PaneSizes.of(
+        width(),
+        getHeight(),
+        choice.rightWidthProperty().get(),
+        choice.bottomHeightProperty().get(),
+        sides.bottom().minHeight(getWidth()),
+        zoom);
+  }
+
+  /// Returns the width available to one graph of ordinary size and the right pane.
   private double width() {
-    return getWidth() - (twinned.get() ? PaneSizes.SECOND_GRAPH_WIDTH * zoom : 0);
+    var reserved =
+        (twinned.get() ? PaneSizes.SECOND_GRAPH_WIDTH : 0)
+            + (projector.get() ? PaneSizes.PROJECTOR_GRAPH_WIDTH : 0);
+    return getWidth() - reserved * zoom;
   }
 
   private void layout(Sides sides) {
     choice.crampedProperty().set(PaneSizes.isCramped(width(), zoom));
+    choice.bottomCollapsedProperty().set(sizesIfShown(sides).bottomHeight() <= sides.bottom().minHeight(getWidth()));
     var sizes = paneSizes(sides);
+    if (predicting.get()) {
+      sizes = new PaneSizes(sizes.rightWidth(), 0);
+    }
     var width = getWidth() - sizes.rightWidth();
     var height = getHeight() - sizes.bottomHeight();
     center.setVisible(height > 0);

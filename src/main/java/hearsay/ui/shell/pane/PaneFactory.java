@@ -44,6 +44,8 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
     model.appearance().textSize().subscribe(size -> frame.fit(size.doubleValue()));
     var twin = model.twin();
     frame.twinnedProperty().bind(twin.shownProperty().isNotNull().and(twin.visibleProperty()));
+    frame.projectorProperty().bind(model.appearance().projectorProperty());
+    frame.predictingProperty().bind(model.question().openProperty());
     // Prompts and notices appear below the graph, where a maximized pane would hide them.
     var question = model.gate().confirmation().questionProperty();
     question.subscribe(text -> restoreIf(!text.isEmpty()));

@@ -1,0 +1,39 @@
+package hearsay.ui.shell.dialog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.base.text.Language;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+
+class GlossaryTest {
+  @Test
+  void findsEveryTermInEveryLanguageWhateverTheCaseAndHyphenation() {
+    var before = Language.current();
+    try {
+      for (var language : Language.ALL) {
+        Language.set(language);
+        assertThat(Glossary.search(""))
+            .isNotEmpty()
+            .allSatisfy(
+                term -> {
+                  var typed = term.name().toLowerCase(Locale.ROOT).replace('-', ' ');
+                  assertThat(Glossary.search(typed)).contains(term);
+                  assertThat(term.definition()).isNotBlank();
+                });
+      }
+    } finally {
+      Language.set(before);
+    }
+  }
+
+  @Test
+  void listsMatchingNamesBeforeMatchingDefinitions() {
+    var peer = Glossary.term("peer");
+
+    assertThat(Glossary.search(peer.name()))
+        .startsWith(peer)
+        .contains(Glossary.term("gossip"))
+        .doesNotContain(Glossary.term("bookmark"));
+  }
+}
