@@ -63,6 +63,10 @@ public record LabSettings(
           level != null && size != null && cluster != null, "level, size and cluster are required");
       check(sight != null, "sight is required");
     }
+
+    public Start withDark(@Nullable Boolean dark) {
+      return new Start(level, dark, isProjector, size, cluster, sight);
+    }
   }
 
   /// Accessibility and input preferences.

@@ -28,6 +28,7 @@ public final class PaneChoice {
   private final BooleanProperty bottom = new SimpleBooleanProperty();
   private final BooleanProperty cramped = new SimpleBooleanProperty();
   private final BooleanProperty bottomCollapsed = new SimpleBooleanProperty();
+  private final BooleanProperty bottomTabRequested = new SimpleBooleanProperty();
   private final DoubleProperty rightWidth = new SimpleDoubleProperty();
   private final DoubleProperty bottomHeight = new SimpleDoubleProperty();
   private final IntegerProperty rightTab = new SimpleIntegerProperty();
@@ -63,6 +64,9 @@ public final class PaneChoice {
     rightWidth.set(Math.max(remembered.rightWidth(), PaneSizes.MIN_RIGHT_WIDTH));
     bottomHeight.set(remembered.bottomHeight());
     bottomTab.set(remembered.bottomTab());
+    bottomTabRequested.set(
+        remembered.bottomTab() != LabSettings.Panes.DEFAULT.bottomTab()
+            || remembered.bottomHeight() != LabSettings.Panes.DEFAULT.bottomHeight());
   }
 
   public Stream<Observable> savedProperties() {
@@ -148,8 +152,15 @@ public final class PaneChoice {
   /// Opens the bottom pane at a tab, and maximises the pane if the tab would not fit otherwise.
   public void showBottomTab(int index) {
     bottomTab.set(index);
+    bottomTabRequested.set(true);
     bottom.set(true);
     maximized.set(bottomCollapsed.get() && allowed().get() ? Maximized.BOTTOM : Maximized.NONE);
+  }
+
+  /// Whether the user has chosen a tab or height for the bottom pane. Until then, projector mode
+  /// shows only the timeline slider.
+  public BooleanProperty bottomTabRequestedProperty() {
+    return bottomTabRequested;
   }
 
   /// Whether the bottom pane has space only for the timeline slider. Set by the view.

@@ -45,6 +45,9 @@ final class PreferencesForm extends GridPane {
   PreferencesForm(Appearance appearance, StartChoice start, Window main) {
     FxmlForm.load(this, "preferences.fxml", TEXTS);
     bindOverride(theme, appearance.chosenDarkProperty());
+    // Unlike the toolbar's theme button, a choice made here also applies to later launches.
+    var saved = start.chosenProperty();
+    onChoice(theme, _ -> saved.set(saved.get().withDark(appearance.chosenDark())));
     bindOverride(motion, appearance.chosenReducedMotionProperty());
     bindLanguage(appearance);
     smallerText.setOnAction(_ -> appearance.zoomOut());

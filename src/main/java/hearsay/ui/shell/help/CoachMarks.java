@@ -97,7 +97,7 @@ public final class CoachMarks extends Pane {
     }
   }
 
-  /// Places the hint next to the timeline slider, or hides it if it would cover a control or text.
+  /// Places the hint below the timeline slider, or hides it if there is no free space.
   private void place() {
     var slider = getScene().lookup("#scrubber");
     var spot = Visibility.isShowing(slider) ? freeSpot(bounds(slider)) : Optional.<Bounds>empty();
@@ -112,14 +112,12 @@ public final class CoachMarks extends Pane {
             .filter(Visibility::isShowing)
             .map(this::bounds)
             .toList();
-    var abovePane = bounds(getScene().lookup("#timeline")).getMinY() - GAP - hint.getHeight();
-    for (double y : List.of(slider.getMaxY() + GAP, abovePane)) {
+    var y = slider.getMaxY() + GAP;
       for (var x = slider.getMaxX() - GAP - hint.getWidth(); x >= GAP; x -= GAP) {
         var spot = new BoundingBox(x, y, hint.getWidth(), hint.getHeight());
         if (spot.getMaxY() <= getHeight() && occupied.stream().noneMatch(spot::intersects)) {
           return Optional.of(spot);
         }
-      }
     }
     return Optional.empty();
   }

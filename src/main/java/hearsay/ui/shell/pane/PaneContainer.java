@@ -57,6 +57,7 @@ final class PaneContainer extends Region {
             choice.rightWidthProperty(),
             choice.bottomHeightProperty(),
             choice.maximizedProperty(),
+            choice.bottomTabRequestedProperty(),
             twinned,
             projector,
             predicting,
@@ -82,7 +83,10 @@ final class PaneContainer extends Region {
     var bottomDivider =
         divider(
             Orientation.HORIZONTAL,
-            wanted -> resize(choice.bottomHeightProperty(), wanted, LabSettings.Panes.MIN_SIDE),
+            wanted -> {
+choice.bottomTabRequestedProperty().set(true);
+resize(choice.bottomHeightProperty(), wanted, LabSettings.Panes.MIN_SIDE);
+},
             bottom::getHeight);
     bottomDivider.setId("bottomDivider");
     getChildren().addAll(right, bottom, rightDivider, bottomDivider);
@@ -170,9 +174,10 @@ final class PaneContainer extends Region {
               Math.floor(Math.min(PaneSizes.MIN_RIGHT_WIDTH * zoom, 0.6 * getWidth())), 0);
       case NONE -> {
         var both = sizesIfShown(sides);
+        var bottomHeight = projector.get() && !choice.bottomTabRequestedProperty().get() ? sides.bottom().minHeight(getWidth()) : both.bottomHeight();
         yield new PaneSizes(
             isAllowed.get() && choice.rightProperty().get() ? both.rightWidth() : 0,
-            isAllowed.get() && choice.bottomProperty().get() ? both.bottomHeight() : 0);
+            isAllowed.get() && choice.bottomProperty().get() ? bottomHeight : 0);
       }
     };
   }

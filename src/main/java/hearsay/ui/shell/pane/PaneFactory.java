@@ -76,14 +76,14 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
   private PaneTabs bottomTabs() {
     var tabs = bottomViews();
     tabs.header().getChildren().add(maximizeButton());
-    // If a large font leaves no room for the chosen tab, maximize the pane.
+    // Choosing a tab of the collapsed pane makes room for it.
     tabs.header()
         .addEventHandler(
             ActionEvent.ACTION,
             event -> {
               if (!tabs.content().isVisible()
                   && model.panes().maximizedProperty().get() == Maximized.NONE) {
-                model.panes().toggleMaximized(Maximized.BOTTOM);
+                model.panes().showBottomTab(model.panes().bottomTabProperty().get());
               }
             });
     return tabs;

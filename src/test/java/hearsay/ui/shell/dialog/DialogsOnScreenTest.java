@@ -27,9 +27,11 @@ class DialogsOnScreenTest {
 
           press("#theme-dark");
           assertThat(appearance.darkProperty().get()).isTrue();
-          press("#saveStartup");
-          press("#saveStartup");
           assertThat(lab.viewModel().settings().start().isDark()).isTrue();
+          press("#projectorMode");
+          press("#saveStartup");
+          press("#saveStartup");
+          assertThat(lab.viewModel().settings().start().isProjector()).isTrue();
           press("#resetStartup");
           assertThat(lab.viewModel().settings().start()).isEqualTo(LabSettings.DEFAULT.start());
           press("#theme-system");

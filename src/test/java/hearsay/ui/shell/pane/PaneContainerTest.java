@@ -31,7 +31,11 @@ class PaneContainerTest {
 
     assertThat(right.isVisible() && bottom.isVisible()).isTrue();
     assertThat(graph.getWidth()).isGreaterThan(0.75 * 1920);
-    assertThat(graph.getHeight()).isGreaterThan(0.6 * 980);
+    assertThat(bottom.getHeight()).isEqualTo(bottom.getMinHeight());
+
+    choice.showBottomTab(0);
+    container.layout();
+    assertThat(graph.getHeight()).isBetween(0.6 * 980, 0.7 * 980);
   }
 
   @Test
