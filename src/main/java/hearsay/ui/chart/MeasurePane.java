@@ -1,16 +1,10 @@
 package hearsay.ui.chart;
 
-
-import javafx.fxml.FXML;
-import hearsay.ui.control.FxmlForm;
-import javafx.scene.control.Button;
-import javafx.scene.control.Label;
-import javafx.scene.layout.VBox;
-import javafx.scene.control.SpinnerValueFactory.IntegerSpinnerValueFactory;
 import hearsay.base.text.Texts;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.GossipSettings;
 import hearsay.ui.control.FormControls;
+import hearsay.ui.control.FxmlForm;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.draw.Palette;
@@ -27,12 +21,17 @@ import javafx.beans.InvalidationListener;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
 import javafx.beans.value.ObservableValue;
+import javafx.fxml.FXML;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.Spinner;
+import javafx.scene.control.SpinnerValueFactory.IntegerSpinnerValueFactory;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
 import javafx.util.converter.IntegerStringConverter;
 
 /// The Measure tab, which edits gossip settings and times how long an update takes to reach all
@@ -79,7 +78,8 @@ public final class MeasurePane extends StackPane {
     this.appearance = appearance;
     FxmlForm.load(this, "measure.fxml", TEXTS);
     configure(fanout, 1, GossipSettings.MAX_PEERS, 1);
-    configure(syncInterval, GossipSettings.MIN_INTERVAL_MILLIS, GossipSettings.MAX_INTERVAL_MILLIS, 100);
+    configure(
+        syncInterval, GossipSettings.MIN_INTERVAL_MILLIS, GossipSettings.MAX_INTERVAL_MILLIS, 100);
     configure(syncPeers, 1, GossipSettings.MAX_PEERS, 1);
     choice.gossipProperty().subscribe(this::show);
     isChanged =

@@ -127,6 +127,12 @@ record ScaleDrawing(List<ScalePoint> points, int maxNodes) implements Experiment
       surface.write(
           ExperimentChart.format(nodes, 0), x, row(0, plot, em), Anchor.MIDDLE, colors.ink());
     }
+    surface.writeBold(
+        TEXTS.get("scale.axis"),
+        plot.left() - 2.5 * em,
+        row(0, plot, em),
+        Anchor.END,
+        colors.ink());
     for (int i = 0; i < ROWS.size(); i++) {
       row(i + 1, ROWS.get(i), surface, plot, colors);
     }

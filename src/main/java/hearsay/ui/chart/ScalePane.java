@@ -3,9 +3,9 @@ package hearsay.ui.chart;
 import static hearsay.ui.control.FormControls.button;
 import static hearsay.ui.control.FormControls.label;
 
-import hearsay.ui.control.Tooltips;
 import hearsay.base.text.Texts;
 import hearsay.ui.control.LocalizedBindings;
+import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;

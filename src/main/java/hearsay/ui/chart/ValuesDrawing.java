@@ -1,6 +1,5 @@
 package hearsay.ui.chart;
 
-import hearsay.ui.model.entry.Replicas;
 import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.analysis.TimeSeries;
@@ -9,6 +8,7 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface.Anchor;
+import hearsay.ui.model.entry.Replicas;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

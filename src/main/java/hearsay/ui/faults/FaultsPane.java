@@ -3,14 +3,14 @@ package hearsay.ui.faults;
 import static hearsay.ui.control.FormControls.button;
 import static hearsay.ui.control.FormControls.label;
 
-import javafx.fxml.FXML;
-import hearsay.ui.control.FxmlForm;
 import hearsay.base.text.Texts;
+import hearsay.ui.control.FxmlForm;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
+import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
@@ -135,7 +135,8 @@ public final class FaultsPane extends VBox {
     faultyLinks.setItems(model.faultyLinks());
     faultyLinks.setCellFactory(FaultyLinkCell::new);
     faultyLinks.setPlaceholder(label(() -> TEXTS.get("list.none"), "quiet"));
-    faultyLinks.getSelectionModel()
+    faultyLinks
+        .getSelectionModel()
         .selectedItemProperty()
         .subscribe(
             row -> {

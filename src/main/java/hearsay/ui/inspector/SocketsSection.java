@@ -119,7 +119,8 @@ record SocketsSection(InspectionContext context, NodeSnapshot node) {
         .sorted(Comparator.comparingLong(SocketSnapshot::connection))
         .forEach(
             socket ->
-                rows.add(row(OPEN, Tone.PLAIN, name, socketText(key, socket, listener), direction)));
+                rows.add(
+                    row(OPEN, Tone.PLAIN, name, socketText(key, socket, listener), direction)));
   }
 
   private String socketText(String key, SocketSnapshot socket, String listener) {

@@ -4,7 +4,6 @@ import static hearsay.ui.control.MenuItems.item;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
-import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.MenuItems;
 import hearsay.ui.control.Tooltips;
@@ -25,9 +24,9 @@ final class BookmarkMenu {
 
   BookmarkMenu(Timeline timeline) {
     this.timeline = timeline;
-    button.setGraphic(FormControls.icon("bookmark-icon"));
     button.setId("bookmarks");
-    LocalizedBindings.bind(button.accessibleTextProperty(), () -> TEXTS.get("bookmarks"));
+    LocalizedBindings.bind(button.textProperty(), () -> TEXTS.get("bookmarks"));
+    LocalizedBindings.bindAccessibleText(button);
     Tooltips.install(button, () -> TEXTS.get("bookmarks.tip"));
     button.getItems().setAll(items());
     button.setOnShowing(event -> button.getItems().setAll(items()));

@@ -1,6 +1,5 @@
 package hearsay.ui.timeline;
 
-import javafx.css.PseudoClass;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.control.PaneTabs;
 import hearsay.ui.control.TimeScaleEvent;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.function.Function;
 import javafx.application.Platform;
 import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.css.PseudoClass;
 import javafx.scene.control.MenuItem;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;

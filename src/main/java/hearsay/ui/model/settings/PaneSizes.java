@@ -30,10 +30,16 @@ public record PaneSizes(double rightWidth, double bottomHeight) {
       double scrubber,
       double zoom) {
     return new PaneSizes(
-        wantedRight == 0 ? 0 : right(width - MIN_GRAPH_WIDTH * zoom, wantedRight * growth(zoom), zoom),
+        wantedRight == 0
+            ? 0
+            : right(width - MIN_GRAPH_WIDTH * zoom, wantedRight * growth(zoom), zoom),
         wantedBottom == 0
             ? 0
-            : bottom(height - MIN_GRAPH_HEIGHT * growth(zoom), wantedBottom * growth(zoom), scrubber, zoom));
+            : bottom(
+                height - MIN_GRAPH_HEIGHT * growth(zoom),
+                wantedBottom * growth(zoom),
+                scrubber,
+                zoom));
   }
 
   /// Returns the factor by which the panes grow at a text scale. They grow more slowly than the

@@ -1,20 +1,20 @@
 package hearsay.ui.shell.help;
 
-import java.util.Optional;
-import javafx.scene.control.Control;
-import hearsay.ui.timeline.TimelinePane;
 import hearsay.base.text.Texts;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.PaneChoice;
+import hearsay.ui.timeline.TimelinePane;
 import java.util.List;
+import java.util.Optional;
 import javafx.application.Platform;
 import javafx.event.EventHandler;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
+import javafx.scene.control.Control;
 import javafx.scene.control.Label;
 import javafx.scene.input.DragEvent;
 import javafx.scene.input.InputEvent;
@@ -33,8 +33,8 @@ public final class CoachMarks extends Pane {
   private final Runnable preLayoutListener = this::checkStale;
   private final Runnable postLayoutListener = this::placeIfStale;
 
-  /// Whether the layout may have changed since the hint was placed. Placing it is too expensive
-  /// to repeat on every frame.
+  /// Whether the layout may have changed since the hint was placed. Placing it is too expensive to
+  /// repeat on every frame.
   private boolean isStale = true;
 
   private CoachMarks() {
@@ -113,11 +113,11 @@ public final class CoachMarks extends Pane {
             .map(this::bounds)
             .toList();
     var y = slider.getMaxY() + GAP;
-      for (var x = slider.getMaxX() - GAP - hint.getWidth(); x >= GAP; x -= GAP) {
-        var spot = new BoundingBox(x, y, hint.getWidth(), hint.getHeight());
-        if (spot.getMaxY() <= getHeight() && occupied.stream().noneMatch(spot::intersects)) {
-          return Optional.of(spot);
-        }
+    for (var x = slider.getMaxX() - GAP - hint.getWidth(); x >= GAP; x -= GAP) {
+      var spot = new BoundingBox(x, y, hint.getWidth(), hint.getHeight());
+      if (spot.getMaxY() <= getHeight() && occupied.stream().noneMatch(spot::intersects)) {
+        return Optional.of(spot);
+      }
     }
     return Optional.empty();
   }

@@ -84,9 +84,9 @@ final class PaneContainer extends Region {
         divider(
             Orientation.HORIZONTAL,
             wanted -> {
-choice.bottomTabRequestedProperty().set(true);
-resize(choice.bottomHeightProperty(), wanted, LabSettings.Panes.MIN_SIDE);
-},
+              choice.bottomTabRequestedProperty().set(true);
+              resize(choice.bottomHeightProperty(), wanted, LabSettings.Panes.MIN_SIDE);
+            },
             bottom::getHeight);
     bottomDivider.setId("bottomDivider");
     getChildren().addAll(right, bottom, rightDivider, bottomDivider);
@@ -174,7 +174,10 @@ resize(choice.bottomHeightProperty(), wanted, LabSettings.Panes.MIN_SIDE);
               Math.floor(Math.min(PaneSizes.MIN_RIGHT_WIDTH * zoom, 0.6 * getWidth())), 0);
       case NONE -> {
         var both = sizesIfShown(sides);
-        var bottomHeight = projector.get() && !choice.bottomTabRequestedProperty().get() ? sides.bottom().minHeight(getWidth()) : both.bottomHeight();
+        var bottomHeight =
+            projector.get() && !choice.bottomTabRequestedProperty().get()
+                ? sides.bottom().minHeight(getWidth())
+                : both.bottomHeight();
         yield new PaneSizes(
             isAllowed.get() && choice.rightProperty().get() ? both.rightWidth() : 0,
             isAllowed.get() && choice.bottomProperty().get() ? bottomHeight : 0);
@@ -202,7 +205,9 @@ resize(choice.bottomHeightProperty(), wanted, LabSettings.Panes.MIN_SIDE);
 
   private void layout(Sides sides) {
     choice.crampedProperty().set(PaneSizes.isCramped(width(), zoom));
-    choice.bottomCollapsedProperty().set(sizesIfShown(sides).bottomHeight() <= sides.bottom().minHeight(getWidth()));
+    choice
+        .bottomCollapsedProperty()
+        .set(sizesIfShown(sides).bottomHeight() <= sides.bottom().minHeight(getWidth()));
     var sizes = paneSizes(sides);
     if (predicting.get()) {
       sizes = new PaneSizes(sizes.rightWidth(), 0);
