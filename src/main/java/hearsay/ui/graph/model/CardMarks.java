@@ -19,7 +19,7 @@ public record CardMarks(Map<String, CounterState> earlierStates, Set<String> poi
   public static final CardMarks NONE = new CardMarks(Map.of(), Set.of());
 
   /// How long a change stays highlighted while the cluster runs, in real time.
-  static final long HIGHLIGHT_NANOS = 2_000_000_000L;
+  public static final long HIGHLIGHT_NANOS = 2_000_000_000L;
 
   /// The number of journal entries searched. In a busier cluster, highlights end sooner.
   private static final int MAX_SEARCHED = 512;
