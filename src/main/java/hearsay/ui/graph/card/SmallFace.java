@@ -71,7 +71,7 @@ final class SmallFace implements CardFace {
   public void show(CardModel model, CardMetrics metrics) {
     name.setText(model.shortTitle(NAME_CHARACTERS));
     var em = metrics.em();
-    entries.show(model.state(), Math.floor(metrics.width() - 0.7 * em), Math.rint(1.85 * em));
+    entries.show(model.state(), Math.floor(metrics.width() - 0.7 * em), Math.rint(1.75 * em));
     Visibility.set(entries, !model.state().cells().isEmpty());
     value.show(model.value());
     Visibility.set(

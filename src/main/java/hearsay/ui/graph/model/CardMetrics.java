@@ -38,7 +38,7 @@ public record CardMetrics(CardSize size, double em, CardFit fit, double width, d
   }
 
   public static CardMetrics small(double em) {
-    return new CardMetrics(CardSize.SMALL, em, CardFit.ROOMY, 8.9 * em, 4.2 * em);
+    return new CardMetrics(CardSize.SMALL, em, CardFit.ROOMY, 8.9 * em, 4.05 * em);
   }
 
   /// Returns the dimensions of a card that has a single line of text.
