@@ -138,7 +138,7 @@ final class FullFace implements CardFace {
         switch (metrics.fit()) {
           case ROOMY -> 2.6;
           case TIGHT -> 2.4;
-          case DENSE -> 2.05;
+          case DENSE -> 1.95;
         };
     entries.show(
         model.state(), Math.floor(metrics.width() - metrics.em()), Math.rint(rowEm * metrics.em()));

@@ -235,7 +235,7 @@ public final class NodeCard extends Region {
       needsCss = false;
     }
     if (badge.isVisible()) {
-      center(badge, 0, 0.55);
+      center(badge, 0, 0.68);
     }
     if (line.isVisible()) {
       center(line, getHeight(), 0.2);
