@@ -8,7 +8,6 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.graph.style.AddressText;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// The immutable content of a node card.
 ///
@@ -44,48 +43,6 @@ public record CardModel(
     boolean isPast,
     CardHighlight highlight) {
   private static final Texts TEXTS = Texts.of(CardModel.class);
-
-  @SuppressWarnings("unused")
-  CardModel(
-      String name,
-      String title,
-      CardTitles titles,
-      String value,
-      String version,
-      @Nullable CardState unused,
-      boolean isAhead,
-      String line,
-      LineKind lineKind,
-      int round,
-      String recoveryText,
-      int group,
-      NodeSnapshot.Lifecycle lifecycle,
-      boolean isPaused,
-      int armed,
-      Tally lost,
-      boolean isSelected,
-      boolean isPast,
-      CardHighlight highlight) {
-    this(
-        name,
-        title,
-        titles,
-        value,
-        version,
-        CardState.NONE,
-        isAhead,
-        line,
-        lineKind,
-        recoveryText,
-        group,
-        lifecycle,
-        isPaused,
-        armed,
-        lost,
-        isSelected,
-        isPast,
-        highlight);
-  }
 
   /// The content of the status line at the bottom of a card.
   public enum LineKind {

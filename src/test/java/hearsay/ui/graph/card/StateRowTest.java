@@ -2,7 +2,6 @@ package hearsay.ui.graph.card;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Objects;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.journal.Story;
 import hearsay.ui.graph.model.CardMarks;
@@ -11,6 +10,7 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Highlights;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import javafx.css.PseudoClass;
@@ -90,7 +90,8 @@ class StateRowTest {
     var now = expiredNanos + 1 + (long) (CardMarks.HIGHLIGHT_NANOS * snapshot.clockRate());
     var marks = CardMarks.of(story.spread(1), snapshot, now, pointedAt);
     var ui = new CardModels.UiState(Map.of(), Map.of(), "", false, false, marks);
-    var cards = CardModels.of(snapshot, List.of(), CardPlan.EMPTY.collapsed(), ui, Highlights.NONE, now);
+    var cards =
+        CardModels.of(snapshot, List.of(), CardPlan.EMPTY.collapsed(), ui, Highlights.NONE, now);
     return WaitForAsyncUtils.waitFor(
         WaitForAsyncUtils.asyncFx(
             () -> {
