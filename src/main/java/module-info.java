@@ -54,6 +54,8 @@ module hearsay {
   opens hearsay.ui.shell to
       javafx.fxml,
       javafx.graphics;
+  opens hearsay.ui.shell.dialog to
+      javafx.fxml;
   opens hearsay.ui.shell.help to
       javafx.fxml;
   opens hearsay.ui.shell.menu to

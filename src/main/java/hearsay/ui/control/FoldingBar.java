@@ -3,7 +3,6 @@ package hearsay.ui.control;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.MenuButton;
@@ -17,8 +16,6 @@ public class FoldingBar extends HBox {
 
   /// The controls now in the overflow menu, in toolbar order.
   private List<Foldable> folded = List.of();
-
-  private Predicate<Node> isHidden = control -> false;
 
   private LayoutKey layoutKey = new LayoutKey(List.of(), 0, 0);
 
@@ -52,17 +49,6 @@ public class FoldingBar extends HBox {
     Visibility.set(control, isWanted.get());
   }
 
-  /// Hides the controls that match the predicate. The predicate is evaluated on every layout pass.
-  public void hideIf(Predicate<Node> hidden) {
-    isHidden = hidden;
-  }
-
-  /// Whether the control with this ID is currently available, regardless of [#hideIf].
-  public boolean offers(String id) {
-    return foldables.stream()
-        .anyMatch(foldable -> id.equals(foldable.control().getId()) && foldable.isWanted().get());
-  }
-
   /// Updates the overflow menu after the set of available controls has changed.
   public void refold() {
     requestLayout();
@@ -82,10 +68,7 @@ public class FoldingBar extends HBox {
   /// Updates the overflow menu, unless its inputs are unchanged. Skipping the update saves work,
   /// because the toolbar is laid out again whenever its time label changes.
   private void fold() {
-    var wanted =
-        foldables.stream()
-            .filter(foldable -> foldable.isWanted().get() && !isHidden.test(foldable.control()))
-            .toList();
+    var wanted = foldables.stream().filter(foldable -> foldable.isWanted().get()).toList();
     if (!layoutKey(wanted).equals(layoutKey)) {
       fold(wanted);
       layoutKey = layoutKey(wanted);

@@ -5,12 +5,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.scene.control.CheckMenuItem;
-import javafx.scene.control.CustomMenuItem;
-import javafx.scene.control.Label;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
-import javafx.scene.layout.HBox;
 
 /// Factory methods for menu items. Menus are rebuilt each time they open, so check marks and
 /// shortcut names ([KeyChoice#expandKeys]) are always current.
@@ -21,30 +18,10 @@ public final class MenuItems {
     return withAction(new MenuItem(KeyChoice.expandKeys(text)), action);
   }
 
-  public static MenuItem hiddenItem() {
-    var item = new MenuItem();
-    item.setVisible(false);
-    return item;
-  }
-
   public static MenuItem checkItem(String text, boolean isOn, Runnable action) {
     var item = new CheckMenuItem(KeyChoice.expandKeys(text));
     item.setSelected(isOn);
     return withAction(item, action);
-  }
-
-  /// Creates a check item that leaves the menu open when clicked.
-  public static MenuItem stayOpenCheckItem(String text, boolean isOn, Runnable action) {
-    var tick = new Label("✓");
-    tick.setVisible(isOn);
-    var line = new HBox(tick, new Label(text));
-    line.getStyleClass().add("ticked");
-    return withAction(
-        new CustomMenuItem(line, false),
-        () -> {
-          tick.setVisible(!tick.isVisible());
-          action.run();
-        });
   }
 
   public static MenuItem choice(String text, boolean isChosen, Runnable action) {

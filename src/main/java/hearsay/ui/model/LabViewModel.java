@@ -48,6 +48,7 @@ import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.setup.DiscoveryControl;
 import hearsay.ui.model.setup.EngineChoice;
 import hearsay.ui.model.setup.ShownSetup;
+import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.FXCollections;
@@ -128,7 +129,7 @@ public final class LabViewModel implements AutoCloseable {
     discovery = new DiscoveryControl(running, gate, captions, notices, appearance.levelProperty());
     amnesia = new Amnesia(gate, captions);
     var shown = new ShownSession(timeline, appearance, positions, selection.lines());
-    sessions = new Sessions(timeline, choice, twin, shown, captions, notices);
+    sessions = new Sessions(timeline, choice, twin, shown, captions, notices, activity);
     demonstration = new Demonstration(timeline, sessions, captions);
     restartReports = new RestartReports(captions, notices);
     externalReports = new ExternalReports(captions);
@@ -146,6 +147,7 @@ public final class LabViewModel implements AutoCloseable {
             captions,
             notices,
             settings.areLessonsKnown());
+    Bindings.bindContentBidirectional(lessons.completed(), activity.completedLessons());
     var lesson = lessons.viewProperty();
     lesson.subscribe(this::followLesson);
     lesson.subscribe((before, now) -> announcer.follow(before, now, Lessons.language()));

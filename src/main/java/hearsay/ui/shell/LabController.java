@@ -1,7 +1,6 @@
 package hearsay.ui.shell;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.node.InjectedBug;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.lesson.LessonFigures;
 import hearsay.ui.model.LabViewModel;
@@ -33,7 +32,6 @@ import javafx.scene.layout.VBox;
 /// announcements.
 public final class LabController {
   private static final Texts TEXTS = Texts.of(LabController.class);
-  private static final PseudoClass FIRST_BROKEN = PseudoClass.getPseudoClass("first-broken");
 
   /// The minimum graph width at which the long "Paused" banner covers no central node card.
   private static final int FULL_BANNER_EM = 48;
@@ -112,11 +110,6 @@ public final class LabController {
     graphArea.getChildren().add(new PlayButton(viewModel.timeline(), viewModel.pulses()));
     framed.setMinSize(0, 0);
     body.getChildren().setAll(withPanes(framed));
-    body.getStyleClass().add("twins");
-    viewModel
-        .setupProperty()
-        .map(setup -> setup.bug() != InjectedBug.NONE)
-        .subscribe(isBroken -> body.pseudoClassStateChanged(FIRST_BROKEN, isBroken));
     blank.visibleProperty().bind(panels.blankProperty());
     blank.setOnMousePressed(event -> panels.unblank());
     new LessonPaneHost(

@@ -12,6 +12,7 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.setup.DiscoveryControl;
 import hearsay.ui.model.setup.ShownSetup;
+import hearsay.ui.shell.action.ActionList;
 import hearsay.ui.shell.help.CoachMarks;
 import hearsay.ui.shell.help.HelpController;
 import hearsay.ui.shell.help.Overlays;
@@ -21,10 +22,10 @@ import hearsay.ui.shell.menu.BarController;
 import hearsay.ui.shell.menu.ClusterMenus;
 import hearsay.ui.shell.menu.DoubleClickGuard;
 import hearsay.ui.shell.menu.FileMenu;
+import hearsay.ui.shell.menu.MainMenu;
 import hearsay.ui.shell.menu.MenuPlacement;
 import hearsay.ui.shell.menu.PartitionController;
 import hearsay.ui.shell.menu.ScaleWindow;
-import hearsay.ui.shell.menu.ViewMenu;
 import hearsay.ui.shell.presenter.KeyStrip;
 import hearsay.ui.shell.presenter.KioskGuard;
 import hearsay.ui.shell.presenter.NotesWindow;
@@ -69,6 +70,7 @@ public final class LabWindow {
   private final LabViewModel viewModel;
   private final WindowClock clock;
   private final Overlays panels;
+  private final ActionList actions;
 
   public LabWindow(Stage stage, LabViewModel viewModel) {
     this.stage = stage;
@@ -86,24 +88,17 @@ public final class LabWindow {
             viewModel.sideBySide());
     var graph = new GraphView(viewModel);
     var pen = new TeacherPen();
-    var view =
-        new ViewMenu(
-            viewModel.appearance(),
-            viewModel.notes(),
-            viewModel.start(),
-            viewModel.positions(),
-            stage,
-            new ScaleWindow(
-                viewModel.pulses(), viewModel.appearance(), viewModel.sessions(), files, stage),
-            pen);
+    var scale =
+        new ScaleWindow(
+            viewModel.pulses(), viewModel.appearance(), viewModel.sessions(), files, stage);
+    var menus = new ClusterMenus(viewModel, stage, scale);
+    actions = new MainMenu(menus, files, graph, panels, pen).actions();
     new NotesWindow(viewModel.notes(), viewModel.lessons(), viewModel.appearance(), stage);
     // An explicit size avoids an extra layout pass at the preferred size.
-    var scene =
-        new Scene(
-            load(viewModel, panels, graph, files, view), DEFAULT_SCENE_WIDTH, DEFAULT_SCENE_HEIGHT);
+    var scene = new Scene(load(graph, files, menus), DEFAULT_SCENE_WIDTH, DEFAULT_SCENE_HEIGHT);
     LabTheme.apply(scene, viewModel.appearance());
     var strip = new KeyStrip((BorderPane) scene.lookup("#room"), viewModel.appearance());
-    new LabKeys(viewModel, panels, graph, files, pen, strip, stage).install(scene);
+    new LabKeys(viewModel, panels, graph, actions, pen, strip, stage).install(scene);
     pen.install(scene);
     files.acceptDrops(scene, panels.dropHoveredProperty());
     FocusGuard.install(scene, graph);
@@ -172,6 +167,10 @@ public final class LabWindow {
         stage, viewModel.appearance(), viewModel.lessons(), () -> new Kiosk(viewModel), panels);
   }
 
+  ActionList actions() {
+    return actions;
+  }
+
   public Stage stage() {
     return stage;
   }
@@ -204,20 +203,12 @@ public final class LabWindow {
         : TEXTS.get("window.broken", title, InjectedBugText.name(bug));
   }
 
-  private static Parent load(
-      LabViewModel viewModel, Overlays panels, Region graph, FileMenu files, ViewMenu view) {
-    var menus =
-        new ClusterMenus(
-            viewModel.choice(),
-            viewModel.appearance(),
-            viewModel.twin(),
-            viewModel.demonstration(),
-            viewModel.operations());
+  private Parent load(Region graph, FileMenu files, ClusterMenus menus) {
     var controllers = new HashMap<>(statusControllers(viewModel, files));
     controllers.putAll(
         Map.<Class<?>, Supplier<Object>>of(
             LabController.class, () -> new LabController(viewModel, graph, panels, files, menus),
-            BarController.class, () -> new BarController(viewModel, panels, files, view, menus),
+            BarController.class, () -> new BarController(viewModel, actions, menus),
             PartitionController.class,
                 () ->
                     new PartitionController(
@@ -229,6 +220,7 @@ public final class LabWindow {
             HelpController.class,
                 () ->
                     new HelpController(
+                        actions,
                         panels,
                         viewModel.appearance().darkProperty(),
                         viewModel.setupProperty().map(ShownSetup::rule))));

@@ -1,6 +1,8 @@
 package hearsay.ui.tour;
 
+import hearsay.base.text.Texts;
 import hearsay.journal.verdict.Verdict;
+import hearsay.ui.shell.LabWindow;
 import java.time.Duration;
 import javafx.scene.input.KeyCode;
 
@@ -33,9 +35,8 @@ record AnimationChapter(TourDriver driver) {
   }
 
   private void spreadInLargeCluster(long before) {
-    driver.robot().type(KeyCode.E);
-    driver.robot().choose("nodes", Integer.toString(LARGE_CLUSTER));
-    driver.robot().type(KeyCode.L);
+    var submenu = Texts.of(LabWindow.class).get("nodes.count");
+    driver.robot().choose("menu-cluster", submenu, Integer.toString(LARGE_CLUSTER));
     driver.until(
         "sixty nodes agree",
         now -> now.nodes().size() == LARGE_CLUSTER && TourDriver.isConverged(now, before));

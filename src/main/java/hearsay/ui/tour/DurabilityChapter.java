@@ -31,7 +31,7 @@ record DurabilityChapter(TourDriver driver) {
       driver.robot().click("restart");
       driver.until("the new cluster uses the PN-counter", now -> isFresh(now));
     }
-    driver.robot().choose("log", shell.get("log.off"), shell.get("log.with"));
+    driver.robot().choose("menu-cluster", shell.get("name.log"), shell.get("log.with"));
     driver.robot().click("restart");
     driver.until(
         "the new cluster uses disk storage", now -> isFresh(now) && now.environment().isLogged());

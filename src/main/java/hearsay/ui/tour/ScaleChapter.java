@@ -21,8 +21,7 @@ record ScaleChapter(TourDriver driver) {
   void play() {
     driver.robot().type(KeyCode.X);
     var shell = Texts.of(LabWindow.class);
-    var title = shell.get("level.menu", shell.get("level.expert"));
-    driver.robot().choose("level", title, shell.get("view.scale"));
+    driver.robot().choose("menu-cluster", shell.get("view.scale"));
     FxThread.until(() -> "the scale lab opens", () -> scene().isPresent());
     var scene = FxThread.get(() -> scene().orElseThrow());
     FxThread.run(

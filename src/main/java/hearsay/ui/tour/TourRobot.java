@@ -103,25 +103,13 @@ final class TourRobot {
         .findFirst();
   }
 
-  void choose(String menuId, String text) {
+  /// Opens a menu and clicks the given items in order.
+  void choose(String menuId, String... texts) {
     moveTo(menuId);
     press(MouseButton.PRIMARY);
-    choose(text);
-    resetMouse();
-  }
-
-  /// Chooses an item from a toolbar menu, even if that menu has moved into the overflow menu.
-  ///
-  /// @param title the label under which the overflow menu lists the toolbar menu
-  void choose(String menuId, String title, String text) {
-    if (FxThread.get(() -> window.stage().getScene().lookup("#" + menuId) != null)) {
-      choose(menuId, text);
-      return;
+    for (var text : texts) {
+      chooseItem(text);
     }
-    moveTo("more");
-    press(MouseButton.PRIMARY);
-    choose(title);
-    choose(text);
     resetMouse();
   }
 
@@ -139,12 +127,12 @@ final class TourRobot {
           Event.fireEvent(node(id), request);
         });
     for (var text : texts) {
-      choose(text);
+      chooseItem(text);
     }
     resetMouse();
   }
 
-  private void choose(String text) {
+  private void chooseItem(String text) {
     pressWhenFound("there is a menu item '" + text + "'", () -> item(text));
   }
 

@@ -36,7 +36,7 @@ class EngineOnScreenTest {
     lab.click("#restart");
     lab.until(() -> lab.isShown("#twin"));
 
-    lab.until(() -> !lab.isShown("#pause") && !lab.isShown("#step") && !lab.isShown("#topology"));
+    lab.until(() -> lab.node("#pause").isDisabled() && lab.node("#step").isDisabled());
     assertThat(lab.text("#twinHere")).isEqualTo("Hearsay");
     assertThat(lab.text("#twinThere")).isEqualTo("Tiny 1");
     assertThat(lab.text("#twin #engineWords"))
@@ -49,6 +49,6 @@ class EngineOnScreenTest {
                 .allMatch(node -> node.shownValue().intValueExact() == 3));
 
     lab.run(() -> lab.viewModel().twin().end());
-    lab.until(() -> lab.isShown("#pause") && lab.isShown("#topology"));
+    lab.until(() -> !lab.node("#pause").isDisabled());
   }
 }

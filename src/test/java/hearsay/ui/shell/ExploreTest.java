@@ -14,16 +14,14 @@ import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.DiscoverySnapshot;
 import hearsay.journal.snapshot.NodeSnapshot.Lifecycle;
-import hearsay.ui.control.FoldingBar;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.shell.action.ActionSearch;
 import java.util.List;
 import javafx.scene.Node;
-import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
 import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyCode;
-import org.junit.jupiter.api.BeforeEach;
+import javafx.scene.layout.HBox;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -36,12 +34,6 @@ class ExploreTest {
           new ClusterSettings(5, CounterRule.PN, Topology.MESH, 0, 1)
               .withDiscovery(new DiscoveryChoice.Embedded(0)),
           DetailLevel.EXPLORE);
-
-  @BeforeEach
-  void makeRoomForTheWholeBar() {
-    lab.run(() -> lab.stage().setWidth(1700));
-    lab.until(() -> lab.isShown("#log"));
-  }
 
   @Test
   void theLogIsSwitchedOnByStartingOverAndANodeComesBackWithIt() {
@@ -59,15 +51,13 @@ class ExploreTest {
 
   @Test
   void anExpertSwitchesAmnesiaOnAndTheBarWarnsUntilItIsMended() {
-    assertThat(lab.onFx(this::logItems))
-        .noneMatch(item -> item.getText().startsWith(SHELL.text("amnesia")));
     expert();
     assertThat(lab.isShown("#mistake")).isFalse();
 
-    lab.choose("#log", SHELL.text("amnesia"));
+    lab.choose("#menu-cluster", SHELL.text("name.log"), SHELL.text("amnesia"));
     lab.until(() -> lab.isShown("#mistake"));
 
-    assertThat(lab.text("#mistake")).isEqualTo(SHELL.text("mistake"));
+    assertThat(lab.text("#mistake")).isEqualTo(SHELL.text("broken"));
     lab.run(() -> lab.viewModel().appearance().levelProperty().set(DetailLevel.LECTURE));
     lab.until(() -> lab.isInside("#mistake"));
     lab.click("#mistake");
@@ -79,7 +69,7 @@ class ExploreTest {
   void anExpertBreaksALawAndEverythingSaysSo() {
     expert();
 
-    lab.choose("#rule", SHELL.text("rule.broken", BUGS.text("sums.name")));
+    lab.choose("#rule", SHELL.text("rule.inject"), BUGS.text("sums.name"));
     lab.until(() -> lab.isShown("#restart"));
     lab.click("#restart");
 
@@ -98,13 +88,9 @@ class ExploreTest {
 
     lab.until(
         () ->
-            logItems().stream()
-                .anyMatch(
-                    item ->
-                        item.isDisable()
-                            && item.getText()
-                                .equals(
-                                    SHELL.text("amnesia") + " (" + LAB.text("amnesia.log") + ")")));
+            new ActionSearch(lab.window().actions())
+                .find(SHELL.text("amnesia") + " (" + LAB.text("amnesia.log") + ")").stream()
+                    .anyMatch(result -> !result.action().isEnabled()));
   }
 
   @Test
@@ -121,7 +107,7 @@ class ExploreTest {
               lab.stage().setHeight(LabSettings.MIN_HEIGHT);
             });
 
-        lab.until(() -> lab.isInside("#mistake") && lab.isInside("#more"));
+        lab.until(() -> lab.isInside("#mistake") && lab.isInside("#help"));
         assertThat(lab.onFx(this::barOverflow)).as(level + ", " + isProjector).isEmpty();
       }
     }
@@ -129,7 +115,7 @@ class ExploreTest {
 
   @Test
   void theArchitectureIsShownAndItsServerStoppedAndStartedByClicks() {
-    lab.click("#architecture");
+    lab.choose("#menu-view", SHELL.text("command.architecture"));
     lab.until(() -> lab.isShown("#discovery-server"));
     lab.until(() -> registered() == 5);
 
@@ -145,30 +131,20 @@ class ExploreTest {
   }
 
   private void keepLogs() {
-    lab.choose("#log", SHELL.text("log.with"));
+    lab.choose("#menu-cluster", SHELL.text("name.log"), SHELL.text("log.with"));
     lab.until(() -> lab.text("#questionText").startsWith(LAB.text("choice.log", 1)));
     lab.click("#restart");
     lab.untilSnapshot(now -> now.environment().isLogged() && now.nodes().size() == 5);
-    lab.until(() -> lab.text("#log").equals(SHELL.text("log.on")));
+    lab.until(() -> lab.viewModel().setupProperty().get().isLogged());
   }
 
   private void expert() {
     lab.run(() -> lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPERT));
-    lab.until(() -> lab.isInside("#log"));
-  }
-
-  /// As the menu would show them now; on the application thread.
-  private List<MenuItem> logItems() {
-    var menu = (MenuButton) lab.node("#log");
-    menu.show();
-    var items = List.copyOf(menu.getItems());
-    menu.hide();
-    return items;
   }
 
   /// What of the bar lies beyond the window.
   private List<String> barOverflow() {
-    var bar = (FoldingBar) lab.node("#bar");
+    var bar = (HBox) lab.node("#bar");
     return bar.getChildren().stream()
         .filter(Node::isManaged)
         .filter(child -> child.getBoundsInParent().getMaxX() > bar.getWidth())

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.testfx.api.FxRobot;
 import org.testfx.api.FxToolkit;
+import org.testfx.robot.Motion;
 import org.testfx.util.WaitForAsyncUtils;
 
 /// The real window over five real nodes, anew for each test, and how a test works with it: a mouse,
@@ -154,13 +155,15 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
     letGo();
   }
 
-  /// Opens a menu of the bar and clicks the item with this text.
-  void choose(String menuId, String text) {
+  /// Opens a menu of the bar and clicks the items with these texts, in order.
+  void choose(String menuId, String... texts) {
     await().atMost(LIMIT).until(() -> isShown(menuId) && !node(menuId).isDisabled());
     robot.moveTo(menuId).press(MouseButton.PRIMARY).release(MouseButton.PRIMARY);
-    until(() -> item(text).isPresent());
-    WaitForAsyncUtils.waitForFxEvents();
-    robot.clickOn(onFx(() -> item(text).orElseThrow()));
+    for (var text : texts) {
+      until(() -> item(text).isPresent());
+      WaitForAsyncUtils.waitForFxEvents();
+      robot.clickOn(onFx(() -> item(text).orElseThrow()), Motion.HORIZONTAL_FIRST);
+    }
     letGo();
   }
 

@@ -121,7 +121,7 @@ class PresenterTest {
   @Test
   void theSheetFitsTheSmallestWindowAndAMenuKeepsItsKeysFromIt() {
     makeSmallest();
-    lab.robot().clickOn("#more");
+    lab.robot().clickOn("#menu-file");
     lab.robot().type(KeyCode.DIGIT1, KeyCode.ESCAPE);
     assertThat(lab.values()).containsOnly(0L);
 
@@ -182,7 +182,7 @@ class PresenterTest {
     lab.until(() -> lab.values().stream().allMatch(value -> value == 1));
     assertThat(lab.stage().isFullScreen()).isTrue();
     assertThat(lab.isShown("#rule")).isFalse();
-    assertThat(lab.isShown("#file")).isFalse();
+    assertThat(lab.isShown("#menu-file")).isFalse();
 
     var panes = lab.onFx(() -> lab.viewModel().settings().panes());
     lab.robot().type(KeyCode.Q, KeyCode.Q, KeyCode.U, KeyCode.I, KeyCode.T);
@@ -279,6 +279,6 @@ class PresenterTest {
           lab.stage().setWidth(LabSettings.MIN_WIDTH);
           lab.stage().setHeight(LabSettings.MIN_HEIGHT);
         });
-    lab.until(() -> lab.isShown("#more"));
+    lab.until(() -> lab.node("#bar").getLayoutBounds().getWidth() == LabSettings.MIN_WIDTH);
   }
 }

@@ -106,9 +106,9 @@ class SelectionOnScreenTest {
   @Test
   void aMenuStaysWithinTheWindow() {
     lab.run(() -> lab.stage().setWidth(800));
-    lab.until(() -> lab.stage().getScene().getWidth() == 800 && lab.isInside("#more"));
+    lab.until(() -> lab.stage().getScene().getWidth() == 800 && lab.isInside("#rule"));
 
-    lab.robot().moveTo("#more").press(MouseButton.PRIMARY).release(MouseButton.PRIMARY);
+    lab.robot().moveTo("#rule").press(MouseButton.PRIMARY).release(MouseButton.PRIMARY);
 
     lab.until(
         () ->
@@ -144,6 +144,7 @@ class SelectionOnScreenTest {
 
   @Test
   void aPlusThatIsPointedAtSaysWhoWillHearItFromWhom() {
+    lab.run(() -> lab.viewModel().selection().treeShownProperty().set(true));
     lab.run(
         () ->
             lab.viewModel().links().cut(Set.of(LINK, new Link("n1", "n3"), new Link("n1", "n4"))));
@@ -160,6 +161,7 @@ class SelectionOnScreenTest {
                         "ways.only", "n1", "n5", EVENT.text("list.and", "n2, n3", "n4"), 3)));
     lab.robot().moveTo("#minus-n1");
     lab.until(() -> !lab.isShown("#graph-tip"));
+    lab.run(() -> lab.viewModel().selection().treeShownProperty().set(false));
   }
 
   @Test

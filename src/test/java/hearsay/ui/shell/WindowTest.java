@@ -16,11 +16,8 @@ import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Callable;
 import javafx.event.Event;
 import javafx.event.EventType;
-import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.junit.jupiter.api.Test;
@@ -244,8 +241,6 @@ class WindowTest {
 
   @Test
   void letterKeysChangeLevelAndProjectorAndQuestionMarkShowsTheSheet() {
-    assertThat(lab.isShown("#rule")).isFalse();
-
     lab.robot().type(KeyCode.E);
     lab.until(() -> lab.viewModel().appearance().levelProperty().get() == DetailLevel.EXPLORE);
     lab.robot().type(KeyCode.P);
@@ -271,7 +266,7 @@ class WindowTest {
             });
         WaitForAsyncUtils.waitForFxEvents();
 
-        for (var id : List.of("#pause", "#partition", "#healAll", "#more", "#pill")) {
+        for (var id : List.of("#pause", "#partition", "#healAll", "#lessons", "#pill")) {
           lab.until(() -> lab.isInside(id));
         }
       }
@@ -292,43 +287,5 @@ class WindowTest {
 
   private static List<Long> all(long value) {
     return Collections.nCopies(5, value);
-  }
-
-  @Test
-  void whatIsFoldedAwayStandsInTheOrderOfTheBar() {
-    var more = menuOfANarrowBar();
-    Callable<List<String>> words = () -> more.getItems().stream().map(MenuItem::getText).toList();
-
-    lab.until(() -> words.call().contains(SHELL.text("name.undo")));
-
-    assertThat(lab.onFx(words))
-        .containsSubsequence(
-            SHELL.text("name.undo"), SHELL.text("name.redo"), SHELL.text("name.architecture"));
-  }
-
-  @Test
-  void whatIsFoldedAwayCantBeChosenInThePastEither() {
-    var more = menuOfANarrowBar();
-    Callable<List<String>> offered =
-        () ->
-            more.getItems().stream()
-                .filter(item -> !item.isDisable())
-                .map(MenuItem::getText)
-                .toList();
-    lab.until(() -> offered.call().contains(SHELL.text("log.off")));
-
-    lab.run(() -> lab.viewModel().timeline().toStart());
-
-    lab.until(() -> !offered.call().contains(SHELL.text("log.off")));
-    assertThat(lab.onFx(offered)).contains(SHELL.text("name.architecture"));
-  }
-
-  private MenuButton menuOfANarrowBar() {
-    lab.run(
-        () -> {
-          lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPLORE);
-          lab.stage().setWidth(800);
-        });
-    return (MenuButton) lab.node("#more");
   }
 }

@@ -5,8 +5,10 @@ import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.message.Captions;
+import java.util.List;
 import java.util.Map;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
@@ -100,6 +102,28 @@ public final class OperationCommands {
       captions.withdrawOutdated();
       gate.operate(cluster -> cluster.operateConcurrently(taken));
     }
+  }
+
+  /// Applies the queued updates concurrently. If fewer than two are queued, first queues increments
+  /// on the running nodes at the two ends of `nodes`.
+  public void incrementConcurrently(List<String> nodes) {
+    if (!gate.isOpen()) {
+      return;
+    }
+    var now = gate.latest();
+    var running =
+        nodes.stream()
+            .filter(node -> now.node(node).filter(NodeSnapshot::isRunning).isPresent())
+            .toList();
+    if (running.isEmpty()) {
+      return;
+    }
+    for (var node : List.of(running.getFirst(), running.getLast())) {
+      if (armed().size() < 2 && !armed().containsKey(node)) {
+        armed.toggle(node, 1);
+      }
+    }
+    fireArmed();
   }
 
   public void onEvent(JournalEvent event) {

@@ -20,6 +20,7 @@ import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
+import hearsay.ui.model.settings.UserActivity;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.setup.Comparison;
 import hearsay.ui.model.task.BackgroundWork;
@@ -49,6 +50,7 @@ public final class Sessions {
   private final Comparison twin;
   private final Captions captions;
   private final Notices notices;
+  private final UserActivity activity;
   private final ShownSession shown;
   private final BackgroundWork work = new BackgroundWork();
   private final SavedFile savedFile = new SavedFile();
@@ -60,7 +62,9 @@ public final class Sessions {
       Comparison twin,
       ShownSession shown,
       Captions captions,
-      Notices notices) {
+      Notices notices,
+      UserActivity activity) {
+    this.activity = activity;
     this.timeline = timeline;
     this.choice = choice;
     this.twin = twin;
@@ -172,8 +176,13 @@ public final class Sessions {
         TEXTS.get("session.unopened.remedy"));
   }
 
+  public UserActivity activity() {
+    return activity;
+  }
+
   public void show(Session session, Path file) {
     show(session, name(file));
+    activity.addRecentFile(file);
     savedFile.set(file, session.journal(), session.journal().end());
   }
 

@@ -79,6 +79,8 @@ public record KeyChoice(Map<KeyCommand, String> changed) {
       case "End" -> TEXTS.get("key.end");
       case "Back Quote" -> TEXTS.get("key.left_of_1");
       case "Period" -> ".";
+      case "Plus" -> "+";
+      case "Minus" -> "−";
       case "Comma" -> ",";
       default -> key;
     };

@@ -33,6 +33,7 @@ public record WindowPreset(
           "log",
           "partition",
           "healAll",
+          "concurrent",
           "undo",
           "redo",
           "architecture",
@@ -42,6 +43,10 @@ public record WindowPreset(
           "projector",
           "theme",
           "help");
+
+  /// The [#PARTS] that stored presets may name but that have no toolbar control.
+  public static final Set<String> MENU_ONLY =
+      Set.of("topology", "log", "undo", "redo", "architecture");
 
   private static final int MAX_BYTES = 128 * 1024;
 

@@ -7,9 +7,10 @@ import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.legend.GraphSymbol;
 import hearsay.ui.model.settings.KeyChoice;
 import hearsay.ui.model.settings.KeyCommand;
+import hearsay.ui.shell.action.ActionList;
+import hearsay.ui.shell.action.ActionSearch;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
@@ -20,26 +21,28 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.layout.GridPane;
+import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.TilePane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// The controller of the help sheet, which lists symbols, gestures and shortcuts. The help sheet
-/// uses the largest font at which all of its content fits in the window.
+/// The controller of the help sheet, which lists symbols, gestures and shortcuts.
 public final class HelpController {
   private static final Texts TEXTS = Texts.of(HelpController.class);
 
   private static final PseudoClass CHOSEN = PseudoClass.getPseudoClass("chosen");
 
-  private static final double SMALLEST_TEXT = 11;
+  private static final double SMALLEST_TEXT = 13;
   private static final double LARGEST_TEXT = 24;
 
-  /// The approximate height of the help sheet, in ems.
-  private static final double HEIGHT = 41;
+  /// The width of the help sheet and its margins.
+  private static final double WIDTH_EM = 70;
 
+  private final ActionList actions;
   private final Overlays panels;
   private final ObservableValue<Boolean> dark;
   private final ObservableValue<CounterRule> rule;
@@ -48,6 +51,7 @@ public final class HelpController {
   @FXML private Label title;
   @FXML private Label about;
   @FXML private Label change;
+  @FXML private TextField helpQuery;
   @FXML private Button reset;
   @FXML private Button close;
   @FXML private VBox content;
@@ -56,7 +60,11 @@ public final class HelpController {
   @FXML private ScrollPane sheet;
 
   public HelpController(
-      Overlays panels, ObservableValue<Boolean> dark, ObservableValue<CounterRule> rule) {
+      ActionList actions,
+      Overlays panels,
+      ObservableValue<Boolean> dark,
+      ObservableValue<CounterRule> rule) {
+    this.actions = actions;
     this.rule = rule;
     this.panels = panels;
     this.dark = dark;
@@ -65,10 +73,11 @@ public final class HelpController {
   @FXML
   private void initialize() {
     Visibility.bind(root, panels.helpShownProperty());
-    Stream.of(root.visibleProperty(), root.widthProperty(), root.heightProperty(), dark)
+    Stream.of(root.visibleProperty(), root.widthProperty(), helpQuery.textProperty(), dark)
         .forEach(each -> each.addListener((property, before, now) -> show()));
     LocalizedBindings.bind(title.textProperty(), () -> TEXTS.get("help.title"));
-    LocalizedBindings.bind(about.textProperty(), () -> TEXTS.get("help.about"));
+    LocalizedBindings.bind(helpQuery.promptTextProperty(), () -> TEXTS.get("help.search"));
+    helpQuery.accessibleTextProperty().bind(helpQuery.promptTextProperty());
     LocalizedBindings.bind(close.textProperty(), () -> TEXTS.get("help.close"));
     var message = panels.keyRebinder().messageProperty();
     LocalizedBindings.bind(
@@ -82,6 +91,7 @@ public final class HelpController {
         .subscribe(
             (before, isShown) -> {
               if (isShown) {
+                helpQuery.clear();
                 sheet.requestFocus();
               }
             });
@@ -90,7 +100,6 @@ public final class HelpController {
   private void rebuild() {
     Visibility.set(reset, !KeyChoice.current().changed().isEmpty());
     var owner = root.getScene() == null ? null : root.getScene().getFocusOwner();
-    keys.getChildren().clear();
     show();
     if (owner != null && isKeyButton(owner)) {
       Optional.ofNullable(keys.lookup("#" + owner.getId())).ifPresent(Node::requestFocus);
@@ -107,40 +116,27 @@ public final class HelpController {
     if (!root.isVisible() || root.getWidth() == 0 || window == null || !window.isShowing()) {
       return; // a closed window can still receive language changes
     }
-    if (keys.getChildren().isEmpty()) {
-      // Build the list lazily to keep startup fast.
-      keys.getChildren().setAll(KeyHelp.columns().stream().map(this::column).toList());
-    }
-    var text =
-        Math.floor(
-            Math.clamp(
-                Math.min(root.getWidth() / widthInEms(), root.getHeight() / HEIGHT),
-                SMALLEST_TEXT,
-                LARGEST_TEXT));
-    applyFontSize(text, window.getOutputScaleX());
-    while (text > SMALLEST_TEXT && content.prefHeight(content.prefWidth(-1)) > root.getHeight()) {
-      text--;
-      applyFontSize(text, window.getOutputScaleX());
-    }
-  }
-
-  private void applyFontSize(double text, double scale) {
+    var query = helpQuery.getText();
+    var text = Math.floor(Math.clamp(root.getWidth() / WIDTH_EM, SMALLEST_TEXT, LARGEST_TEXT));
     content.setStyle("-fx-font-size: " + text + "px");
     signs
         .getChildren()
         .setAll(
             Arrays.stream(GraphSymbol.values())
                 .filter(sign -> sign.isUsedUnder(rule.getValue()))
-                .map(sign -> legendRow(sign, text, dark.getValue(), scale))
+                .filter(sign -> ActionSearch.matches(sign.meaning(), query))
+                .map(sign -> legendRow(sign, text, dark.getValue(), window.getOutputScaleX()))
                 .toList());
+    keys.getChildren()
+        .setAll(
+            Stream.of(KeyHelp.gestures(), KeyHelp.shortcuts(actions))
+                .map(groups -> column(groups, query))
+                .filter(column -> !column.getChildren().isEmpty())
+                .toList());
+    var isEmpty = signs.getChildren().isEmpty() && keys.getChildren().isEmpty();
+    about.setText(TEXTS.get(isEmpty ? "palette.none" : "help.about"));
+    Visibility.set(about, isEmpty || query.isBlank());
     content.applyCss();
-  }
-
-  private double widthInEms() {
-    content.applyCss();
-    var margins = content.getInsets();
-    var width = keys.prefWidth(-1) + margins.getLeft() + margins.getRight();
-    return width / close.getFont().getSize();
   }
 
   private static HBox legendRow(GraphSymbol sign, double text, boolean isDark, double scale) {
@@ -151,42 +147,36 @@ public final class HelpController {
     return row;
   }
 
-  private VBox column(List<KeyHelp> groups) {
+  private VBox column(List<KeyHelp> groups, String query) {
     var column = new VBox();
     column.getStyleClass().add("help-column");
     for (var group : groups) {
-      var title = new Label(group.title());
-      title.getStyleClass().add("help-group");
-      column.getChildren().addAll(title, rows(group));
+      var lines = group.filter(query).lines();
+      if (!lines.isEmpty()) {
+        var heading = new Label(group.title());
+        heading.getStyleClass().add("help-group");
+        column.getChildren().add(heading);
+        lines.forEach(line -> column.getChildren().add(row(line)));
+      }
     }
     return column;
   }
 
-  private GridPane rows(KeyHelp group) {
-    var rows = new GridPane();
-    rows.getStyleClass().add("help-keys");
-    for (var line : group.lines()) {
-      var parts = new HBox();
-      line.parts().stream().map(this::key).forEach(parts.getChildren()::add);
-      parts.setMinWidth(HBox.USE_PREF_SIZE);
-      var meaning = new Label(KeyChoice.expandKeys(line.meaning()));
-      meaning.setWrapText(true);
-      meaning.setMinHeight(Label.USE_PREF_SIZE);
-      rows.addRow(rows.getRowCount(), parts, meaning);
-    }
-    return rows;
-  }
-
-  private Labeled key(String part) {
-    var command =
-        Stream.of(KeyCommand.values())
-            .filter(each -> part.equals("{" + each.name().toLowerCase(Locale.ROOT) + "}"))
-            .findFirst();
-    var key = command.isPresent() ? new Button() : new Label();
-    key.setText(KeyChoice.expandKeys(part));
+  private HBox row(KeyHelp.Line line) {
+    var command = line.command();
+    Labeled key = command == null ? new Label(line.keys()) : new Button(line.keys());
     key.getStyleClass().add("help-key");
-    command.ifPresent(changed -> makeRebindable((Button) key, changed));
-    return key;
+    key.setMinWidth(Region.USE_PREF_SIZE);
+    if (command != null) {
+      makeRebindable((Button) key, command);
+    }
+    var meaning = new Label(line.meaning());
+    meaning.setWrapText(true);
+    meaning.setMaxWidth(Double.MAX_VALUE);
+    HBox.setHgrow(meaning, Priority.ALWAYS);
+    var row = new HBox(meaning, key);
+    row.getStyleClass().add("help-row");
+    return row;
   }
 
   private void makeRebindable(Button key, KeyCommand command) {

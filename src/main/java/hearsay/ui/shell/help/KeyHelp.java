@@ -1,52 +1,54 @@
 package hearsay.ui.shell.help;
 
 import hearsay.base.text.Texts;
-import hearsay.ui.model.settings.KeyChoice;
+import hearsay.ui.model.settings.KeyCommand;
+import hearsay.ui.shell.action.Action;
+import hearsay.ui.shell.action.ActionList;
+import hearsay.ui.shell.action.ActionSearch;
+import hearsay.ui.shell.action.Shortcut;
 import java.util.List;
 import java.util.stream.Stream;
+import javafx.scene.input.KeyCode;
+import org.jspecify.annotations.Nullable;
 
-/// A titled group of shortcuts and gestures on the help sheet.
+/// A titled group of shortcuts or gestures on the help sheet.
 record KeyHelp(String title, List<Line> lines) {
   private static final Texts TEXTS = Texts.of(KeyHelp.class, "keys");
 
-  /// A row of the help sheet. Rebindable keys appear as placeholders in braces (see
-  /// [KeyChoice#expandKeys]).
-  record Line(String keys, String meaning) {
-    /// Splits `keys` into placeholders and the literal text between them.
-    List<String> parts() {
-      return List.of(keys.split("(?=\\{)|(?<=})"));
-    }
+  /// A row of the help sheet. `command` is null unless the user can change the key.
+  record Line(String keys, String meaning, @Nullable KeyCommand command) {}
+
+  /// The mouse gestures, and the keys whose effect depends on a node or a question.
+  static List<KeyHelp> gestures() {
+    return List.of(
+        group("count", "click", "minus", "hold", "arrows"),
+        group("links", "click", "knife", "menu", "drag"),
+        group("lessons", "answer", "link", "commit"),
+        group("view", "zoom", "measure", "close"));
   }
 
-  static List<List<KeyHelp>> columns() {
-    return List.of(
-        List.of(
-            group("count", "click", "hold", "all", "enter", "arrows"),
-            group("links", "click", "knife", "menu", "drag", "find", "undo"),
-            group("lessons", "open", "answer", "link", "commit", "notes", "pen")),
-        List.of(
-            group(
-                "time",
-                "pause",
-                "forward",
-                "back",
-                "frame",
-                "round",
-                "ends",
-                "flip",
-                "zoom",
-                "measure",
-                "bookmark"),
-            group(
-                "view",
-                "screen",
-                "projector",
-                "levels",
-                "panes",
-                "whole",
-                "size",
-                "files",
-                "close")));
+  /// One group per menu, listing the actions that have a shortcut.
+  static List<KeyHelp> shortcuts(ActionList actions) {
+    return actions.menus().stream()
+        .map(
+            menu ->
+                new KeyHelp(
+                    menu.text().get(),
+                    menu.fixedActions()
+                        .filter(action -> !action.shortcuts().isEmpty())
+                        .map(KeyHelp::line)
+                        .toList()))
+        .toList();
+  }
+
+  KeyHelp filter(String query) {
+    return new KeyHelp(
+        title,
+        lines.stream()
+            .filter(
+                line ->
+                    ActionSearch.matches(title + " " + line.keys() + " " + line.meaning(), query))
+            .toList());
   }
 
   private static KeyHelp group(String name, String... lines) {
@@ -55,6 +57,13 @@ record KeyHelp(String title, List<Line> lines) {
   }
 
   private static Line line(String name) {
-    return new Line(TEXTS.get(name), TEXTS.get(name + ".does"));
+    return new Line(
+        TEXTS.get(name, Shortcut.control(KeyCode.DIGIT1).text()), TEXTS.get(name + ".does"), null);
+  }
+
+  private static Line line(Action action) {
+    var shortcut = action.shortcuts().getFirst();
+    return new Line(
+        shortcut.text(), action.text().get(), shortcut.hasShift() ? null : shortcut.command());
   }
 }

@@ -7,10 +7,13 @@ import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.KeyChoice;
 import hearsay.ui.model.settings.KeyCommand;
+import hearsay.ui.shell.action.Action;
+import hearsay.ui.shell.action.ActionList;
+import hearsay.ui.shell.action.Shortcut;
+import hearsay.ui.shell.help.CommandPalette;
 import hearsay.ui.shell.help.HelpController;
 import hearsay.ui.shell.help.KeyTranslator;
 import hearsay.ui.shell.help.Overlays;
-import hearsay.ui.shell.menu.FileMenu;
 import hearsay.ui.shell.presenter.KeyStrip;
 import hearsay.ui.shell.presenter.TeacherPen;
 import java.util.EnumMap;
@@ -40,7 +43,6 @@ public final class LabKeys {
   private final LabViewModel viewModel;
   private final Overlays panels;
   private final GraphView graph;
-  private final FileMenu files;
   private final TeacherPen pen;
   private final KeyStrip strip;
   private final Timeline timeline;
@@ -53,7 +55,7 @@ public final class LabKeys {
   private boolean isComposing;
 
   private final KeyTranslator reader = new KeyTranslator();
-  private final KeyActions actions;
+  private final ActionList actions;
 
   /// The keys being held down, as a map from JavaFX key code to translated key code.
   private final Map<KeyCode, KeyCode> down = new EnumMap<>(KeyCode.class);
@@ -62,18 +64,17 @@ public final class LabKeys {
       LabViewModel viewModel,
       Overlays panels,
       GraphView graph,
-      FileMenu files,
+      ActionList actions,
       TeacherPen pen,
       KeyStrip strip,
       Stage stage) {
     this.viewModel = viewModel;
     this.panels = panels;
     this.graph = graph;
-    this.files = files;
+    this.actions = actions;
     this.pen = pen;
     this.strip = strip;
     this.stage = stage;
-    actions = new KeyActions(viewModel, panels, pen, stage);
     timeline = viewModel.timeline();
   }
 
@@ -92,6 +93,7 @@ public final class LabKeys {
     var code = reader.translate(event);
     if (panels.unblank()
         || isMenuOpen()
+        || isForMenuBar(scene, code)
         || isSwallowedByPartitions(code)
         || panels.keyRebinder().handleKey(code)) {
       isHandled = true;
@@ -101,6 +103,7 @@ public final class LabKeys {
     // On some layouts, ? is a shifted digit.
     var isForOthers =
         isComposing
+            || CommandPalette.isOpen(scene)
             || event.getText().equals("?")
             || (isEditingText(scene) && !event.isShortcutDown() && !bypassesTextInput(scene, code));
     if (isForOthers) {
@@ -118,7 +121,7 @@ public final class LabKeys {
       if (option(event, code) > 0) {
         strip.answered(event, code);
       } else {
-        strip.pressed(event, code);
+        strip.pressed(event, code, actions);
       }
       event.consume();
     }
@@ -126,6 +129,16 @@ public final class LabKeys {
 
   private static boolean isMenuOpen() {
     return Window.getWindows().stream().anyMatch(ContextMenu.class::isInstance);
+  }
+
+  /// Whether the key navigates the menu bar after F10 or Alt. In that mode, JavaFX marks a menu as
+  /// hovered and leaves the focus where it was.
+  private static boolean isForMenuBar(Scene scene, KeyCode code) {
+    if (!code.isArrowKey() && code != KeyCode.ENTER && code != KeyCode.ESCAPE) {
+      return false;
+    }
+    var bar = scene.lookup("#menuBar");
+    return !bar.isHover() && bar.lookupAll(".menu-button").stream().anyMatch(Node::isHover);
   }
 
   /// Whether the open Partition menu blocks this key, as a real popup menu would.
@@ -147,9 +160,10 @@ public final class LabKeys {
 
   /// Whether the key acts as a shortcut even while a text field has the focus. The keys of a
   /// presentation remote always do. Letter keys do so if the focused field is for a vote count.
-  private static boolean bypassesTextInput(Scene scene, KeyCode code) {
+  private boolean bypassesTextInput(Scene scene, KeyCode code) {
     return switch (code) {
-      case PAGE_DOWN, PAGE_UP, F5, F11 -> true;
+      case PAGE_DOWN, PAGE_UP, F1, F5, F11 -> true;
+      case ESCAPE -> panels.helpShownProperty().get();
       default ->
           (code.isLetterKey() || code == KeyCode.PERIOD)
               && scene.getFocusOwner().getStyleClass().contains("vote-hands");
@@ -161,7 +175,7 @@ public final class LabKeys {
   private void released(Scene scene, KeyEvent event) {
     var code = down.remove(event.getCode());
     if (code != null && command(code).filter(KeyCommand.FLIP::equals).isPresent()) {
-      actions.flip();
+      actions.find(Shortcut.of(code)).filter(Action::isEnabled).ifPresent(Action::run);
     }
     if (event.getCode() == KeyCode.SPACE
         && !isEditingText(scene)
@@ -179,55 +193,20 @@ public final class LabKeys {
     }
   }
 
+  /// Handles a key pressed with Ctrl. A disabled action runs too, so that it explains its refusal.
   private boolean handleShortcut(Scene scene, KeyEvent event, KeyCode code, boolean isRepeat) {
-    switch (code) {
-      case PLUS, ADD, EQUALS -> viewModel.appearance().zoomIn();
-      case MINUS, SUBTRACT -> viewModel.appearance().zoomOut();
-      case DIGIT0, NUMPAD0 -> viewModel.appearance().resetZoom();
-      case Z, Y -> {
-        var isRedo = code == KeyCode.Y || event.isShiftDown();
-        return undoOrRedo(scene, isRedo, isRepeat);
-      }
-      case A -> {
-        return armAll(scene, amount(event), isRepeat);
-      }
-      case S -> once(isRepeat, () -> files.save(scene.getWindow()));
-      case O -> once(isRepeat, () -> files.open(scene.getWindow()));
-      case F -> once(isRepeat, graph::search);
-      case L -> once(isRepeat, () -> files.copyLink(scene.getWindow()));
-      case PAGE_UP, PAGE_DOWN -> actions.toBookmark(code == KeyCode.PAGE_DOWN);
-      default -> {
-        return arm(code, amount(event), isRepeat);
-      }
-    }
-    return true;
-  }
-
-  private static void once(boolean isRepeat, Runnable action) {
-    if (!isRepeat) {
-      action.run();
-    }
-  }
-
-  /// Undoes or redoes a link change, unless the shortcut applies to a text field, diagram or pen.
-  private boolean undoOrRedo(Scene scene, boolean isRedo, boolean isRepeat) {
-    if (isEditingText(scene)) {
+    if (isEditingText(scene) && Set.of(KeyCode.A, KeyCode.Y, KeyCode.Z).contains(code)) {
       return false;
     }
-    var lines = viewModel.selection().lines();
-    var owner = scene.getFocusOwner();
-    var isInDiagram = owner != null && "diagram".equals(owner.getId());
-    if (isRepeat || (isInDiagram && (isRedo ? lines.redo() : lines.undo()))) {
+    if (code == KeyCode.F && panels.helpShownProperty().get()) {
+      scene.lookup("#helpQuery").requestFocus();
       return true;
     }
-    once(false, isRedo ? viewModel.links()::redo : this::undo);
-    return true;
-  }
-
-  private void undo() {
-    if (!pen.undo()) {
-      viewModel.links().undo();
+    var action = actions.find(Shortcut.of(event, code));
+    if (!isRepeat || isGraphKey(code) || code.isNavigationKey()) {
+      action.ifPresent(Action::run);
     }
+    return action.isPresent() || arm(code, amount(event), isRepeat);
   }
 
   /// Runs the action bound to the key, ignoring auto-repeat, and returns whether the key is bound.
@@ -265,8 +244,15 @@ public final class LabKeys {
       default ->
           digit(code) > 0
               ? Optional.of(() -> handleDigit(scene, digit(code), amount(event)))
-              : command(code).flatMap(command -> actions.of(command, scene, event.isShiftDown()));
+              : boundAction(event, code);
     };
+  }
+
+  private Optional<Runnable> boundAction(KeyEvent event, KeyCode code) {
+    // The "blank screen" button of some presentation remotes sends the bookmark key, B.
+    var isBlank = stage.isFullScreen() && command(code).equals(Optional.of(KeyCommand.BOOKMARK));
+    var pressed = isBlank ? Shortcut.of(KeyCommand.BLANK) : Shortcut.of(event, code);
+    return actions.find(pressed).filter(Action::isEnabled).map(Action::handler);
   }
 
   /// Returns the number of the lesson answer that this letter chooses (A is 1), or 0 if none.
@@ -306,15 +292,6 @@ public final class LabKeys {
       viewModel.operations().arm("n" + digit, amount);
     }
     return digit > 0;
-  }
-
-  /// Queues an update on every node, unless a text field needs the shortcut for Select All.
-  private boolean armAll(Scene scene, int amount, boolean isRepeat) {
-    if (isEditingText(scene)) {
-      return false;
-    }
-    once(isRepeat, () -> viewModel.operations().armAll(amount));
-    return true;
   }
 
   private static int amount(KeyEvent event) {

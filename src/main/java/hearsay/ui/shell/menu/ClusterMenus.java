@@ -1,128 +1,229 @@
 package hearsay.ui.shell.menu;
 
-import static hearsay.ui.control.MenuItems.choices;
-import static hearsay.ui.control.MenuItems.item;
-import static hearsay.ui.control.MenuItems.menu;
+import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.base.text.Texts;
+import hearsay.cluster.settings.Capability;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.InjectedBugText;
-import hearsay.journal.event.Topology;
-import hearsay.ui.control.MenuItems;
-import hearsay.ui.model.Twin;
-import hearsay.ui.model.command.OperationCommands;
-import hearsay.ui.model.session.Demonstration;
-import hearsay.ui.model.settings.Appearance;
-import hearsay.ui.model.settings.DetailLevel;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.setup.ClusterChoice;
+import hearsay.ui.shell.action.Action;
+import hearsay.ui.shell.action.ActionGroup;
+import hearsay.ui.shell.action.MenuEntry;
+import hearsay.ui.shell.action.Shortcut;
+import hearsay.ui.shell.help.CommandPalette;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import javafx.scene.control.CustomMenuItem;
-import javafx.scene.control.Label;
-import javafx.scene.control.MenuItem;
-import javafx.scene.control.SeparatorMenuItem;
-import javafx.scene.control.TextField;
-import javafx.scene.layout.VBox;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
 
-/// The menus for the cluster's counter type, injected bug, topology and size.
-public record ClusterMenus(
-    ClusterChoice choice,
-    Appearance appearance,
-    Twin twin,
-    Demonstration demonstration,
-    OperationCommands operations) {
+/// The actions of the Cluster menu: updates, nodes, counter type and storage.
+public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
   private static final Texts TEXTS = Texts.of(ClusterMenus.class);
 
   private static final List<Integer> NODE_COUNTS =
       List.of(1, 2, 3, 5, 8, 10, 20, 30, 60, 100, 150, 300);
 
-  List<MenuItem> rules() {
-    var activeBug = choice.bugProperty().get();
-    var items = new ArrayList<MenuItem>();
+  ActionGroup menu() {
+    var operations = lab.operations();
+    var shape = lab.choice().shape();
+    return ActionGroup.of(
+        "menu.cluster",
+        updates("node.increment", node -> operations.operate(node, 1), Shortcut::of),
+        updates(
+            "node.decrement",
+            node -> operations.operate(node, -1),
+            key -> Shortcut.of(key).withShift(true)),
+        Action.of(
+                "name.concurrent",
+                () -> operations.incrementConcurrently(lab.partitions().leftToRight()))
+            .enabledIf(() -> isLive() && !operations.isLocked()),
+        queue(),
+        SEPARATOR,
+        Action.of("nodes.more", shape::addOne).enabledIf(this::isLive),
+        Action.of("nodes.less", shape::removeOne).enabledIf(this::isLive),
+        ActionGroup.dynamic("nodes.count", this::nodeCounts).enabledIf(this::isLive),
+        perNode("node.crash", NodeSnapshot::isRunning, lab.nodes()::askToCrash),
+        perNode("node.restart", ClusterMenus::isDown, lab.nodes()::restart),
+        SEPARATOR,
+        ActionGroup.dynamic("name.rule", this::counterTypes).enabledIf(this::canChooseCounterType),
+        ActionGroup.dynamic("name.log", this::storage).enabledIf(this::isLive),
+        Action.of("mistake.mend", this::removeBug).enabledIf(() -> isLive() && showsBug()),
+        comparison(),
+        Action.of("view.scale", scale::open),
+        SEPARATOR,
+        Action.of("name.startOver", lab.start()::startOver)
+            .enabledIf(() -> lab.gate().progressProperty().get().isEmpty()));
+  }
+
+  boolean isLive() {
+    return lab.gate().obstacleProperty().get().isEmpty();
+  }
+
+  boolean can(Capability capability) {
+    return isLive() && lab.engine().can(capability);
+  }
+
+  boolean canChooseCounterType() {
+    return can(Capability.RULES) && !isSetupHidden();
+  }
+
+  boolean showsBug() {
+    return lab.setupProperty().get().bug() != InjectedBug.NONE && !isSetupHidden();
+  }
+
+  /// Whether the counter type would reveal the answer to a lesson's question.
+  private boolean isSetupHidden() {
+    return lab.question().setupHiddenProperty().get();
+  }
+
+  private static boolean isDown(NodeSnapshot node) {
+    return node.lifecycle() == NodeSnapshot.Lifecycle.CRASHED
+        || node.lifecycle() == NodeSnapshot.Lifecycle.FAILED;
+  }
+
+  /// Creates a submenu with one action for each node that passes the filter.
+  ActionGroup perNode(String key, Predicate<NodeSnapshot> filter, Consumer<String> handler) {
+    return ActionGroup.dynamic(key, () -> nodeActions(filter, handler).toList())
+        .enabledIf(this::isLive);
+  }
+
+  private Stream<Action> nodeActions(Predicate<NodeSnapshot> filter, Consumer<String> handler) {
+    return lab.snapshotProperty().get().nodes().values().stream()
+        .filter(filter)
+        .map(NodeSnapshot::name)
+        .sorted(NodeNames.ORDER)
+        .map(node -> Action.named(NodeNames.printable(node), () -> handler.accept(node)));
+  }
+
+  /// Creates a submenu of running nodes in which n1 to n9 show their digit shortcuts.
+  private ActionGroup updates(
+      String key, Consumer<String> handler, Function<KeyCode, Shortcut> shortcut) {
+    UnaryOperator<Action> withDigit =
+        action -> {
+          var node = action.text().get();
+          return node.matches("n[1-9]")
+              ? action.withKeys(shortcut.apply(KeyCode.getKeyCode(node.substring(1))))
+              : action;
+        };
+    return ActionGroup.dynamic(
+            key, () -> nodeActions(NodeSnapshot::isRunning, handler).map(withDigit).toList())
+        .enabledIf(this::isLive);
+  }
+
+  private ActionGroup queue() {
+    var operations = lab.operations();
+    var all = Shortcut.control(KeyCode.A);
+    BooleanSupplier hasQueued = () -> !operations.armed().isEmpty();
+    return ActionGroup.of(
+            "queue",
+            updates("node.increment", node -> operations.arm(node, 1), Shortcut::control),
+            updates(
+                "node.decrement",
+                node -> operations.arm(node, -1),
+                key -> Shortcut.control(key).withShift(true)),
+            Action.of("nodes.all", () -> operations.armAll(1)).withKeys(all),
+            Action.of("queue.decrements", () -> operations.armAll(-1))
+                .withKeys(all.withShift(true)),
+            SEPARATOR,
+            Action.of("queue.apply", operations::fireArmed)
+                .withKeys(Shortcut.of(KeyCode.ENTER))
+                .enabledIf(hasQueued),
+            Action.of("queue.clear", operations::disarm).enabledIf(hasQueued))
+        .enabledIf(this::isLive);
+  }
+
+  private List<Action> nodeCounts() {
+    var shape = lab.choice().shape();
+    var counts =
+        new ArrayList<>(
+            Action.choices(
+                NODE_COUNTS, shape.nodesProperty().get(), Object::toString, shape::setNodes));
+    var prompt = TEXTS.get("nodes.allowed", "" + ClusterSettings.MAX_NODES);
+    counts.add(
+        Action.of(
+            "nodes.other", () -> CommandPalette.ask(stage.getScene(), prompt, shape::setNodes)));
+    return counts;
+  }
+
+  List<MenuEntry> counterTypes() {
+    if (isSetupHidden()) {
+      return List.of();
+    }
+    var choice = lab.choice();
+    var bug = choice.bugProperty().get();
+    var current = choice.ruleProperty().get();
+    var hasBug = bug != InjectedBug.NONE;
+    var entries = new ArrayList<MenuEntry>();
     for (var rule : CounterRule.values()) {
-      boolean isChosen = activeBug == InjectedBug.NONE && rule == choice.ruleProperty().get();
-      items.add(MenuItems.choice(described(rule), isChosen, () -> choice.askFor(rule)));
+      var text =
+          TEXTS.get("rule." + rule.name().toLowerCase(Locale.ROOT), ClusterChoice.name(rule));
+      entries.add(
+          Action.named(text, () -> choice.askFor(rule))
+              .checkedIf(() -> !hasBug && rule == current));
     }
-    if (appearance.levelProperty().get() == DetailLevel.EXPERT) {
-      items.add(new SeparatorMenuItem());
-      for (var bug : EnumSet.complementOf(EnumSet.of(InjectedBug.NONE))) {
-        var text = TEXTS.get("rule.broken", InjectedBugText.name(bug));
-        var item = MenuItems.choice(text, bug == activeBug, () -> choice.askFor(bug));
-        item.getStyleClass().add("broken");
-        items.add(item);
-      }
-    }
-    items.add(new SeparatorMenuItem());
-    if (activeBug != InjectedBug.NONE) {
-      items.add(item(TEXTS.get("rule.show"), () -> demonstration.show(activeBug)));
-    } else if (choice.ruleProperty().get() == CounterRule.PART0) {
-      items.add(item(TEXTS.get("rule.show"), demonstration::showVersioned));
-    }
-    items.add(comparisonItem());
-    return items;
+    var bugs = List.copyOf(EnumSet.complementOf(EnumSet.of(InjectedBug.NONE)));
+    entries.add(SEPARATOR);
+    entries.add(
+        ActionGroup.dynamic(
+            "rule.inject", () -> Action.choices(bugs, bug, InjectedBugText::name, choice::askFor)));
+    Runnable demonstrate =
+        hasBug ? () -> lab.demonstration().show(bug) : lab.demonstration()::showVersioned;
+    entries.add(
+        Action.of("rule.show", demonstrate)
+            .enabledIf(() -> hasBug || current == CounterRule.PART0));
+    return entries;
   }
 
-  /// Returns a menu that starts a side-by-side comparison, or an item that ends the current one.
-  MenuItem comparisonItem() {
+  private void removeBug() {
+    if (lab.choice().bugProperty().get() == InjectedBug.AMNESIA) {
+      lab.amnesia().toggle();
+    } else {
+      lab.choice().askFor(lab.choice().ruleProperty().get());
+    }
+  }
+
+  private List<MenuEntry> storage() {
+    var choice = lab.choice();
+    var isLogged = choice.loggedProperty().get();
+    var obstacle = lab.amnesia().obstacleProperty().get();
+    var amnesia =
+        TEXTS.get("amnesia") + (obstacle.isEmpty() || isSetupHidden() ? "" : " (" + obstacle + ")");
+    return List.of(
+        Action.of("log.without", () -> choice.askForLog(false)).checkedIf(() -> !isLogged),
+        Action.of("log.with", () -> choice.askForLog(true)).checkedIf(() -> isLogged),
+        SEPARATOR,
+        Action.named(amnesia, lab.amnesia()::toggle)
+            .checkedIf(lab.amnesia().onProperty()::get)
+            .enabledIf(() -> obstacle.isEmpty() && canChooseCounterType()));
+  }
+
+  ActionGroup comparison() {
+    return ActionGroup.dynamic("twin", this::comparisons).enabledIf(this::isLive);
+  }
+
+  private List<Action> comparisons() {
+    var twin = lab.twin();
     if (twin.shownProperty().get() != null) {
-      return item(TEXTS.get("twin.end"), choice::askToEndTwin);
+      return List.of(Action.of("twin.end", lab.choice()::askToEndTwin));
     }
-    var offers =
-        twin.variants().stream()
-            .map(offer -> item(twin.label(offer), () -> choice.askFor(offer)))
+    return isSetupHidden()
+        ? List.of()
+        : twin.variants().stream()
+            .map(variant -> Action.named(twin.label(variant), () -> lab.choice().askFor(variant)))
             .toList();
-    return menu(TEXTS.get("twin"), offers);
-  }
-
-  private static String described(CounterRule rule) {
-    return TEXTS.get("rule." + rule.name().toLowerCase(Locale.ROOT), ClusterChoice.name(rule));
-  }
-
-  List<MenuItem> topologies() {
-    return choices(
-        List.of(Topology.values()),
-        choice.shape().topologyProperty().get(),
-        ClusterChoice::name,
-        choice.shape()::setTopology);
-  }
-
-  List<MenuItem> nodes() {
-    var items = new ArrayList<MenuItem>();
-    items.add(item(TEXTS.get("nodes.more"), choice.shape()::addOne));
-    items.add(item(TEXTS.get("nodes.less"), choice.shape()::removeOne));
-    items.add(item(TEXTS.get("nodes.all"), () -> operations.armAll(1)));
-    items.add(new SeparatorMenuItem());
-    items.addAll(
-        choices(
-            NODE_COUNTS,
-            choice.shape().nodesProperty().get(),
-            Object::toString,
-            choice.shape()::setNodes));
-    items.add(customCountItem());
-    return items;
-  }
-
-  private MenuItem customCountItem() {
-    var field = new TextField();
-    field.setPromptText(TEXTS.get("nodes.other"));
-    field.setPrefColumnCount(6);
-    field.setId("nodesWanted");
-    // Show the valid range here, because the menu may cover the caption row.
-    var allowed = new Label(TEXTS.get("nodes.allowed", "" + ClusterSettings.MAX_NODES));
-    var item = new CustomMenuItem(new VBox(field, allowed), false);
-    field.setOnAction(
-        event -> {
-          if (choice.shape().setNodes(field.getText())) {
-            item.getParentPopup().hide();
-          } else {
-            allowed.getStyleClass().setAll("label", "refusal");
-            field.selectAll();
-          }
-        });
-    return item;
   }
 }

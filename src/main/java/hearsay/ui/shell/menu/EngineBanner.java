@@ -9,6 +9,7 @@ import hearsay.cluster.settings.EngineOption;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.setup.EngineChoice;
+import hearsay.ui.shell.action.ActionMenus;
 import java.util.ArrayList;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
@@ -55,7 +56,7 @@ public final class EngineBanner extends HBox {
   /// because both clusters must receive the same updates.
   private void fill() {
     var items = new ArrayList<MenuItem>();
-    if (menus.twin().shownProperty().get() == null) {
+    if (menus.lab().twin().shownProperty().get() == null) {
       var abilities = engine.abilitiesProperty().get();
       items.add(item(TEXTS.get("engine.usual", abilities.name()), engine::askForDefaults));
       items.add(item(TEXTS.get("engine.fastest"), engine::askForFastest));
@@ -63,7 +64,7 @@ public final class EngineBanner extends HBox {
       abilities.options().forEach(tuning -> items.add(values(tuning)));
       items.add(new SeparatorMenuItem());
     }
-    items.add(menus.comparisonItem());
+    items.add(ActionMenus.item(menus.comparison()));
     tune.getItems().setAll(items);
   }
 

@@ -1,7 +1,6 @@
 package hearsay.ui.shell.menu;
 
-import static hearsay.ui.control.MenuItems.item;
-import static hearsay.ui.control.MenuItems.menu;
+import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Texts;
@@ -20,6 +19,11 @@ import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.settings.Appearance;
+import hearsay.ui.shell.action.Action;
+import hearsay.ui.shell.action.ActionGroup;
+import hearsay.ui.shell.action.ActionMenus;
+import hearsay.ui.shell.action.MenuEntry;
+import hearsay.ui.shell.action.Shortcut;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,18 +31,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.Scene;
-import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
-import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.TransferMode;
 import javafx.stage.FileChooser;
 import javafx.stage.FileChooser.ExtensionFilter;
 import javafx.stage.Window;
+import javafx.stage.WindowEvent;
 import org.jspecify.annotations.Nullable;
 
 /// The File menu, its dialogs and the handling of dropped files. JavaFX thread only.
@@ -78,55 +83,97 @@ public final class FileMenu {
     return includeCaption;
   }
 
-  List<MenuItem> items(@Nullable Window owner) {
-    var items = new ArrayList<MenuItem>();
-    if (lessons.areOffered()) {
-      items.add(item(TEXTS.get("file.lessons"), lessons::choose));
+  ActionGroup menu(Window owner) {
+    BooleanSupplier hasRecording = () -> !sessions.recordingProperty().get().isEmpty();
+    return ActionGroup.of(
+        "menu.file",
+        Action.of("file.open", () -> open(owner)).withKeys(Shortcut.control(KeyCode.O)),
+        ActionGroup.dynamic("file.recent", () -> recentFiles(sessions.activity().recentFiles())),
+        ActionGroup.dynamic("file.restore", this::recentRuns),
+        SEPARATOR,
+        Action.of("file.save", () -> save(owner)).withKeys(Shortcut.control(KeyCode.S)),
+        Action.of("file.save_lesson", () -> saveAsLesson(owner)),
+        ActionGroup.dynamic("export", () -> exports(owner)),
+        SEPARATOR,
+        Action.of("file.beside", () -> openBeside(owner)),
+        Action.of("file.again", sessions::repeatOnRealNodes)
+            .enabledIf(hasRecording)
+            .enabledIf(() -> !timeline.journal().latest().isTraced()),
+        Action.of("file.close", sessions::close).enabledIf(hasRecording),
+        SEPARATOR,
+        Action.of(
+                "file.quit",
+                () -> owner.fireEvent(new WindowEvent(owner, WindowEvent.WINDOW_CLOSE_REQUEST)))
+            .withKeys(Shortcut.control(KeyCode.Q)));
+  }
+
+  private List<MenuEntry> recentFiles(List<Path> files) {
+    var entries = new ArrayList<MenuEntry>();
+    for (var file : files) {
+      // The directory tells files of the same name apart.
+      var depth = file.getNameCount();
+      var name = depth > 2 ? file.subpath(depth - 2, depth) : file;
+      entries.add(Action.named(name.toString(), () -> open(file)));
     }
-    items.add(item(TEXTS.get("file.open"), () -> open(owner)));
-    items.add(item(TEXTS.get("file.beside"), () -> openBeside(owner)));
-    items.add(item(TEXTS.get("file.save"), () -> save(owner)));
-    items.addAll(momentItems(owner));
-    items.add(item(TEXTS.get("file.save_lesson"), () -> saveAsLesson(owner)));
-    items.add(export(owner));
+    if (!files.isEmpty()) {
+      entries.add(SEPARATOR);
+      entries.add(Action.of("file.clear_recent", files::clear));
+    }
+    return entries;
+  }
+
+  private List<Action> recentRuns() {
+    var runs = new ArrayList<Action>();
     if (sessions.hasLastRun()) {
-      items.add(item(TEXTS.get("file.bring_back"), sessions::restore));
+      runs.add(Action.of("file.bring_back", sessions::restore));
     }
     for (var other : sessions.recentRuns().others()) {
-      items.add(item(TEXTS.get("file.unsaved", other.text()), () -> sessions.restore(other)));
+      runs.add(
+          Action.named(TEXTS.get("file.unsaved", other.text()), () -> sessions.restore(other)));
     }
-    if (!sessions.recordingProperty().get().isEmpty()) {
-      items.add(new SeparatorMenuItem());
-      if (!timeline.journal().latest().isTraced()) {
-        items.add(item(TEXTS.get("file.again"), sessions::repeatOnRealNodes));
-      }
-      items.add(item(TEXTS.get("file.close"), sessions::close));
-    }
-    return items;
+    return runs;
   }
 
   /// Returns the menu items for actions on the displayed point in time, such as copying a link.
   public List<MenuItem> momentItems(@Nullable Window owner) {
-    var compare =
-        beside.isComparing()
-            ? item(TEXTS.get("compare.end"), beside::end)
-            : item(TEXTS.get(beside.isPast() ? "compare.now" : "compare.keep"), beside::pin);
-    return List.of(item(TEXTS.get("file.link"), () -> copyLink(owner)), compare);
+    return ActionMenus.items(List.of(copyLinkAction(owner), pinAction()));
   }
 
-  private Menu export(@Nullable Window owner) {
+  Action copyLinkAction(@Nullable Window owner) {
+    return Action.of("file.link", () -> copyLink(owner)).withKeys(Shortcut.control(KeyCode.L));
+  }
+
+  Action pinAction() {
+    return Action.of("compare.keep", this::togglePin)
+        .withText(
+            () ->
+                beside.isComparing()
+                    ? TEXTS.get("compare.end")
+                    : TEXTS.get(beside.isPast() ? "compare.now" : "compare.keep"));
+  }
+
+  private void togglePin() {
+    if (beside.isComparing()) {
+      beside.end();
+    } else {
+      beside.pin();
+    }
+  }
+
+  private List<MenuEntry> exports(Window owner) {
     var items =
         new ArrayList<>(new PictureMenu(timeline, appearance, sessions, links, this).items(owner));
-    items.add(item(TEXTS.get("export.window"), () -> exportWindow(owner)));
-    items.add(new SeparatorMenuItem());
+    items.add(Action.of("export.window", () -> exportWindow(owner)));
+    items.add(SEPARATOR);
     for (var format : TextFormat.values()) {
       var text = TEXTS.get("export." + format.name().toLowerCase(Locale.ROOT));
       var name = "journal." + format.extension();
       items.add(
-          item(text, () -> chooseExportFile(owner, name, file -> sessions.export(format, file))));
+          Action.named(
+              text, () -> chooseExportFile(owner, name, file -> sessions.export(format, file))));
     }
-    items.add(item(TEXTS.get("export.html"), () -> exportPage(owner)));
-    return menu(TEXTS.get("export"), items);
+    items.add(Action.of("export.html", () -> exportPage(owner)));
+    return items;
   }
 
   /// Saves a screenshot of the window, including pen strokes.
@@ -198,6 +245,7 @@ public final class FileMenu {
   private void open(Path file) {
     if (file.toString().toLowerCase(Locale.ROOT).endsWith(LessonFile.EXTENSION)) {
       lessons.open(file);
+      sessions.activity().addRecentFile(file);
     } else {
       sessions.open(file);
     }
@@ -210,12 +258,12 @@ public final class FileMenu {
   private void save(@Nullable Window owner, String title, Consumer<Path> then) {
     var dialog = dialog(title, sessionFiles());
     chooseSaveFile(dialog, "session" + SessionFile.EXTENSION, owner)
-        .ifPresent(file -> sessions.save(file, then));
+        .ifPresent(file -> sessions.save(file, then.andThen(sessions.activity()::addRecentFile)));
   }
 
   /// Copies a command that opens the recording at the displayed time. An unsaved run is saved
   /// first.
-  public void copyLink(@Nullable Window owner) {
+  private void copyLink(@Nullable Window owner) {
     var moment = links.current();
     Consumer<Path> copy = file -> Clipboards.copy(links.copy(file, moment));
     links.file().ifPresentOrElse(copy, () -> save(owner, TEXTS.get("link.title"), copy));

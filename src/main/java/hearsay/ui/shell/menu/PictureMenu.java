@@ -1,7 +1,5 @@
 package hearsay.ui.shell.menu;
 
-import static hearsay.ui.control.MenuItems.item;
-import static hearsay.ui.control.MenuItems.menu;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
@@ -13,15 +11,15 @@ import hearsay.ui.model.MomentLinks;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.settings.Appearance;
+import hearsay.ui.shell.action.Action;
+import hearsay.ui.shell.action.ActionGroup;
+import hearsay.ui.shell.action.MenuEntry;
 import hearsay.ui.spacetime.OffscreenDiagramView.DisplayOptions;
 import hearsay.ui.spacetime.SpaceTimeView;
 import hearsay.ui.spacetime.SpaceTimeView.VisibleRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import javafx.scene.control.CheckMenuItem;
-import javafx.scene.control.Menu;
-import javafx.scene.control.MenuItem;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +43,8 @@ record PictureMenu(
 
   private static final int ANIMATION_SECONDS = 10;
 
-  List<MenuItem> items(@Nullable Window owner) {
-    var items = new ArrayList<MenuItem>();
+  List<MenuEntry> items(@Nullable Window owner) {
+    var items = new ArrayList<MenuEntry>();
     for (var view : View.values()) {
       for (var format : List.of(Format.PNG, Format.SVG)) {
         items.add(imageItem(owner, view, format));
@@ -54,14 +52,12 @@ record PictureMenu(
     }
     items.add(animationMenu(owner, Format.GIF));
     items.add(animationMenu(owner, Format.APNG));
-    var isNamed = new CheckMenuItem(TEXTS.get("picture.caption"));
-    isNamed.selectedProperty().bindBidirectional(files.includeCaption());
-    items.add(isNamed);
+    items.add(Action.toggle("picture.caption", files.includeCaption()));
     return items;
   }
 
-  private MenuItem imageItem(@Nullable Window owner, View view, Format format) {
-    return item(
+  private Action imageItem(@Nullable Window owner, View view, Format format) {
+    return Action.named(
         TEXTS.get("picture." + view.name().toLowerCase(Locale.ROOT), format),
         () -> {
           var shown = timeline.positionProperty().get();
@@ -80,18 +76,19 @@ record PictureMenu(
 
   /// Creates the menu for exporting an animation that ends at the displayed time. The animation
   /// covers either the last ten seconds or the time since a bookmark.
-  private Menu animationMenu(@Nullable Window owner, Format format) {
-    var items = new ArrayList<MenuItem>();
+  private ActionGroup animationMenu(@Nullable Window owner, Format format) {
+    var items = new ArrayList<MenuEntry>();
     var shown = timeline.positionProperty().get();
     var recent = TEXTS.get("film.last", ANIMATION_SECONDS);
-    items.add(item(recent, () -> exportAnimation(owner, format, secondsBefore(shown), shown)));
+    items.add(
+        Action.named(recent, () -> exportAnimation(owner, format, secondsBefore(shown), shown)));
     for (Bookmark mark : timeline.bookmarks()) {
       if (mark.position() < shown) {
         var text = TEXTS.get("film.from", mark.name());
-        items.add(item(text, () -> exportAnimation(owner, format, mark.position(), shown)));
+        items.add(Action.named(text, () -> exportAnimation(owner, format, mark.position(), shown)));
       }
     }
-    return menu(TEXTS.get("film", format), items);
+    return ActionGroup.dynamic("film", () -> items).withText(() -> TEXTS.get("film", format));
   }
 
   private long secondsBefore(long position) {

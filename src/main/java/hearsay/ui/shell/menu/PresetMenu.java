@@ -1,21 +1,18 @@
 package hearsay.ui.shell.menu;
 
-import static hearsay.ui.control.MenuItems.item;
-import static hearsay.ui.control.MenuItems.menu;
-import static hearsay.ui.control.MenuItems.stayOpenCheckItem;
+import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.base.text.Texts;
-import hearsay.ui.control.FoldingBar;
 import hearsay.ui.model.Presets;
 import hearsay.ui.model.StartChoice;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.WindowPreset;
+import hearsay.ui.shell.action.Action;
+import hearsay.ui.shell.action.ActionGroup;
+import hearsay.ui.shell.action.MenuEntry;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import javafx.scene.control.MenuItem;
-import javafx.scene.control.SeparatorMenuItem;
 import javafx.stage.FileChooser;
 import javafx.stage.FileChooser.ExtensionFilter;
 import javafx.stage.Stage;
@@ -24,54 +21,38 @@ import javafx.stage.Stage;
 record PresetMenu(StartChoice start, Appearance appearance, Stage stage) {
   private static final Texts TEXTS = Texts.of(PresetMenu.class);
 
-  List<MenuItem> items() {
+  List<MenuEntry> entries() {
     var presets = start.presets();
-    var items = new ArrayList<MenuItem>();
+    var entries = new ArrayList<MenuEntry>();
     for (var known : presets.known()) {
-      items.add(item(Presets.name(known), () -> presets.open(known)));
+      entries.add(Action.named(Presets.name(known), () -> presets.open(known)));
     }
-    if (!items.isEmpty()) {
-      items.add(new SeparatorMenuItem());
+    if (!entries.isEmpty()) {
+      entries.add(SEPARATOR);
     }
-    items.add(menu(TEXTS.get("preset.buttons"), buttons()));
-    items.add(item(TEXTS.get("preset.save"), this::save));
-    items.add(item(TEXTS.get("preset.open"), this::open));
-    return items;
+    entries.add(ActionGroup.dynamic("preset.buttons", this::buttons));
+    entries.add(Action.of("preset.save", this::save));
+    entries.add(Action.of("preset.open", this::open));
+    return entries;
   }
 
-  private boolean isOffered(String part) {
-    return stage.getScene() != null
-        && stage.getScene().lookup("#bar") instanceof FoldingBar bar
-        && bar.offers(part.equals("pace") ? "paceBox" : part);
-  }
-
-  private List<MenuItem> buttons() {
-    var hidden = appearance.hiddenProperty();
+  private List<Action> buttons() {
     return WindowPreset.PARTS.stream()
-        .filter(this::isOffered)
+        .filter(part -> !WindowPreset.MENU_ONLY.contains(part))
         .map(
             part ->
-                stayOpenCheckItem(
-                    TEXTS.get("name." + part),
-                    !hidden.get().contains(part),
-                    () -> {
-                      var next = new HashSet<>(hidden.get());
-                      if (!next.remove(part)) {
-                        next.add(part);
-                      }
-                      hidden.set(next);
-                    }))
+                Action.named(
+                        TEXTS.get("preset.show", TEXTS.get("name." + part)), () -> toggle(part))
+                    .checkedIf(() -> !appearance.hiddenProperty().get().contains(part)))
         .toList();
   }
 
-  /// Whether a toolbar control is hidden. `hidden` holds the hidden IDs from [WindowPreset#PARTS].
-  static boolean isHidden(String id, Set<String> hidden) {
-    return switch (id) {
-      case "paceBox" -> hidden.contains("pace");
-      // Hide the divider when its whole group is hidden.
-      case "afterPace" -> hidden.containsAll(List.of("rule", "topology", "nodes", "log"));
-      default -> hidden.contains(id);
-    };
+  private void toggle(String part) {
+    var hidden = new HashSet<>(appearance.hiddenProperty().get());
+    if (!hidden.remove(part)) {
+      hidden.add(part);
+    }
+    appearance.hiddenProperty().set(hidden);
   }
 
   private void save() {

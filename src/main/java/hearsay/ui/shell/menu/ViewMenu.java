@@ -1,106 +1,114 @@
 package hearsay.ui.shell.menu;
 
-import static hearsay.ui.control.MenuItems.checkItem;
-import static hearsay.ui.control.MenuItems.choices;
-import static hearsay.ui.control.MenuItems.item;
-import static hearsay.ui.control.MenuItems.menu;
+import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.ui.model.StartChoice;
-import hearsay.ui.model.lesson.TeacherNotes;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
+import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.shell.action.Action;
+import hearsay.ui.shell.action.ActionGroup;
+import hearsay.ui.shell.action.Shortcut;
+import hearsay.ui.shell.help.Overlays;
 import hearsay.ui.shell.presenter.TeacherPen;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.collections.ObservableMap;
-import javafx.scene.control.MenuItem;
-import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 
-/// The menu for the detail level, appearance, language and presenter tools.
-public record ViewMenu(
+/// The actions of the View menu: detail level, appearance, language and presenter tools.
+record ViewMenu(
     Appearance appearance,
-    TeacherNotes notes,
     StartChoice start,
     ObservableMap<String, double[]> positions,
     Stage stage,
-    ScaleWindow scale,
-    TeacherPen pen) {
+    TeacherPen pen,
+    Overlays overlays) {
   private static final Texts TEXTS = Texts.of(ViewMenu.class);
 
-  static String name(DetailLevel level) {
-    return TEXTS.get("level." + level.name().toLowerCase(Locale.ROOT));
+  ActionGroup menu(PaneActions panes, Action pin, BooleanProperty treeShown) {
+    return ActionGroup.of(
+        "menu.view",
+        level(DetailLevel.LECTURE, KeyCommand.LECTURE),
+        level(DetailLevel.EXPLORE, KeyCommand.EXPLORE),
+        level(DetailLevel.EXPERT, KeyCommand.EXPERT),
+        SEPARATOR,
+        panes.panes(),
+        panes.history(pin),
+        panes.architecture(),
+        Action.toggle("view.tree", treeShown),
+        Action.of("view.arrange", positions::clear).enabledIf(() -> !positions.isEmpty()),
+        SEPARATOR,
+        Action.toggle("view.projector", appearance.projectorProperty())
+            .withKeys(Shortcut.of(KeyCommand.PROJECTOR)),
+        Action.of(KeyCommand.FULL_SCREEN, () -> stage.setFullScreen(!stage.isFullScreen()))
+            .checkedIf(stage::isFullScreen),
+        presenterTools(),
+        appearanceMenu(),
+        ActionGroup.dynamic("presets", new PresetMenu(start, appearance, stage)::entries));
   }
 
-  private static String described(DetailLevel level) {
-    return TEXTS.get("levels." + level.name().toLowerCase(Locale.ROOT));
+  private Action level(DetailLevel level, KeyCommand key) {
+    var current = appearance.levelProperty();
+    return Action.of("levels." + level.name().toLowerCase(Locale.ROOT), () -> current.set(level))
+        .withKeys(Shortcut.of(key))
+        .checkedIf(() -> current.get() == level);
   }
 
-  List<MenuItem> items() {
-    var level = appearance.levelProperty();
-    var items =
-        new ArrayList<>(
-            choices(List.of(DetailLevel.values()), level.get(), ViewMenu::described, level::set));
-    items.add(new SeparatorMenuItem());
-    items.add(toggle(TEXTS.get("view.projector"), appearance.projectorProperty()));
-    items.add(toggle(TEXTS.get("view.dark"), appearance.darkProperty()));
-    items.add(toggle(TEXTS.get("view.calm"), appearance.reducedMotionProperty()));
-    items.add(
-        checkItem(TEXTS.get("view.system"), appearance.followsSystem(), appearance::followSystem));
-    items.add(toggle(TEXTS.get("view.notes"), notes.shownProperty()));
-    items.add(menu(TEXTS.get("class"), presenterItems()));
-    items.add(menu(TEXTS.get("presets"), new PresetMenu(start, appearance, stage).items()));
-    items.add(
-        checkItem(
-            TEXTS.get("view.full_screen"),
-            stage.isFullScreen(),
-            () -> stage.setFullScreen(!stage.isFullScreen())));
-    if (level.get() == DetailLevel.EXPERT) {
-      items.add(item(TEXTS.get("view.scale"), scale::open));
-    }
-    items.add(menu(TEXTS.get("language"), languages()));
-    items.add(new SeparatorMenuItem());
-    items.add(keepForNextStart());
-    if (!positions.isEmpty()) {
-      items.add(item(TEXTS.get("view.arrange"), positions::clear));
-    }
-    items.add(item(TEXTS.get("view.first"), this::resetToDefaults));
-    return items;
+  private ActionGroup presenterTools() {
+    return ActionGroup.of(
+        "class",
+        Action.of(KeyCommand.PEN, pen::toggle).checkedIf(pen.writingProperty()::get),
+        Action.of(KeyCommand.PEN_COLOUR, pen::changeColour).enabledIf(pen.writingProperty()::get),
+        Action.of(KeyCommand.POINTER, pen::togglePointer).checkedIf(pen.pointingProperty()::get),
+        Action.toggle("class.keys", appearance.keysShownProperty()),
+        Action.of(KeyCommand.BLANK, () -> overlays.blankProperty().set(true)));
   }
 
-  /// Creates the menu item that saves the current setup for the next application start. The menu
-  /// item is disabled while the saved and current setups both equal the default setup.
-  private MenuItem keepForNextStart() {
-    var isDefault = start.chosenProperty().get().equals(LabSettings.DEFAULT.start());
-    var isCurrent = start.matchesCurrent(size());
-    var item =
-        checkItem(TEXTS.get("view.keep"), isCurrent && !isDefault, () -> start.toggle(size()));
-    item.setDisable(isCurrent && isDefault);
-    return item;
+  private ActionGroup appearanceMenu() {
+    return ActionGroup.of(
+        "view.appearance",
+        Action.toggle("view.dark", appearance.darkProperty()),
+        Action.toggle("view.calm", appearance.reducedMotionProperty()),
+        Action.of("view.system", appearance::followSystem).checkedIf(appearance::followsSystem),
+        SEPARATOR,
+        Action.of("text.larger", appearance::zoomIn)
+            .withKeys(control(KeyCode.PLUS, KeyCode.ADD, KeyCode.EQUALS)),
+        Action.of("text.smaller", appearance::zoomOut)
+            .withKeys(control(KeyCode.MINUS, KeyCode.SUBTRACT)),
+        Action.of("text.reset", appearance::resetZoom)
+            .withKeys(control(KeyCode.DIGIT0, KeyCode.NUMPAD0)),
+        SEPARATOR,
+        ActionGroup.dynamic("language", this::languages),
+        Action.of("view.keep", () -> start.toggle(size()))
+            .checkedIf(() -> start.matchesCurrent(size()) && !startsWithDefaults())
+            .enabledIf(() -> !start.matchesCurrent(size()) || !startsWithDefaults()),
+        Action.of("view.first", this::resetToDefaults));
   }
 
-  private List<MenuItem> presenterItems() {
-    return List.of(
-        toggle(TEXTS.get("class.pen"), pen.writingProperty()),
-        toggle(TEXTS.get("class.pointer"), pen.pointingProperty()),
-        toggle(TEXTS.get("class.keys"), appearance.keysShownProperty()));
+  private static Shortcut[] control(KeyCode... keys) {
+    return Stream.of(keys).map(Shortcut::control).toArray(Shortcut[]::new);
+  }
+
+  private boolean startsWithDefaults() {
+    return start.chosenProperty().get().equals(LabSettings.DEFAULT.start());
   }
 
   /// Lists each language by its native name, so that users can always recognize their own.
-  private List<MenuItem> languages() {
+  private List<Action> languages() {
     var tags = Stream.concat(Stream.of(""), Language.ALL.stream().map(Locale::toLanguageTag));
     // The command line may have overridden the saved language.
     var isSystem =
         appearance.languageProperty().get().isEmpty()
             && Language.current().equals(Language.ofSystem());
     var spoken = isSystem ? "" : Language.current().toLanguageTag();
-    return choices(tags.toList(), spoken, ViewMenu::language, appearance::setLanguage);
+    return Action.choices(tags.toList(), spoken, ViewMenu::language, appearance::setLanguage);
   }
 
   private static String language(String tag) {
@@ -113,10 +121,6 @@ public record ViewMenu(
             Math.max(stage.getWidth(), LabSettings.MIN_WIDTH),
             Math.max(stage.getHeight(), LabSettings.MIN_HEIGHT))
         : LabSettings.DEFAULT.start().size();
-  }
-
-  private static MenuItem toggle(String text, BooleanProperty property) {
-    return checkItem(text, property.get(), () -> property.set(!property.get()));
   }
 
   private void resetToDefaults() {

@@ -2,8 +2,8 @@ package hearsay.ui.shell.presenter;
 
 import hearsay.base.text.Texts;
 import hearsay.ui.model.settings.Appearance;
-import hearsay.ui.model.settings.KeyChoice;
-import hearsay.ui.shell.help.KeyRebinder;
+import hearsay.ui.shell.action.ActionList;
+import hearsay.ui.shell.action.Shortcut;
 import java.util.Map;
 import javafx.animation.PauseTransition;
 import javafx.scene.control.Label;
@@ -20,11 +20,8 @@ public final class KeyStrip {
 
   private static final Duration DISPLAY_TIME = Duration.seconds(3);
 
-  private static final Map<KeyCode, String> WITH_CTRL =
-      Map.of(KeyCode.Z, "name.undo", KeyCode.Y, "name.redo", KeyCode.A, "pressed.all");
-
-  /// The resource key of the description for each fixed shortcut that does not use Ctrl.
-  private static final Map<KeyCode, String> WITHOUT_CTRL =
+  /// The text keys for the keys whose effect depends on what is open.
+  private static final Map<KeyCode, String> CONTEXT_KEYS =
       Map.of(KeyCode.ENTER, "pressed.enter", KeyCode.ESCAPE, "pressed.close");
 
   private final Label cap = new Label();
@@ -42,21 +39,20 @@ public final class KeyStrip {
   }
 
   /// Shows a handled key press, where `key` is the code after keyboard layout translation.
-  public void pressed(KeyEvent event, KeyCode key) {
+  public void pressed(KeyEvent event, KeyCode key, ActionList actions) {
     if (strip.getParent() == null) {
       return;
     }
-    var fixed = event.isShortcutDown() ? WITH_CTRL : WITHOUT_CTRL;
-    if (key.isDigitKey()) {
+    if (key.isDigitKey() && !key.getName().endsWith("0")) {
       var what = event.isShortcutDown() ? "pressed.arm" : "pressed.count";
       var node = key.getName().substring(key.getName().length() - 1);
       show(event, key, TEXTS.get(what, event.isShiftDown() ? "−1" : "+1", "n" + node));
-    } else if (fixed.containsKey(key)) {
-      show(event, key, TEXTS.get(fixed.get(key)));
-    } else if (!event.isShortcutDown()) {
-      KeyChoice.current()
-          .find(key.getName())
-          .ifPresent(command -> show(event, key, KeyRebinder.name(command)));
+    } else if (CONTEXT_KEYS.containsKey(key)) {
+      show(event, key, TEXTS.get(CONTEXT_KEYS.get(key)));
+    } else {
+      actions
+          .find(Shortcut.of(event, key))
+          .ifPresent(action -> show(event, key, action.text().get()));
     }
   }
 
@@ -68,10 +64,7 @@ public final class KeyStrip {
   }
 
   private void show(KeyEvent event, KeyCode key, String meaning) {
-    cap.setText(
-        (event.isShortcutDown() ? "Ctrl + " : "")
-            + (event.isShiftDown() ? "Shift + " : "")
-            + KeyChoice.nameOf(key.getName()));
+    cap.setText(Shortcut.of(event, key).text());
     description.setText(meaning);
     strip.getChildren().setAll(cap, description);
     hideTimer.playFromStart();

@@ -53,7 +53,7 @@ public final class KioskGuard {
     appearance
         .hiddenProperty()
         .set(
-            Stream.concat(WindowPreset.PARTS.stream(), Stream.of("level"))
+            Stream.concat(WindowPreset.PARTS.stream(), Stream.of("menus"))
                 .filter(part -> !ALLOWED_CONTROLS.contains(part))
                 .collect(Collectors.toUnmodifiableSet()));
     appearance.projectorProperty().set(true);

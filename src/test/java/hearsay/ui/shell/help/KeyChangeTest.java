@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import javafx.event.Event;
+import javafx.scene.control.TextField;
 import javafx.scene.input.InputMethodEvent;
 import javafx.scene.input.InputMethodHighlight;
 import javafx.scene.input.InputMethodTextRun;
@@ -37,6 +38,7 @@ class KeyChangeTest {
   @Test
   void aKeyIsChangedWhereItIsExplainedAndAllWordsNameTheNewOne() {
     lab.click("#help");
+    lab.run(() -> ((TextField) lab.node("#helpQuery")).setText(SHELL.text("view.projector")));
     lab.click("#key-PROJECTOR");
     lab.robot().type(KeyCode.E);
     lab.until(

@@ -17,8 +17,8 @@ class KeyHelpTest {
             .map(texts::get);
 
     var shown =
-        KeyHelp.columns().stream()
-            .flatMap(column -> column.stream().flatMap(group -> group.lines().stream()))
+        KeyHelp.gestures().stream()
+            .flatMap(group -> group.lines().stream())
             .map(KeyHelp.Line::meaning);
 
     assertThat(shown).containsExactlyInAnyOrderElementsOf(written.toList());

@@ -1,0 +1,51 @@
+package hearsay.ui.shell.action;
+
+import hearsay.base.text.Texts;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// A menu or submenu.
+///
+/// @param isDynamic whether the entries are generated from data, such as one for each node
+public record ActionGroup(
+    String id,
+    Supplier<String> text,
+    Supplier<List<? extends MenuEntry>> entries,
+    BooleanSupplier enabled,
+    boolean isDynamic)
+    implements MenuEntry {
+  private static final Texts TEXTS = Texts.of(ActionGroup.class);
+
+  public static ActionGroup of(String key, MenuEntry... entries) {
+    return new ActionGroup(key, () -> TEXTS.get(key), () -> List.of(entries), () -> true, false);
+  }
+
+  /// Creates a group whose entries are generated each time it is displayed.
+  public static ActionGroup dynamic(String key, Supplier<List<? extends MenuEntry>> entries) {
+    return new ActionGroup(key, () -> TEXTS.get(key), entries, () -> true, true);
+  }
+
+  public ActionGroup withText(Supplier<String> newText) {
+    return new ActionGroup(id, newText, entries, enabled, isDynamic);
+  }
+
+  public ActionGroup enabledIf(BooleanSupplier condition) {
+    return new ActionGroup(id, text, entries, condition, isDynamic);
+  }
+
+  /// Returns the actions at any depth, except those in dynamic groups.
+  public Stream<Action> fixedActions() {
+    return isDynamic
+        ? Stream.empty()
+        : entries.get().stream()
+            .flatMap(
+                entry ->
+                    switch (entry) {
+                      case Action action -> Stream.of(action);
+                      case ActionGroup group -> group.fixedActions();
+                      case MenuEntry.Separator _ -> Stream.empty();
+                    });
+  }
+}

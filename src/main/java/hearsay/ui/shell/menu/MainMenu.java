@@ -1,0 +1,145 @@
+package hearsay.ui.shell.menu;
+
+import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
+
+import hearsay.ui.graph.GraphView;
+import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.settings.KeyCommand;
+import hearsay.ui.shell.action.Action;
+import hearsay.ui.shell.action.ActionGroup;
+import hearsay.ui.shell.action.ActionList;
+import hearsay.ui.shell.action.ActionMenus;
+import hearsay.ui.shell.action.Shortcut;
+import hearsay.ui.shell.dialog.Dialogs;
+import hearsay.ui.shell.help.CommandPalette;
+import hearsay.ui.shell.help.Overlays;
+import hearsay.ui.shell.presenter.TeacherPen;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.control.MenuItem;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+
+/// Assembles the [ActionList] of the main window, and defines the Edit, Lessons and Help menus.
+public final class MainMenu {
+  private final LabViewModel lab;
+  private final Stage stage;
+  private final TeacherPen pen;
+  private final Dialogs dialogs;
+  private final ActionList actions;
+
+  public MainMenu(
+      ClusterMenus cluster, FileMenu files, GraphView graph, Overlays overlays, TeacherPen pen) {
+    this.pen = pen;
+    lab = cluster.lab();
+    stage = cluster.stage();
+    dialogs = new Dialogs(stage, lab.appearance(), lab.start());
+    var panes = new PaneActions(lab, stage);
+    var view = new ViewMenu(lab.appearance(), lab.start(), lab.positions(), stage, pen, overlays);
+    actions =
+        new ActionList(
+            List.of(
+                files.menu(stage),
+                edit(files, graph, panes),
+                cluster.menu(),
+                new NetworkMenu(lab, cluster, panes, overlays, stage).menu(),
+                view.menu(panes, files.pinAction(), lab.selection().treeShownProperty()),
+                lessons(),
+                help(overlays)));
+    graph.setBackgroundMenu(this::backgroundItems);
+  }
+
+  private List<MenuItem> backgroundItems() {
+    return Stream.of("nodes.more", "name.concurrent", "name.healAll", "view.tree", "help.title")
+        .map(actions::get)
+        .map(ActionMenus::item)
+        .toList();
+  }
+
+  public ActionList actions() {
+    return actions;
+  }
+
+  private ActionGroup edit(FileMenu files, GraphView graph, PaneActions panes) {
+    var links = lab.links();
+    var undoKey = Shortcut.control(KeyCode.Z);
+    return ActionGroup.of(
+        "menu.edit",
+        Action.of("name.undo", this::undo)
+            .withKeys(undoKey)
+            .enabledIf(
+                () -> pen.writingProperty().get() || isAvailable(links.undoableProperty().get())),
+        Action.of("name.redo", this::redo)
+            .withKeys(Shortcut.control(KeyCode.Y), undoKey.withShift(true))
+            .enabledIf(() -> isAvailable(links.redoableProperty().get())),
+        SEPARATOR,
+        Action.of("edit.find", graph::search).withKeys(Shortcut.control(KeyCode.F)),
+        files.copyLinkAction(stage),
+        panes.addBookmark(),
+        SEPARATOR,
+        Action.of("edit.preferences", dialogs::showPreferences)
+            .withKeys(Shortcut.control(KeyCode.COMMA)));
+  }
+
+  private boolean isAvailable(String linkChange) {
+    return isDiagramFocused() || (lab.timeline().isLive() && !linkChange.isEmpty());
+  }
+
+  private boolean isDiagramFocused() {
+    var owner = stage.getScene().getFocusOwner();
+    return owner != null && "diagram".equals(owner.getId());
+  }
+
+  private void undo() {
+    if (!(isDiagramFocused() && lab.selection().lines().undo()) && !pen.undo()) {
+      lab.links().undo();
+    }
+  }
+
+  private void redo() {
+    if (!(isDiagramFocused() && lab.selection().lines().redo())) {
+      lab.links().redo();
+    }
+  }
+
+  private ActionGroup lessons() {
+    var lessons = lab.lessons();
+    return ActionGroup.of(
+        "menu.lessons",
+        Action.of("lessons.all", lessons::choose).enabledIf(lessons::areOffered),
+        Action.of("lessons.next", lessons::startNextLesson).enabledIf(lessons::areOffered),
+        Action.of("lessons.restart", lessons::restart).enabledIf(lessons::isPlaying),
+        SEPARATOR,
+        Action.of(KeyCommand.LESSONS, this::toggleLessons)
+            .enabledIf(lessons::areOffered)
+            .checkedIf(() -> !(lessons.viewProperty().get() instanceof Lessons.View.Closed)),
+        Action.of(KeyCommand.NOTES, lab.notes()::toggle)
+            .checkedIf(lab.notes().shownProperty()::get));
+  }
+
+  private void toggleLessons() {
+    lab.lessons().toggle();
+    stage.getScene().getRoot().applyCss(); // creates the skins, which the lookup needs
+    Optional.ofNullable(stage.getScene().lookup("#justPlay")).ifPresent(Node::requestFocus);
+  }
+
+  private ActionGroup help(Overlays overlays) {
+    return ActionGroup.of(
+        "menu.help",
+        Action.of(
+                "palette",
+                () -> {
+                  overlays.closeTopmost();
+                  CommandPalette.search(stage.getScene(), actions());
+                })
+            .withKeys(Shortcut.control(KeyCode.K), Shortcut.control(KeyCode.P).withShift(true)),
+        Action.of("help.title", () -> overlays.helpShownProperty().set(true))
+            .withKeys(Shortcut.of(KeyCode.F1)),
+        Action.of("help.glossary", dialogs::showGlossary),
+        SEPARATOR,
+        Action.of("help.version", dialogs::showAbout));
+  }
+}

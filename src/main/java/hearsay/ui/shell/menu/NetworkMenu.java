@@ -1,0 +1,154 @@
+package hearsay.ui.shell.menu;
+
+import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
+
+import hearsay.cluster.settings.Capability;
+import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.command.PartitionOffer;
+import hearsay.ui.model.format.PaceScale;
+import hearsay.ui.model.settings.KeyCommand;
+import hearsay.ui.model.setup.ClusterChoice;
+import hearsay.ui.shell.action.Action;
+import hearsay.ui.shell.action.ActionGroup;
+import hearsay.ui.shell.action.Shortcut;
+import hearsay.ui.shell.help.Overlays;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import javafx.stage.Stage;
+
+/// The actions of the Network menu: message delivery, partitions, links and topology.
+record NetworkMenu(
+    LabViewModel lab, ClusterMenus cluster, PaneActions panes, Overlays overlays, Stage stage) {
+  /// The most links that a submenu lists, which is a full mesh of ten nodes.
+  private static final int MAX_LINKS = 45;
+
+  private static final List<Long> DELAYS_NANOS =
+      List.of(
+          PaceScale.REAL_TIME_NANOS,
+          PaceScale.LIVELY_NANOS,
+          PaceScale.LECTURE_NANOS,
+          PaceScale.SLOWEST_NANOS);
+
+  ActionGroup menu() {
+    var pace = lab.pace();
+    var links = lab.links();
+    var twinHasCuts = lab.twin().somethingToHeal();
+    BooleanSupplier controlsTime = () -> cluster.can(Capability.TIME);
+    BooleanSupplier hasFaults = () -> cluster.can(Capability.FAULTS);
+    return ActionGroup.of(
+        "menu.network",
+        Action.of(KeyCommand.PAUSE, this::togglePause).checkedIf(pace.pausedProperty()::get),
+        Action.of("name.step", pace::step).enabledIf(controlsTime),
+        Action.of("step.message", pace::stepFrame)
+            .withKeys(Shortcut.of(KeyCommand.FORWARD).withShift(true))
+            .enabledIf(controlsTime),
+        ActionGroup.dynamic(
+                "name.pace",
+                () ->
+                    Action.choices(
+                        DELAYS_NANOS, pace.hopNanos(), PaceScale::text, pace::setHopNanos))
+            .enabledIf(controlsTime),
+        Action.of(KeyCommand.ROUND, () -> lab.nodes().runRound(selectedNode()))
+            .enabledIf(() -> cluster.can(Capability.GOSSIP)),
+        SEPARATOR,
+        Action.of("partition.choose", this::togglePartitionPanel).enabledIf(cluster::isLive),
+        ActionGroup.dynamic("name.partition", this::partitions).enabledIf(cluster::isLive),
+        cluster.perNode("isolate", node -> true, links::isolate),
+        cluster.perNode("node.mute", NodeSnapshot::isRunning, links::mute).enabledIf(hasFaults),
+        cluster.perNode("node.deafen", NodeSnapshot::isRunning, links::deafen).enabledIf(hasFaults),
+        perLink("link.cut", false, link -> links.cut(Set.of(link, link.reversed()))),
+        perLink("link.heal", true, link -> links.heal(Set.of(link, link.reversed()))),
+        Action.of("name.healAll", links::healAll)
+            .enabledIf(
+                () ->
+                    cluster.isLive()
+                        && (links.somethingToHealProperty().get() || twinHasCuts.get())),
+        SEPARATOR,
+        ActionGroup.dynamic("name.topology", this::topologies)
+            .enabledIf(() -> cluster.can(Capability.TOPOLOGY)),
+        panes.expertTab("network.faults", PaneActions.FAULTS_TAB).enabledIf(hasFaults),
+        panes.expertTab("network.gossip", PaneActions.MEASURE_TAB));
+  }
+
+  private String selectedNode() {
+    return lab.selection().selectedNodeProperty().get();
+  }
+
+  private void togglePause() {
+    if (lab.timeline().isLive()) {
+      lab.pace().togglePause();
+    } else {
+      lab.timeline().togglePlaying();
+    }
+  }
+
+  private void togglePartitionPanel() {
+    var button = stage.getScene().lookup("#partition");
+    overlays.togglePartition(button.localToScene(0, button.getLayoutBounds().getHeight()));
+  }
+
+  private List<Action> partitions() {
+    var offers = lab.partitions();
+    return List.of(
+        partition(offers::halves),
+        partition(offers::oneWay).enabledIf(() -> cluster.can(Capability.FAULTS)),
+        partition(offers::random));
+  }
+
+  private Action partition(Supplier<PartitionOffer> offer) {
+    return Action.named(offer.get().name(), () -> lab.links().apply(offer.get().cut()));
+  }
+
+  private ActionGroup perLink(String key, boolean isCut, Consumer<Link> handler) {
+    return ActionGroup.dynamic(key, () -> linkActions(isCut, handler)).enabledIf(cluster::isLive);
+  }
+
+  /// Lists the cut or the intact links, starting with those of the selected node. The list is empty
+  /// while a lesson asks the user to find a faulty link.
+  private List<Action> linkActions(boolean isCut, Consumer<Link> handler) {
+    if (lab.lessons().isHunt()) {
+      return List.of();
+    }
+    var selected = selectedNode();
+    var order =
+        Comparator.comparing(
+                (Link link) -> !link.from().equals(selected) && !link.to().equals(selected))
+            .thenComparing(Link::from, NodeNames.ORDER)
+            .thenComparing(Link::to, NodeNames.ORDER);
+    var actions =
+        lab.snapshotProperty().get().links().values().stream()
+            .filter(state -> state.faults().isSevered() == isCut)
+            .map(state -> state.link())
+            .map(
+                link ->
+                    NodeNames.ORDER.compare(link.from(), link.to()) < 0 ? link : link.reversed())
+            .distinct()
+            .sorted(order)
+            .limit(MAX_LINKS + 1)
+            .map(link -> Action.named(NodeNames.undirected(link), () -> handler.accept(link)))
+            .collect(Collectors.toCollection(ArrayList::new));
+    if (actions.size() > MAX_LINKS) {
+      actions.set(MAX_LINKS, Action.of("link.more", () -> {}).enabledIf(() -> false));
+    }
+    return actions;
+  }
+
+  private List<Action> topologies() {
+    var shape = lab.choice().shape();
+    return Action.choices(
+        List.of(Topology.values()),
+        shape.topologyProperty().get(),
+        ClusterChoice::name,
+        shape::setTopology);
+  }
+}

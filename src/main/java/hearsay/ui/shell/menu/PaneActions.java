@@ -1,0 +1,160 @@
+package hearsay.ui.shell.menu;
+
+import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
+
+import hearsay.cluster.settings.Capability;
+import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.settings.DetailLevel;
+import hearsay.ui.model.settings.KeyCommand;
+import hearsay.ui.model.settings.PaneChoice.Maximized;
+import hearsay.ui.shell.action.Action;
+import hearsay.ui.shell.action.ActionGroup;
+import hearsay.ui.shell.action.Shortcut;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import javafx.scene.Node;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+
+/// The actions for the panes and the history. An action that needs a pane raises the detail level.
+record PaneActions(LabViewModel lab, Stage stage) {
+  static final int FAULTS_TAB = 1;
+  static final int MEASURE_TAB = 2;
+
+  ActionGroup panes() {
+    var panes = lab.panes();
+    return ActionGroup.of(
+        "view.panes",
+        toggle(KeyCommand.INSPECTOR, panes.rightVisible()::get, panes::toggleRight),
+        toggle(KeyCommand.TIMELINE, panes.bottomProperty()::get, panes::toggleBottom),
+        SEPARATOR,
+        bottomTab("tab.space_time", 0),
+        bottomTab("tab.values", 1),
+        bottomTab("tab.traffic", 2),
+        bottomTab("tab.events", 3),
+        expertTab("tab.measure", MEASURE_TAB),
+        SEPARATOR,
+        Action.of(KeyCommand.WHOLE, this::maximizeBottom).enabledIf(this::hasPanes),
+        Action.of("view.maximize_graph", () -> panes.toggleMaximized(Maximized.GRAPH))
+            .withKeys(Shortcut.of(KeyCommand.WHOLE).withShift(true))
+            .enabledIf(this::hasPanes));
+  }
+
+  ActionGroup history(Action pin) {
+    var timeline = lab.timeline();
+    return ActionGroup.of(
+        "view.history",
+        Action.of(KeyCommand.BACK, this::stepBack),
+        Action.of(KeyCommand.FORWARD, this::stepForward),
+        Action.of(KeyCommand.START, withPanes(timeline::toStart)),
+        Action.of(KeyCommand.LIVE, timeline::backToLive).enabledIf(() -> !timeline.isLive()),
+        Action.of(KeyCommand.FLIP, timeline::toggleLive).enabledIf(this::hasPanes),
+        SEPARATOR,
+        Action.of("bookmark.previous", withPanes(() -> timeline.toBookmark(false)))
+            .withKeys(Shortcut.control(KeyCode.PAGE_UP)),
+        Action.of("bookmark.next", withPanes(() -> timeline.toBookmark(true)))
+            .withKeys(Shortcut.control(KeyCode.PAGE_DOWN)),
+        pin);
+  }
+
+  Action architecture() {
+    var discovery = lab.discovery();
+    return toggle(KeyCommand.ARCHITECTURE, discovery.shownProperty()::get, discovery::toggle)
+        .enabledIf(() -> lab.engine().can(Capability.DISCOVERY));
+  }
+
+  Action addBookmark() {
+    return Action.of(
+        KeyCommand.BOOKMARK,
+        withPanes(
+            () -> {
+              lab.panes().bottomProperty().set(true);
+              layOut();
+              lab.timeline().bookmarkModel().beginEdit(lab.timeline().positionProperty().get());
+            }));
+  }
+
+  Action expertTab(String key, int index) {
+    return Action.of(
+        key,
+        () -> {
+          lab.appearance().levelProperty().set(DetailLevel.EXPERT);
+          lab.panes().showRightTab(index);
+        });
+  }
+
+  private Action bottomTab(String key, int index) {
+    return Action.of(key, withPanes(() -> lab.panes().showBottomTab(index)));
+  }
+
+  /// Creates an action that shows or hides a part which is never visible at the Lecture level.
+  private Action toggle(KeyCommand command, BooleanSupplier isOn, Runnable toggle) {
+    BooleanSupplier isVisible = () -> hasPanes() && isOn.getAsBoolean();
+    return Action.of(
+            command,
+            () -> {
+              var wasVisible = isVisible.getAsBoolean();
+              if (openPanes() && isVisible.getAsBoolean() == wasVisible) {
+                toggle.run();
+              }
+            })
+        .checkedIf(isVisible);
+  }
+
+  private boolean hasPanes() {
+    return lab.appearance().levelProperty().get() != DetailLevel.LECTURE;
+  }
+
+  /// Leaves the Lecture level, and returns false if a lesson prevents that.
+  private boolean openPanes() {
+    if (!hasPanes()) {
+      lab.appearance().levelProperty().set(DetailLevel.EXPLORE);
+      layOut(); // determines which panes fit
+    }
+    return hasPanes();
+  }
+
+  private void layOut() {
+    stage.getScene().getRoot().applyCss();
+    stage.getScene().getRoot().layout();
+  }
+
+  private Runnable withPanes(Runnable handler) {
+    return () -> {
+      if (openPanes()) {
+        handler.run();
+      }
+    };
+  }
+
+  /// Maximizes or restores the bottom pane, and focuses the diagram if the graph becomes hidden.
+  private void maximizeBottom() {
+    lab.panes().toggleMaximized(Maximized.BOTTOM);
+    layOut();
+    if (lab.panes().maximizedProperty().get() == Maximized.BOTTOM) {
+      Optional.ofNullable(stage.getScene().lookup("#diagram")).ifPresent(Node::requestFocus);
+    }
+  }
+
+  private void stepForward() {
+    if (lab.lessons().isPlaying()) {
+      lab.lessons().next();
+    } else if (lab.timeline().isLive()) {
+      lab.pace().step();
+    } else {
+      lab.timeline().stepForward();
+    }
+  }
+
+  /// Steps back in the lesson or the history. At the Lecture level, a paused cluster resumes
+  /// instead, because a presentation remote has no play key.
+  private void stepBack() {
+    if (lab.lessons().isPlaying()) {
+      lab.lessons().back();
+    } else if (!hasPanes() && lab.pace().pausedProperty().get()) {
+      lab.pace().togglePause();
+    } else if (openPanes()) {
+      lab.timeline().stepBack();
+    }
+  }
+}

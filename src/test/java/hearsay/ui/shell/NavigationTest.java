@@ -1,0 +1,123 @@
+package hearsay.ui.shell;
+
+import static hearsay.base.text.Wording.SHELL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.base.text.Language;
+import hearsay.ui.model.settings.DetailLevel;
+import hearsay.ui.model.settings.KeyCommand;
+import hearsay.ui.shell.action.ActionMenus;
+import hearsay.ui.shell.action.ActionSearch;
+import hearsay.ui.shell.action.Shortcut;
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.event.Event;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuBar;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import javafx.scene.layout.HBox;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class NavigationTest {
+  @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
+
+  @Test
+  void everyActionIsInAMenuAndInThePaletteAtEveryLevel() {
+    lab.run(
+        () -> {
+          var actions = lab.window().actions();
+          var search = new ActionSearch(actions);
+          var results = search.find("");
+          var names =
+              results.stream().map(result -> ActionMenus.item(result.action()).getText()).toList();
+          for (var level : DetailLevel.values()) {
+            lab.viewModel().appearance().levelProperty().set(level);
+            assertThat(
+                    ((MenuBar) lab.node("#menuBar"))
+                        .getMenus().stream().flatMap(NavigationTest::leaves))
+                .containsExactlyInAnyOrderElementsOf(names);
+          }
+          assertThat(results).allMatch(result -> search.find(result.title()).contains(result));
+          var shortcuts =
+              results.stream().flatMap(result -> result.action().shortcuts().stream()).toList();
+          assertThat(shortcuts).extracting(Shortcut::command).contains(KeyCommand.values());
+          assertThat(shortcuts).extracting(Shortcut::text).doesNotHaveDuplicates();
+        });
+  }
+
+  private static Stream<String> leaves(MenuItem item) {
+    if (item instanceof Menu menu) {
+      Event.fireEvent(menu, new Event(Menu.ON_SHOWING));
+      return menu.getItems().stream().flatMap(NavigationTest::leaves);
+    }
+    return Stream.ofNullable(item.getText());
+  }
+
+  @Test
+  void toolbarStaysInPlaceAndFitsAProjectorInEveryLanguage() {
+    lab.run(
+        () -> {
+          var appearance = lab.viewModel().appearance();
+          var atLecture = toolbarBounds();
+          appearance.levelProperty().set(DetailLevel.EXPERT);
+          assertThat(toolbarBounds()).isEqualTo(atLecture);
+          appearance.projectorProperty().set(true);
+          for (var language : Language.ALL) {
+            appearance.setLanguage(language.toLanguageTag());
+            toolbarBounds();
+            for (var row : List.of("#menus", "#bar")) {
+              assertThat(lab.node(row).prefWidth(-1))
+                  .as("%s in %s", row, language)
+                  .isLessThanOrEqualTo(lab.stage().getWidth());
+            }
+          }
+        });
+  }
+
+  private List<Bounds> toolbarBounds() {
+    lab.stage().getScene().getRoot().applyCss();
+    lab.stage().getScene().getRoot().layout();
+    return ((HBox) lab.node("#bar")).getChildren().stream().map(Node::getBoundsInParent).toList();
+  }
+
+  @Test
+  void paletteRunsTheBestMatchAndAsksAgainForAnInvalidNumber() {
+    lab.robot().push(KeyCode.SHORTCUT, KeyCode.K);
+    submit(SHELL.text("name.concurrent"));
+    lab.until(() -> lab.values().stream().allMatch(value -> value == 2));
+
+    lab.click("#commands");
+    submit(SHELL.text("nodes.other"));
+    submit("many");
+    submit("4");
+    lab.untilSnapshot(now -> now.nodes().size() == 4);
+    assertThat(lab.isShown("#commandQuery")).isFalse();
+  }
+
+  private void submit(String text) {
+    lab.until(() -> lab.isShown("#commandQuery"));
+    lab.run(() -> ((TextField) lab.node("#commandQuery")).setText(text));
+    lab.robot().type(KeyCode.ENTER);
+  }
+
+  @Test
+  void historyOpensFromTheLectureLevelAndDisablesClusterCommands() {
+    lab.click("#concurrent");
+    lab.until(() -> lab.values().stream().allMatch(value -> value == 2));
+
+    lab.robot().type(KeyCode.HOME);
+
+    lab.until(() -> lab.node("#addNode").isDisabled());
+    assertThat(lab.viewModel().appearance().levelProperty().get()).isEqualTo(DetailLevel.EXPLORE);
+    lab.run(
+        () ->
+            assertThat(new ActionSearch(lab.window().actions()).find(SHELL.text("log.with")))
+                .singleElement()
+                .matches(result -> !result.action().isEnabled()));
+  }
+}
