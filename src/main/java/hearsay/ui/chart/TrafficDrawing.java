@@ -70,8 +70,7 @@ final class TrafficDrawing implements TimeChartRenderer {
       backdrop.drawTimeAxis(times, plot, series);
       messages.draw(surface, colors, 0.5 * em);
       for (var tick : bytes.ticks()) {
-        surface.write(
-            tick.text(), plot.right() + 0.5 * em, tick.y(), Anchor.START, colors.accent());
+        surface.write(tick.text(), plot.right() + 0.5 * em, tick.y(), Anchor.START, colors.ink());
       }
       columns(rates, rates.messages(), times, messages);
       steps(rates, rates.bytes(), times, bytes);
@@ -111,9 +110,9 @@ final class TrafficDrawing implements TimeChartRenderer {
       for (int cell = 0; cell < values.length; cell++) {
         double x = left(rates, times, cell);
         double y = axis.y(values[cell]);
-        surface.horizontalLine(x, right(rates, times, cell), y, 2, colors.accent());
+        surface.horizontalLine(x, right(rates, times, cell), y, 2, colors.ink());
         if (cell > 0) {
-          surface.verticalLine(x, axis.y(values[cell - 1]), y, 2, colors.accent());
+          surface.verticalLine(x, axis.y(values[cell - 1]), y, 2, colors.ink());
         }
       }
     }
@@ -155,7 +154,7 @@ final class TrafficDrawing implements TimeChartRenderer {
       }
       double x = plot.left();
       x = legendEntry(x, y, TEXTS.get("traffic.messages"), true, Argb.faded(colors.muted(), 0.55));
-      x = legendEntry(x, y, TEXTS.get("traffic.bytes"), false, colors.accent());
+      x = legendEntry(x, y, TEXTS.get("traffic.bytes"), false, colors.ink());
       legendEntry(x, y, TEXTS.get("traffic.useless"), true, colors.ink());
     }
 
