@@ -3,6 +3,7 @@ package hearsay.ui.shell;
 import hearsay.base.text.Texts;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
+import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
@@ -147,7 +148,9 @@ final class TwinFrame extends HBox {
     side.setBottom(twinVerdict);
     var end =
         FormControls.button(
-            () -> TEXTS.get("beside.end"), "endComparison", first.choice()::askToEndTwin);
+            () -> "×", "endComparison", first.choice()::askToEndTwin);
+    Tooltips.install(end, () -> TEXTS.get("beside.end"));
+    LocalizedBindings.bind(end.accessibleTextProperty(), () -> TEXTS.get("beside.end"));
     end.setMinWidth(USE_PREF_SIZE);
     HBox.setHgrow(name, Priority.ALWAYS);
     var head = new HBox(name, end);
@@ -165,8 +168,8 @@ final class TwinFrame extends HBox {
   /// spreading the last update, because hop counts alone can make the slower cluster look faster.
   /// JavaFX thread only.
   private static final class TwinHeading extends Label {
-    /// A generous estimate of the average character width, in ems.
-    private static final double LETTER = 0.6;
+    /// An estimate of the average character width, in ems.
+    private static final double LETTER = 0.55;
 
     /// Creates a heading. `outside` specifies whether the cost label is left or right of the text.
     TwinHeading(StoryLine story, String id, ContentDisplay outside) {
