@@ -146,9 +146,7 @@ final class TwinFrame extends HBox {
     twinVerdict =
         (Region) LabWindow.load("verdict.fxml", LabWindow.statusControllers(model, files));
     side.setBottom(twinVerdict);
-    var end =
-        FormControls.button(
-            () -> "×", "endComparison", first.choice()::askToEndTwin);
+    var end = FormControls.button(() -> "×", "endComparison", first.choice()::askToEndTwin);
     Tooltips.install(end, () -> TEXTS.get("beside.end"));
     LocalizedBindings.bind(end.accessibleTextProperty(), () -> TEXTS.get("beside.end"));
     end.setMinWidth(USE_PREF_SIZE);
