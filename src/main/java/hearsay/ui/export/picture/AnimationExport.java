@@ -75,7 +75,7 @@ final class AnimationExport {
       PictureExport.Options options,
       DoubleConsumer progress)
       throws IOException {
-
+    FxThread.start();
     return new AnimationExport(session, view, options).render(format, progress);
   }
 
