@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.OnFx;
 import hearsay.ui.model.LabViewModel;
@@ -56,12 +57,14 @@ class LessonLayoutTest {
   @Test
   void entriesTableFollowsTheClusterOnlyDuringItsLesson() {
     model.cluster().operate("n2", -3).join();
-    play("merge-maximum");
+    var text =
+        "{format: 1, id: a, title: A, minutes: 1, idea: A, show: entries, steps: [{say: A}]}";
+    play(LessonFile.read(text, "a.yaml", 1));
     until(
         () -> {
           model.pulse(System.nanoTime());
           return figures.lookupAll(".entries-totals").stream()
-                  .filter(cell -> ((Label) cell).getText().equals("1 −3"))
+                  .filter(cell -> ((Label) cell).getText().equals("0 −3"))
                   .count()
               == 2;
         });
@@ -71,7 +74,11 @@ class LessonLayoutTest {
   }
 
   private void play(String id) {
-    var lesson = LessonLibrary.open().find(id, 1).orElseThrow().lesson().orElseThrow();
+    play(LessonLibrary.open().find(id, 1).orElseThrow());
+  }
+
+  private void play(LessonFile.Result file) {
+    var lesson = file.lesson().orElseThrow();
     onFx(
         () -> {
           model.lessons().play(lesson);
