@@ -42,7 +42,7 @@ public final class LinkPainter {
   private static final double BESIDE_TREE = 0.55;
 
   /// The opacity factor of faint links between nodes that the broadcast tree does not reach.
-  private static final double BEYOND_TREE = 1.8;
+  private static final double BEYOND_TREE = 1.1;
 
   /// The minimum width of a link in projector mode, in pixels.
   private static final double PROJECTOR_WIDTH = 4;
