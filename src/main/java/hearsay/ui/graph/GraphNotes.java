@@ -84,7 +84,6 @@ final class GraphNotes extends Pane {
 
   void show(
       List<Group> groups,
-      LinkFrame links,
       DetailLevel level,
       boolean isFirstRun,
       boolean hasServer,

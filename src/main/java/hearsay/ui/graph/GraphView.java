@@ -376,7 +376,7 @@ public final class GraphView extends Region {
     planLinks();
     var label = GroupText.labelSize(groups, textSize().smallest());
     var isHinting = isFirstRun && now.isLive() && !model.lessons().isPlaying();
-    notes.show(groups, links.frame(), level(), isHinting, server.isVisible(), snapshot);
+    notes.show(groups, level(), isHinting, server.isVisible(), snapshot);
     notes.place(area, plan, viewportPane.taken());
     notes.showCounts(links.frame(), treeDisplay.shown(), flights);
     var around = new HullLayout.Surroundings(plan, links.frame(), area, label, notes.taken());

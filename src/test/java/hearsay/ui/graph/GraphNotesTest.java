@@ -7,7 +7,6 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.group.HullLayout;
-import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.settings.DetailLevel;
@@ -70,7 +69,7 @@ class GraphNotesTest {
   }
 
   private static Box legend(GraphNotes notes, List<Group> sides, CardPlan plan) {
-    notes.show(sides, LinkFrame.EMPTY, DetailLevel.EXPLORE, false, false, ClusterSnapshot.EMPTY);
+    notes.show(sides, DetailLevel.EXPLORE, false, false, ClusterSnapshot.EMPTY);
     notes.place(AREA, plan, new Box(0, 0, 0, 0));
     return notes.taken().getLast();
   }

@@ -218,7 +218,7 @@ public final class LinkPainter {
   }
 
   private void severed(Surface surface, Segment segment, double at) {
-    var color = palette.cut();
+    var color = Argb.faded(palette.cut(), 0.92);
     var gap = Math.min(0.2, 4.2 * thickness / segment.length());
     dashes(surface, new Segment(segment.start(), segment.at(at - gap)), color);
     dashes(surface, new Segment(segment.end(), segment.at(at + gap)), color);
