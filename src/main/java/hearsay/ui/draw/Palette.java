@@ -84,17 +84,8 @@ public record Palette(
     return (isDark() ? HOPS_DARK : HOPS_LIGHT)[hop];
   }
 
-  /// The colour of chart line `index`.
-  public int series(int index) {
-    return node(index);
-  }
-
   public int cutText() {
     return isDark() ? 0xFFFF9A5C : 0xFFAD4A00;
-  }
-
-  public int partitionText() {
-    return accent;
   }
 
   public int diagramBackground() {
