@@ -169,6 +169,9 @@ final class TwinFrame extends HBox {
     /// An estimate of the average character width, in ems.
     private static final double LETTER = 0.55;
 
+    /// The font size of the cost, relative to that of the heading.
+    private static final double COST_EM = 0.8;
+
     /// Creates a heading. `outside` specifies whether the cost label is left or right of the text.
     TwinHeading(StoryLine story, String id, ContentDisplay outside) {
       setId(id);
@@ -189,7 +192,7 @@ final class TwinFrame extends HBox {
     }
 
     private boolean hasRoomFor(String cost) {
-      var letters = getText().length() + cost.length();
+      var letters = getText().length() + COST_EM * cost.length();
       return !cost.isEmpty() && letters * LETTER * getFont().getSize() < getWidth();
     }
   }
