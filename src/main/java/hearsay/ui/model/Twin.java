@@ -15,7 +15,6 @@ import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.Appearance;
-import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.setup.Comparison;
 import hearsay.ui.model.setup.TwinLauncher;
@@ -125,8 +124,7 @@ public final class Twin implements Comparison, AutoCloseable {
       return List.of(TwinVariant.of(BUILT_IN));
     }
     var settings = TwinVariant.rewired(running.settings(), running.latest());
-    var isExpert = appearance.levelProperty().get() == DetailLevel.EXPERT;
-    var offers = TwinVariant.offers(settings, running.latest().nodes().size(), isExpert);
+    var offers = TwinVariant.offers(settings, running.latest().nodes().size());
     return Stream.concat(offers.stream(), engines.stream().map(TwinVariant::of)).toList();
   }
 

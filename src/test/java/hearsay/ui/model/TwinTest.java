@@ -278,7 +278,7 @@ class TwinTest {
   void aTwinThatDiffersInItsLogMakesTheSameMistake() {
     var adding = ClusterSettings.of(3).withBug(InjectedBug.ADDITION);
     var log =
-        TwinVariant.offers(adding, 3, true).stream()
+        TwinVariant.offers(adding, 3).stream()
             .filter(offer -> offer.text(adding).equals(LAB.text("difference.log")))
             .findFirst()
             .orElseThrow();
@@ -292,7 +292,7 @@ class TwinTest {
     var sums = ClusterSettings.of(3).withLog(true).withBug(InjectedBug.SUMS);
 
     assertThat(sums.isLogged()).isFalse();
-    assertThat(TwinVariant.offers(sums, 3, true))
+    assertThat(TwinVariant.offers(sums, 3))
         .map(offer -> offer.text(sums))
         .noneMatch(
             words ->

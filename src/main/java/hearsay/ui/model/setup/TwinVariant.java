@@ -131,13 +131,11 @@ public record TwinVariant(
     return (isKept ? own : own.withBug(InjectedBug.NONE)).withLog(!own.isLogged());
   }
 
-  /// The variants available for a cluster. Injected bugs are offered only at the Expert level.
-  public static List<TwinVariant> offers(ClusterSettings settings, int nodes, boolean isExpert) {
+  /// The variants available for a cluster.
+  public static List<TwinVariant> offers(ClusterSettings settings, int nodes) {
     var offers = new ArrayList<TwinVariant>();
     Stream.of(CounterRule.values()).forEach(rule -> offers.add(of(rule)));
-    if (isExpert) {
-      EnumSet.complementOf(EnumSet.of(InjectedBug.NONE)).forEach(bug -> offers.add(of(bug)));
-    }
+    EnumSet.complementOf(EnumSet.of(InjectedBug.NONE)).forEach(bug -> offers.add(of(bug)));
     offers.add(new TwinVariant(Aspect.LOG, TwinVariant::withOtherLog));
     offers.addAll(List.of(of(Topology.MESH), of(Topology.RING), of(Topology.STAR)));
     if (nodes > NodeSettings.FEW_PEERS) {
