@@ -53,6 +53,7 @@ class PredictionOnScreenTest {
     var lesson = LessonLibrary.open().find("which-rule", 0).orElseThrow().lesson().orElseThrow();
     lab.robot().type(KeyCode.B);
     assertThat(lab.isShown(".blank")).as("outside full screen").isFalse();
+    lab.robot().type(KeyCode.ESCAPE); // closes the bookmark field that B opened
     lab.run(() -> lab.viewModel().lessons().start(lesson));
     untilAsked();
 
