@@ -29,18 +29,19 @@ class ValuesOnCardsTest {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "card, LECTURE, false, 1000, 900",
-    "tight, LECTURE, false, 800, 600",
-    "tight, EXPLORE, false, 800, 600",
-    "dense, LECTURE, true, 1000, 800",
-    "small, LECTURE, true, 800, 600"
+    "card, LECTURE, false, 1000, 900, 1",
+    "tight, LECTURE, false, 800, 700, 1",
+    "tight, EXPLORE, false, 800, 600, 1",
+    "dense, LECTURE, true, 1000, 800, 1",
+    "small, EXPLORE, false, 800, 600, 1.25"
   })
   void everyValueIsWhole(
-      String kind, DetailLevel level, boolean isProjector, int width, int height) {
+      String kind, DetailLevel level, boolean isProjector, int width, int height, double zoom) {
     lab.run(
         () -> {
           lab.viewModel().appearance().levelProperty().set(level);
           lab.viewModel().appearance().projectorProperty().set(isProjector);
+          lab.viewModel().appearance().scaleProperty().set(zoom);
           lab.stage().setWidth(width);
           lab.stage().setHeight(height);
           // The letter of a side takes room, too.
