@@ -162,7 +162,9 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
     for (var text : texts) {
       until(() -> item(text).isPresent());
       WaitForAsyncUtils.waitForFxEvents();
-      robot.clickOn(onFx(() -> item(text).orElseThrow()), Motion.HORIZONTAL_FIRST);
+      // Crossing another menu or item on the way would open it.
+      var motion = text.equals(texts[0]) ? Motion.VERTICAL_FIRST : Motion.HORIZONTAL_FIRST;
+      robot.clickOn(onFx(() -> item(text).orElseThrow()), motion);
     }
     letGo();
   }

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import javafx.beans.Observable;
-import javafx.beans.binding.Bindings;
 import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
@@ -35,8 +34,10 @@ public final class BarController {
   private static final double TEXT_PIXELS = 15;
   private static final double PROJECTOR_TEXT_PIXELS = 22;
 
-  /// The width that the toolbar needs in the longest language. A narrower window gets smaller text.
-  private static final double WIDTH_EM = 66;
+  private static final int MIN_TEXT_PIXELS = 8;
+
+  /// The width reserved for the counter type, so that changing it rarely resizes the toolbar.
+  private static final double COUNTER_TYPE_EM = 11;
 
   private final LabViewModel lab;
   private final ActionList actions;
@@ -56,6 +57,7 @@ public final class BarController {
   @FXML private ToggleButton projector;
   @FXML private Button theme;
   @FXML private Button help;
+  @FXML private HBox bar;
   @FXML private Button pause;
   @FXML private Button step;
   @FXML private HBox paceBox;
@@ -98,24 +100,37 @@ public final class BarController {
     bindCounterType();
     var appearance = lab.appearance();
     appearance.hiddenProperty().subscribe(this::hide);
-    header
-        .styleProperty()
-        .bind(
-            Bindings.createStringBinding(
-                this::fontStyle,
-                header.widthProperty(),
-                appearance.projectorProperty(),
-                appearance.scaleProperty()));
+    Stream.of(
+            header.widthProperty(),
+            appearance.projectorProperty(),
+            appearance.scaleProperty(),
+            appearance.hiddenProperty(),
+            rule.textProperty(),
+            mistake.managedProperty())
+        .forEach(input -> input.addListener((property, before, now) -> fitText()));
+    LocalizedBindings.onLanguageChange(header, this::fitText);
+    Visibility.set(mistake, false);
     lab.pulses().add(moment -> refresh());
   }
 
-  private String fontStyle() {
+  /// Reduces the font size until all controls fit, so that none has to be hidden.
+  private void fitText() {
     var appearance = lab.appearance();
-    var wanted =
-        (appearance.projectorProperty().get() ? PROJECTOR_TEXT_PIXELS : TEXT_PIXELS)
-            * appearance.scaleProperty().get();
-    var fitting = header.getWidth() == 0 ? wanted : header.getWidth() / WIDTH_EM;
-    return "-fx-font-size: " + (int) Math.min(wanted, fitting) + "px";
+    var base = appearance.projectorProperty().get() ? PROJECTOR_TEXT_PIXELS : TEXT_PIXELS;
+    var size = (int) (base * appearance.scaleProperty().get());
+    while (!tryFontSize(size) && size > MIN_TEXT_PIXELS) {
+      size--;
+    }
+  }
+
+  private boolean tryFontSize(int pixels) {
+    header.setStyle("-fx-font-size: " + pixels + "px");
+    if (header.getWidth() == 0) {
+      return true;
+    }
+    header.applyCss();
+    var reserve = Math.max(0, COUNTER_TYPE_EM * pixels - rule.prefWidth(-1));
+    return Math.max(header.prefWidth(-1), bar.prefWidth(-1) + reserve) <= header.getWidth();
   }
 
   private void bind(ButtonBase button, Action action, Observable... textDependencies) {
