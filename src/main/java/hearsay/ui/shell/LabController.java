@@ -18,7 +18,6 @@ import hearsay.ui.timeline.HistoryBanner;
 import hearsay.ui.timeline.PlayButton;
 import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
-import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleAttribute;
@@ -35,8 +34,6 @@ public final class LabController {
 
   /// The minimum graph width at which the long "Paused" banner covers no central node card.
   private static final int FULL_BANNER_EM = 48;
-
-  static final PseudoClass PAST = PseudoClass.getPseudoClass("past");
 
   private final LabViewModel viewModel;
   private final Region graph;
@@ -83,7 +80,6 @@ public final class LabController {
     var engine = new StackPane(new EngineBanner(viewModel.engine(), menus));
     engine.visibleProperty().bind(banner.visibleProperty().not());
     middle.setTop(new VBox(new ClassroomBanner(viewModel.discovery().network()), engine));
-    banner.visibleProperty().subscribe(isPast -> middle.pseudoClassStateChanged(PAST, isPast));
     var isPaused =
         viewModel
             .pace()

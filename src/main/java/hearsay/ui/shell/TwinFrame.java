@@ -136,11 +136,6 @@ final class TwinFrame extends HBox {
     LocalizedBindings.bind(name.textProperty(), twin::otherTitle, model.snapshotProperty());
     var side = new BorderPane(new GraphView(model));
     side.getStyleClass().add("middle");
-    var time = model.timeline();
-    time.liveProperty()
-        .subscribe(
-            isLive ->
-                side.pseudoClassStateChanged(LabController.PAST, !isLive && !time.isRecording()));
     side.setMinSize(0, 0);
     side.setTop(new EngineBanner(model.engine(), menus));
     twinVerdict =

@@ -218,9 +218,7 @@ class PresenterTest {
 
     assertThat(lab.isShown("#projector")).isTrue();
     lab.click("#projector");
-    lab.run(() -> lab.viewModel().choice().shape().setNodes(9));
-    lab.untilSnapshot(now -> now.nodes().size() == 9);
-    lab.center("n2");
+    lab.run(() -> lab.viewModel().appearance().scaleProperty().set(1.3));
     lab.until(() -> lab.node("#node-n2").getStyleClass().contains("small"));
     lab.until(() -> lab.isInside("#minus-n2") && lab.areApart("#minus-n2", "#plus-n2"));
     lab.click("#minus-n2");
@@ -271,9 +269,7 @@ class PresenterTest {
   private void crashOnASmallCard() {
     makeSmallest();
     lab.click("#projector");
-    lab.run(() -> lab.viewModel().choice().shape().setNodes(9));
-    lab.untilSnapshot(now -> now.nodes().size() == 9);
-    lab.center("n2");
+    lab.run(() -> lab.viewModel().appearance().scaleProperty().set(1.3));
     lab.until(() -> lab.node("#node-n2").getStyleClass().contains("small"));
     lab.run(() -> lab.viewModel().nodes().crash("n2"));
     lab.until(() -> lab.isShown("#restart-n2") && lab.isInside("#restart-n2"));

@@ -55,6 +55,8 @@ public final class InspectorPane extends StackPane {
     title.getStyleClass().add("inspector-title");
     title.setMinWidth(Region.USE_PREF_SIZE);
     subtitle.getStyleClass().addAll("inspector-subtitle", Tone.QUIET.style());
+    subtitle.setWrapText(true);
+    subtitle.setMinHeight(Region.USE_PREF_SIZE);
     state.getStyleClass().addAll("inspector-state", Inspection.NONE.tone().style());
     state.setMinWidth(Region.USE_PREF_SIZE);
     var gap = new Region();

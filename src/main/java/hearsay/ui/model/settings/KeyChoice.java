@@ -75,6 +75,7 @@ public record KeyChoice(Map<KeyCommand, String> changed) {
       case "Space" -> TEXTS.get("key.space");
       case "Page Down" -> TEXTS.get("key.page_down");
       case "Page Up" -> TEXTS.get("key.page_up");
+      case "Enter" -> TEXTS.get("key.enter");
       case "Home" -> TEXTS.get("key.home");
       case "End" -> TEXTS.get("key.end");
       case "Back Quote" -> TEXTS.get("key.left_of_1");
