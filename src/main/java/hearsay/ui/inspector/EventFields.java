@@ -1,5 +1,6 @@
 package hearsay.ui.inspector;
 
+import hearsay.ui.model.entry.Replicas;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
@@ -106,7 +107,7 @@ final class EventFields {
               "value.state",
               InspectorFormat.number(state.value()),
               InspectorFormat.number(state.version()));
-      case ActorId actor -> InspectorFormat.actor(actor);
+      case ActorId actor -> InspectorFormat.actor(actor, Replicas.of(context.snapshot()));
       case TraceNote note ->
           note.value() == null
               ? text(context, "", note.text())

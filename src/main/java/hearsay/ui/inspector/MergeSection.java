@@ -1,5 +1,6 @@
 package hearsay.ui.inspector;
 
+import hearsay.ui.model.entry.Replicas;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
@@ -29,10 +30,10 @@ final class MergeSection {
 
   private MergeSection() {}
 
-  static Section of(NodeSnapshot one, NodeSnapshot other, InjectedBug bug) {
+  static Section of(NodeSnapshot one, NodeSnapshot other, InjectedBug bug, Replicas replicas) {
     return switch (one.state()) {
       case PnCounter mine when other.state() instanceof PnCounter theirs ->
-          merge(one.name(), mine, other.name(), theirs, outcome(one, other, bug));
+          merge(one.name(), mine, other.name(), theirs, outcome(one, other, bug), replicas);
       case VersionedCounter mine when other.state() instanceof VersionedCounter theirs ->
           adoption(one.name(), mine, other.name(), theirs);
       case PnCounter _, VersionedCounter _ ->
@@ -45,7 +46,7 @@ final class MergeSection {
   }
 
   private static Section merge(
-      String one, PnCounter mine, String other, PnCounter theirs, String outcome) {
+      String one, PnCounter mine, String other, PnCounter theirs, String outcome, Replicas replicas) {
     var actors = new TreeSet<>(ORDER);
     mine.forEach((actor, tally) -> actors.add(actor));
     theirs.forEach((actor, tally) -> actors.add(actor));
@@ -54,7 +55,7 @@ final class MergeSection {
 
     var isNameEnough = actors.stream().map(ActorId::name).distinct().count() == actors.size();
     for (var actor : actors) {
-      var label = isNameEnough ? NodeNames.printable(actor.name()) : InspectorFormat.actor(actor);
+      var label = isNameEnough ? replicas.label(actor) : InspectorFormat.actor(actor, replicas);
       rows.add(row(Cell.ofNode(label, actor.name()), mine.tally(actor), theirs.tally(actor)));
     }
     rows.add(Row.text(outcome));

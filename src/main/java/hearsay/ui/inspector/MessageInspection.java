@@ -1,5 +1,6 @@
 package hearsay.ui.inspector;
 
+import hearsay.ui.model.entry.Replicas;
 import hearsay.base.text.Texts;
 import hearsay.engine.protocol.FrameFieldMap;
 import hearsay.engine.protocol.MessageKind;
@@ -87,7 +88,7 @@ record MessageInspection(
     var sections = new ArrayList<Section>();
     sections.add(Section.of("", Row.text(meaning(sent.message().kind()))));
     sections.add(transitSection());
-    sections.add(PayloadSection.of(sent.message(), firstDelivery(), sent.link().to()));
+    sections.add(PayloadSection.of(sent.message(), firstDelivery(), sent.link().to(), Replicas.of(context.snapshot())));
     var bytes = MessageBytes.of(senderSnapshot(), sent);
     bytes.ifPresent(
         known -> {

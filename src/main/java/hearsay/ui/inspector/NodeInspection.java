@@ -1,5 +1,6 @@
 package hearsay.ui.inspector;
 
+import hearsay.ui.model.entry.Replicas;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
@@ -46,7 +47,7 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
     sections.add(state());
     var other = context.snapshot().nodes().get(compared);
     if (other != null && !compared.equals(node.name())) {
-      sections.add(MergeSection.of(node, other, context.snapshot().environment().bug()));
+      sections.add(MergeSection.of(node, other, context.snapshot().environment().bug(), Replicas.of(context.snapshot())));
     }
     sections.add(SocketsSection.of(context, node));
     if (!node.isExternal()) {
@@ -122,7 +123,7 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
       rows.add(Row.text(TEXTS.get("node.unknown")));
     } else {
       var since = context.startTimes().actorSince(node.actor(), context.end());
-      var actor = InspectorFormat.actor(node.actor());
+      var actor = InspectorFormat.actor(node.actor(), Replicas.of(context.snapshot()));
       rows.add(
           Row.text(
               since.isEmpty()

@@ -1,5 +1,6 @@
 package hearsay.ui.inspector;
 
+import hearsay.ui.model.entry.Replicas;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
@@ -23,13 +24,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The section that shows a message's payload and how it changed the receiver's state.
-record PayloadSection(JournalEvent.@Nullable FrameDelivered delivery, String receiver) {
+record PayloadSection(JournalEvent.@Nullable FrameDelivered delivery, String receiver, Replicas replicas) {
   private static final Texts TEXTS = Texts.of(PayloadSection.class);
 
   /// Builds the payload section. `delivery` is empty if the message is in flight or was lost.
   static Section of(
-      Message message, Optional<JournalEvent.FrameDelivered> delivery, String receiver) {
-    var carried = new PayloadSection(delivery.orElse(null), receiver);
+      Message message, Optional<JournalEvent.FrameDelivered> delivery, String receiver, Replicas replicas) {
+    var carried = new PayloadSection(delivery.orElse(null), receiver, replicas);
     return switch (message) {
       case Message.Pull(var state) -> carried.versioned(state);
       case Message.Push(var state) -> carried.versioned(state);
@@ -38,8 +39,8 @@ record PayloadSection(JournalEvent.@Nullable FrameDelivered delivery, String rec
       case Message.Request request -> carried.entries(request.entries());
       case Message.Delta(var entries) -> carried.entries(entries);
       case Message.State(var entries) -> carried.entries(entries);
-      case Message.Prune(var actors) -> actors(actors);
-      case Message.Graft(var actors) -> actors(actors);
+      case Message.Prune(var actors) -> carried.actors(actors);
+      case Message.Graft(var actors) -> carried.actors(actors);
     };
   }
 
@@ -76,7 +77,7 @@ record PayloadSection(JournalEvent.@Nullable FrameDelivered delivery, String rec
     var isChanged = isChanged(actor);
     var cells =
         List.of(
-            Cell.ofNode(NodeNames.printable(actor.name()), actor.name()),
+            Cell.ofNode(replicas.label(actor), actor.name()),
             Cell.of(InspectorFormat.plus(tally.increments())),
             Cell.quiet(InspectorFormat.minus(tally.decrements())),
             Cell.quiet(effectText(actor, tally, isChanged)));
@@ -125,7 +126,7 @@ record PayloadSection(JournalEvent.@Nullable FrameDelivered delivery, String rec
 
   private Section summary(StateDigest summary) {
     var rows = new ArrayList<Row>();
-    rows.add(Row.labelled(TEXTS.get("carried.actor"), InspectorFormat.actor(summary.actor())));
+    rows.add(Row.labelled(TEXTS.get("carried.actor"), InspectorFormat.actor(summary.actor(), replicas)));
     rows.add(Row.labelled(TEXTS.get("carried.value"), InspectorFormat.number(summary.value())));
     rows.add(Row.labelled(TEXTS.get("carried.version"), InspectorFormat.number(summary.version())));
     if (delivery != null) {
@@ -135,8 +136,8 @@ record PayloadSection(JournalEvent.@Nullable FrameDelivered delivery, String rec
     return Section.of(TEXTS.get("carried"), SectionColumn.FACTS, rows);
   }
 
-  private static Section actors(List<ActorId> actors) {
-    var rows = actors.stream().map(InspectorFormat::actor).map(Cell::of).map(Row::cells).toList();
+  private Section actors(List<ActorId> actors) {
+    var rows = actors.stream().map(actor -> InspectorFormat.actor(actor, replicas)).map(Cell::of).map(Row::cells).toList();
     return Section.of(TEXTS.get("carried"), SectionColumn.FULL_WIDTH, rows);
   }
 }

@@ -1,5 +1,6 @@
 package hearsay.ui.inspector;
 
+import hearsay.ui.model.entry.Replicas;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
@@ -29,6 +30,7 @@ final class VectorSection {
   }
 
   private final ClusterSnapshot snapshot;
+  private final Replicas replicas;
   private final String owner;
   private final @Nullable StateChange last;
   private final List<Row> rows = new ArrayList<>();
@@ -36,6 +38,7 @@ final class VectorSection {
 
   private VectorSection(ClusterSnapshot snapshot, String owner, @Nullable StateChange last) {
     this.snapshot = snapshot;
+    this.replicas = Replicas.of(snapshot);
     this.owner = owner;
     this.last = last;
   }
@@ -88,7 +91,7 @@ final class VectorSection {
 
   private void addName(String name, Entries entries) {
     if (entries.size() == 1) {
-      entries.forEach((actor, tally) -> add(NodeNames.printable(name), actor, tally));
+      entries.forEach((actor, tally) -> add(replicas.label(actor), actor, tally));
       return;
     }
     rows.add(
@@ -97,7 +100,7 @@ final class VectorSection {
             Cell.of(""),
             Cell.of(""),
             Cell.quiet(TEXTS.get("vector.incarnations", entries.size()))));
-    entries.forEach((actor, tally) -> add(" " + InspectorFormat.incarnation(actor), actor, tally));
+    entries.forEach((actor, tally) -> add(" " + InspectorFormat.actor(actor, replicas), actor, tally));
   }
 
   private void add(String label, ActorId actor, Tally tally) {

@@ -1,5 +1,7 @@
 package hearsay.ui.inspector;
 
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.model.entry.Replicas;
 import static hearsay.base.text.Wording.ANY;
 import static hearsay.base.text.Wording.INSPECTOR;
 import static hearsay.ui.inspector.InspectedStory.rows;
@@ -39,7 +41,7 @@ class ComparisonTest {
   void aWrongRuleIsNotSaidToMergeRightly() {
     var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).click("n2", 3);
 
-    assertThat(MergeSection.of(story.node("n1"), story.node("n2"), InjectedBug.SUMS).rows())
+    assertThat(MergeSection.of(story.node("n1"), story.node("n2"), InjectedBug.SUMS, Replicas.of(ClusterSnapshot.EMPTY)).rows())
         .endsWith(Row.text(INSPECTOR.text("compare.mistaken", "n1", "3", "n2", "4")));
   }
 

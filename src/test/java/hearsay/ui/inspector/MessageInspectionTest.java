@@ -1,5 +1,7 @@
 package hearsay.ui.inspector;
 
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.model.entry.Replicas;
 import static hearsay.base.text.Wording.INSPECTOR;
 import static hearsay.ui.inspector.InspectedStory.rows;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -63,7 +65,7 @@ class MessageInspectionTest {
         PayloadSection.of(
                 new Message.State(theirs.plus(new ActorId("clock", 0), 7, 7)),
                 Optional.of(delivery),
-                "n2")
+                "n2", Replicas.of(ClusterSnapshot.EMPTY))
             .rows();
 
     assertThat(rows).hasSize(3);
@@ -85,7 +87,7 @@ class MessageInspectionTest {
         new JournalEvent.FrameDelivered(
             new FrameKey(1, 1, 0), link, sent.kind(), Reception.KNEW, Detail.NONE, own, own);
 
-    assertThat(PayloadSection.of(sent, Optional.of(delivery), "n2").rows().toString())
+    assertThat(PayloadSection.of(sent, Optional.of(delivery), "n2", Replicas.of(ClusterSnapshot.EMPTY)).rows().toString())
         .contains(INSPECTOR.text("carried.entry.refused"));
   }
 

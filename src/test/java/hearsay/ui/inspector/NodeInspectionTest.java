@@ -56,8 +56,8 @@ class NodeInspectionTest {
     assertThat(rows(story.inspect("n2"), INSPECTOR.text("vector")))
         .startsWith(
             "n1|||" + INSPECTOR.text("vector.incarnations", "2"),
-            " #0001|+1|−0|",
-            " #0004|+1|−0|" + INSPECTOR.text("vector.new", INSPECTOR.text("cause.frame", "n1")));
+            " n1 #0001|+1|−0|",
+            " n1′ #0004|+1|−0|" + INSPECTOR.text("vector.new", INSPECTOR.text("cause.frame", "n1")));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package hearsay.ui.inspector.content;
 
+import hearsay.ui.model.entry.Replicas;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Tally;
@@ -42,7 +43,7 @@ public final class InspectorFormat {
   }
 
   /// Returns the last hex digits of a replica ID's incarnation number, as in "#3f2a".
-  public static String incarnation(ActorId actor) {
+  private static String incarnation(ActorId actor) {
     var digits = "%016x".formatted(actor.incarnation());
     return "#" + digits.substring(digits.length() - SHORT_DIGITS);
   }
@@ -54,7 +55,8 @@ public final class InspectorFormat {
         : TEXTS.get("wire.key.copy", key.ordinal(), key.connection(), key.copy());
   }
 
-  public static String actor(ActorId actor) {
-    return NodeNames.printable(actor.name()) + " " + incarnation(actor);
+  /// Formats a replica ID as its label on the cards and its incarnation, as in "n2′ #3f2a".
+  public static String actor(ActorId actor, Replicas replicas) {
+    return replicas.label(actor) + " " + incarnation(actor);
   }
 }

@@ -1,5 +1,7 @@
 package hearsay.ui.inspector.content;
 
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.model.entry.Replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
@@ -36,7 +38,7 @@ class FiguresTest {
 
   @Test
   void anIncarnationIsKnownByItsLastDigits() {
-    assertThat(InspectorFormat.actor(new ActorId("n4", 0x1234_5678_9abc_3f2aL)))
+    assertThat(InspectorFormat.actor(new ActorId("n4", 0x1234_5678_9abc_3f2aL), Replicas.of(ClusterSnapshot.EMPTY)))
         .isEqualTo("n4 #3f2a");
   }
 }
