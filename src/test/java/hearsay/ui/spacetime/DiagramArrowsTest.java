@@ -1,9 +1,16 @@
 package hearsay.ui.spacetime;
 
+import java.util.ArrayList;
+import hearsay.ui.spacetime.model.Arrow;
+import hearsay.verify.simulation.Simulation;
+import hearsay.engine.node.InjectedBug;
+import hearsay.verify.simulation.Counterexample;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.CounterRule;
+import hearsay.journal.Journal;
 import hearsay.journal.Story;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
@@ -64,5 +71,26 @@ class DiagramArrowsTest {
     var moment =
         new DiagramMoment(journal.end(), 0, 0, 0, true, true, DiagramMoment.Focus.NONE, List.of());
     return viewModel.frame(DiagramReader.readAll(journal, journal.end()), moment, 900, 300, 14, 1);
+  }
+
+  @Test
+  void counterexamplesShowTheUpdateThatWasIgnored() {
+    for (var example : List.of(Counterexample.ofVersioned(), Counterexample.find(InjectedBug.AMNESIA))) {
+      var journal = Journal.recorded(ClusterSnapshot.EMPTY, Simulation.demonstrate(example.orElseThrow().schedule()));
+      var arrows = new ArrayList<Arrow>();
+      DiagramReader.readAll(journal, journal.end()).arrows(0, journal.end(), arrows::add);
+
+      assertThat(arrows)
+          .as("%s", example.orElseThrow().steps())
+          .filteredOn(arrow -> FrameFilter.UPDATES.isShown(arrow) && arrow.outcome() == Outcome.REFUSED)
+          .hasSizeBetween(1, 2);
+    }
+  }
+
+  @Test
+  void anUpdateThatArrivedByAnotherRouteIsNotShownAsIgnored() {
+    story.tell("n1", "n3").tell("n2", "n3");
+
+    assertThat(frame().arrows()).extracting(ArrowShape::outcome).containsOnly(Outcome.CHANGED);
   }
 }

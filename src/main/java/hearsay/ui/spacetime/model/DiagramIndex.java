@@ -50,6 +50,9 @@ public final class DiagramIndex {
   private final SendTriggers triggers = new SendTriggers();
   private boolean isRedundant;
 
+  private final IgnoredUpdates ignoredUpdates = new IgnoredUpdates();
+  private boolean isIgnoredUpdate;
+
   private long updateSteps;
   private long allSteps;
   private long classifiedAt = -1;
@@ -120,6 +123,7 @@ public final class DiagramIndex {
       blocks.add(new IndexBlock(end));
     }
     isRedundant = redundantReplies.accept(entry.event());
+    isIgnoredUpdate = ignoredUpdates.accept(entry) && !isRedundant;
     updateSteps += !isRedundant && recordActivity(entry, FrameFilter.UPDATES) ? 1 : 0;
     allSteps += recordActivity(entry, FrameFilter.ALL) ? 1 : 0;
     blocks.getLast().add(entry, updateSteps, allSteps);
@@ -133,7 +137,7 @@ public final class DiagramIndex {
   /// event-order axis. An entry that cuts or heals a link takes up a step, so that it is not drawn
   /// on top of the previous event.
   private boolean recordActivity(JournalEntry entry, FrameFilter filter) {
-    var isShown = filter.isShown(entry.event());
+    var isShown = isIgnoredUpdate || filter.isShown(entry.event());
     if (isShown || entry.event() instanceof JournalEvent.LinkFaultsChanged) {
       idlePeriods(filter).recordEvent(entry.atNanos(), entry.wallMillis(), defaultSpanNanos());
     }
@@ -152,7 +156,7 @@ public final class DiagramIndex {
         }
       }
       case JournalEvent.FrameDelivered event ->
-          ended(event.frame(), Arrow.outcome(event.reception()), entry);
+          ended(event.frame(), isIgnoredUpdate ? Arrow.Outcome.REFUSED : Arrow.outcome(event.reception()), entry);
       case JournalEvent.FrameLost event -> ended(event.frame(), Arrow.Outcome.LOST, entry);
       case JournalEvent.ClusterEvent _,
           JournalEvent.NodeEvent _,
