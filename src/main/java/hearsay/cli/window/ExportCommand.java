@@ -200,6 +200,9 @@ public final class ExportCommand implements Callable<Integer> {
   }
 
   private void draw(Session session, Path target) throws IOException {
+    if (at != null && (format == ExportFormat.GIF || format == ExportFormat.APNG)) {
+      note(CommandTexts.get("position.stretch"));
+    }
     Display.useHeadless();
     var journal = session.journal();
     var first = first(journal);
