@@ -122,7 +122,7 @@ public final class LabViewModel implements AutoCloseable {
     nodes = new NodeCommands(gate, captions, notices);
     operations = new OperationCommands(gate, captions);
     pace = new PaceControl(gate, captions, running.settings().hopNanos());
-    twin = new Twin(running, timeline, appearance, positions);
+    twin = new Twin(running, timeline, appearance, selection.treeShownProperty(), positions);
     choice = new ClusterChoice(running, twin, twin.launcher(), gate, captions, notices, pace);
     setup = new ReadOnlyObjectWrapper<>(ShownSetup.of(choice));
     engine = new EngineChoice(running, choice, notices);

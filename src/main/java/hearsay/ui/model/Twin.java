@@ -1,5 +1,6 @@
 package hearsay.ui.model;
 
+import javafx.beans.property.BooleanProperty;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.Engine;
@@ -46,6 +47,7 @@ public final class Twin implements Comparison, AutoCloseable {
   private final TwinLauncher launcher;
   private final Timeline timeline;
   private final Appearance appearance;
+  private final BooleanProperty treeShown;
   private final ObservableMap<String, double[]> positions;
   private final ReadOnlyObjectWrapper<@Nullable LabViewModel> shown = new ReadOnlyObjectWrapper<>();
   private final ReadOnlyObjectWrapper<Set<String>> differing =
@@ -72,10 +74,12 @@ public final class Twin implements Comparison, AutoCloseable {
       RunningCluster running,
       Timeline timeline,
       Appearance appearance,
+      BooleanProperty treeShown,
       ObservableMap<String, double[]> positions) {
     this.running = running;
     this.timeline = timeline;
     this.appearance = appearance;
+    this.treeShown = treeShown;
     this.positions = positions;
     launcher = new TwinLauncher(running, this);
   }
@@ -215,6 +219,7 @@ public final class Twin implements Comparison, AutoCloseable {
     looks.scaleProperty().bindBidirectional(appearance.scaleProperty());
     looks.viewportProperty().bindBidirectional(appearance.viewportProperty());
     looks.windowScaleProperty().bind(appearance.windowScaleProperty());
+    model.selection().treeShownProperty().bindBidirectional(treeShown);
     Bindings.bindContentBidirectional(model.positions(), positions);
     shown.set(model);
   }
