@@ -1,5 +1,8 @@
 package hearsay.ui.shell.dialog;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Language;
@@ -35,5 +38,20 @@ class GlossaryTest {
         .startsWith(peer)
         .contains(Glossary.term("gossip"))
         .doesNotContain(Glossary.term("bookmark"));
+  }
+
+  @Test
+  void hasTheSameTermsAndDefinitionsAsTheDocumentation() throws IOException {
+    var documented =
+        Files.readAllLines(Path.of("docs/glossary.md")).stream()
+            .filter(line -> line.startsWith("|"))
+            .skip(2)
+            .map(line -> line.replace('\'', '’').replaceAll("[`*]", "").split("\\|", -1))
+            .map(cells -> cells[1].strip() + ": " + cells[2].strip())
+            .toList();
+
+    assertThat(Language.inEnglish(() -> Glossary.search("")))
+        .map(term -> term.name() + ": " + term.definition().replaceAll("[“”]", ""))
+        .containsExactlyInAnyOrderElementsOf(documented);
   }
 }
