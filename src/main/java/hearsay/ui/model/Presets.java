@@ -89,7 +89,7 @@ public final class Presets {
         lab.lessons().viewProperty().get() instanceof Lessons.View.Playing(var playing, _)
             ? playing.id()
             : "";
-    files.begin(
+    files.add(
         TEXTS.get("preset.saving"),
         progress -> {
           var isBuiltIn = LessonLibrary.open().ids().contains(lesson);
@@ -107,7 +107,7 @@ public final class Presets {
 
   /// Applies a preset file. A cluster that already has the preset's settings keeps running.
   public void open(Path file) {
-    files.begin(
+    files.add(
         TEXTS.get("preset.opening"),
         progress -> {
           var preset = WindowPreset.read(file);

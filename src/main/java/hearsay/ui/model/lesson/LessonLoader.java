@@ -32,7 +32,7 @@ final class LessonLoader {
 
   /// Loads the built-in lessons with the given IDs, and passes them to `found` on a later frame.
   void loadBuiltIn(List<String> ids, Consumer<List<Lesson>> found) {
-    reading.begin(
+    reading.add(
         TEXTS.get("lessons.reading"),
         progress -> {
           var lessons = read(ids);
@@ -52,7 +52,7 @@ final class LessonLoader {
   /// Loads a lesson file and, if it is valid, passes it to `found` on a later frame.
   void load(Path file, BiConsumer<Lesson, LessonWatch> found) {
     var watch = new LessonWatch(file, seeds.getAsLong());
-    reading.begin(
+    reading.add(
         TEXTS.get("lessons.reading.file", file.getFileName()),
         progress -> {
           var read = watch.read();

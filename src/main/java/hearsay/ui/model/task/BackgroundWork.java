@@ -96,7 +96,8 @@ public final class BackgroundWork {
     return isWriting;
   }
 
-  private void add(String what, Task task, Consumer<Throwable> failed) {
+  /// Queues a task that the user has requested. It runs after all earlier tasks.
+  public void add(String what, Task task, Consumer<Throwable> failed) {
     jobs.add(new Job(what, task, failed, files));
     if (jobs.size() == 1) {
       status.set(what + " …");

@@ -1,0 +1,45 @@
+package hearsay.ui.model;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.io.IOException;
+import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.settings.DetailLevel;
+import hearsay.ui.model.settings.WindowPreset;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class QueuedFileTasksTest {
+  @Test
+  void presetRequestsRunInOrder(@TempDir Path directory) throws IOException {
+    try (var lab = new PulsedLab()) {
+      var presets = new Presets(lab.model());
+      var first = directory.resolve("first" + WindowPreset.EXTENSION);
+      var second = directory.resolve("second" + WindowPreset.EXTENSION);
+      var level = lab.model().appearance().levelProperty();
+      presets.save(first);
+      level.set(DetailLevel.EXPERT);
+      presets.save(second);
+      level.set(DetailLevel.LECTURE);
+      presets.open(second);
+
+      lab.until(() -> level.get() == DetailLevel.EXPERT);
+
+      assertThat(presets.known()).containsExactly(first, second);
+    }
+  }
+
+  @Test
+  void theLastRequestedLessonIsPlayed() throws IOException {
+    try (var lab = new PulsedLab()) {
+      var lessons = lab.model().lessons();
+      lessons.open(Path.of("assets/lessons/dead-link.yaml"));
+      lessons.open(Path.of("assets/lessons/which-rule.yaml"));
+
+      lab.until(() -> lessons.viewProperty().get() instanceof Lessons.View.Playing(var lesson, _) && lesson.id().equals("which-rule"));
+      lab.pulse();
+
+      assertThat(lab.now().nodes()).hasSize(4);
+    }
+  }
+}
