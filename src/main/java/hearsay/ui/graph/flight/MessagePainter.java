@@ -56,8 +56,14 @@ public final class MessagePainter {
       }
       var x = flights.x(dot, fraction);
       var y = flights.y(dot, fraction);
+      var color = color(flights, dot);
       if (isTailed && flights.hasNewState(dot)) {
         tail(surface, flights, dot, fraction, x, y);
+      }
+      if (color != palette.ink()) {
+        // Only messages that could have a badge are coloured, and they are too few to need stamps.
+        paintFilled(surface, flights.kind(dot), x, y, 1, color);
+        continue;
       }
       var stamp = stamp(flights.kind(dot), style(flights, dot));
       if (dots > MAX_TAILS) {
@@ -77,6 +83,12 @@ public final class MessagePainter {
       var y = at.y() + 0.22 * side * radius;
       surface.line(at.x() - radius / 2, y, at.x() + radius / 2, y, 0.18 * radius, color);
     }
+  }
+
+  /// A dot that carries one new entry has the colour of that entry's origin.
+  private int color(FlightTable flights, int dot) {
+    var cells = flights.content(dot).cells();
+    return flights.hasNewState(dot) && cells.size() == 1 ? cells.getFirst().argb(palette) : palette.ink();
   }
 
   private static Style style(FlightTable flights, int dot) {
@@ -101,8 +113,8 @@ public final class MessagePainter {
     return new Stamp(
         1.2 * (hasNewState ? 1.25 * radius(kind) + outlineWidth() : hollowRadius(kind)),
         switch (style) {
-          case FILLED -> (surface, x, y) -> paintFilled(surface, kind, x, y, 1);
-          case FILLED_LARGE -> (surface, x, y) -> paintFilled(surface, kind, x, y, 1.25);
+          case FILLED -> (surface, x, y) -> paintFilled(surface, kind, x, y, 1, palette.ink());
+          case FILLED_LARGE -> (surface, x, y) -> paintFilled(surface, kind, x, y, 1.25, palette.ink());
           case HOLLOW -> (surface, x, y) -> paintHollow(surface, kind, x, y, palette.muted());
           case HOLLOW_PALE -> (surface, x, y) -> paintHollow(surface, kind, x, y, palette.link());
         });
@@ -129,7 +141,7 @@ public final class MessagePainter {
     }
     var size = radius(flights.kind(dot));
     var tip = segment.at(Math.max(0, fraction - size * 4.5 / segment.length()));
-    tail(surface, x, y, tip.x() - x, tip.y() - y, size * 0.8, palette.ink());
+    tail(surface, x, y, tip.x() - x, tip.y() - y, size * 0.8, color(flights, dot));
   }
 
   private static void tail(
@@ -142,10 +154,10 @@ public final class MessagePainter {
     }
   }
 
-  private void paintFilled(Surface surface, MessageShape kind, double x, double y, double factor) {
+  private void paintFilled(Surface surface, MessageShape kind, double x, double y, double factor, int color) {
     var r = radius(kind) * factor;
     fill(surface, kind, x, y, r + outlineWidth(), palette.background());
-    fill(surface, kind, x, y, r, palette.ink());
+    fill(surface, kind, x, y, r, color);
   }
 
   private void paintHollow(Surface surface, MessageShape kind, double x, double y, int color) {
