@@ -63,10 +63,12 @@ final class BroadcastTreeDisplay {
   }
 
   FlightTable flights(ClusterSnapshot snapshot, CardPlan plan) {
-    return isSlowMotion()
-        ? FlightTable.inSlowMotion(
-            snapshot, plan, timeline.journal().read(snapshot.position(), LOOKAHEAD_ENTRIES))
-        : FlightTable.of(snapshot, plan);
+    var flights =
+        isSlowMotion()
+            ? FlightTable.inSlowMotion(
+                snapshot, plan, timeline.journal().read(snapshot.position(), LOOKAHEAD_ENTRIES))
+            : FlightTable.of(snapshot, plan);
+    return question.isSetupHidden() ? flights.withoutContent() : flights;
   }
 
   boolean needsRedraw(ShownMoment now, LinkFrame drawn) {

@@ -160,6 +160,10 @@ final class GraphNotes extends Pane {
     highlightLegend.setOpacity(spot.overlapArea(hard) > 0 ? 0 : 1);
   }
 
+  void setCounterTypeHidden(boolean isHidden) {
+    legend.setCounterTypeHidden(isHidden);
+  }
+
   void hideHint() {
     hint.setVisible(false);
     hasRoomForHint = true;

@@ -214,6 +214,7 @@ public final class GraphView extends Region {
             viewportPane.searchingProperty(),
             model.selection().treeShownProperty(),
             model.question().openProperty(),
+            model.question().setupHiddenProperty(),
             model.discovery().shownProperty(),
             model.timeline().speedProperty(),
             widthProperty(),
@@ -376,6 +377,7 @@ public final class GraphView extends Region {
     planLinks();
     var label = GroupText.labelSize(groups, textSize().smallest());
     var isHinting = isFirstRun && now.isLive() && !model.lessons().isPlaying();
+    notes.setCounterTypeHidden(model.question().isSetupHidden());
     notes.show(groups, level(), isHinting, server.isVisible(), snapshot);
     notes.place(area, plan, viewportPane.taken());
     notes.showCounts(links.frame(), treeDisplay.shown(), flights);
@@ -433,11 +435,13 @@ public final class GraphView extends Region {
             model.selection().selectedNodeProperty().get(),
             level() != DetailLevel.LECTURE,
             !now.isLive(),
-            CardMarks.of(
-                model.timeline().journal(),
-                now.snapshot(),
-                now.timerNanos(),
-                new ShownPage(model.lessons().viewProperty().get()).highlightedEntries()));
+            model.question().isSetupHidden()
+                ? CardMarks.STATE_HIDDEN
+                : CardMarks.of(
+                    model.timeline().journal(),
+                    now.snapshot(),
+                    now.timerNanos(),
+                    new ShownPage(model.lessons().viewProperty().get()).highlightedEntries()));
     var models =
         CardModels.of(
             now.snapshot(), groups, plan.collapsed(), uiState, highlights, now.timerNanos());

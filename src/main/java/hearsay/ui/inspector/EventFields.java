@@ -1,6 +1,5 @@
 package hearsay.ui.inspector;
 
-import hearsay.ui.model.entry.Replicas;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
@@ -24,6 +23,7 @@ import hearsay.journal.event.TraceNote;
 import hearsay.journal.file.StoredNames;
 import hearsay.ui.inspector.content.InspectorFormat;
 import hearsay.ui.inspector.content.Row;
+import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.format.TimeFormat;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.lang.reflect.RecordComponent;

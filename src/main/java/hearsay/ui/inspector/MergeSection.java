@@ -1,6 +1,5 @@
 package hearsay.ui.inspector;
 
-import hearsay.ui.model.entry.Replicas;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
@@ -14,6 +13,7 @@ import hearsay.ui.inspector.content.InspectorFormat;
 import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
+import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.selection.Selection;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -46,7 +46,12 @@ final class MergeSection {
   }
 
   private static Section merge(
-      String one, PnCounter mine, String other, PnCounter theirs, String outcome, Replicas replicas) {
+      String one,
+      PnCounter mine,
+      String other,
+      PnCounter theirs,
+      String outcome,
+      Replicas replicas) {
     var actors = new TreeSet<>(ORDER);
     mine.forEach((actor, tally) -> actors.add(actor));
     theirs.forEach((actor, tally) -> actors.add(actor));

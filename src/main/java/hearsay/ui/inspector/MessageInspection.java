@@ -1,6 +1,5 @@
 package hearsay.ui.inspector;
 
-import hearsay.ui.model.entry.Replicas;
 import hearsay.base.text.Texts;
 import hearsay.engine.protocol.FrameFieldMap;
 import hearsay.engine.protocol.MessageKind;
@@ -19,6 +18,7 @@ import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
 import hearsay.ui.inspector.content.Tone;
+import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.format.TimeFormat;
 import hearsay.ui.model.selection.Selection;
 import java.util.ArrayList;
@@ -88,7 +88,9 @@ record MessageInspection(
     var sections = new ArrayList<Section>();
     sections.add(Section.of("", Row.text(meaning(sent.message().kind()))));
     sections.add(transitSection());
-    sections.add(PayloadSection.of(sent.message(), firstDelivery(), sent.link().to(), Replicas.of(context.snapshot())));
+    sections.add(
+        PayloadSection.of(
+            sent.message(), firstDelivery(), sent.link().to(), Replicas.of(context.snapshot())));
     var bytes = MessageBytes.of(senderSnapshot(), sent);
     bytes.ifPresent(
         known -> {

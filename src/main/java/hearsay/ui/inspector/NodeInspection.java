@@ -1,6 +1,5 @@
 package hearsay.ui.inspector;
 
-import hearsay.ui.model.entry.Replicas;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
@@ -18,6 +17,7 @@ import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
 import hearsay.ui.inspector.content.Tone;
+import hearsay.ui.model.entry.Replicas;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,12 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
     sections.add(state());
     var other = context.snapshot().nodes().get(compared);
     if (other != null && !compared.equals(node.name())) {
-      sections.add(MergeSection.of(node, other, context.snapshot().environment().bug(), Replicas.of(context.snapshot())));
+      sections.add(
+          MergeSection.of(
+              node,
+              other,
+              context.snapshot().environment().bug(),
+              Replicas.of(context.snapshot())));
     }
     sections.add(SocketsSection.of(context, node));
     if (!node.isExternal()) {

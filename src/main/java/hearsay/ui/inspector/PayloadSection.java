@@ -1,6 +1,5 @@
 package hearsay.ui.inspector;
 
-import hearsay.ui.model.entry.Replicas;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
@@ -17,6 +16,7 @@ import hearsay.ui.inspector.content.InspectorFormat;
 import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
+import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.selection.Selection;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,12 +24,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The section that shows a message's payload and how it changed the receiver's state.
-record PayloadSection(JournalEvent.@Nullable FrameDelivered delivery, String receiver, Replicas replicas) {
+record PayloadSection(
+    JournalEvent.@Nullable FrameDelivered delivery, String receiver, Replicas replicas) {
   private static final Texts TEXTS = Texts.of(PayloadSection.class);
 
   /// Builds the payload section. `delivery` is empty if the message is in flight or was lost.
   static Section of(
-      Message message, Optional<JournalEvent.FrameDelivered> delivery, String receiver, Replicas replicas) {
+      Message message,
+      Optional<JournalEvent.FrameDelivered> delivery,
+      String receiver,
+      Replicas replicas) {
     var carried = new PayloadSection(delivery.orElse(null), receiver, replicas);
     return switch (message) {
       case Message.Pull(var state) -> carried.versioned(state);
@@ -126,7 +130,8 @@ record PayloadSection(JournalEvent.@Nullable FrameDelivered delivery, String rec
 
   private Section summary(StateDigest summary) {
     var rows = new ArrayList<Row>();
-    rows.add(Row.labelled(TEXTS.get("carried.actor"), InspectorFormat.actor(summary.actor(), replicas)));
+    rows.add(
+        Row.labelled(TEXTS.get("carried.actor"), InspectorFormat.actor(summary.actor(), replicas)));
     rows.add(Row.labelled(TEXTS.get("carried.value"), InspectorFormat.number(summary.value())));
     rows.add(Row.labelled(TEXTS.get("carried.version"), InspectorFormat.number(summary.version())));
     if (delivery != null) {
@@ -137,7 +142,12 @@ record PayloadSection(JournalEvent.@Nullable FrameDelivered delivery, String rec
   }
 
   private Section actors(List<ActorId> actors) {
-    var rows = actors.stream().map(actor -> InspectorFormat.actor(actor, replicas)).map(Cell::of).map(Row::cells).toList();
+    var rows =
+        actors.stream()
+            .map(actor -> InspectorFormat.actor(actor, replicas))
+            .map(Cell::of)
+            .map(Row::cells)
+            .toList();
     return Section.of(TEXTS.get("carried"), SectionColumn.FULL_WIDTH, rows);
   }
 }

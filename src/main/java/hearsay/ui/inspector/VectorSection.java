@@ -1,6 +1,5 @@
 package hearsay.ui.inspector;
 
-import hearsay.ui.model.entry.Replicas;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
@@ -13,6 +12,7 @@ import hearsay.ui.inspector.content.InspectorFormat;
 import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
+import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.selection.Selection;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,7 +100,8 @@ final class VectorSection {
             Cell.of(""),
             Cell.of(""),
             Cell.quiet(TEXTS.get("vector.incarnations", entries.size()))));
-    entries.forEach((actor, tally) -> add(" " + InspectorFormat.actor(actor, replicas), actor, tally));
+    entries.forEach(
+        (actor, tally) -> add(" " + InspectorFormat.actor(actor, replicas), actor, tally));
   }
 
   private void add(String label, ActorId actor, Tally tally) {

@@ -130,7 +130,7 @@ final class DiagramControls extends HBox {
 
   static List<Label> defaultLegend(FrameFilter filter) {
     var changed = legendEntry(TEXTS.get("legend.taught"), "news");
-var ignored = legendEntry(TEXTS.get("legend.ignored"), "quiet");
+    var ignored = legendEntry(TEXTS.get("legend.ignored"), "quiet");
     var lost = legendEntry(TEXTS.get("legend.lost"), "cut");
     return filter == FrameFilter.ALL
         ? List.of(changed, legendEntry(TEXTS.get("legend.old"), "quiet"), ignored, lost)

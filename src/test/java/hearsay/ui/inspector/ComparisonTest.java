@@ -1,7 +1,5 @@
 package hearsay.ui.inspector;
 
-import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.ui.model.entry.Replicas;
 import static hearsay.base.text.Wording.ANY;
 import static hearsay.base.text.Wording.INSPECTOR;
 import static hearsay.ui.inspector.InspectedStory.rows;
@@ -10,7 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Story;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.inspector.content.Row;
+import hearsay.ui.model.entry.Replicas;
 import org.junit.jupiter.api.Test;
 
 class ComparisonTest {
@@ -41,7 +41,13 @@ class ComparisonTest {
   void aWrongRuleIsNotSaidToMergeRightly() {
     var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).click("n2", 3);
 
-    assertThat(MergeSection.of(story.node("n1"), story.node("n2"), InjectedBug.SUMS, Replicas.of(ClusterSnapshot.EMPTY)).rows())
+    assertThat(
+            MergeSection.of(
+                    story.node("n1"),
+                    story.node("n2"),
+                    InjectedBug.SUMS,
+                    Replicas.of(ClusterSnapshot.EMPTY))
+                .rows())
         .endsWith(Row.text(INSPECTOR.text("compare.mistaken", "n1", "3", "n2", "4")));
   }
 

@@ -1,7 +1,5 @@
 package hearsay.ui.inspector;
 
-import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.ui.model.entry.Replicas;
 import static hearsay.base.text.Wording.INSPECTOR;
 import static hearsay.ui.inspector.InspectedStory.rows;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,9 +16,11 @@ import hearsay.journal.analysis.FrameHistory;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.inspector.content.Inspection;
 import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
+import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.selection.Selection;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -65,7 +65,8 @@ class MessageInspectionTest {
         PayloadSection.of(
                 new Message.State(theirs.plus(new ActorId("clock", 0), 7, 7)),
                 Optional.of(delivery),
-                "n2", Replicas.of(ClusterSnapshot.EMPTY))
+                "n2",
+                Replicas.of(ClusterSnapshot.EMPTY))
             .rows();
 
     assertThat(rows).hasSize(3);
@@ -87,7 +88,10 @@ class MessageInspectionTest {
         new JournalEvent.FrameDelivered(
             new FrameKey(1, 1, 0), link, sent.kind(), Reception.KNEW, Detail.NONE, own, own);
 
-    assertThat(PayloadSection.of(sent, Optional.of(delivery), "n2", Replicas.of(ClusterSnapshot.EMPTY)).rows().toString())
+    assertThat(
+            PayloadSection.of(sent, Optional.of(delivery), "n2", Replicas.of(ClusterSnapshot.EMPTY))
+                .rows()
+                .toString())
         .contains(INSPECTOR.text("carried.entry.refused"));
   }
 

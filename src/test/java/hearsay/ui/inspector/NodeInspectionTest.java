@@ -57,7 +57,8 @@ class NodeInspectionTest {
         .startsWith(
             "n1|||" + INSPECTOR.text("vector.incarnations", "2"),
             " n1 #0001|+1|−0|",
-            " n1′ #0004|+1|−0|" + INSPECTOR.text("vector.new", INSPECTOR.text("cause.frame", "n1")));
+            " n1′ #0004|+1|−0|"
+                + INSPECTOR.text("vector.new", INSPECTOR.text("cause.frame", "n1")));
   }
 
   @Test

@@ -1,13 +1,14 @@
 package hearsay.ui.model;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.WindowPreset;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class QueuedFileTasksTest {
   @Test
@@ -36,7 +37,10 @@ class QueuedFileTasksTest {
       lessons.open(Path.of("assets/lessons/dead-link.yaml"));
       lessons.open(Path.of("assets/lessons/which-rule.yaml"));
 
-      lab.until(() -> lessons.viewProperty().get() instanceof Lessons.View.Playing(var lesson, _) && lesson.id().equals("which-rule"));
+      lab.until(
+          () ->
+              lessons.viewProperty().get() instanceof Lessons.View.Playing(var lesson, _)
+                  && lesson.id().equals("which-rule"));
       lab.pulse();
 
       assertThat(lab.now().nodes()).hasSize(4);

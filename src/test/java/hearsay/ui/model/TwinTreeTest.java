@@ -1,11 +1,12 @@
 package hearsay.ui.model;
 
-import org.junit.jupiter.api.Test;
-import java.io.IOException;
-import java.util.Objects;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.setup.TwinVariant;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.io.IOException;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
 
 class TwinTreeTest {
   @Test

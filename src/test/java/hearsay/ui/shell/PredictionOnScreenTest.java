@@ -15,7 +15,10 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
+import javafx.scene.Node;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -106,5 +109,24 @@ class PredictionOnScreenTest {
     lab.run(() -> lab.viewModel().lessons().reveal());
 
     lab.until(() -> lab.isShown("#ruleBanner"));
+  }
+
+  @Test
+  void huntHidesStatesAndTheirLegendUntilItIsRevealed(@TempDir Path directory) throws IOException {
+    play(directory, NUMBER.replace("kind: lesson", "kind: hunt"));
+    lab.until(() -> !isAnyVisible(".entry-figure") && !isAnyVisible(".legend-pair"));
+    assertThat(lab.text("#rule")).isNotEqualTo(lab.viewModel().setupProperty().get().ruleName());
+    assertThat(lab.isShown("#story")).isFalse();
+
+    lab.run(() -> lab.viewModel().lessons().reveal());
+
+    lab.until(() -> isAnyVisible(".entry-figure") && isAnyVisible(".legend-pair"));
+  }
+
+  private boolean isAnyVisible(String selector) {
+    return lab.stage().getScene().getRoot().lookupAll(selector).stream()
+        .anyMatch(
+            node ->
+                Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible));
   }
 }

@@ -1,13 +1,9 @@
 package hearsay.ui.spacetime;
 
-import java.util.ArrayList;
-import hearsay.ui.spacetime.model.Arrow;
-import hearsay.verify.simulation.Simulation;
-import hearsay.engine.node.InjectedBug;
-import hearsay.verify.simulation.Counterexample;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -16,9 +12,13 @@ import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
 import hearsay.ui.spacetime.layout.DiagramMoment;
 import hearsay.ui.spacetime.layout.StrokeStyles;
+import hearsay.ui.spacetime.model.Arrow;
 import hearsay.ui.spacetime.model.Arrow.Outcome;
 import hearsay.ui.spacetime.model.DiagramReader;
 import hearsay.ui.spacetime.model.FrameFilter;
+import hearsay.verify.simulation.Counterexample;
+import hearsay.verify.simulation.Simulation;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -75,14 +75,18 @@ class DiagramArrowsTest {
 
   @Test
   void counterexamplesShowTheUpdateThatWasIgnored() {
-    for (var example : List.of(Counterexample.ofVersioned(), Counterexample.find(InjectedBug.AMNESIA))) {
-      var journal = Journal.recorded(ClusterSnapshot.EMPTY, Simulation.demonstrate(example.orElseThrow().schedule()));
+    for (var example :
+        List.of(Counterexample.ofVersioned(), Counterexample.find(InjectedBug.AMNESIA))) {
+      var journal =
+          Journal.recorded(
+              ClusterSnapshot.EMPTY, Simulation.demonstrate(example.orElseThrow().schedule()));
       var arrows = new ArrayList<Arrow>();
       DiagramReader.readAll(journal, journal.end()).arrows(0, journal.end(), arrows::add);
 
       assertThat(arrows)
           .as("%s", example.orElseThrow().steps())
-          .filteredOn(arrow -> FrameFilter.UPDATES.isShown(arrow) && arrow.outcome() == Outcome.REFUSED)
+          .filteredOn(
+              arrow -> FrameFilter.UPDATES.isShown(arrow) && arrow.outcome() == Outcome.REFUSED)
           .hasSizeBetween(1, 2);
     }
   }

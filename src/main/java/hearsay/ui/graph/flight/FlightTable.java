@@ -61,12 +61,12 @@ public final class FlightTable {
       FrameKey frame,
       long position,
       MessageContent content) {
-    private Dot asRedundant() {
+    private Dot withoutContent(MessageShape shape, boolean isNew) {
       return new Dot(
           link,
-          kind,
+          shape,
           count,
-          false,
+          isNew,
           isExternal,
           segment,
           sentAtNanos,
@@ -141,7 +141,7 @@ public final class FlightTable {
         dot ->
             dot.content().cells().size() < 2 || seen.add(Map.entry(dot.link().to(), dot.content()))
                 ? dot
-                : dot.asRedundant());
+                : dot.withoutContent(dot.kind(), false));
   }
 
   private static boolean transfersState(Message message) {
@@ -228,6 +228,12 @@ public final class FlightTable {
         foremost.frame(),
         foremost.position(),
         MessageContent.NONE);
+  }
+
+  /// Returns the same messages as plain discs, which look alike for both counter types.
+  public FlightTable withoutContent() {
+    var plain = dots.stream().map(dot -> dot.withoutContent(MessageShape.DELTA, dot.hasNewState()));
+    return new FlightTable(plain.toList(), isBeforeFirstUpdate, omitted);
   }
 
   /// Whether the counter has never been updated. Messages are drawn paler until the first update.

@@ -88,7 +88,9 @@ public final class MessagePainter {
   /// A dot that carries one new entry has the colour of that entry's origin.
   private int color(FlightTable flights, int dot) {
     var cells = flights.content(dot).cells();
-    return flights.hasNewState(dot) && cells.size() == 1 ? cells.getFirst().argb(palette) : palette.ink();
+    return flights.hasNewState(dot) && cells.size() == 1
+        ? cells.getFirst().argb(palette)
+        : palette.ink();
   }
 
   private static Style style(FlightTable flights, int dot) {
@@ -114,7 +116,8 @@ public final class MessagePainter {
         1.2 * (hasNewState ? 1.25 * radius(kind) + outlineWidth() : hollowRadius(kind)),
         switch (style) {
           case FILLED -> (surface, x, y) -> paintFilled(surface, kind, x, y, 1, palette.ink());
-          case FILLED_LARGE -> (surface, x, y) -> paintFilled(surface, kind, x, y, 1.25, palette.ink());
+          case FILLED_LARGE ->
+              (surface, x, y) -> paintFilled(surface, kind, x, y, 1.25, palette.ink());
           case HOLLOW -> (surface, x, y) -> paintHollow(surface, kind, x, y, palette.muted());
           case HOLLOW_PALE -> (surface, x, y) -> paintHollow(surface, kind, x, y, palette.link());
         });
@@ -154,7 +157,8 @@ public final class MessagePainter {
     }
   }
 
-  private void paintFilled(Surface surface, MessageShape kind, double x, double y, double factor, int color) {
+  private void paintFilled(
+      Surface surface, MessageShape kind, double x, double y, double factor, int color) {
     var r = radius(kind) * factor;
     fill(surface, kind, x, y, r + outlineWidth(), palette.background());
     fill(surface, kind, x, y, r, color);

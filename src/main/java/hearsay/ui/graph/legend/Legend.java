@@ -28,6 +28,7 @@ public final class Legend extends GridPane {
   private final Label redundant = entry("legend-old");
   private final Label lost = entry("legend-lost");
   private final Label discovery = entry("legend-discovery");
+  private boolean isCounterTypeHidden;
 
   public Legend() {
     getStyleClass().add("legend");
@@ -47,10 +48,15 @@ public final class Legend extends GridPane {
     return legend;
   }
 
+  /// Restricts later calls of [#show] to the symbols that both counter types share.
+  public void setCounterTypeHidden(boolean isHidden) {
+    isCounterTypeHidden = isHidden;
+  }
+
   /// Lists the symbols that the messages of this cluster use.
   public void show(ClusterSnapshot cluster, boolean showsDiscovery) {
-    var rule = cluster.isTraced() ? null : cluster.rule();
-    var hasBadges = Replicas.of(cluster).style() != EntryStyle.DOT;
+    var rule = isCounterTypeHidden || cluster.isTraced() ? null : cluster.rule();
+    var hasBadges = !isCounterTypeHidden && Replicas.of(cluster).style() != EntryStyle.DOT;
     var isPn = rule == CounterRule.PN;
     pushed.setText(
         rule == null ? TEXTS.get("legend.message") : isPn ? TEXTS.get("legend.delta") : "PUSH");
@@ -64,7 +70,7 @@ public final class Legend extends GridPane {
     unchanged.setText(SYMBOLS.get("short.unchanged"));
     Visibility.set(entry, hasBadges && isPn);
     Visibility.set(pair, hasBadges && !isPn);
-    Visibility.set(unchanged, hasBadges);
+    Visibility.set(unchanged, hasBadges || isCounterTypeHidden);
     Visibility.set(pushed, !hasBadges);
     Visibility.set(repair, !hasBadges && isPn);
     Visibility.set(digest, rule != null);

@@ -15,8 +15,11 @@ import java.util.Set;
 ///
 /// @param earlierStates for each node that has just changed, its state before the change
 /// @param pointedAt the nodes whose entries a lesson points at
-public record CardMarks(Map<String, CounterState> earlierStates, Set<String> pointedAt) {
-  public static final CardMarks NONE = new CardMarks(Map.of(), Set.of());
+/// @param isStateHidden whether cards omit the state, whose form reveals the counter type
+public record CardMarks(
+    Map<String, CounterState> earlierStates, Set<String> pointedAt, boolean isStateHidden) {
+  public static final CardMarks NONE = new CardMarks(Map.of(), Set.of(), false);
+  public static final CardMarks STATE_HIDDEN = new CardMarks(Map.of(), Set.of(), true);
 
   /// How long a change stays highlighted while the cluster runs, in real time.
   public static final long HIGHLIGHT_NANOS = 2_000_000_000L;
@@ -39,7 +42,7 @@ public record CardMarks(Map<String, CounterState> earlierStates, Set<String> poi
         }
       }
     }
-    return new CardMarks(earlier, pointedAt);
+    return new CardMarks(earlier, pointedAt, false);
   }
 
   private static void collect(JournalEntry entry, Map<String, CounterState> earlier) {

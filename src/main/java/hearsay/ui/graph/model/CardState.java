@@ -33,7 +33,8 @@ public record CardState(Form form, List<CardCell> cells) {
   static CardState of(NodeSnapshot node, Replicas replicas, CardMarks marks) {
     var state = node.state();
     // An external node may report a value without sending the entries that add up to it.
-    if (replicas.style() == EntryStyle.DOT
+    if (marks.isStateHidden()
+        || replicas.style() == EntryStyle.DOT
         || !node.hasKnownValue()
         || !node.shownHash().equals(state.hash())) {
       return NONE;

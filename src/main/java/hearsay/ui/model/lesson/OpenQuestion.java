@@ -35,6 +35,10 @@ public final class OpenQuestion {
     return setupHidden.getReadOnlyProperty();
   }
 
+  public boolean isSetupHidden() {
+    return setupHidden.get();
+  }
+
   /// The number of options of the question on screen; 0 if there are none.
   public int optionCount() {
     return optionCount;

@@ -156,7 +156,10 @@ public final class DiagramIndex {
         }
       }
       case JournalEvent.FrameDelivered event ->
-          ended(event.frame(), isIgnoredUpdate ? Arrow.Outcome.REFUSED : Arrow.outcome(event.reception()), entry);
+          ended(
+              event.frame(),
+              isIgnoredUpdate ? Arrow.Outcome.REFUSED : Arrow.outcome(event.reception()),
+              entry);
       case JournalEvent.FrameLost event -> ended(event.frame(), Arrow.Outcome.LOST, entry);
       case JournalEvent.ClusterEvent _,
           JournalEvent.NodeEvent _,

@@ -1,18 +1,18 @@
 package hearsay.ui.spacetime.model;
 
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.Set;
-import java.util.Map;
 import hearsay.engine.node.peer.Reception;
-import hearsay.journal.event.FrameKey;
-import hearsay.journal.snapshot.PnOperations;
-import hearsay.journal.snapshot.LostUpdates;
 import hearsay.engine.protocol.Message;
+import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.LostUpdates;
+import hearsay.journal.snapshot.PnOperations;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
 
 /// Finds deliveries that changed nothing although the receiver cannot have had the sender's update,
 /// because it has merged nothing since. This is how an update is lost when versions are equal or a
@@ -21,7 +21,8 @@ final class IgnoredUpdates {
   /// The maximum number of tracked messages. Without a limit, lost messages would accumulate.
   private static final int MAX_IN_FLIGHT = 4_096;
 
-  private record Update(long position, JournalEvent.OperationsApplied event, Set<String> ignoredBy) {
+  private record Update(
+      long position, JournalEvent.OperationsApplied event, Set<String> ignoredBy) {
     boolean isIn(Message message) {
       var pair = LostUpdates.carried(message);
       if (pair != null) {
@@ -63,7 +64,9 @@ final class IgnoredUpdates {
 
   private void track(JournalEvent.FrameSent sent) {
     var update = latestUpdates.get(sent.link().from());
-    if (update != null && FrameFilter.carriesUpdate(sent.message().kind()) && update.isIn(sent.message())) {
+    if (update != null
+        && FrameFilter.carriesUpdate(sent.message().kind())
+        && update.isIn(sent.message())) {
       inFlight.put(sent.frame(), update);
       if (inFlight.size() > MAX_IN_FLIGHT) {
         inFlight.pollFirstEntry();

@@ -8,7 +8,9 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.SvgSurface;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.graph.model.Highlights;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -94,6 +96,33 @@ class MessageBadgeTest {
     story.send("n2", "n4");
 
     assertThat(texts(svg(story))).containsExactly("n1", "3", "n2", "1");
+  }
+
+  @Test
+  void aMessageWithoutRoomForABadgeHasTheColourOfItsOrigin() {
+    world.click("n2").send("n2", "n3", HOP);
+    var surface = new SvgSurface(1280, 650, "");
+
+    new MessagePainter(PALETTE, 14, false).paint(surface, flights(world), Set.of(), HOP / 2);
+
+    assertThat(surface.document())
+        .contains(colour(1))
+        .doesNotContain("#%06X".formatted(PALETTE.ink() & 0xFFFFFF));
+  }
+
+  @Test
+  void messagesWithoutContentLookAlikeForBothCounterTypes() {
+    var pictures = new HashSet<String>();
+    for (var rule : List.of(CounterRule.PN, CounterRule.PART0)) {
+      var story = Story.of(rule, "n1", "n2").click("n1", 1);
+      story.send("n1", "n2");
+      pictures.add(
+          svg(
+              FlightTable.inSlowMotion(story.snapshot(), world.plan(), List.of())
+                  .withoutContent()));
+    }
+
+    assertThat(pictures).singleElement().asString().contains("<circle");
   }
 
   private static FlightTable flights(GraphWorld world) {

@@ -1,10 +1,10 @@
 package hearsay.ui.inspector.content;
 
-import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.ui.model.entry.Replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.format.TimeFormat;
 import java.math.BigInteger;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,9 @@ class FiguresTest {
 
   @Test
   void anIncarnationIsKnownByItsLastDigits() {
-    assertThat(InspectorFormat.actor(new ActorId("n4", 0x1234_5678_9abc_3f2aL), Replicas.of(ClusterSnapshot.EMPTY)))
+    assertThat(
+            InspectorFormat.actor(
+                new ActorId("n4", 0x1234_5678_9abc_3f2aL), Replicas.of(ClusterSnapshot.EMPTY)))
         .isEqualTo("n4 #3f2a");
   }
 }

@@ -1,11 +1,11 @@
 package hearsay.ui.shell.dialog;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Language;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
