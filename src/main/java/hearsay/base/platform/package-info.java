@@ -1,0 +1,2 @@
+/// Identifies the operating system that Hearsay runs on.
+package hearsay.base.platform;
