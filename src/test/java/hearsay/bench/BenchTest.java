@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,6 +21,7 @@ class BenchTest {
 
   @ParameterizedTest
   @MethodSource("names")
+  @Tag("long")
   void benchmarkGivesFiguresInASmallSize(String name) throws InterruptedException {
     var lines = new ArrayList<String>();
 

@@ -20,6 +20,7 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Nodes register, and gossip depends on none of it.
@@ -110,6 +111,7 @@ class ClusterDiscoveryTest {
   }
 
   @Test
+  @Tag("long")
   void aClusterThatMakesWayIsNoStrangerToItsSuccessor() throws IOException {
     start(2, new DiscoveryChoice.Embedded(0));
     awaitRegistered(2);
@@ -195,6 +197,7 @@ class ClusterDiscoveryTest {
   }
 
   @Test
+  @Tag("long")
   void aCrashedNodeLapsesAndARemovedOneLeaves() throws IOException {
     try (var server = elsewhere()) {
       start(3, new DiscoveryChoice.External(server.url()));

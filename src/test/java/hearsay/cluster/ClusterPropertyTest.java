@@ -17,6 +17,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Whatever happens to a cluster: once all links are healed, every running node ends at exactly the
 /// acknowledged total, less only what no survivor had heard when its node crashed, and the verdict
 /// lists that by name.
+@Tag("long")
 class ClusterPropertyTest {
   private static final int ACTIONS = 120;
 

@@ -7,6 +7,7 @@ import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,6 +18,7 @@ class FoldingIsExactTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,21", "PN,22", "PN,23", "PART0,24", "PART0,25", "PART0,26"})
+  @Tag("long")
   void whileTheJournalGrowsAndForgets(CounterRule rule, long seed) {
     var entries = RandomStory.withStrangersAndForks(rule, seed, STEPS).entries();
     var fresh = new FreshFold(entries);

@@ -8,6 +8,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +37,7 @@ class JournalCursorTest {
   /// However slowly it reads while the journal forgets what it has not seen.
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
+  @Tag("long")
   void aReaderAlwaysKnowsWhatTheJournalKnewAtItsPlace(long seed) {
     var random = new Random(seed);
     var story = RandomStory.of(CounterRule.PN, seed, 12_000);

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -97,6 +98,7 @@ class JournalTest {
 
   @ParameterizedTest(name = "looked at: {0}")
   @ValueSource(booleans = {true, false})
+  @Tag("long")
   void aFullJournalForgetsTheOldestEntriesAndStillShowsEveryPositionItKeeps(boolean isLookedAt) {
     var story = RandomStory.of(CounterRule.PN, 8, 8_000);
     var fresh = new FreshFold(story.entries());

@@ -11,6 +11,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ class RecordedJournalTest {
 
   @ParameterizedTest(name = "{0}, seed {1}, from {2}")
   @CsvSource({"PN,11,0", "PN,12,1024", "PART0,13,1500", "PART0,14,2047", "PN,15,5000"})
+  @Tag("long")
   void everyPositionShowsWhatAFreshFoldShows(CounterRule rule, long seed, int first) {
     var entries = RandomStory.of(rule, seed, 5_000).entries();
     var fresh = new FreshFold(entries);

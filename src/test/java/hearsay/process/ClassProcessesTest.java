@@ -18,9 +18,11 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Laptops, each a process, join the teacher's nodes.
+@Tag("long")
 class ClassProcessesTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final InetAddress HOST = InetAddress.ofLiteral("127.0.0.1");

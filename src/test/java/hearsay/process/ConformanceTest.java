@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class ConformanceTest {
   }
 
   @Test
+  @Tag("long")
   void ourOwnNodePassesAllHundredCases() throws Exception {
     var examination = examine(CounterRule.PN);
 
@@ -44,6 +46,7 @@ class ConformanceTest {
   }
 
   @Test
+  @Tag("long")
   void underThePart0RuleToo() throws Exception {
     var examination = examine(CounterRule.PART0);
 
@@ -69,6 +72,7 @@ class ConformanceTest {
   }
 
   @Test
+  @Tag("long")
   void overTlsItTakesACertificateOfTheSameAuthority() throws Exception {
     var members = new TestAuthority(directory);
     var member = TlsProcessesTest.options(members.files("a"));

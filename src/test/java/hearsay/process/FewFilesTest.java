@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(OS.LINUX)
 class FewFilesTest {
   @Test
+  @Tag("long")
   void aMeshInWhichAllTellAllGetsAlongWithTheFilesThatItAskedFor() throws IOException {
     assertThat(said("rewire", 7_500)).containsExactly("done: mesh of 100");
   }
@@ -30,6 +32,7 @@ class FewFilesTest {
   }
 
   @Test
+  @Tag("long")
   void twinsAreRefusedTogetherThoughEitherAloneWouldFitAndCanStartOver() throws IOException {
     assertThat(said("twins", 1_024))
         .containsExactly(

@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,12 +70,14 @@ class ForeignNodeTest {
   }
 
   @Test
+  @Tag("long")
   void itsFullerSisterJoinsUnderThePnRule() throws Exception {
     joins("pn", "%d, received from ");
   }
 
   @ParameterizedTest
   @EnumSource
+  @Tag("long")
   void eachExamplePassesTheSuite(Language language) throws Exception {
     assumeTrue(
         isDone(command(language, language.version)),

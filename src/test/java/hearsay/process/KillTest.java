@@ -11,12 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `kill -9` under load, again and again: whatever was acknowledged is there after the restart, and
 /// nothing that nobody asked for. `-Dhearsay.kill.rounds=1000` for a long run,
 /// `-Dhearsay.kill.seed` to repeat one.
+@Tag("long")
 class KillTest {
   private static final int ROUNDS = Integer.getInteger("hearsay.kill.rounds", 5);
   private static final long SEED = Long.getLong("hearsay.kill.seed", 20_260_101);

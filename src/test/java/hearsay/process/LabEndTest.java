@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The window of a process that a logout or a shutdown ends.
 @EnabledOnOs(OS.LINUX)
+@Tag("long")
 class LabEndTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -16,11 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes on machines of their own, as far as the kernel can pretend: a cable that is pulled resets
 /// no connection and answers nobody.
+@Tag("long")
 class NamespacesTest {
   private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final int MACHINES = 3;

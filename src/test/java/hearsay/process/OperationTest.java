@@ -15,12 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What operators do to a cluster: five nodes on machines of their own, as far as the kernel can
 /// pretend, that know nothing of each other but a name.
+@Tag("long")
 class OperationTest {
   private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final int MACHINES = 5;

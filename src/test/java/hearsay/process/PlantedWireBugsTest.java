@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Mistakes that students make, each planted in the Python example, which is right without it: the
 /// suite finds them, and says by the name of a case what is wrong.
+@Tag("long")
 class PlantedWireBugsTest {
   private static final Path EXAMPLE = Path.of("src", "examples", "pn_node.py");
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class ProcessesTest {
   }
 
   @Test
+  @Tag("long")
   void aNodeThatIsToldToStopLeavesTheListWritesASnapshotAndExitsWithZero() throws Exception {
     var discovery = children.discovery("--ttl", "10s").discovery();
     var n1 = node("n1", discovery.toString());
@@ -101,6 +103,7 @@ class ProcessesTest {
 
   /// What cleans up temporary directories takes old files away, locks among them.
   @Test
+  @Tag("long")
   void aNodeWhoseLockIsDeletedPromisesNothingThatItsSuccessorDoesNotKnow() throws Exception {
     var log = directory.resolve("log");
     var first = children.node("n1", "--data-dir", log.toString());
@@ -119,6 +122,7 @@ class ProcessesTest {
   }
 
   @Test
+  @Tag("long")
   void aCampaignThatIsStoppedSaysHowFarItCameAndWhereToGoOn() throws Exception {
     var campaign = children.start("simulate", List.of("simulate", "--schedules", "100000000"));
     // It says nothing before, and no start takes that long.

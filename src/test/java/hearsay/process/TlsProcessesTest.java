@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +76,7 @@ class TlsProcessesTest {
   }
 
   @Test
+  @Tag("long")
   void membersFindAndHearEachOtherAStrangerChangesNothingAndNoSecretIsSaid() throws Exception {
     var authority = new TestAuthority(directory);
     var files = List.of(authority.files("a"), authority.files("b"), authority.files("c"));

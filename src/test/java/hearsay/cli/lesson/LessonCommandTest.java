@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ class LessonCommandTest {
   }
 
   @Test
+  @Tag("long")
   void lessonIsPlayedOnAnEngineOfOthers() throws IOException {
     TinyEngine.in(directory);
 

@@ -9,12 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The tour's first part, in a process of its own: JavaFX starts only once in one. The whole takes
 /// minutes, and is played by `.ci/run --whole`.
+@Tag("long")
 class TourCommandTest {
   /// A picture of this size that shows nothing packs into a quarter of that.
   private static final long BLANK_BYTES = 20_000;

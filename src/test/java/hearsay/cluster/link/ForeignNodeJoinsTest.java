@@ -34,6 +34,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A node of another process, from the moment it registers until it is gone.
@@ -92,6 +93,7 @@ class ForeignNodeJoinsTest {
   }
 
   @Test
+  @Tag("long")
   void whoRegistersJoinsBeforeItSpeaksAndLeavesWhenItDeregisters()
       throws IOException, InterruptedException {
     join();

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +42,7 @@ class BigClusterTest {
   }
 
   @Test
+  @Tag("long")
   void aThousandNodesWithAboutEightLinksEachAgreeByATree() {
     var links = randomLinks(1_000, 4_000, 3);
     var cluster =
@@ -62,6 +64,7 @@ class BigClusterTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
+  @Tag("long")
   void whenAllClickAtOnceNewsIsRepeatedFarLessOftenThanThereAreLinks(long seed) {
     var cluster = sparse(seed);
 
@@ -74,6 +77,7 @@ class BigClusterTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
+  @Tag("long")
   void whatARushMissesIsRepaired(long seed) {
     var cluster = sparse(seed);
     cluster.announcesUnreachablePeers = false;
@@ -109,6 +113,7 @@ class BigClusterTest {
   }
 
   @Test
+  @Tag("long")
   void aThousandNodesInAMeshAgreeThroughTheirViews() {
     var cluster = new SimulatedCluster(CounterRule.PN, 1_000, 4);
     cluster.run(10 * INTERVAL);
@@ -124,6 +129,7 @@ class BigClusterTest {
   /// The window is as long as a node needs to meet one stranger.
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
+  @Tag("long")
   void whileEverybodyClicksNobodySpeaksToMorePeersThanItHasConnections(long seed) {
     var cluster = new SimulatedCluster(CounterRule.PN, 100, seed);
     cluster.run(10 * INTERVAL);
@@ -144,6 +150,7 @@ class BigClusterTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
+  @Tag("long")
   void everyPairMeetsInTime(long seed) {
     var cluster = new SimulatedCluster(CounterRule.PN, 30, seed);
 
@@ -178,6 +185,7 @@ class BigClusterTest {
   /// Each has thirty suspects then, and is calm if pushing missed it.
   @ParameterizedTest(name = "{0} intervals after the cut")
   @ValueSource(ints = {1, 60})
+  @Tag("long")
   void whomNewsMissedOnItsSideOfACutLearnsItByItsNextRound(int intervals) {
     for (long seed = 1; seed <= 15; seed++) {
       var cluster = new SimulatedCluster(CounterRule.PN, 60, seed);

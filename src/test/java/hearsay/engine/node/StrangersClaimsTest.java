@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// A stranger's word is believed, as long as nodes can't prove who they are. But it is added to
 /// what was counted, and makes nothing count twice.
+@Tag("long")
 class StrangersClaimsTest {
   private static final int NODES = 3;
   private static final int STRANGER = 9;

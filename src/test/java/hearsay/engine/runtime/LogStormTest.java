@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// back as a whole, and a network that loses and reorders: one thread, every chance from a seed.
 /// Whatever happens, what was acknowledged counts, nothing counts twice, and no peer ever knows
 /// more of a node than the node itself.
+@Tag("long")
 class LogStormTest {
   private static final int NODES = 3;
   private static final int ACTIONS = 600;

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A log on a bad disk beside a map that never forgets: after each crash the log says what the map
 /// says, or that and what was in doubt.
+@Tag("long")
 class LogPropertyTest {
   private static final int STEPS = 400;
   private static final int ACTORS = 12;

@@ -11,6 +11,7 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,7 @@ class SeriesTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,1", "PN,2", "PART0,3"})
+  @Tag("long")
   void everyBucketEndsAsASnapshotShowsIt(CounterRule rule, long seed) {
     var journal = Journals.random(rule, seed, 1_500).spread(10);
     var series = whole(journal);

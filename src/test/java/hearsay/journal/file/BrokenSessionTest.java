@@ -26,6 +26,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -62,6 +63,7 @@ class BrokenSessionTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,1", "PART0,2"})
+  @Tag("long")
   void flippedBytesOfThePackedFileAreNoticed(CounterRule rule, long seed) throws Exception {
     var file = SessionFixtures.packed(session(rule, seed));
     var random = new Random(seed);
@@ -76,6 +78,7 @@ class BrokenSessionTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,3", "PART0,4"})
+  @Tag("long")
   void flippedBytesOfTheTextAreReadAsTheySayOrRefused(CounterRule rule, long seed)
       throws Exception {
     var file = text(SessionFixtures.lines(session(rule, seed)));
@@ -134,6 +137,7 @@ class BrokenSessionTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,11", "PN,12", "PART0,13", "PART0,14"})
+  @Tag("long")
   void numbersThatNobodyCountsTo(CounterRule rule, long seed) throws Exception {
     var lines = SessionFixtures.lines(session(rule, seed));
     var random = new Random(seed);

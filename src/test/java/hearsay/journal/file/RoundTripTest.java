@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,7 @@ class RoundTripTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,1", "PN,2", "PN,3", "PART0,4", "PART0,5", "PART0,6"})
+  @Tag("long")
   void whatWasRecordedIsReadBack(CounterRule rule, long seed) throws Exception {
     var journal = SessionFixtures.journal(RandomStory.of(rule, seed, 3_000).entries(), 100_000);
 
@@ -89,6 +91,7 @@ class RoundTripTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,7", "PN,8", "PART0,9", "PART0,10"})
+  @Tag("long")
   void aJournalThatForgotItsBeginningGoesOnFromItsBase(CounterRule rule, long seed)
       throws Exception {
     var journal = SessionFixtures.journal(RandomStory.of(rule, seed, 4_500).entries(), 1_000);

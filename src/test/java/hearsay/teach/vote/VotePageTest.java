@@ -15,10 +15,12 @@ import java.util.Locale;
 import java.util.ResourceBundle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Three browsers vote on the real page.
+@Tag("long")
 class VotePageTest {
   private static final String CHOSEN =
       "[...document.querySelectorAll('[aria-pressed=true] b')].map(b => b.textContent)";

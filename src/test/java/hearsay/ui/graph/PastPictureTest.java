@@ -26,6 +26,7 @@ import javafx.scene.image.Image;
 import javafx.scene.image.PixelFormat;
 import javafx.scene.layout.StackPane;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.framework.junit5.ApplicationExtension;
@@ -59,6 +60,7 @@ class PastPictureTest {
   }
 
   @Test
+  @Tag("long")
   void replayEqualsWhatWasSeenUnderPartZero() throws IOException {
     open(CounterRule.PART0, new DiscoveryChoice.Embedded(0));
 
@@ -66,6 +68,7 @@ class PastPictureTest {
   }
 
   @Test
+  @Tag("long")
   void seekingToAPausedMomentShowsThePictureThatWasThere() throws IOException {
     // Heartbeats to a server go on in a pause.
     open(CounterRule.PN, new DiscoveryChoice.None());

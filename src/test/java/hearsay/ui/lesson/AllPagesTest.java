@@ -35,6 +35,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +44,7 @@ import org.testfx.framework.junit5.Start;
 
 /// Every page of every lesson, with all that it can say, in every language.
 @ExtendWith(ApplicationExtension.class)
+@Tag("long")
 class AllPagesTest {
   private LabWindow window;
 

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -54,6 +55,7 @@ class LessonHintsTest {
 
   @ParameterizedTest
   @MethodSource("lessons")
+  @Tag("long")
   void lastHintSolvesEveryStep(String id) throws IOException {
     playByHints(LessonDriver.builtIn(id), "");
   }

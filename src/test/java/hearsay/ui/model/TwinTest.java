@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A ring of four beside a star around n1: each has links that the other has not.
@@ -112,6 +113,7 @@ class TwinTest {
   }
 
   @Test
+  @Tag("long")
   void aStepLastsAsLongInBothSoThatTheStarIsSeenToBeFaster() {
     ring.pace().setHopNanos(5_000_000_000L);
     ring.pace().togglePause();

@@ -16,6 +16,7 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +94,7 @@ class AnswerInPictureTest {
   }
 
   @Test
+  @Tag("long")
   void nodesAreChosenByAClickEachOrByALoopAroundThem() {
     lab.click(lab.middle(LINK));
     next(1);

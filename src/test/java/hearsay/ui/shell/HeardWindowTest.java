@@ -21,6 +21,7 @@ import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -32,6 +33,7 @@ class HeardWindowTest {
           new ClusterSettings(5, CounterRule.PN, Topology.MESH, 0, 1), DetailLevel.EXPERT);
 
   @Test
+  @Tag("long")
   void whateverTakesTheFocusSaysWhatItIsAndHowItIsCalled() {
     lab.fillScreen();
     lab.run(

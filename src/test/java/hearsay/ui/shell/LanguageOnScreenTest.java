@@ -18,6 +18,7 @@ import java.util.Map;
 import javafx.scene.Parent;
 import javafx.scene.control.ButtonBase;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +76,7 @@ class LanguageOnScreenTest {
 
   @ParameterizedTest
   @CsvSource({"en-XA, 800, 600, 1", "en-XA, 1920, 1080, 2", "de, 800, 600, 1", "tr, 800, 600, 1"})
+  @Tag("long")
   void longerWordsAreWholeInEveryViewOfASmallWindowAndWithTextTwiceAsLarge(
       String language, int width, int height, double scale) {
     var model = lab.viewModel();

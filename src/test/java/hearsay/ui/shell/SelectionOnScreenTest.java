@@ -30,6 +30,7 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.input.MouseButton;
 import javafx.stage.PopupWindow;
 import javafx.stage.Window;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -65,6 +66,7 @@ class SelectionOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void aClickOnALinkAsksAndTheScissorsBesideItCut() {
     lab.until(() -> lab.isShown("#inspectorPane"));
     lab.untilSnapshot(now -> now.flights().isEmpty());
@@ -85,6 +87,7 @@ class SelectionOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void scissorsMakeWayForNewsThatComesBy() {
     lab.until(() -> lab.isShown("#inspectorPane"));
     lab.untilSnapshot(now -> now.flights().isEmpty());
@@ -180,6 +183,7 @@ class SelectionOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void aDotThatTeachesNothingLeavesAClickInALectureToTheLinkBelowIt() {
     lab.run(() -> lab.viewModel().appearance().levelProperty().set(DetailLevel.LECTURE));
     // Nobody has counted, so nobody has news.

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,7 @@ class MaelstromProcessTest {
   }
 
   @Test
+  @Tag("long")
   void aLineThatIsLongerThanMemoryIsPassedOver() throws Exception {
     var start = SelfLauncher.with(List.of("maelstrom")).redirectError(Redirect.DISCARD);
     start.environment().put("_JAVA_OPTIONS", "-Xmx96m");

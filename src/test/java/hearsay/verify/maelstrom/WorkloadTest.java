@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ class WorkloadTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("long")
   void allNodesEndAtWhatWasAcknowledged(Fault fault) {
     for (var seed = 1; seed <= SEEDS; seed++) {
       var logs = fault == Fault.KILL ? directory.resolve("seed" + seed) : null;

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Do the tests and the simulator find bugs? Each of those in `planted-bugs.md` is planted by
 /// itself: the first few always, all with `-Dplanted=`, some with a part of their names behind it.
+@Tag("long")
 class PlantedBugsTest {
   private static final int FEW = 3;
   private static final int SCHEDULES = 10_000;

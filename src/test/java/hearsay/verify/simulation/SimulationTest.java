@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SimulationTest {
@@ -33,6 +34,7 @@ class SimulationTest {
       Long.getLong("schedules", System.getenv("CI") == null ? 300 : 10_000);
 
   @Test
+  @Tag("long")
   void tenThousandSchedulesBreakNoLawAndReachAllDarkCorners() {
     var campaign = new SimulationBatch(Schedule.Constraints.NONE);
 

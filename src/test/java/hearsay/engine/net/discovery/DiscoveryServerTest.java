@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -308,6 +309,7 @@ class DiscoveryServerTest {
   }
 
   @Test
+  @Tag("long")
   void fiveThousandRegistrationsAreAllServed(TestReporter reporter) throws Exception {
     var count = 5_000;
     var registering = measure(count, i -> post("/register", "127.0.0.1:" + (10_000 + i)));

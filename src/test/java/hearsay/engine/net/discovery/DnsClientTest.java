@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +76,7 @@ class DnsClientTest {
   }
 
   @Test
+  @Tag("long")
   void whatIsAnsweredBadlyOrNotIsToldOnceAndThoseWhoComeAreFound() {
     try (var client = start()) {
       await().untilAsserted(() -> assertThat(server.questions()).isGreaterThan(3));

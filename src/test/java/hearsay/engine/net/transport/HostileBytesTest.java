@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -133,6 +134,7 @@ class HostileBytesTest {
   }
 
   @Test
+  @Tag("long")
   void dropsAHalfFrameWithItsConnection() throws IOException {
     var whole = Codec.encode(new Frame(new PeerAddress("127.0.0.1", 9_999), message(77)));
     var socket = stranger(Arrays.copyOf(whole, whole.length - 1));
@@ -149,6 +151,7 @@ class HostileBytesTest {
   }
 
   @Test
+  @Tag("long")
   void boundsTheMemoryOfManyHalfFramesByCuttingTheLargest() throws IOException {
     var head =
         ByteBuffer.allocate(20)

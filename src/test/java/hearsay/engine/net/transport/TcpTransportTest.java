@@ -23,6 +23,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TcpTransportTest extends TransportContract {
@@ -298,6 +299,7 @@ class TcpTransportTest extends TransportContract {
   }
 
   @Test
+  @Tag("long")
   void dropsTheOldestFramesForAPeerThatDoesNotReadAndThenCutsItOff() throws Exception {
     var node = node();
     var other = node();

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,6 +68,7 @@ class HostileNeighbourTest {
 
   /// Twice as many names as a table has places, each of which answers, and nobody listens there.
   @Test
+  @Tag("long")
   void howeverManyNamesAnswerThePeersThatWereReachedStayAndNothingGrowsBeyondItsBound() {
     var core = Nodes.node(CounterRule.PN, 4);
     int names = 2 * PeerTable.MAX_PEERS;
@@ -90,6 +92,7 @@ class HostileNeighbourTest {
   }
 
   @Test
+  @Tag("long")
   void howeverManyNamesNeverAnswerNothingGrowsBeyondItsBound() {
     var core = Nodes.node(CounterRule.PN, 4);
 
@@ -102,6 +105,7 @@ class HostileNeighbourTest {
 
   /// Each of them asks to be told of every actor, and then all actors change at once.
   @Test
+  @Tag("long")
   void howeverManyNamesAskForAllNewsItGoesToFew() {
     var core = Nodes.node(CounterRule.PN, 4);
     var actors = IntStream.range(0, 500).mapToObj(i -> new ActorId("planted", i)).toList();
@@ -236,6 +240,7 @@ class HostileNeighbourTest {
 
   /// Each of thirty shows that it reads, and asks for the whole state again and again.
   @Test
+  @Tag("long")
   void howeverManyClaimedNamesAskTheyAreToldOnlySoManyEntriesASecondTogether() {
     var core = rich(5_000);
     var everything = new Message.Request(null, null, PnCounter.empty());

@@ -3,6 +3,7 @@ package hearsay.teach.lesson.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Approvals;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Mistakes that only a cluster can find.
@@ -30,6 +31,7 @@ class PlayCheckTest {
   };
 
   @Test
+  @Tag("long")
   void aPlantedMistakeShowsWhenTheLessonIsPlayed() {
     var report = new StringBuilder();
     for (var row : RUN_MISTAKES) {

@@ -17,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -70,6 +71,7 @@ class BuiltInLessonsTest {
 
   @ParameterizedTest
   @MethodSource("lessons")
+  @Tag("long")
   void whatIsNotEnoughMeetsNoGoal(String id) throws IOException {
     var lesson = read(id, 1);
     for (var page = 0; page < lesson.pages().size(); page++) {
@@ -116,6 +118,7 @@ class BuiltInLessonsTest {
 
   @ParameterizedTest
   @MethodSource("lessons")
+  @Tag("long")
   void claimFailsInTheWorldThatIsSaidToBreakIt(String id) throws Exception {
     var played = PLAYED.get(id);
     assertThat(played.wrongs()).isNotEmpty();

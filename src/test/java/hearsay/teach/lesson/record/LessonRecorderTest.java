@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,6 +122,7 @@ class LessonRecorderTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 7, 12})
+  @Tag("long")
   void whateverWasDoneCanBePlayedAgain(long seed) throws IOException {
     var random = new Random(seed);
     var rule = seed % 4 == 0 ? CounterRule.PART0 : CounterRule.PN;

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReenactmentTest {
@@ -131,6 +132,7 @@ class ReenactmentTest {
   }
 
   @Test
+  @Tag("long")
   void whereRealNodesEndOtherwiseItIsSaidBeforeWhichDeedTheyWereLastAlike() throws Exception {
     var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
     int refused = story.entries().size();

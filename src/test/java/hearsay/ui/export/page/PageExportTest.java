@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ class PageExportTest {
   @TempDir private Path profile;
 
   @Test
+  @Tag("long")
   void inABrowserThePageSaysWhatTheWindowSaidAtEachMoment() throws Exception {
     var browser = Phone.browser();
     assumeTrue(browser.isPresent(), "no Chromium here");
@@ -124,6 +126,7 @@ class PageExportTest {
 
   @ParameterizedTest(name = "{0} ns a hop")
   @ValueSource(longs = {0, 1_200_000_000})
+  @Tag("long")
   void aLinkLeadsToItsVeryMillisecondAndAQuickRunIsSlowedDown(long hopNanos) throws Exception {
     var browser = Phone.browser();
     assumeTrue(browser.isPresent(), "no Chromium here");

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ class LessonRecoveryTest {
 
   @ParameterizedTest
   @MethodSource("lessonsWithTurns")
+  @Tag("long")
   void showMeReachesEveryGoalAfterWrongMoves(String id) throws IOException {
     try (var user = new LessonDriver(id)) {
       user.play(

@@ -15,10 +15,12 @@ import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.message.Caption;
 import java.io.IOException;
 import java.util.ArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DemonstrationTest {
   @Test
+  @Tag("long")
   void theLeastThatGoesWrongIsShownAsARecordingAndThenDoneToRealNodes() throws IOException {
     try (var lab = new PulsedLab(ClusterSettings.of(5).withBug(InjectedBug.SUMS))) {
       lab.model().demonstration().show(InjectedBug.SUMS);
@@ -85,6 +87,7 @@ class DemonstrationTest {
   }
 
   @Test
+  @Tag("long")
   void whatGrowsWithoutEndIsShownWhereItBegan() throws IOException {
     try (var lab = new PulsedLab()) {
       lab.model().demonstration().show(InjectedBug.ADDITION);

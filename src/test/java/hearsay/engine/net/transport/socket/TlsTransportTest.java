@@ -35,6 +35,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -188,6 +189,7 @@ class TlsTransportTest extends TransportContract {
   }
 
   @Test
+  @Tag("long")
   void aConnectionEndsWithItsCertificateAndTheNextFrameDials() throws Exception {
     var files = authority.files(Instant.now().minusSeconds(60), Instant.now().plusSeconds(3), "a");
     var shortLived = Identity.open(files);
