@@ -1,4 +1,4 @@
-# Once a week: which dependencies have newer versions, and whether those that ship have known faults.
+# Weekly check for dependency updates and known vulnerabilities.
 name: dependencies
 on:
   schedule:
@@ -9,7 +9,7 @@ permissions:
   contents: read
 
 jobs:
-  look:
+  check:
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     steps:
@@ -26,7 +26,7 @@ jobs:
           mvn -B -ntp versions:display-property-updates versions:display-plugin-updates |
             sed -n 's/^\[INFO\]   /    /p' | tee -a "$GITHUB_STEP_SUMMARY"
       - run: mvn -B -ntp -Pdist cyclonedx:makeBom
-      - name: known faults
+      - name: known vulnerabilities
         uses: google/osv-scanner-action/osv-scanner-action@8deb546fdb875b9996d27d4950be7312dac076a1 # v2.5.0
         with:
           scan-args: --lockfile=target/bom.json

@@ -1,5 +1,5 @@
-# Makes what people download, on each system that it is for, and tries it there. A tag, v1.2.3, leaves a draft
-# of a release; a start by hand, just the files. The steps themselves are src/deploy/release/pack.
+# Builds and smoke-tests the download for each system with src/deploy/release/pack. A tag such as
+# v1.2.3 also creates a draft release; a manual run only uploads the archives.
 name: release
 on:
   push:
