@@ -24,12 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
-/// An installed third-party engine: a directory with a [NodeProcess] launcher and an `engine.json`
+/// An installed third-party engine: a directory with the [EngineLauncher] files and an `engine.json`
 /// description such as this:
 ///
 /// `{"name":"Pekko 1.7.1", "cuts":"a cut drops messages", "tunings":[{"key":"write", "words":"write
 /// to", "values":["local","all"], "fastest":"all"}]}`
-public record EngineHome(Path launcher, Capabilities capabilities) implements ClusterFactory {
+public record EngineHome(Path directory, Capabilities capabilities) implements ClusterFactory {
   private static final Logger LOG = LoggerFactory.getLogger(EngineHome.class);
   private static final int MAX_FILE_BYTES = 1 << 20;
 
@@ -49,10 +49,9 @@ public record EngineHome(Path launcher, Capabilities capabilities) implements Cl
               + " with --engine-home");
     }
     try {
-      var launcher = directory.resolve("bin").resolve("node").toAbsolutePath();
       var json = TextFile.read(file, MAX_FILE_BYTES).unambiguousText();
       return new EngineHome(
-          launcher, capabilities(Json.parse(json.getBytes(StandardCharsets.UTF_8))));
+          directory.toAbsolutePath(), capabilities(Json.parse(json.getBytes(StandardCharsets.UTF_8))));
     } catch (MalformedJsonException | IllegalArgumentException e) {
       throw new IOException(
           "%s is not a valid engine description: %s".formatted(file, e.getMessage()), e);
@@ -120,7 +119,7 @@ public record EngineHome(Path launcher, Capabilities capabilities) implements Cl
                   keys(capabilities.options())));
     }
     return new EngineHome(
-        launcher,
+        directory,
         new Capabilities(
             capabilities.name(), capabilities.cutDescription(), capabilities.supported(), next));
   }

@@ -17,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
@@ -63,16 +62,17 @@ final class NodeProcess {
   }
 
   /// Launches a node with one `key=value` argument per setting and waits until its API is ready.
-  static NodeProcess start(Path launcher, Map<String, String> settings, HttpCaller caller)
+  static NodeProcess start(Path home, Map<String, String> settings, HttpCaller caller)
       throws IOException {
-    var command = new ArrayList<>(List.of(launcher.toString()));
+    var launcher = EngineLauncher.command(home, System.getenv());
+    var command = new ArrayList<>(launcher);
     settings.forEach((key, value) -> command.add(key + "=" + value));
     var process = new ProcessBuilder(command).redirectError(Redirect.DISCARD).start();
     var watchdog = Thread.startVirtualThread(() -> killAfterTimeout(process));
     try {
       var line = new BufferedReader(process.inputReader(StandardCharsets.UTF_8)).readLine();
       if (line == null) {
-        throw new IOException(TEXTS.get("silent", launcher.toString()));
+        throw new IOException(TEXTS.get("silent", String.join(" ", launcher)));
       }
       return new NodeProcess(process, caller, Json.parse(line.getBytes(StandardCharsets.UTF_8)));
     } catch (IOException | MalformedJsonException | IllegalArgumentException e) {

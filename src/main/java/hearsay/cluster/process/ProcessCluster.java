@@ -153,7 +153,7 @@ final class ProcessCluster implements Engine {
       arguments.put("data", data.directory(name).toString());
     }
     home.capabilities().options().forEach(option -> arguments.put(option.key(), option.chosen()));
-    return () -> NodeProcess.start(home.launcher(), arguments, caller);
+    return () -> NodeProcess.start(home.directory(), arguments, caller);
   }
 
   private void register(String name, NodeProcess process) {

@@ -2,6 +2,7 @@ package hearsay.cluster.process;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -19,25 +20,21 @@ public final class TinyEngine {
 
   /// Installs it there.
   public static EngineHome in(Path directory) throws IOException {
-    var launcher = directory.resolve("bin").resolve("node");
-    Files.createDirectories(launcher.getParent());
+    Files.createDirectories(directory);
     Files.writeString(
-        launcher,
-        "#!/bin/sh\nexec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '%s' %s \"$@\"\n"
-            .formatted(
-                System.getProperty("java.home"), classPath(), TinyEngineNode.class.getName()));
-    if (!launcher.toFile().setExecutable(true)) {
-      throw new IOException("can't make it a program: " + launcher);
-    }
+        directory.resolve("java.args"),
+        "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp \"%s\" %s"
+            .formatted(classPath().replace('\\', '/'), TinyEngineNode.class.getName()));
     Files.writeString(directory.resolve("engine.json"), SAID);
     return EngineHome.find("tiny", directory);
   }
 
   /// Wherever the tests have their classes from.
   private static String classPath() {
+    var classes = TinyEngineNode.class.getProtectionDomain().getCodeSource().getLocation();
     return Stream.concat(
             Stream.of(
-                TinyEngineNode.class.getProtectionDomain().getCodeSource().getLocation().getPath()),
+                Path.of(URI.create(classes.toString())).toString()),
             Stream.of("jdk.module.path", "java.class.path")
                 .flatMap(key -> Stream.ofNullable(System.getProperty(key))))
         .collect(Collectors.joining(File.pathSeparator));
