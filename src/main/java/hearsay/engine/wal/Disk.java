@@ -62,7 +62,7 @@ public interface Disk {
 
   /// File metadata used to detect copies. Times are since the epoch.
   ///
-  /// @param inode the inode number, or 0 if unavailable; it may be reused after deletion
+  /// @param inode the inode number or, on Windows, a hash of the location; it may be reused
   /// @param createdNanos the creation time, or the modification time if unavailable
   /// @param changedMillis on POSIX the ctime, which users cannot set; elsewhere the later of the
   ///   creation and modification times

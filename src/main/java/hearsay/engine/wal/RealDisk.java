@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -102,9 +104,17 @@ final class RealDisk implements Disk {
     }
     var basic = attributes(file);
     return new FileStat(
-        0,
+        locationId(file),
         basic.creationTime().to(TimeUnit.NANOSECONDS),
         Math.max(basic.creationTime().toMillis(), basic.lastModifiedTime().toMillis()));
+  }
+
+  /// Returns a substitute for the inode number: a hash of the computer's name and the file's
+  /// directory. Timestamps alone cannot identify a copy on Windows, because robocopy preserves them.
+  /// The file name is left out, so that the value survives a rename as an inode number does.
+  private static long locationId(Path file) throws IOException {
+    var location = System.getenv().getOrDefault("COMPUTERNAME", "") + ":" + file.toRealPath().getParent();
+    return UUID.nameUUIDFromBytes(location.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
   }
 
   /// Reads the boot time from `/proc/stat`. Linux adjusts this value whenever the clock is set.

@@ -4,7 +4,7 @@ package hearsay.engine.wal.format;
 /// inode and a restored backup has a different ctime, so recovery can detect both.
 ///
 /// @param millis the write time since the epoch, on the file system's clock
-/// @param inode the inode number, or 0 if unavailable
+/// @param inode the inode number or, on Windows, a hash of the file's location
 /// @param createdNanos the file's creation time since the epoch
 /// @param isFinal whether no record can follow in this file
 public record LastWrite(long millis, long inode, long createdNanos, boolean isFinal) {
