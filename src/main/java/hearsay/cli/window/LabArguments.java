@@ -194,6 +194,11 @@ public final class LabArguments {
       throw new IOException(CommandTexts.get("class.network"));
     }
     var address = HostConverter.requireLocal(addresses.getFirst());
+    if (host == null) {
+      LocalAddresses.omittedRoute(addresses)
+          .map(route -> "hearsay: " + LocalAddresses.warning(addresses.getFirst(), route))
+          .ifPresent(spec.commandLine().getErr()::println);
+    }
     try (var classroom = Classroom.open(addresses.getFirst(), size)) {
       spec.commandLine().getOut().println(CommandTexts.get("class.code", classroom.code()));
       return launcher(

@@ -1,5 +1,6 @@
 package hearsay.teach.vote;
 
+import hearsay.base.text.Texts;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.Inet4Address;
@@ -8,9 +9,12 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /// The IP addresses at which phones on the local network can reach this machine.
 public final class LocalAddresses {
+  private static final Texts TEXTS = Texts.of(LocalAddresses.class, "addresses");
+
   /// An address reserved for documentation (RFC 5737), used only to look up the default route.
   private static final InetSocketAddress ROUTE_PROBE = new InetSocketAddress("192.0.2.1", 9);
 
@@ -26,6 +30,22 @@ public final class LocalAddresses {
         .filter(address -> address instanceof Inet4Address && address.isSiteLocalAddress())
         .sorted(Comparator.comparing(address -> !address.equals(preferred)))
         .toList();
+  }
+
+  /// Returns the default route's source address if it is not among `choices`. On a network with
+  /// public addresses, the choices may all belong to virtual adapters that no phone can reach.
+  public static Optional<InetAddress> omittedRoute(List<InetAddress> choices) {
+    return omittedRoute(choices, defaultRouteAddress());
+  }
+
+  static Optional<InetAddress> omittedRoute(List<InetAddress> choices, InetAddress route) {
+    var isKnown = !route.isLoopbackAddress() && !route.isAnyLocalAddress();
+    return isKnown && !choices.contains(route) ? Optional.of(route) : Optional.empty();
+  }
+
+  /// Returns a warning that others may not reach `chosen`, because the machine normally uses `route`.
+  public static String warning(InetAddress chosen, InetAddress route) {
+    return TEXTS.get("unreachable", chosen.getHostAddress(), route.getHostAddress());
   }
 
   /// Returns the source address of the default route, without sending a packet.

@@ -4,6 +4,7 @@ import static hearsay.ui.lesson.PageParts.label;
 import static hearsay.ui.lesson.PageParts.link;
 
 import hearsay.base.text.Texts;
+import hearsay.teach.vote.LocalAddresses;
 import hearsay.ui.model.lesson.ClassVotes;
 import hearsay.ui.model.lesson.PhoneAccess;
 import java.net.InetAddress;
@@ -54,6 +55,9 @@ record PhonesView(ClassVotes votes) {
         if (open.choices().size() > 1) {
           settings.getChildren().addFirst(choice(open));
         }
+        open.omittedRoute()
+            .map(route -> label(LocalAddresses.warning(open.at(), route), "quiet"))
+            .ifPresent(settings.getChildren()::addFirst);
         yield settings;
       }
     };

@@ -3,6 +3,7 @@ package hearsay.ui.model.lesson;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 
 /// The status of the server that receives votes from phones.
 public sealed interface PhoneAccess {
@@ -13,7 +14,8 @@ public sealed interface PhoneAccess {
   record Opening() implements PhoneAccess {}
 
   /// The status when the server is listening on `at`, one of the local addresses in `choices`.
-  record Open(URI url, InetAddress at, List<InetAddress> choices) implements PhoneAccess {
+  /// `omittedRoute` is the machine's main address if that is not one of the choices.
+  record Open(URI url, InetAddress at, List<InetAddress> choices, Optional<InetAddress> omittedRoute) implements PhoneAccess {
     public Open {
       choices = List.copyOf(choices);
     }
