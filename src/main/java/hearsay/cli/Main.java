@@ -3,13 +3,13 @@ package hearsay.cli;
 import hearsay.base.concurrent.SerialExecutor;
 import hearsay.base.text.Language;
 import hearsay.cli.support.Console;
+import hearsay.cli.support.ConsoleWriter;
 import hearsay.cli.support.Encoding;
 import hearsay.cli.support.Failures;
 import hearsay.cli.support.LanguageArgument;
 import hearsay.cli.window.LabLauncher;
 import hearsay.engine.net.http.Json;
 import hearsay.ui.model.LabOptions;
-import java.io.PrintStream;
 import java.io.PrintWriter;
 
 /// The entry point. It opens the window if there are no arguments, and otherwise runs
@@ -34,13 +34,13 @@ public final class Main {
   }
 
   private static int run(String... args) {
-    var err = writer(System.err);
+    var err = new ConsoleWriter(System.err);
     var problem = Encoding.problem();
     if (problem.isPresent()) {
       err.println("hearsay: " + problem.get());
       return BAD_USAGE;
     }
-    var out = writer(System.out);
+    var out = new ConsoleWriter(System.out);
     if (args.length > 0 && LanguageArgument.matches(args[0])) {
       return LanguageArgument.read(args, err)
           .map(rest -> rest.length == 0 ? openLab(out, err) : RootCommand.execute(out, err, rest))
@@ -56,9 +56,5 @@ public final class Main {
     } catch (Exception e) {
       return Failures.failed("hearsay", e, err);
     }
-  }
-
-  private static PrintWriter writer(PrintStream stream) {
-    return new PrintWriter(stream, true, stream.charset());
   }
 }

@@ -3,6 +3,7 @@ package hearsay.cli.lesson;
 import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Printable;
 import hearsay.cli.option.LessonArgument;
+import hearsay.cli.support.ConsoleWriter;
 import hearsay.teach.lesson.grade.Grade;
 import hearsay.teach.lesson.grade.Homework;
 import java.io.IOException;
@@ -52,7 +53,7 @@ final class LessonGradeCommand implements Callable<Integer> {
   private void print(String table) {
     var needsMark =
         table.chars().anyMatch(c -> c > 127) && System.out.charset().equals(StandardCharsets.UTF_8);
-    var out = spec.commandLine().getOut();
+    var out = ConsoleWriter.forData(spec.commandLine().getOut());
     out.print(needsMark ? "\uFEFF" + table : table);
     out.flush();
   }

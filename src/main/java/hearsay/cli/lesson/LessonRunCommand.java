@@ -3,6 +3,7 @@ package hearsay.cli.lesson;
 import hearsay.base.text.Language;
 import hearsay.cli.option.EngineOptions;
 import hearsay.cli.option.LessonArgument;
+import hearsay.cli.support.ConsoleWriter;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.process.EngineHome;
 import hearsay.engine.net.http.Json;
@@ -12,7 +13,6 @@ import hearsay.teach.lesson.grade.StudentSeed;
 import hearsay.teach.lesson.play.LessonRun;
 import hearsay.teach.lesson.play.RunReport;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -46,7 +46,7 @@ final class LessonRunCommand implements Callable<Integer> {
     var report = LessonRun.play(lesson, home == null ? Cluster::start : home, seed);
     var out = spec.commandLine().getOut();
     if (isJson) {
-      out.println(new String(Json.bytes(json(lesson, home, report)), StandardCharsets.UTF_8));
+      ConsoleWriter.printJson(out, json(lesson, home, report));
     } else {
       lines(lesson, home, report).forEach(out::println);
     }

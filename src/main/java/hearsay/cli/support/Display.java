@@ -1,5 +1,6 @@
 package hearsay.cli.support;
 
+import hearsay.base.platform.OperatingSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -11,12 +12,11 @@ public final class Display {
 
   /// Whether a display is configured. No connection is attempted. Always true on Windows and macOS.
   public static boolean isConfigured() {
-    return isConfigured(System.getenv(), System.getProperty("os.name"));
+    return isConfigured(System.getenv(), OperatingSystem.current());
   }
 
-  static boolean isConfigured(Map<String, String> environment, String osName) {
-    var isOther = osName.startsWith("Windows") || osName.startsWith("Mac");
-    return isOther
+  static boolean isConfigured(Map<String, String> environment, OperatingSystem system) {
+    return system != OperatingSystem.LINUX
         || !environment.getOrDefault("DISPLAY", "").isEmpty()
         || !environment.getOrDefault("WAYLAND_DISPLAY", "").isEmpty();
   }
@@ -25,7 +25,7 @@ public final class Display {
   /// Otherwise JavaFX would load 50 MB of OpenGL emulation libraries and then not use them. This
   /// method must be called before JavaFX is loaded.
   public static void chooseRenderer() {
-    if (System.getProperty("os.name").equals("Linux") && !hasGraphicsCard(Path.of("/dev"))) {
+    if (OperatingSystem.LINUX.isCurrent() && !hasGraphicsCard(Path.of("/dev"))) {
       System.getProperties().putIfAbsent("prism.order", "sw");
     }
   }

@@ -6,6 +6,7 @@ import hearsay.base.file.AtomicFile;
 import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.NumberRange;
 import hearsay.cli.support.CommandTexts;
+import hearsay.cli.support.ConsoleWriter;
 import hearsay.cli.support.LogConfiguration;
 import hearsay.cli.support.Usage;
 import hearsay.cli.support.Version;
@@ -37,7 +38,6 @@ import hearsay.verify.simulation.Violation;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -170,7 +170,7 @@ final class CampaignOptions {
 
   private void print(ObjectNode json) {
     if (isJson) {
-      spec.commandLine().getOut().println(new String(Json.bytes(json), StandardCharsets.UTF_8));
+      ConsoleWriter.printJson(spec.commandLine().getOut(), json);
     }
   }
 

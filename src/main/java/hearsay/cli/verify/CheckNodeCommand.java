@@ -1,20 +1,20 @@
 package hearsay.cli.verify;
 
+import hearsay.base.platform.OperatingSystem;
 import hearsay.cli.option.DurationConverter;
 import hearsay.cli.option.HttpUrlConverter;
 import hearsay.cli.option.PeerAddressConverter;
 import hearsay.cli.option.TlsOptions;
 import hearsay.cli.support.CommandTexts;
+import hearsay.cli.support.ConsoleWriter;
 import hearsay.cli.support.Usage;
 import hearsay.engine.crdt.CounterRule;
-import hearsay.engine.net.http.Json;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.verify.conformance.ConformanceReport;
 import hearsay.verify.conformance.ConformanceSuite;
 import hearsay.verify.conformance.NodeUnderTest;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -65,12 +65,13 @@ public final class CheckNodeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    var command = restart;
     var subject =
         new NodeUnderTest(
             node,
             rule,
             discovery,
-            restart == null ? null : this::restart,
+            command == null ? null : () -> restart(command),
             TlsOptions.open(tls),
             timeout);
     var examination =
@@ -85,23 +86,31 @@ public final class CheckNodeCommand implements Callable<Integer> {
   private void print(ConformanceReport examination) {
     var out = spec.commandLine().getOut();
     if (isJson) {
-      out.println(new String(Json.bytes(examination.json()), StandardCharsets.UTF_8));
+      ConsoleWriter.printJson(out, examination.json());
     } else {
       examination.lines(!cases.isEmpty()).forEach(out::println);
     }
   }
 
+  /// Returns the arguments that run `command` in the system's shell. With `/s`, cmd removes only the
+  /// outer quotation marks and keeps those within the command.
+  static List<String> inShell(String command, OperatingSystem system) {
+    return system == OperatingSystem.WINDOWS
+        ? List.of("cmd.exe", "/d", "/s", "/c", '"' + command + '"')
+        : List.of("sh", "-c", command);
+  }
+
   /// Runs the `--restart` command and discards its output. If the output were read through a pipe,
   /// the restarted node would inherit the pipe and keep it open.
-  private void restart() throws IOException, InterruptedException {
+  private static void restart(String command) throws IOException, InterruptedException {
     int code =
-        new ProcessBuilder("sh", "-c", restart)
+        new ProcessBuilder(inShell(command, OperatingSystem.current()))
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start()
             .waitFor();
     if (code != 0) {
-      throw new IOException(CommandTexts.get("restart.failed", restart, code));
+      throw new IOException(CommandTexts.get("restart.failed", command, code));
     }
   }
 }

@@ -1,6 +1,7 @@
 package hearsay.cli.verify;
 
 import hearsay.cli.option.DurationConverter;
+import hearsay.cli.support.ConsoleWriter;
 import hearsay.engine.net.transport.SystemClock;
 import hearsay.engine.wal.WriteAheadLog;
 import hearsay.verify.maelstrom.MaelstromNode;
@@ -51,7 +52,7 @@ public final class MaelstromCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     var settings = new MaelstromSettings(syncInterval.toNanos(), gather.toNanos());
-    var out = spec.commandLine().getOut();
+    var out = ConsoleWriter.forData(spec.commandLine().getOut());
     var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     try (var node =
         new MaelstromNode(

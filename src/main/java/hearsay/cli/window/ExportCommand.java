@@ -3,6 +3,7 @@ package hearsay.cli.window;
 import hearsay.base.file.AtomicFile;
 import hearsay.cli.option.PointInTimeConverter;
 import hearsay.cli.support.CommandTexts;
+import hearsay.cli.support.ConsoleWriter;
 import hearsay.cli.support.Display;
 import hearsay.cli.support.StopSignal;
 import hearsay.cli.support.Usage;
@@ -174,7 +175,7 @@ public final class ExportCommand implements Callable<Integer> {
 
   private String baseName() {
     var name = String.valueOf(file.getFileName());
-    return name.endsWith(SessionFile.EXTENSION)
+    return name.toLowerCase(Locale.ROOT).endsWith(SessionFile.EXTENSION)
         ? name.substring(0, name.length() - SessionFile.EXTENSION.length())
         : name;
   }
@@ -191,7 +192,7 @@ public final class ExportCommand implements Callable<Integer> {
       format.text().save(journal, first, last, target, part -> {});
       return;
     }
-    var output = spec.commandLine().getOut();
+    var output = ConsoleWriter.forData(spec.commandLine().getOut());
     format.text().write(journal, first, last, output, part -> {});
     output.flush();
     if (output.checkError()) {

@@ -7,8 +7,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -50,18 +48,19 @@ final class SpeechOutput implements Consumer<String> {
               .forEach(line.getOut()::println);
     }
     var words = List.of(command.strip().split("\\s+"));
-    if (!isInstalled(words.getFirst())) {
+    if (!isInstalled(words.getFirst(), System.getenv().getOrDefault("PATH", ""))) {
       throw new ParameterException(line, CommandTexts.get("speak.none", words.getFirst()));
     }
     return new SpeechOutput(words, line.getErr());
   }
 
-  private static boolean isInstalled(String program) {
-    var places = System.getenv().getOrDefault("PATH", "").split(File.pathSeparator);
-    return Stream.concat(Stream.of(""), Stream.of(places))
-        .flatMap(place -> Stream.of(Path.of(place, program), Path.of(place, program + ".exe")))
-        .filter(Files::isRegularFile)
-        .anyMatch(Files::isExecutable);
+  /// Searches the working directory and `path`, whose entries may be quoted on Windows. [File] is
+  /// used because it does not throw on an entry that is not a valid path.
+  static boolean isInstalled(String program, String path) {
+    var onPath = Stream.of(path.split(File.pathSeparator)).map(entry -> entry.replace("\"", "") + File.separator + program);
+    return Stream.concat(Stream.of(program), onPath)
+        .flatMap(name -> Stream.of(new File(name), new File(name + ".exe")))
+        .anyMatch(file -> file.isFile() && file.canExecute());
   }
 
   @Override

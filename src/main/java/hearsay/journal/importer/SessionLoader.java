@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.function.DoubleConsumer;
 import java.util.regex.Pattern;
 import java.util.zip.ZipException;
@@ -53,7 +54,7 @@ public final class SessionLoader {
     }
     var format = TraceReader.format(peek(text, TraceReader.HEAD_BYTES));
     if (format == null
-        && !file.toString().endsWith(SessionFile.EXTENSION)
+        && !file.toString().toLowerCase(Locale.ROOT).endsWith(SessionFile.EXTENSION)
         && !start.contains("\"hearsay\"")) {
       throw SessionException.atLine(1, TEXTS.get("trace.format", ShivizTrace.CLOCK_FIRST));
     }

@@ -1,5 +1,6 @@
 package hearsay.ui.model;
 
+import hearsay.base.platform.OperatingSystem;
 import hearsay.base.text.ShellWord;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
@@ -26,8 +27,6 @@ public record MomentLinks(
     Captions captions,
     Notices notices) {
   private static final Texts TEXTS = Texts.of(MomentLinks.class);
-
-  private static final boolean IS_WINDOWS = System.getProperty("os.name").startsWith("Windows");
 
   public Moment current() {
     var position = timeline.positionProperty().get();
@@ -63,7 +62,7 @@ public record MomentLinks(
   public String copy(Path file, Moment moment) {
     var what = moment.at() + (moment.selection().isEmpty() ? "" : ", " + moment.selection());
     captions.showText(TEXTS.phrase("moment.copied", String.valueOf(file.getFileName()), what));
-    return command(file.toAbsolutePath().normalize(), moment, IS_WINDOWS);
+    return command(file.toAbsolutePath().normalize(), moment, OperatingSystem.WINDOWS.isCurrent());
   }
 
   static String command(Path file, Moment moment, boolean isWindows) {

@@ -2,6 +2,7 @@ package hearsay.cli.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.platform.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,16 +13,16 @@ import org.junit.jupiter.api.io.TempDir;
 class DisplayTest {
   @Test
   void onLinuxADisplayIsAnnouncedInTheEnvironment() {
-    assertThat(Display.isConfigured(Map.of(), "Linux")).isFalse();
-    assertThat(Display.isConfigured(Map.of("DISPLAY", ""), "Linux")).isFalse();
-    assertThat(Display.isConfigured(Map.of("DISPLAY", ":0"), "Linux")).isTrue();
-    assertThat(Display.isConfigured(Map.of("WAYLAND_DISPLAY", "wayland-0"), "Linux")).isTrue();
+    assertThat(Display.isConfigured(Map.of(), OperatingSystem.LINUX)).isFalse();
+    assertThat(Display.isConfigured(Map.of("DISPLAY", ""), OperatingSystem.LINUX)).isFalse();
+    assertThat(Display.isConfigured(Map.of("DISPLAY", ":0"), OperatingSystem.LINUX)).isTrue();
+    assertThat(Display.isConfigured(Map.of("WAYLAND_DISPLAY", "wayland-0"), OperatingSystem.LINUX)).isTrue();
   }
 
   @Test
   void elsewhereThereIsOneUntilItFails() {
-    assertThat(Display.isConfigured(Map.of(), "Windows 11")).isTrue();
-    assertThat(Display.isConfigured(Map.of(), "Mac OS X")).isTrue();
+    assertThat(Display.isConfigured(Map.of(), OperatingSystem.WINDOWS)).isTrue();
+    assertThat(Display.isConfigured(Map.of(), OperatingSystem.MAC)).isTrue();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package hearsay.engine.net.http;
 
+import hearsay.base.platform.OperatingSystem;
 import hearsay.engine.net.tls.PeerNames;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// because an attacker who uses DNS rebinding controls neither source. Thread-safe.
 final class LocalHostNames {
   private static final Path HOSTS_FILE =
-      System.getProperty("os.name").startsWith("Windows")
+      OperatingSystem.WINDOWS.isCurrent()
           ? Path.of(System.getenv().getOrDefault("SystemRoot", "C:/Windows"))
               .resolve("System32/drivers/etc/hosts")
           : Path.of("/etc/hosts");

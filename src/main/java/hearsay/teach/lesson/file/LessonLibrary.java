@@ -7,6 +7,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,7 +47,7 @@ public final class LessonLibrary {
     try (var files = Files.list(schema.resolveSibling("."))) {
       for (var file : files.toList()) {
         var name = file.getFileName().toString();
-        if (name.endsWith(LessonFile.EXTENSION)) {
+        if (name.toLowerCase(Locale.ROOT).endsWith(LessonFile.EXTENSION)) {
           texts.put(
               name.substring(0, name.length() - LessonFile.EXTENSION.length()),
               Files.readString(file));

@@ -2,6 +2,7 @@ package hearsay.ui.model.settings;
 
 import hearsay.base.file.AtomicFile;
 import hearsay.base.file.TextFile;
+import hearsay.base.platform.OperatingSystem;
 import hearsay.base.text.Texts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,11 +22,11 @@ public record SettingsFile(Path path) {
   /// The current user's settings file, in the platform's configuration directory.
   public static SettingsFile ofPlatform() {
     return ofPlatform(
-        System.getenv(), System.getProperty("os.name"), Path.of(System.getProperty("user.home")));
+        System.getenv(), OperatingSystem.current(), Path.of(System.getProperty("user.home")));
   }
 
-  static SettingsFile ofPlatform(Map<String, String> environment, String osName, Path home) {
-    return new SettingsFile(directory(environment, osName, home).resolve("settings.json"));
+  static SettingsFile ofPlatform(Map<String, String> environment, OperatingSystem system, Path home) {
+    return new SettingsFile(directory(environment, system, home).resolve("settings.json"));
   }
 
   /// Returns the directory in which presets are looked up by name. The directory need not exist.
@@ -33,12 +34,12 @@ public record SettingsFile(Path path) {
     return path.resolveSibling("presets");
   }
 
-  private static Path directory(Map<String, String> environment, String osName, Path home) {
-    if (osName.startsWith("Windows")) {
+  private static Path directory(Map<String, String> environment, OperatingSystem system, Path home) {
+    if (system == OperatingSystem.WINDOWS) {
       var appData = environment.get("APPDATA");
       return appData == null ? home.resolve("hearsay") : Path.of(appData, "hearsay");
     }
-    if (osName.startsWith("Mac")) {
+    if (system == OperatingSystem.MAC) {
       return home.resolve("Library/Application Support/hearsay");
     }
     var xdg = Path.of(environment.getOrDefault("XDG_CONFIG_HOME", ""));

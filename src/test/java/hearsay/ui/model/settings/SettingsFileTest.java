@@ -2,6 +2,7 @@ package hearsay.ui.model.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.platform.OperatingSystem;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.journal.event.Topology;
 import java.io.IOException;
@@ -108,17 +109,17 @@ class SettingsFileTest {
   void everyPlatformHasItsPlace() {
     var home = Path.of("/home/ada");
 
-    assertThat(path(Map.of(), "Linux", home))
+    assertThat(path(Map.of(), OperatingSystem.LINUX, home))
         .isEqualTo(home.resolve(".config/hearsay/settings.json"));
-    assertThat(path(Map.of("XDG_CONFIG_HOME", "/xdg"), "Linux", home))
-        .isEqualTo(Path.of("/xdg/hearsay/settings.json"));
-    assertThat(path(Map.of("APPDATA", "/roaming"), "Windows 11", home))
+    assertThat(path(Map.of("XDG_CONFIG_HOME", Path.of("/xdg").toAbsolutePath().toString()), OperatingSystem.LINUX, home))
+        .isEqualTo(Path.of("/xdg/hearsay/settings.json").toAbsolutePath());
+    assertThat(path(Map.of("APPDATA", "/roaming"), OperatingSystem.WINDOWS, home))
         .isEqualTo(Path.of("/roaming/hearsay/settings.json"));
-    assertThat(path(Map.of(), "Mac OS X", home))
+    assertThat(path(Map.of(), OperatingSystem.MAC, home))
         .isEqualTo(home.resolve("Library/Application Support/hearsay/settings.json"));
   }
 
-  private static Path path(Map<String, String> environment, String osName, Path home) {
+  private static Path path(Map<String, String> environment, OperatingSystem osName, Path home) {
     return SettingsFile.ofPlatform(environment, osName, home).path();
   }
 
