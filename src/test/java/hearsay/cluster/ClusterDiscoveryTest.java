@@ -22,6 +22,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /// Nodes register, and gossip depends on none of it.
 class ClusterDiscoveryTest {
@@ -244,6 +246,7 @@ class ClusterDiscoveryTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.MAC, disabledReason = "needs a second loopback address")
   void nodesAndTheServerListenWhereTheyAreTold() throws IOException {
     var settings = Clusters.settings(2).withDiscovery(new DiscoveryChoice.Embedded(0));
     cluster = Cluster.start(settings.withHost("127.0.0.2"));

@@ -3,6 +3,7 @@ package hearsay.process;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -87,6 +88,7 @@ final class Child {
   ///
   /// @return the exit code
   int terminate() throws InterruptedException {
+    assumeTrue(process.supportsNormalTermination(), "this system has no SIGTERM");
     process.toHandle().destroy(); // unlike the process's own, it leaves the output to be read
     assertThat(process.waitFor(LIMIT_SECONDS, SECONDS)).as("%s ends: %s", name, lines()).isTrue();
     return process.exitValue();

@@ -11,6 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What the README does in terminals: a discovery server and nodes, each a process.
@@ -104,6 +106,7 @@ class ProcessesTest {
   /// What cleans up temporary directories takes old files away, locks among them.
   @Test
   @Tag("long")
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "deletes a file that is open")
   void aNodeWhoseLockIsDeletedPromisesNothingThatItsSuccessorDoesNotKnow() throws Exception {
     var log = directory.resolve("log");
     var first = children.node("n1", "--data-dir", log.toString());

@@ -34,14 +34,17 @@ public final class ConsoleWriter extends PrintWriter {
     var line = new StringBuilder();
     new String(Json.bytes(json), StandardCharsets.UTF_8)
         .chars()
-        .forEach(c -> line.append(isUtf8 || c < 128 ? Character.toString(c) : "\\u%04x".formatted(c)));
+        .forEach(
+            c -> line.append(isUtf8 || c < 128 ? Character.toString(c) : "\\u%04x".formatted(c)));
     out.println(line);
   }
 
   /// Returns a writer to the same stream that substitutes nothing. In CSV or JSON, a substitute
   /// could end a quoted string or start a spreadsheet formula.
   public static PrintWriter forData(PrintWriter out) {
-    return out instanceof ConsoleWriter console ? new PrintWriter(console.stream, true, charsetOf(out)) : out;
+    return out instanceof ConsoleWriter console
+        ? new PrintWriter(console.stream, true, charsetOf(out))
+        : out;
   }
 
   private static Charset charsetOf(PrintWriter out) {
@@ -75,7 +78,9 @@ public final class ConsoleWriter extends PrintWriter {
 
   private static String withoutAccent(char c) {
     var text = String.valueOf(c);
-    return Character.isLetter(c) ? Normalizer.normalize(text, Normalizer.Form.NFD).substring(0, 1) : text;
+    return Character.isLetter(c)
+        ? Normalizer.normalize(text, Normalizer.Form.NFD).substring(0, 1)
+        : text;
   }
 
   private static final class AsciiFallback extends Writer {

@@ -92,8 +92,8 @@ public final class CheckNodeCommand implements Callable<Integer> {
     }
   }
 
-  /// Returns the arguments that run `command` in the system's shell. With `/s`, cmd removes only the
-  /// outer quotation marks and keeps those within the command.
+  /// Returns the arguments that run `command` in the system's shell. With `/s`, cmd removes only
+  /// the outer quotation marks and keeps those within the command.
   static List<String> inShell(String command, OperatingSystem system) {
     return system == OperatingSystem.WINDOWS
         ? List.of("cmd.exe", "/d", "/s", "/c", '"' + command + '"')

@@ -57,7 +57,9 @@ final class SpeechOutput implements Consumer<String> {
   /// Searches the working directory and `path`, whose entries may be quoted on Windows. [File] is
   /// used because it does not throw on an entry that is not a valid path.
   static boolean isInstalled(String program, String path) {
-    var onPath = Stream.of(path.split(File.pathSeparator)).map(entry -> entry.replace("\"", "") + File.separator + program);
+    var onPath =
+        Stream.of(path.split(File.pathSeparator))
+            .map(entry -> entry.replace("\"", "") + File.separator + program);
     return Stream.concat(Stream.of(program), onPath)
         .flatMap(name -> Stream.of(new File(name), new File(name + ".exe")))
         .anyMatch(file -> file.isFile() && file.canExecute());

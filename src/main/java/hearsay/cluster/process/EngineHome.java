@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
-/// An installed third-party engine: a directory with the [EngineLauncher] files and an `engine.json`
-/// description such as this:
+/// An installed third-party engine: a directory with the [EngineLauncher] files and an
+/// `engine.json` description such as this:
 ///
 /// `{"name":"Pekko 1.7.1", "cuts":"a cut drops messages", "tunings":[{"key":"write", "words":"write
 /// to", "values":["local","all"], "fastest":"all"}]}`
@@ -51,7 +51,8 @@ public record EngineHome(Path directory, Capabilities capabilities) implements C
     try {
       var json = TextFile.read(file, MAX_FILE_BYTES).unambiguousText();
       return new EngineHome(
-          directory.toAbsolutePath(), capabilities(Json.parse(json.getBytes(StandardCharsets.UTF_8))));
+          directory.toAbsolutePath(),
+          capabilities(Json.parse(json.getBytes(StandardCharsets.UTF_8))));
     } catch (MalformedJsonException | IllegalArgumentException e) {
       throw new IOException(
           "%s is not a valid engine description: %s".formatted(file, e.getMessage()), e);

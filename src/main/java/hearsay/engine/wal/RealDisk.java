@@ -110,11 +110,13 @@ final class RealDisk implements Disk {
   }
 
   /// Returns a substitute for the inode number: a hash of the computer's name and the file's
-  /// directory. Timestamps alone cannot identify a copy on Windows, because robocopy preserves them.
-  /// The file name is left out, so that the value survives a rename as an inode number does.
+  /// directory. Timestamps alone cannot identify a copy on Windows, because robocopy preserves
+  /// them. The file name is left out, so that the value survives a rename as an inode number does.
   private static long locationId(Path file) throws IOException {
-    var location = System.getenv().getOrDefault("COMPUTERNAME", "") + ":" + file.toRealPath().getParent();
-    return UUID.nameUUIDFromBytes(location.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
+    var location =
+        System.getenv().getOrDefault("COMPUTERNAME", "") + ":" + file.toRealPath().getParent();
+    return UUID.nameUUIDFromBytes(location.getBytes(StandardCharsets.UTF_8))
+        .getMostSignificantBits();
   }
 
   /// Reads the boot time from `/proc/stat`. Linux adjusts this value whenever the clock is set.

@@ -43,7 +43,8 @@ public final class LocalAddresses {
     return isKnown && !choices.contains(route) ? Optional.of(route) : Optional.empty();
   }
 
-  /// Returns a warning that others may not reach `chosen`, because the machine normally uses `route`.
+  /// Returns a warning that others may not reach `chosen`, because the machine normally uses
+  /// `route`.
   public static String warning(InetAddress chosen, InetAddress route) {
     return TEXTS.get("unreachable", chosen.getHostAddress(), route.getHostAddress());
   }

@@ -1,6 +1,7 @@
 package hearsay.cli.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import hearsay.base.text.Language;
 import hearsay.cli.ExpectedText;
@@ -16,6 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,6 +94,7 @@ class CommandTextsTest {
         "check-node x",
       })
   void noComplaintIsLeftInEnglish(String line) {
+    assumeFalse(OS.WINDOWS.isCurrentOs() && line.contains("/dev/null"));
     Language.set(Language.PSEUDO);
 
     run(line.split(" "));

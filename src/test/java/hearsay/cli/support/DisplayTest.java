@@ -16,7 +16,8 @@ class DisplayTest {
     assertThat(Display.isConfigured(Map.of(), OperatingSystem.LINUX)).isFalse();
     assertThat(Display.isConfigured(Map.of("DISPLAY", ""), OperatingSystem.LINUX)).isFalse();
     assertThat(Display.isConfigured(Map.of("DISPLAY", ":0"), OperatingSystem.LINUX)).isTrue();
-    assertThat(Display.isConfigured(Map.of("WAYLAND_DISPLAY", "wayland-0"), OperatingSystem.LINUX)).isTrue();
+    assertThat(Display.isConfigured(Map.of("WAYLAND_DISPLAY", "wayland-0"), OperatingSystem.LINUX))
+        .isTrue();
   }
 
   @Test

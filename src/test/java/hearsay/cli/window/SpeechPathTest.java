@@ -7,10 +7,15 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class SpeechPathTest {
-@Test
-void findsAProgramInAQuotedEntryAfterAnInvalidOne() {
-var path = "in\0valid" + File.pathSeparator + '"' + Path.of(System.getProperty("java.home"), "bin") + '"';
-assertThat(SpeechOutput.isInstalled("java", path)).isTrue();
-assertThat(SpeechOutput.isInstalled("missing", path)).isFalse();
-}
+  @Test
+  void findsAProgramInAQuotedEntryAfterAnInvalidOne() {
+    var path =
+        "in\0valid"
+            + File.pathSeparator
+            + '"'
+            + Path.of(System.getProperty("java.home"), "bin")
+            + '"';
+    assertThat(SpeechOutput.isInstalled("java", path)).isTrue();
+    assertThat(SpeechOutput.isInstalled("missing", path)).isFalse();
+  }
 }

@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -36,6 +38,7 @@ class VoiceTest {
           .setErr(new PrintWriter(err, true));
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
   void whileOneLineIsSpokenOnlyTheLatestOfTheOthersWaits() throws IOException {
     var spoken = directory.resolve("spoken");
     var voice =
@@ -53,6 +56,7 @@ class VoiceTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
   void aVoiceThatFailsIsToldOfOnce() throws IOException {
     var tries = directory.resolve("tries");
     var voice = SpeechOutput.of(line, "sh " + script("echo >> tries; exit 3"));
@@ -68,6 +72,7 @@ class VoiceTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
   void noNameIsAnOptionOfTheVoiceOrSteersTheTerminal() throws IOException {
     var spoken = directory.resolve("spoken");
     var name = "-w/home/ada/notes\0\u001b[2J";

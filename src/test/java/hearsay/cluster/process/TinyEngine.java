@@ -33,8 +33,7 @@ public final class TinyEngine {
   private static String classPath() {
     var classes = TinyEngineNode.class.getProtectionDomain().getCodeSource().getLocation();
     return Stream.concat(
-            Stream.of(
-                Path.of(URI.create(classes.toString())).toString()),
+            Stream.of(Path.of(URI.create(classes.toString())).toString()),
             Stream.of("jdk.module.path", "java.class.path")
                 .flatMap(key -> Stream.ofNullable(System.getProperty(key))))
         .collect(Collectors.joining(File.pathSeparator));

@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -84,6 +86,7 @@ class CopyTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs inode numbers and ctime")
   void aBackupPutBackInPlaceOfTheOriginalIsACopy() {
     Backup.copy(original, elsewhere);
     Backup.delete(original);
@@ -94,6 +97,7 @@ class CopyTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs inode numbers and ctime")
   void aBackupWrittenOverTheSameFilesIsACopy(boolean isGraceful) throws IOException {
     var log = begun(small(original), disk);
     Backup.copy(original, elsewhere);
@@ -181,6 +185,7 @@ class CopyTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs inode numbers and ctime")
   void aDirectoryThatWasRenamedIsTheSame() throws IOException {
     Files.move(original, elsewhere);
 

@@ -19,12 +19,15 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Somebody takes a log's files away while it is in use: nothing is promised that the next start
 /// will not find.
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "deletes files that are open")
 class LossTest {
   @TempDir Path directory;
 

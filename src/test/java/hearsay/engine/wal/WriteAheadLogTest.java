@@ -30,6 +30,8 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class WriteAheadLogTest {
@@ -195,6 +197,7 @@ class WriteAheadLogTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void aLinkToNowhereIsRefusedAndALinkToADirectoryIsFollowed() throws IOException {
     var target = directory.resolve("target");
     var link = Files.createSymbolicLink(directory.resolve("link"), target);

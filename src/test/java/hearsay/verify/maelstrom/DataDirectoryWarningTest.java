@@ -1,6 +1,7 @@
 package hearsay.verify.maelstrom;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import hearsay.base.text.Texts;
 import hearsay.cli.support.SelfLauncher;
@@ -17,6 +18,8 @@ class DataDirectoryWarningTest {
 
   @Test
   void relativeAndReusedDirectoriesAreNamed(@TempDir Path directory) throws Exception {
+    assumeTrue(
+        Path.of("").toAbsolutePath().getRoot().equals(directory.getRoot()), "needs one drive");
     var relative = Path.of("").toAbsolutePath().relativize(directory);
     var log = relative.resolve("node-n0").toAbsolutePath().toString();
 

@@ -15,7 +15,9 @@ public sealed interface PhoneAccess {
 
   /// The status when the server is listening on `at`, one of the local addresses in `choices`.
   /// `omittedRoute` is the machine's main address if that is not one of the choices.
-  record Open(URI url, InetAddress at, List<InetAddress> choices, Optional<InetAddress> omittedRoute) implements PhoneAccess {
+  record Open(
+      URI url, InetAddress at, List<InetAddress> choices, Optional<InetAddress> omittedRoute)
+      implements PhoneAccess {
     public Open {
       choices = List.copyOf(choices);
     }

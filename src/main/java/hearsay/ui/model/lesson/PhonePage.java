@@ -50,7 +50,8 @@ final class PhonePage {
     }
     var chosen = at != null && choices.contains(at) ? at : choices.getFirst();
     var started = VoteServer.start(chosen, paper);
-    var open = new PhoneAccess.Open(started.url(), chosen, choices, LocalAddresses.omittedRoute(choices));
+    var open =
+        new PhoneAccess.Open(started.url(), chosen, choices, LocalAddresses.omittedRoute(choices));
     return new Opened(open, Optional.of(started));
   }
 

@@ -25,7 +25,8 @@ public record SettingsFile(Path path) {
         System.getenv(), OperatingSystem.current(), Path.of(System.getProperty("user.home")));
   }
 
-  static SettingsFile ofPlatform(Map<String, String> environment, OperatingSystem system, Path home) {
+  static SettingsFile ofPlatform(
+      Map<String, String> environment, OperatingSystem system, Path home) {
     return new SettingsFile(directory(environment, system, home).resolve("settings.json"));
   }
 
@@ -34,7 +35,8 @@ public record SettingsFile(Path path) {
     return path.resolveSibling("presets");
   }
 
-  private static Path directory(Map<String, String> environment, OperatingSystem system, Path home) {
+  private static Path directory(
+      Map<String, String> environment, OperatingSystem system, Path home) {
     if (system == OperatingSystem.WINDOWS) {
       var appData = environment.get("APPDATA");
       return appData == null ? home.resolve("hearsay") : Path.of(appData, "hearsay");

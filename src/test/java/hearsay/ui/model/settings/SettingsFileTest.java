@@ -111,7 +111,11 @@ class SettingsFileTest {
 
     assertThat(path(Map.of(), OperatingSystem.LINUX, home))
         .isEqualTo(home.resolve(".config/hearsay/settings.json"));
-    assertThat(path(Map.of("XDG_CONFIG_HOME", Path.of("/xdg").toAbsolutePath().toString()), OperatingSystem.LINUX, home))
+    assertThat(
+            path(
+                Map.of("XDG_CONFIG_HOME", Path.of("/xdg").toAbsolutePath().toString()),
+                OperatingSystem.LINUX,
+                home))
         .isEqualTo(Path.of("/xdg/hearsay/settings.json").toAbsolutePath());
     assertThat(path(Map.of("APPDATA", "/roaming"), OperatingSystem.WINDOWS, home))
         .isEqualTo(Path.of("/roaming/hearsay/settings.json"));
