@@ -32,7 +32,7 @@ class TranscriptTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("transcripts")
   void theNodesDoWhatTheTranscriptSays(Path file) throws IOException {
-    var written = Files.readString(file);
+    var written = Files.readString(file).replace("\r\n", "\n");
 
     var played = play(written);
 

@@ -55,7 +55,7 @@ class HeardLessonsTest {
     if (System.getProperty("write") != null) {
       Files.writeString(file, heard);
     } else {
-      assertThat(heard).isEqualTo(Files.readString(file));
+      assertThat(heard).isEqualTo(Files.readString(file).replace("\r\n", "\n"));
     }
   }
 }

@@ -47,7 +47,7 @@ record PlantedBug(String name, String finder, String file, List<String> change) 
 
   /// All there are, in the order of their table.
   static List<PlantedBug> all() throws IOException {
-    var text = Files.readString(LIST);
+    var text = Files.readString(LIST).replace("\r\n", "\n");
     return ROW.matcher(text)
         .results()
         .skip(1)

@@ -1,0 +1,49 @@
+package hearsay.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Checks the jpackage settings for Windows and macOS against the Linux launcher.
+class NativeLaunchersTest {
+  private static final Path JPACKAGE = Path.of("src/deploy/jpackage");
+  private static final Path LINUX = Path.of("src/main/launcher");
+
+  @Test
+  void windowOptionsMatchLinux() throws IOException {
+    assertThat(find("-XX:\\S+", JPACKAGE.resolve("common.args")))
+        .isNotEmpty()
+        .isEqualTo(find("-XX:\\S+", LINUX.resolve("window.options")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"common.args, *", "server.properties, discovery", "simulate.properties, simulate"})
+  void heapLimitMatchesLinux(String file, String command) throws IOException {
+    var branch = "(?s) " + Pattern.quote(command) + "\\)\\R.*?-Xmx\\w+";
+    var limit = find("-Xmx\\w+", JPACKAGE.resolve(file)).getLast();
+
+    assertThat(find(branch, LINUX.resolve("hearsay")).getFirst()).endsWith(limit);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"windows.args", "mac.args"})
+  void referencedFilesExist(String file) throws IOException {
+    assertThat(find("src/\\S+", JPACKAGE.resolve(file)))
+        .isNotEmpty()
+        .allSatisfy(name -> assertThat(Path.of(name)).isRegularFile());
+  }
+
+  private static List<String> find(String regex, Path file) throws IOException {
+    var matcher = Pattern.compile(regex).matcher(Files.readString(file));
+    return matcher.results().map(MatchResult::group).toList();
+  }
+}
