@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import hearsay.base.concurrent.SerialExecutor;
 import hearsay.base.file.AtomicFile;
+import hearsay.base.platform.OperatingSystem;
 import hearsay.base.text.Texts;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.message.Notice;
@@ -55,7 +56,12 @@ public final class LabApplication extends Application {
   /// @throws UnsupportedOperationException if there is no display
   /// @throws IOException if the nodes cannot open their ports
   public static void show(LabOptions options, Consumer<LabWindow> onShown) throws IOException {
-    ON_SHOWN.set(onShown);
+    // macOS also reports command-line arguments as opened files, which would open them twice.
+    var isFromFinder =
+        OperatingSystem.MAC.isCurrent()
+            && System.getProperty("jpackage.app-path") != null
+            && options.equals(LabOptions.NONE);
+    ON_SHOWN.set(isFromFinder ? onShown.andThen(LabWindow::acceptFinderFiles) : onShown);
     var starting = new FutureTask<>(() -> StartedLab.start(options));
     if (isEnvironmentStable(System.getenv(), System.getProperty("os.name"))) {
       startInBackground(starting); // in parallel with JavaFX startup

@@ -71,6 +71,7 @@ public final class LabWindow {
   private final WindowClock clock;
   private final Overlays panels;
   private final ActionList actions;
+  private final FileMenu files;
 
   public LabWindow(Stage stage, LabViewModel viewModel) {
     this.stage = stage;
@@ -78,7 +79,7 @@ public final class LabWindow {
     clock = new WindowClock(viewModel);
     LabTheme.installBaseTheme(viewModel.appearance());
     panels = new Overlays(viewModel.appearance());
-    var files =
+    files =
         new FileMenu(
             viewModel.sessions(),
             viewModel.lessons(),
@@ -95,7 +96,7 @@ public final class LabWindow {
     actions = new MainMenu(menus, files, graph, panels, pen).actions();
     new NotesWindow(viewModel.notes(), viewModel.lessons(), viewModel.appearance(), stage);
     // An explicit size avoids an extra layout pass at the preferred size.
-    var scene = new Scene(load(graph, files, menus), DEFAULT_SCENE_WIDTH, DEFAULT_SCENE_HEIGHT);
+    var scene = new Scene(load(graph, menus), DEFAULT_SCENE_WIDTH, DEFAULT_SCENE_HEIGHT);
     LabTheme.apply(scene, viewModel.appearance());
     var strip = new KeyStrip((BorderPane) scene.lookup("#room"), viewModel.appearance());
     new LabKeys(viewModel, panels, graph, actions, pen, strip, stage).install(scene);
@@ -167,6 +168,15 @@ public final class LabWindow {
         stage, viewModel.appearance(), viewModel.lessons(), () -> new Kiosk(viewModel), panels);
   }
 
+  /// Opens the files that the user double-clicks in the macOS Finder.
+  void acceptFinderFiles() {
+    OpenFileHandler.install(
+        file -> {
+          files.open(file);
+          clock.onInput();
+        });
+  }
+
   ActionList actions() {
     return actions;
   }
@@ -203,7 +213,7 @@ public final class LabWindow {
         : TEXTS.get("window.broken", title, InjectedBugText.name(bug));
   }
 
-  private Parent load(Region graph, FileMenu files, ClusterMenus menus) {
+  private Parent load(Region graph, ClusterMenus menus) {
     var controllers = new HashMap<>(statusControllers(viewModel, files));
     controllers.putAll(
         Map.<Class<?>, Supplier<Object>>of(

@@ -242,7 +242,7 @@ public final class FileMenu {
     rememberDirectory(dialog.showOpenDialog(owner)).ifPresent(beside::open);
   }
 
-  private void open(Path file) {
+  public void open(Path file) {
     if (file.toString().toLowerCase(Locale.ROOT).endsWith(LessonFile.EXTENSION)) {
       lessons.open(file);
       sessions.activity().addRecentFile(file);
