@@ -84,7 +84,7 @@ public final class LabApplication extends Application {
   /// variables, and adding a variable can crash any thread that is reading the environment at that
   /// moment.
   static boolean isEnvironmentStable(Map<String, String> environment, String osName) {
-    return !osName.equals("Linux")
+    return OperatingSystem.named(osName) != OperatingSystem.LINUX
         || environment.keySet().containsAll(Set.of("GDK_BACKEND", "IBUS_ENABLE_SYNC_MODE"));
   }
 
