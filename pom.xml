@@ -17,20 +17,19 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- What is built says this, and not when: the same sources give the same bytes. -->
+    <!-- A fixed timestamp makes the build reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
-    <!-- The profile "quick" builds elsewhere, so that classes it did not check never pass for checked ones. -->
     <hearsay.target>${project.basedir}/target</hearsay.target>
-    <!-- JaCoCo fills this in; it must exist without JaCoCo, too. -->
+    <!-- JaCoCo sets this, but it must also exist without JaCoCo. -->
     <argLine/>
     <!-- Headless needs no display; -Dfx.test.platform=gtk runs the window tests on a real or virtual one. -->
     <fx.test.platform>Headless</fx.test.platform>
-    <!-- What follows the program name: mvn javafx:run -Dhearsay.args="discovery -h" -->
+    <!-- Program arguments: mvn javafx:run "-Dhearsay.args=discovery -h" -->
     <hearsay.args/>
-    <!-- What Java is told there; for a large simulation: -Dhearsay.java=-Xmx16g -->
+    <!-- JVM options: mvn javafx:run "-Dhearsay.java=-Xmx16g" -->
     <hearsay.java>@src/main/launcher/window.options</hearsay.java>
-    <!-- Lets LabApplication name the class of its windows. The launcher says the same. -->
+    <!-- Lets the application set its window class and open files on macOS. The launcher passes the same option. -->
     <hearsay.windowClass>--add-exports=javafx.graphics/com.sun.glass.ui=hearsay</hearsay.windowClass>
 
     <javafx.version>26.0.2</javafx.version>
@@ -46,6 +45,7 @@
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <jetty.version>12.1.15</jetty.version>
 
+    <pekko.version>1.7.1</pekko.version>
     <junit.version>6.1.3</junit.version>
     <testfx.version>4.0.18</testfx.version>
     <archunit.version>1.5.0</archunit.version>
@@ -54,10 +54,17 @@
 
     <errorprone.version>2.52.0</errorprone.version>
     <errorprone.checks>-Xplugin:ErrorProne -Xep:UnusedMethod:ERROR -Xep:UnusedVariable:ERROR -Xep:UnusedNestedClass:ERROR -Xep:RemoveUnusedImports:ERROR -XepOpt:UnusedMethod:ExemptingMethodAnnotations=javafx.fxml.FXML</errorprone.checks>
+    <errorprone.main>${errorprone.checks} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=hearsay -XepOpt:NullAway:ExcludedFieldAnnotations=javafx.fxml.FXML,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin</errorprone.main>
     <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>1.37.0</google-java-format.version>
-    <format.skip>false</format.skip>
-    <format.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms1200m -Xmn1g --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</format.jvm>
+    <!-- The formatter needs the selected JDK, so it runs in its own process. -->
+    <format.command>@src/build/format.options -cp %classpath src/build/Format.java target/formatted/${google-java-format.version}</format.command>
+    <format.mode>CHECK</format.mode>
+    <format.phase>verify</format.phase>
+
+    <!-- A profile can add a directory of test sources, and run tool.command on the test class path. -->
+    <profile.sources>src/test/java</profile.sources>
+    <tool.skip>true</tool.skip>
   </properties>
 
   <dependencyManagement>
@@ -96,9 +103,7 @@
     <directory>${hearsay.target}</directory>
     <resources>
       <resource><directory>src/main/resources</directory></resource>
-      <!-- What ships and is not code. Inside the module it lies in hearsay/assets, so that it belongs to
-           hearsay alone and any of its classes reads it with getResource("/hearsay/assets/…"). The
-           pictures are for the README and stay outside. -->
+      <!-- Assets become resources of the module. The pictures are only for the documentation. -->
       <resource>
         <directory>assets</directory>
         <targetPath>hearsay/assets</targetPath>
@@ -108,88 +113,56 @@
 
     <pluginManagement>
       <plugins>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <!-- Newer ones hand a module to the jar tool of the JDK that runs Maven, and an older JDK cannot read
-             our module-info; the compiler has written the module version into it anyway. -->
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.0.2</version></plugin>
-        <plugin>
-          <!-- google-java-format needs the javac of the JDK whose syntax it reads, and Maven may run on an
-               older one: it is started in the toolchain's java. -->
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
-          <dependencies>
-            <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><version>${google-java-format.version}</version></dependency>
-          </dependencies>
-        </plugin>
+        <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
+        <!-- Newer versions use the jar tool of the JDK that runs Maven, which may be too old for module-info. -->
+        <plugin><artifactId>maven-jar-plugin</artifactId><version>3.0.2</version></plugin>
       </plugins>
     </pluginManagement>
 
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <!-- Maven prints the id when the goal fails: the one line that says what to do. -->
-            <id>a JDK 25 or newer is needed, install one or set JAVA_HOME</id>
-            <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[25,)</version></configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- javafx-maven-plugin 0.0.8 finds the toolchain's java, but not its module path: hand it the full
-             path. The formatter uses the same java. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <version>3.6.1</version>
         <executions>
           <execution>
-            <id>jdk-of-toolchain</id>
-            <phase>initialize</phase>
-            <goals><goal>bsh-property</goal></goals>
-            <configuration>
-              <source><![CDATA[
-                tc = session.getContainer().lookup("org.apache.maven.toolchain.ToolchainManager").getToolchainFromBuildContext("jdk", session);
-                java = tc == null ? System.getProperty("java.home") + java.io.File.separator + "bin" + java.io.File.separator + "java" : tc.findTool("java");
-                if (session.getUserProperties().getProperty("javafx.executable") == null)
-                    session.getUserProperties().setProperty("javafx.executable", java);
-              ]]></source>
-            </configuration>
+            <id>require-jdk</id><phase>validate</phase><goals><goal>bsh-property</goal></goals>
+            <configuration><source>source(project.getBasedir() + "/src/build/require-jdk.bsh");</source></configuration>
           </execution>
           <execution>
-            <id>unchecked-tests</id>
-            <phase>generate-test-sources</phase>
-            <goals><goal>bsh-property</goal></goals>
-            <configuration>
-              <source><![CDATA[
-                list = org.codehaus.plexus.util.FileUtils.fileRead(new File(project.getBasedir(), "src/test/unchecked.txt"));
-                project.getProperties().setProperty("errorprone.unchecked", list.replaceAll("#.*", "").trim().replaceAll("\\s+", "|"));
-              ]]></source>
-            </configuration>
+            <!-- Sets javafx.executable, lint.* and the other properties that this file uses but does not define. -->
+            <id>configure</id><phase>initialize</phase><goals><goal>bsh-property</goal></goals>
+            <configuration><source>source(project.getBasedir() + "/src/build/configure.bsh");</source></configuration>
           </execution>
           <execution>
-            <!-- Compiled with the tests, so that it keeps up; the profile "bench" runs it. -->
-            <id>bench</id>
-            <phase>generate-test-sources</phase>
-            <goals><goal>add-test-source</goal></goals>
-            <configuration><sources><source>src/bench/java</source></sources></configuration>
+            <id>test-sources</id><phase>generate-test-sources</phase><goals><goal>add-test-source</goal></goals>
+            <configuration><sources><source>src/bench/java</source><source>${profile.sources}</source></sources></configuration>
           </execution>
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-toolchains-plugin</artifactId>
+        <version>3.3.0</version>
+        <executions>
+          <execution>
+            <!-- Maven itself may run on an older Java. -->
+            <id>select-jdk</id><phase>validate</phase><goals><goal>select-jdk-toolchain</goal></goals>
+            <configuration><version>[${maven.compiler.release},)</version></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>
           <fork>true</fork>
           <compilerArgs>
+            <arg>${hearsay.windowClass}</arg>
             <!-- The compiler is too short-lived to profit from the optimizing JIT. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-Xms1g</arg>
             <!-- Required by Error Prone. -->
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
@@ -216,8 +189,8 @@
             <configuration>
               <compilerArgs combine.children="append">
                 <arg>-Xlint:all</arg>
-                <arg>-Werror</arg>
-                <arg>${errorprone.checks} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=hearsay -XepOpt:NullAway:ExcludedFieldAnnotations=javafx.fxml.FXML,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin</arg>
+                <arg>${lint.warnings}</arg>
+                <arg>${lint.plugin}</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -233,75 +206,66 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <!-- Many tests wait: for windows, processes, real time. Three at once keep two cores busy.
-               Little of their code is worth being optimized: the directives say which, and Java is not to
-               mention them where Surefire listens. The robot's mouse need not visit every pixel on its way. -->
+          <!-- Many tests wait for windows or processes, so three forks keep two cores busy. The compiler
+               directives limit the optimising JIT to hot code; their notice would corrupt Surefire's channel. -->
           <forkCount>3</forkCount>
-          <!-- The same on every machine, and the long bench does not come last, alone. -->
           <runOrder>alphabetical</runOrder>
+          <!-- Print only failures and totals. The details are in target/surefire-reports. -->
+          <statelessTestsetInfoReporter><disable>true</disable></statelessTestsetInfoReporter>
           <argLine>@{argLine} -XX:+UseSerialGC -Duser.language=en -Duser.country= -Dglass.platform=${fx.test.platform} -Dprism.order=sw -Djava.awt.headless=true
-            -Dtestfx.robot.move_max_count=20
+            -Dtestfx.robot.move_max_count=20 -Dtestfx.robot.write_sleep=0
             -XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=src/test/compiler-directives.txt
             -XX:-DisplayVMOutput
-            --enable-native-access=javafx.graphics
+            --enable-native-access=javafx.graphics ${hearsay.windowClass}
             --add-opens=javafx.graphics/com.sun.javafx.application=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
       <plugin>
-        <!-- The jar plugin above is too old to leave times out of the jar. -->
+        <!-- Removes timestamps, which this version of the jar plugin cannot do. -->
         <groupId>io.github.zlika</groupId>
         <artifactId>reproducible-build-maven-plugin</artifactId>
         <version>0.17</version>
-        <executions><execution><id>same-bytes</id><phase>package</phase><goals><goal>strip-jar</goal></goals></execution></executions>
+        <executions><execution><id>reproducible-jar</id><phase>package</phase><goals><goal>strip-jar</goal></goals></execution></executions>
       </plugin>
+      <!-- Plugins of one phase run in this order. The profiles need these two before exec-maven-plugin. -->
+      <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version></plugin>
+      <plugin><groupId>org.panteleyev</groupId><artifactId>jpackage-maven-plugin</artifactId><version>1.8.0</version></plugin>
       <plugin>
-        <!-- Only for its place: the profile "dist" makes the image before antrun trains it. -->
-        <groupId>org.panteleyev</groupId>
-        <artifactId>jpackage-maven-plugin</artifactId>
-        <version>1.8.0</version>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.6.2</version>
+        <configuration><executable>${javafx.executable}</executable></configuration>
+        <dependencies>
+          <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><version>${google-java-format.version}</version></dependency>
+        </dependencies>
         <executions>
           <execution>
-            <!-- Whoever reports a seed names the program that it breaks. Where there is no Git, the version does. -->
-            <id>commit</id>
-            <phase>process-resources</phase>
-            <goals><goal>run</goal></goals>
+            <!-- Does the work of the format check in the background, while the compiler runs. -->
+            <id>prepare-format-check</id><phase>process-sources</phase><goals><goal>exec</goal></goals>
             <configuration>
-              <target>
-                <mkdir dir="${project.build.outputDirectory}/hearsay/cli"/>
-                <exec executable="git" dir="${project.basedir}" output="${project.build.outputDirectory}/hearsay/cli/commit.txt"
-                    discardError="true" failifexecutionfails="false">
-                  <arg line="rev-parse --short=12 HEAD"/>
-                </exec>
-              </target>
+              <skip>${format.skip}</skip>
+              <includePluginDependencies>true</includePluginDependencies>
+              <async>true</async>
+              <commandlineArgs>${format.command} PREPARE</commandlineArgs>
             </configuration>
           </execution>
           <execution>
-            <!-- At the end of the build: code that is not yet tidy may be run and tested, but not pass verify. -->
-            <id>check-format</id>
-            <phase>verify</phase>
-            <goals><goal>run</goal></goals>
+            <id>format</id><phase>${format.phase}</phase><goals><goal>exec</goal></goals>
             <configuration>
               <skip>${format.skip}</skip>
-              <target>
-                <apply executable="${javafx.executable}" dir="${project.basedir}" relative="true" parallel="true" resultproperty="format.result">
-                  <arg line="${format.jvm}"/>
-                  <arg value="-cp"/><arg pathref="maven.plugin.classpath"/>
-                  <arg value="com.google.googlejavaformat.java.Main"/>
-                  <arg value="--dry-run"/><arg value="--set-exit-if-changed"/>
-                  <fileset dir="${project.basedir}" includes="src/**/*.java"/>
-                </apply>
-                <fail message="The files above are not formatted: run mvn -q -Pformat">
-                  <condition><not><equals arg1="${format.result}" arg2="0"/></not></condition>
-                </fail>
-              </target>
+              <includePluginDependencies>true</includePluginDependencies>
+              <commandlineArgs>${format.command} ${format.mode}</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>tool</id><phase>verify</phase><goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${tool.skip}</skip>
+              <classpathScope>test</classpathScope>
+              <commandlineArgs>-cp %classpath ${tool.command}</commandlineArgs>
             </configuration>
           </execution>
         </executions>
@@ -315,9 +279,9 @@
           <options>
             <option>--enable-native-access=javafx.graphics</option>
             <option>${hearsay.windowClass}</option>
+            <option>-Dpicocli.trimQuotes=true</option>
             <option>${hearsay.java}</option>
           </options>
-          <commandlineArgs>${hearsay.args}</commandlineArgs>
         </configuration>
         <dependencies>
           <!-- 0.0.8 brings a plexus-java that cannot read class files newer than the JDK that runs Maven. -->
@@ -329,8 +293,18 @@
 
   <profiles>
     <profile>
-      <!-- mvn -Pcoverage verify : which lines the tests reach, in target/site/jacoco. Counting slows them down. -->
+      <!-- mvn -Plong verify: runs only the tests tagged "long", which a plain verify leaves out. -->
+      <id>long</id>
+      <properties>
+        <groups>long</groups>
+        <excludedGroups/>
+      </properties>
+    </profile>
+
+    <profile>
+      <!-- mvn -Pcoverage verify: runs all tests and writes a report to target/site/jacoco. -->
       <id>coverage</id>
+      <properties><excludedGroups/></properties>
       <build>
         <plugins>
           <plugin>
@@ -339,8 +313,7 @@
             <version>0.8.15</version>
             <executions>
               <execution>
-                <!-- Only what the report tells of is counted: the loops of JavaFX that draw each pixel, too, would cost
-                     more than all our own. -->
+                <!-- Instrumenting JavaFX's software renderer would slow the tests down. -->
                 <id>agent</id>
                 <goals><goal>prepare-agent</goal></goals>
                 <configuration><includes><include>hearsay.*</include></includes></configuration>
@@ -351,131 +324,60 @@
         </plugins>
       </build>
     </profile>
+
     <profile>
-      <!-- mvn -q -Pformat : formats every source file in place -->
+      <!-- mvn -q -Pformat: formats every source file in place. -->
       <id>format</id>
-      <build>
-        <defaultGoal>process-sources</defaultGoal>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>format</id>
-                <phase>process-sources</phase>
-                <goals><goal>run</goal></goals>
-                <configuration>
-                  <target>
-                    <apply executable="${javafx.executable}" dir="${project.basedir}" relative="true" parallel="true" failonerror="true">
-                      <arg line="${format.jvm}"/>
-                      <arg value="-cp"/><arg pathref="maven.plugin.classpath"/>
-                      <arg value="com.google.googlejavaformat.java.Main"/>
-                      <arg value="--replace"/>
-                      <fileset dir="${project.basedir}" includes="src/**/*.java"/>
-                    </apply>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
+      <properties>
+        <format.mode>REPLACE</format.mode>
+        <format.phase>initialize</format.phase>
+        <format.skip>false</format.skip>
+      </properties>
+      <build><defaultGoal>initialize</defaultGoal></build>
     </profile>
 
     <profile>
-      <!-- mvn -Pquick test -Dtest=NameTest : no Error Prone on main, no coverage, no format check; in target/quick -->
+      <!-- mvn -Pquick test -Dtest=NameTest: builds in target/quick without linting src/main. -->
       <id>quick</id>
       <properties>
         <hearsay.target>${project.basedir}/target/quick</hearsay.target>
+        <lint.skip>true</lint.skip>
         <format.skip>true</format.skip>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-compile</id>
-                <configuration>
-                  <proc>none</proc>
-                  <compilerArgs combine.self="override"/>
-                  <annotationProcessorPaths combine.self="override"/>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
 
     <profile>
-      <!-- mvn -Pbench verify -Dbench="visible,durable" : measures, and tests nothing -->
+      <!-- mvn -Pbench verify -Dbench=visible,durable: runs benchmarks. -->
       <id>bench</id>
       <properties>
         <bench/>
+        <tool.command>hearsay.bench.BenchCommand ${bench}</tool.command>
+        <tool.skip>false</tool.skip>
         <skipTests>true</skipTests>
         <format.skip>true</format.skip>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>bench</id>
-                <phase>verify</phase>
-                <goals><goal>run</goal></goals>
-                <configuration>
-                  <target>
-                    <exec executable="${javafx.executable}" dir="${project.basedir}" failonerror="true">
-                      <arg value="-cp"/><arg pathref="maven.test.classpath"/>
-                      <arg value="hearsay.bench.BenchCommand"/>
-                      <arg line="${bench}"/>
-                    </exec>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
 
     <profile>
-      <!-- mvn -Pfuzz verify -Dfuzz="-max_total_time=180" : feeds whoever reads strangers' bytes, and tests nothing else -->
+      <!-- mvn -Pfuzz verify -Dfuzz="-max_total_time=180": fuzzes the parsers. The default run is repeatable. -->
       <id>fuzz</id>
       <properties>
-        <!-- The same each time: what is new should not come up in somebody else's change. -->
         <fuzz>-runs=2000 -seed=1</fuzz>
+        <tool.command>hearsay.fuzz.Fuzzing ${fuzz}</tool.command>
+        <tool.skip>false</tool.skip>
         <skipTests>true</skipTests>
         <format.skip>true</format.skip>
       </properties>
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
             <dependencies>
               <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><version>0.30.0</version></dependency>
             </dependencies>
             <executions>
-              <execution>
-                <id>fuzz</id>
-                <phase>verify</phase>
-                <goals><goal>run</goal></goals>
-                <configuration>
-                  <target>
-                    <exec executable="${javafx.executable}" dir="${project.basedir}" failonerror="true">
-                      <arg value="-cp"/><arg value="${toString:maven.test.classpath}${path.separator}${toString:maven.plugin.classpath}"/>
-                      <arg value="hearsay.fuzz.Fuzzing"/>
-                      <arg line="${fuzz}"/>
-                    </exec>
-                  </target>
-                </configuration>
-              </execution>
+              <execution><id>tool</id><configuration><includePluginDependencies>true</includePluginDependencies></configuration></execution>
             </executions>
           </plugin>
         </plugins>
@@ -483,33 +385,22 @@
     </profile>
 
     <profile>
-      <!-- mvn -Pinterleavings verify : tries how threads may take turns, one way after the other, and tests nothing
-           else -->
+      <!-- mvn -Pinterleavings verify: explores thread interleavings with Lincheck. -->
       <id>interleavings</id>
-      <properties><format.skip>true</format.skip></properties>
+      <properties>
+        <profile.sources>src/interleavings/java</profile.sources>
+        <format.skip>true</format.skip>
+      </properties>
       <dependencies>
         <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><version>3.7</version><scope>test</scope></dependency>
       </dependencies>
       <build>
         <plugins>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>interleavings</id>
-                <phase>generate-test-sources</phase>
-                <goals><goal>add-test-source</goal></goals>
-                <configuration><sources><source>src/interleavings/java</source></sources></configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
               <includes><include>**/*InterleavingTest.java</include></includes>
-              <!-- It rewrites classes while they run, which modules would keep from it. -->
+              <!-- Lincheck rewrites classes at run time, which modules would prevent. -->
               <useModulePath>false</useModulePath>
               <argLine combine.self="override">-XX:+EnableDynamicAgentLoading</argLine>
             </configuration>
@@ -517,14 +408,18 @@
         </plugins>
       </build>
     </profile>
+
     <profile>
-      <!-- mvn -Pmicro verify -Dmicro="mergeOneEntry -p actors=10" : what a node does again and again, by JMH -->
+      <!-- mvn -Pmicro verify -Dmicro="mergeOneEntry -p actors=10": runs JMH microbenchmarks. -->
       <id>micro</id>
       <properties>
-        <jmh.version>1.37</jmh.version>
         <micro/>
+        <tool.command>org.openjdk.jmh.Main ${micro}</tool.command>
+        <tool.skip>false</tool.skip>
         <skipTests>true</skipTests>
         <format.skip>true</format.skip>
+        <profile.sources>src/micro/java</profile.sources>
+        <jmh.version>1.37</jmh.version>
       </properties>
       <dependencies>
         <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version><scope>test</scope></dependency>
@@ -532,19 +427,6 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>micro</id>
-                <phase>generate-test-sources</phase>
-                <goals><goal>add-test-source</goal></goals>
-                <configuration><sources><source>src/micro/java</source></sources></configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <executions>
               <execution>
@@ -557,89 +439,36 @@
               </execution>
             </executions>
           </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>micro</id>
-                <phase>verify</phase>
-                <goals><goal>run</goal></goals>
-                <configuration>
-                  <target>
-                    <exec executable="${javafx.executable}" dir="${project.basedir}" failonerror="true">
-                      <arg value="-cp"/><arg pathref="maven.test.classpath"/>
-                      <arg value="org.openjdk.jmh.Main"/>
-                      <arg line="${micro}"/>
-                    </exec>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
         </plugins>
       </build>
     </profile>
 
     <profile>
-      <!-- mvn -Privals verify -Drivals="3 hearsay jgroups" : the same asked of other replicated counters, in one run -->
+      <!-- mvn -Privals verify -Drivals="3 hearsay jgroups": compares Hearsay with other replicated counters. -->
       <id>rivals</id>
       <properties>
         <rivals/>
+        <tool.command>hearsay.rivals.Contest ${rivals}</tool.command>
+        <tool.skip>false</tool.skip>
         <skipTests>true</skipTests>
         <format.skip>true</format.skip>
+        <profile.sources>src/rivals/java</profile.sources>
       </properties>
       <dependencies>
         <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>5.7.0</version><scope>test</scope></dependency>
-        <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-distributed-data_2.13</artifactId><version>1.7.1</version><scope>test</scope></dependency>
+        <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-distributed-data_2.13</artifactId><version>${pekko.version}</version><scope>test</scope></dependency>
         <dependency><groupId>org.jgroups</groupId><artifactId>jgroups</artifactId><version>5.5.7.Final</version><scope>test</scope></dependency>
       </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>rivals</id>
-                <phase>generate-test-sources</phase>
-                <goals><goal>add-test-source</goal></goals>
-                <configuration><sources><source>src/rivals/java</source></sources></configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>rivals</id>
-                <phase>verify</phase>
-                <goals><goal>run</goal></goals>
-                <configuration>
-                  <target>
-                    <exec executable="${javafx.executable}" dir="${project.basedir}" failonerror="true">
-                      <arg value="-cp"/><arg pathref="maven.test.classpath"/>
-                      <arg value="hearsay.rivals.Contest"/>
-                      <arg line="${rivals}"/>
-                    </exec>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
 
     <profile>
-      <!-- Engines that others wrote, for hearsay lab, and lesson run, with the option engine. They never
-           become part of the program: each gets a directory with class path and launcher. "package" makes it,
-           "verify" plays the lessons on it and tests what it relies on. -->
+      <!-- mvn -Pengines package: builds the Pekko engine in target/engines. "verify" also tests it. -->
       <id>engines</id>
       <properties>
-        <pekko.version>1.7.1</pekko.version>
+        <excludedGroups/>
         <pekko.home>${project.build.directory}/engines/pekko</pekko.home>
+        <!-- Filtered into java.path. -->
+        <java>${javafx.executable}</java>
         <format.skip>true</format.skip>
       </properties>
       <dependencies>
@@ -652,22 +481,17 @@
             <artifactId>build-helper-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>engines</id>
-                <phase>generate-test-sources</phase>
-                <goals><goal>add-test-source</goal></goals>
+                <id>engines</id><phase>generate-test-sources</phase><goals><goal>add-test-source</goal></goals>
                 <configuration><sources><source>src/engines/pekko/java</source><source>src/engines/test</source></sources></configuration>
               </execution>
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>
               <execution><id>default-test</id><configuration><skip>true</skip></configuration></execution>
               <execution>
-                <id>engines</id>
-                <phase>integration-test</phase>
-                <goals><goal>test</goal></goals>
+                <id>engines</id><phase>integration-test</phase><goals><goal>test</goal></goals>
                 <configuration>
                   <includes><include>hearsay/engines/**/*Test.java</include></includes>
                   <forkCount>1</forkCount>
@@ -677,14 +501,10 @@
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
-            <version>3.9.0</version>
             <executions>
               <execution>
-                <id>engines</id>
-                <phase>package</phase>
-                <goals><goal>copy-dependencies</goal></goals>
+                <id>engines</id><phase>prepare-package</phase><goals><goal>copy-dependencies</goal></goals>
                 <configuration>
                   <outputDirectory>${pekko.home}/lib</outputDirectory>
                   <includeGroupIds>org.apache.pekko,org.scala-lang,com.typesafe,com.hierynomus,org.reactivestreams,org.agrona,org.lmdbjava,com.github.jnr,org.ow2.asm,tools.jackson.core,com.fasterxml.jackson.core,org.slf4j,org.pcollections,org.jspecify,org.eclipse.jetty</includeGroupIds>
@@ -693,55 +513,79 @@
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
+            <artifactId>maven-clean-plugin</artifactId>
             <executions>
               <execution>
-                <id>engines</id>
-                <phase>package</phase>
-                <goals><goal>run</goal></goals>
+                <id>old-engine</id><phase>process-test-classes</phase><goals><goal>clean</goal></goals>
                 <configuration>
-                  <target>
-                    <jar destfile="${pekko.home}/lib/hearsay-pekko.jar">
-                      <fileset dir="${project.build.testOutputDirectory}" includes="hearsay/engines/pekko/**"/>
-                      <fileset dir="${project.basedir}/src/engines/pekko/resources"/>
-                    </jar>
-                    <copy file="${project.build.directory}/${project.build.finalName}.jar" todir="${pekko.home}/lib"/>
-                    <copy file="${project.basedir}/src/engines/pekko/launcher/engine.json" todir="${pekko.home}">
-                      <filterset><filter token="version" value="${pekko.version}"/></filterset>
-                    </copy>
-                    <copy file="${project.basedir}/src/engines/pekko/launcher/node" todir="${pekko.home}/bin" overwrite="true">
-                      <filterset><filter token="java" value="${javafx.executable}"/></filterset>
-                    </copy>
-                    <chmod file="${pekko.home}/bin/node" perm="755"/>
-                    <!-- A node that starts once and ends leaves a cache, with which the others start twice as fast. -->
-                    <delete file="${pekko.home}/node.aot"/>
-                    <exec executable="${pekko.home}/bin/node" inputstring="" failonerror="true">
-                      <env key="HEARSAY_AOT" value="AOTCacheOutput"/>
-                      <arg value="name=n1"/><arg value="host=127.0.0.1"/><arg value="port=0"/>
-                    </exec>
-                  </target>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets><fileset><directory>${pekko.home}</directory></fileset></filesets>
                 </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>engine-classes</id><phase>prepare-package</phase><goals><goal>copy-resources</goal></goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/pekko-classes</outputDirectory>
+                  <resources>
+                    <resource><directory>${project.build.testOutputDirectory}</directory><includes><include>hearsay/engines/pekko/**</include></includes></resource>
+                    <resource><directory>src/engines/pekko/resources</directory></resource>
+                    <resource><directory>${project.build.outputDirectory}</directory></resource>
+                  </resources>
+                </configuration>
+              </execution>
+              <execution>
+                <id>engine-launcher</id><phase>prepare-package</phase><goals><goal>copy-resources</goal></goals>
+                <configuration>
+                  <outputDirectory>${pekko.home}</outputDirectory>
+                  <escapeWindowsPaths>false</escapeWindowsPaths>
+                  <resources><resource><directory>src/engines/pekko/launcher</directory><filtering>true</filtering></resource></resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>engine</id><phase>package</phase><goals><goal>jar</goal></goals>
+                <configuration>
+                  <classesDirectory>${project.build.directory}/pekko-classes</classesDirectory>
+                  <outputDirectory>${pekko.home}/lib</outputDirectory>
+                  <classifier>pekko</classifier>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>train-engine</id><phase>package</phase><goals><goal>exec</goal></goals>
+                <configuration><commandlineArgs>-cp %classpath src/build/TrainEngine.java "${pekko.home}"</commandlineArgs></configuration>
               </execution>
             </executions>
           </plugin>
         </plugins>
       </build>
     </profile>
+
     <profile>
-      <!-- mvn -Pdist package : target/dist/hearsay, the program with its own runtime -->
+      <!-- mvn -Pdist package: builds the application with its own Java runtime in target/dist. -->
       <id>dist</id>
+      <properties><picocli.jar>${project.build.directory}/modules/picocli-${picocli.version}.jar</picocli.jar></properties>
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
-            <version>3.9.0</version>
             <executions>
               <execution>
-                <id>module-path</id>
-                <phase>prepare-package</phase>
-                <goals><goal>copy-dependencies</goal></goals>
+                <id>module-path</id><phase>prepare-package</phase><goals><goal>copy-dependencies</goal></goals>
                 <configuration>
                   <includeScope>runtime</includeScope>
                   <outputDirectory>${project.build.directory}/modules</outputDirectory>
@@ -750,7 +594,7 @@
             </executions>
           </plugin>
           <plugin>
-            <!-- target/bom.json: what others wrote and the program holds. -->
+            <!-- Writes the software bill of materials to target/bom.json. -->
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
             <version>2.9.3</version>
@@ -762,9 +606,7 @@
             <artifactId>jpackage-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>app-image</id>
-                <phase>package</phase>
-                <goals><goal>jpackage</goal></goals>
+                <id>app-image</id><phase>package</phase><goals><goal>jpackage</goal></goals>
                 <configuration>
                   <type>APP_IMAGE</type>
                   <name>hearsay</name>
@@ -778,21 +620,22 @@
                   <destination>${project.build.directory}/dist</destination>
                   <removeDestination>true</removeDestination>
                   <jLinkOptions>
-                    <!-- Not strip-debug: the messages of hearsay.base.contract name class and line. Nor the native
-                         symbols: that needs objcopy, which a plain Debian lacks. -->
+                    <!-- No strip-debug: contract messages need line numbers, and it requires objcopy. -->
                     <jLinkOption>--no-header-files</jLinkOption>
                     <jLinkOption>--no-man-pages</jLinkOption>
-                    <!-- Only what is hardly ever read: compressed, a module takes half as much on disk, and twice as
-                         much in a package. -->
+                    <!-- Compress only rarely read modules, because compressed modules make the package larger. -->
                     <jLinkOption>--compress=zip-9:filter=/java.desktop/**,/java.xml/**</jLinkOption>
-                    <!-- Numbers, and what a language calls itself. -->
+                    <!-- Number formats and language names. -->
                     <jLinkOption>--include-locales=en,de,tr</jLinkOption>
-                    <!-- The toolkit's libraries lie beside the modules (see below). Java's own for sound, splash screens
-                         and text are never asked for. -->
+                    <!-- finish-linux-image installs JavaFX's libraries separately. The other files are unused. -->
                     <jLinkOption>--exclude-resources=/javafx.graphics/*.so,/atlantafx.base/**/nord-*,/atlantafx.base/**/cupertino-*,/atlantafx.base/**/dracula.*</jLinkOption>
                     <jLinkOption>--exclude-files=/java.desktop/lib/libjsound.so,/java.desktop/lib/libsplashscreen.so,/java.desktop/lib/libfontmanager.so,/java.desktop/lib/libfreetype.so</jLinkOption>
                   </jLinkOptions>
                   <winConsole>true</winConsole>
+                  <additionalOptions>
+                    <option>@src/deploy/jpackage/common.args</option>
+                    <option>@src/deploy/jpackage/${jpackage.platform}.args</option>
+                  </additionalOptions>
                   <javaOptions>
                     <javaOption>--enable-native-access=javafx.graphics</javaOption>
                     <javaOption>${hearsay.windowClass}</javaOption>
@@ -802,67 +645,28 @@
             </executions>
           </plugin>
           <plugin>
-            <!-- On Linux our own launcher takes the place of jpackage's, which knows one set of options for all
-                 commands and does not start where a locale is missing. Then the image runs twice, as a server and
-                 as the window, and keeps the classes it loaded, ready to use: it starts in about half the time.
-                 Of the window it also keeps which methods ran very often, from a run that only counted them (tier 2):
-                 Java then compiles those early and without measuring what they do, until they have run much more
-                 often. After a run as usual it would optimize them all before the window is shown.
-                 Elsewhere the image is as jpackage makes it. -->
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <!-- Else a fifth of a node's start goes to reading the classes that read its options. -->
-                <id>newer-classes</id>
-                <phase>prepare-package</phase>
-                <goals><goal>run</goal></goals>
+                <!-- Loading picocli's old class files would take a fifth of a node's start-up time. -->
+                <id>newer-classes</id><phase>prepare-package</phase><goals><goal>exec</goal></goals>
                 <configuration>
-                  <target>
-                    <exec executable="${javafx.executable}" failonerror="true">
-                      <arg value="-cp"/><arg value="${info.picocli:picocli:jar}"/>
-                      <arg value="${project.basedir}/src/main/launcher/NewerClasses.java"/>
-                      <arg value="${info.picocli:picocli:jar}"/>
-                      <arg value="${project.build.directory}/newer-modules/picocli.jar"/>
-                    </exec>
-                  </target>
+                  <commandlineArgs>-cp "${picocli.jar}" src/main/launcher/NewerClasses.java "${picocli.jar}" "${project.build.directory}/newer-modules/picocli.jar"</commandlineArgs>
                 </configuration>
               </execution>
               <execution>
-                <id>train-start</id>
-                <phase>package</phase>
-                <goals><goal>run</goal></goals>
+                <id>manual</id><phase>package</phase><goals><goal>exec</goal></goals>
                 <configuration>
-                  <target>
-                    <!-- The toolkit looks for its libraries here first; else each start would unpack them from the
-                         modules into the user's home, and compare them with what lies there. -->
-                    <unzip dest="${project.build.directory}/dist/hearsay/lib/runtime/lib">
-                      <fileset dir="${project.build.directory}/modules" includes="javafx-graphics-*-linux*.jar"/>
-                      <patternset includes="*.so"/>
-                    </unzip>
-                    <exec executable="${javafx.executable}" failonerror="true">
-                      <arg value="-cp"/><arg pathref="maven.compile.classpath"/>
-                      <arg value="${project.basedir}/src/main/launcher/Manual.java"/>
-                      <arg value="${project.build.directory}/dist/hearsay/share"/>
-                    </exec>
-                    <exec executable="sh" os="Linux" dir="${project.build.directory}/dist/hearsay" failonerror="true">
-                      <arg value="-ec"/>
-                      <arg value="
-                        rm lib/libapplauncher.so lib/hearsay.png lib/app/hearsay.cfg lib/app/.jpackage.xml;
-                        install -m 755 ${project.basedir}/src/main/launcher/hearsay bin/hearsay;
-                        install -m 644 ${project.basedir}/src/main/launcher/window.options lib/app;
-                        if command -v strip; then strip lib/runtime/lib/*.so lib/runtime/lib/server/*.so; fi;
-                        train() {
-                          cache=$1; options=$2; shift 2;
-                          lib/runtime/bin/java $options -Xlog:disable -XX:AOTCacheOutput=lib/app/$cache.aot
-                            --enable-native-access=javafx.graphics -m hearsay/hearsay.cli.Main train $@;
-                        };
-                        train server '-XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining';
-                        train window '@lib/app/window.options ${hearsay.windowClass} -XX:TieredStopAtLevel=2
-                          -XX:Tier3InvocationThreshold=5000 -XX:Tier3MinInvocationThreshold=2500
-                          -XX:Tier3CompileThreshold=50000' --window"/>
-                    </exec>
-                  </target>
+                  <commandlineArgs>-cp %classpath src/main/launcher/Manual.java "${project.build.directory}/dist/hearsay/share"</commandlineArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>finish-linux-image</id><phase>package</phase><goals><goal>exec</goal></goals>
+                <configuration>
+                  <skip>${linux.skip}</skip>
+                  <executable>sh</executable>
+                  <commandlineArgs>src/build/finish-linux-image "${project.build.directory}" "${javafx.executable}" ${hearsay.windowClass}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>
@@ -870,6 +674,7 @@
         </plugins>
       </build>
     </profile>
+
     <profile>
       <!-- mvn -Prelease jreleaser:config : see src/deploy/release/jreleaser.yml -->
       <id>release</id>
