@@ -18,6 +18,7 @@ import hearsay.teach.classroom.Classroom;
 import hearsay.teach.lesson.grade.StudentSeed;
 import hearsay.teach.vote.LocalAddresses;
 import hearsay.ui.model.LabOptions;
+import hearsay.ui.model.message.AddressWarning;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.shell.LabWindow;
 import hearsay.ui.shell.SpokenFeedback;
@@ -196,7 +197,7 @@ public final class LabArguments {
     var address = HostConverter.requireLocal(addresses.getFirst());
     if (host == null) {
       LocalAddresses.omittedRoute(addresses)
-          .map(route -> "hearsay: " + LocalAddresses.warning(addresses.getFirst(), route))
+          .map(route -> "hearsay: " + AddressWarning.text(addresses.getFirst(), route))
           .ifPresent(spec.commandLine().getErr()::println);
     }
     try (var classroom = Classroom.open(addresses.getFirst(), size)) {

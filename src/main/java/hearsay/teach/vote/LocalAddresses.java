@@ -1,6 +1,5 @@
 package hearsay.teach.vote;
 
-import hearsay.base.text.Texts;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.Inet4Address;
@@ -13,8 +12,6 @@ import java.util.Optional;
 
 /// The IP addresses at which phones on the local network can reach this machine.
 public final class LocalAddresses {
-  private static final Texts TEXTS = Texts.of(LocalAddresses.class, "addresses");
-
   /// An address reserved for documentation (RFC 5737), used only to look up the default route.
   private static final InetSocketAddress ROUTE_PROBE = new InetSocketAddress("192.0.2.1", 9);
 
@@ -41,12 +38,6 @@ public final class LocalAddresses {
   static Optional<InetAddress> omittedRoute(List<InetAddress> choices, InetAddress route) {
     var isKnown = !route.isLoopbackAddress() && !route.isAnyLocalAddress();
     return isKnown && !choices.contains(route) ? Optional.of(route) : Optional.empty();
-  }
-
-  /// Returns a warning that others may not reach `chosen`, because the machine normally uses
-  /// `route`.
-  public static String warning(InetAddress chosen, InetAddress route) {
-    return TEXTS.get("unreachable", chosen.getHostAddress(), route.getHostAddress());
   }
 
   /// Returns the source address of the default route, without sending a packet.

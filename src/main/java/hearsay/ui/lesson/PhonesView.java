@@ -4,9 +4,9 @@ import static hearsay.ui.lesson.PageParts.label;
 import static hearsay.ui.lesson.PageParts.link;
 
 import hearsay.base.text.Texts;
-import hearsay.teach.vote.LocalAddresses;
 import hearsay.ui.model.lesson.ClassVotes;
 import hearsay.ui.model.lesson.PhoneAccess;
+import hearsay.ui.model.message.AddressWarning;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.Locale;
@@ -56,7 +56,7 @@ record PhonesView(ClassVotes votes) {
           settings.getChildren().addFirst(choice(open));
         }
         open.omittedRoute()
-            .map(route -> label(LocalAddresses.warning(open.at(), route), "quiet"))
+            .map(route -> label(AddressWarning.text(open.at(), route), "quiet"))
             .ifPresent(settings.getChildren()::addFirst);
         yield settings;
       }
