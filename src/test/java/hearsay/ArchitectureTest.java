@@ -106,7 +106,7 @@ class ArchitectureTest {
   private static final String LAB =
       "base.contract engine.crdt engine.protocol engine.node engine.fault base.text base.file"
           + " base.concurrent journal cluster teach.lesson verify.simulation teach.vote"
-          + " teach.classroom";
+          + " teach.classroom base.platform";
   private static final String VIEW = LAB + " ui.model ui.draw ui.control";
 
   static Stream<Room> rooms() {
@@ -119,8 +119,10 @@ class ArchitectureTest {
         Room.of("base.text", "base.contract"),
         Room.of("base.concurrent", "base.contract"),
         Room.of("base.file", "base.contract base.text"),
+        Room.of("base.platform", "base.contract"),
         Room.of("engine.net.tls", "base.contract base.text base.file"),
-        Room.of("engine.net.http", "base.contract base.text base.file engine.net.tls"),
+        Room.of(
+            "engine.net.http", "base.contract base.platform base.text base.file engine.net.tls"),
         Room.of("teach.vote", "base.contract engine.net.http"),
         Room.of(
             "verify.conformance",
