@@ -44,6 +44,13 @@ public final class Visibility {
     return node.getScene() != null;
   }
 
+  /// Whether the node is in an open window. JavaFX discards the styles of a closed window, so
+  /// applying CSS there logs a warning for every colour.
+  public static boolean isInOpenWindow(Node node) {
+    var scene = node.getScene();
+    return scene != null && scene.getWindow() != null && scene.getWindow().isShowing();
+  }
+
   public static void bind(Node node, ObservableValue<Boolean> isPresent) {
     node.visibleProperty().bind(isPresent);
     node.managedProperty().bind(isPresent);

@@ -159,7 +159,7 @@ public final class LessonPane extends BorderPane {
 
   /// Shrinks the text until the answer options or the exam question are visible without scrolling.
   private void fitAnswers() {
-    if (getScene() == null || !(scrollPane.getContent() instanceof Region page)) {
+    if (!Visibility.isInOpenWindow(this) || !(scrollPane.getContent() instanceof Region page)) {
       return;
     }
     var answers =

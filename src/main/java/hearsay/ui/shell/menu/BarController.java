@@ -125,7 +125,7 @@ public final class BarController {
 
   private boolean tryFontSize(int pixels) {
     header.setStyle("-fx-font-size: " + pixels + "px");
-    if (header.getWidth() == 0) {
+    if (header.getWidth() == 0 || !Visibility.isInOpenWindow(header)) {
       return true;
     }
     header.applyCss();
