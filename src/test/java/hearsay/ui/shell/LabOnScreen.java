@@ -80,14 +80,15 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
     var model = start.call();
     FxToolkit.registerPrimaryStage();
     // A stage that others had keeps their place and size, which may reach beyond the screen.
-    FxToolkit.registerStage(Stage::new);
-    FxToolkit.setupStage(
-        stage -> {
+    FxToolkit.registerStage(
+        () -> {
+          var stage = new Stage();
           stage.setX(0);
           stage.setY(0);
           window = new LabWindow(stage, model);
           window.show(1000, 800);
           viewModel().appearance().levelProperty().set(level);
+          return stage;
         });
   }
 
@@ -99,7 +100,8 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
           viewModel().close();
           CurrentLanguage.set(Locale.ENGLISH); // whatever the test spoke
         });
-    FxToolkit.cleanupInput(robot);
+    robot.robotContext().getMouseRobot().releaseNoWait();
+    robot.robotContext().getKeyboardRobot().release();
   }
 
   /// As at a first start.
@@ -142,7 +144,7 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
 
   /// Clicks a control once it can be clicked.
   public void click(String id) {
-    await().atMost(LIMIT).until(() -> isShown(id) && !node(id).isDisabled());
+    until(() -> isShown(id) && !node(id).isDisabled());
     WaitForAsyncUtils.waitForFxEvents();
     // The robot aims once, and a busy machine may not have put the control in its place yet.
     run(
@@ -157,7 +159,7 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
 
   /// Opens a menu of the bar and clicks the items with these texts, in order.
   void choose(String menuId, String... texts) {
-    await().atMost(LIMIT).until(() -> isShown(menuId) && !node(menuId).isDisabled());
+    until(() -> isShown(menuId) && !node(menuId).isDisabled());
     robot.moveTo(menuId).press(MouseButton.PRIMARY).release(MouseButton.PRIMARY);
     for (var text : texts) {
       until(() -> item(text).isPresent());
@@ -198,7 +200,10 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
 
   /// On the headless platform a control stays pressed until another mouse button was.
   private void letGo() {
-    robot.clickOn(MouseButton.FORWARD).moveBy(1, 0);
+    var mouse = robot.robotContext().getMouseRobot();
+    mouse.pressNoWait(MouseButton.FORWARD);
+    mouse.releaseNoWait(MouseButton.FORWARD);
+    robot.moveBy(1, 0);
   }
 
   public Node node(String id) {

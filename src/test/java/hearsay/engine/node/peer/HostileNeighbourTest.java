@@ -92,7 +92,6 @@ class HostileNeighbourTest {
   }
 
   @Test
-  @Tag("long")
   void howeverManyNamesNeverAnswerNothingGrowsBeyondItsBound() {
     var core = Nodes.node(CounterRule.PN, 4);
 
@@ -105,7 +104,6 @@ class HostileNeighbourTest {
 
   /// Each of them asks to be told of every actor, and then all actors change at once.
   @Test
-  @Tag("long")
   void howeverManyNamesAskForAllNewsItGoesToFew() {
     var core = Nodes.node(CounterRule.PN, 4);
     var actors = IntStream.range(0, 500).mapToObj(i -> new ActorId("planted", i)).toList();
@@ -240,7 +238,6 @@ class HostileNeighbourTest {
 
   /// Each of thirty shows that it reads, and asks for the whole state again and again.
   @Test
-  @Tag("long")
   void howeverManyClaimedNamesAskTheyAreToldOnlySoManyEntriesASecondTogether() {
     var core = rich(5_000);
     var everything = new Message.Request(null, null, PnCounter.empty());
