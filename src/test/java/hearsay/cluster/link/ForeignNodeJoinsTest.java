@@ -208,6 +208,7 @@ class ForeignNodeJoinsTest {
   }
 
   @Test
+  @Tag("long")
   void aNewNodeGetsToKnowItToo() throws IOException, InterruptedException {
     join();
 
@@ -234,6 +235,7 @@ class ForeignNodeJoinsTest {
   }
 
   @Test
+  @Tag("long")
   void itsCutsOutliveAForkAndCanBeUndoneThere() throws IOException, InterruptedException {
     join();
     var cut = Set.of(from("n1"), to("n1"));

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A class over real sockets, and those who would like to be in it.
@@ -89,6 +90,7 @@ class ClassroomTest {
   }
 
   @Test
+  @Tag("long")
   void whoIsRemovedIsToldAndBelievedByNobody() throws Exception {
     var classroom = classroom(5);
     var ada = join(classroom, "Ada");

@@ -28,6 +28,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
@@ -96,6 +97,7 @@ class ArchitectureOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void clickStopsTheServerAndAnotherStartsItAndHeartbeatsFillIt() {
     showArchitecture();
     untilText("#discovery-registered", GRAPH.text("server.registered", "3"));

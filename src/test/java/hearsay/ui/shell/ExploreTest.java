@@ -22,6 +22,7 @@ import javafx.scene.Node;
 import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -50,6 +51,7 @@ class ExploreTest {
   }
 
   @Test
+  @Tag("long")
   void anExpertSwitchesAmnesiaOnAndTheBarWarnsUntilItIsMended() {
     expert();
     assertThat(lab.isShown("#mistake")).isFalse();
@@ -82,6 +84,7 @@ class ExploreTest {
   }
 
   @Test
+  @Tag("long")
   void whereALogIsKeptAmnesiaSaysWhyItCantBe() {
     keepLogs();
     expert();
@@ -94,6 +97,7 @@ class ExploreTest {
   }
 
   @Test
+  @Tag("long")
   void aWarningIsNeverFoldedAway() {
     lab.run(() -> lab.viewModel().amnesia().toggle());
 
@@ -114,6 +118,7 @@ class ExploreTest {
   }
 
   @Test
+  @Tag("long")
   void theArchitectureIsShownAndItsServerStoppedAndStartedByClicks() {
     lab.choose("#menu-view", SHELL.text("command.architecture"));
     lab.until(() -> lab.isShown("#discovery-server"));

@@ -64,6 +64,7 @@ class LanguageOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void theBarFollowsEachChangeOfLanguageNotOnlyTheFirst() {
     for (var language : List.of("de", "tr", "en", "de", "en")) {
       var before = lab.onFx(() -> lab.text("#healAll"));

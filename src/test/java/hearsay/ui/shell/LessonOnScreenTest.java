@@ -23,6 +23,7 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.text.Text;
 import javafx.stage.Window;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -143,6 +144,7 @@ class LessonOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void whereHandsAreCountedLettersAreCommandsAndNoNumberLooksLargerThanAnother() {
     goToTheFirstQuestion();
     lab.click("#classVote");
@@ -166,6 +168,7 @@ class LessonOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void theSecondHalfOfADoubleClickCancelsNoVote() {
     goToTheFirstQuestion();
     lab.click("#classVote");
@@ -235,6 +238,7 @@ class LessonOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void whatALessonSaysChangesItsLanguageAtOnce() {
     lab.robot().type(KeyCode.F2);
     lab.until(() -> lab.isShown("#lesson-one-click"));
@@ -291,6 +295,7 @@ class LessonOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void aRemoteThatInsistsGetsPastASecondRoundInWhichNobodyVotes() {
     goToTheFirstQuestion();
     lab.click("#classVote");

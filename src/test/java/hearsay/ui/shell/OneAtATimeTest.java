@@ -10,6 +10,7 @@ import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
 import java.util.Map;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -35,6 +36,7 @@ class OneAtATimeTest {
   }
 
   @Test
+  @Tag("long")
   void aTabChosenWhereLargeTextLeavesNoRoomForItGetsTheWindow() {
     lab.run(
         () -> {
@@ -67,6 +69,7 @@ class OneAtATimeTest {
   }
 
   @Test
+  @Tag("long")
   void theSheetOfKeysFitsWindowsOfAnyHeight() {
     for (var height : List.of(600, 690, 780)) {
       lab.run(

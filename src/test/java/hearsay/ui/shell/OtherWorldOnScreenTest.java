@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import javafx.geometry.Bounds;
 import javafx.scene.control.Button;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +80,7 @@ class OtherWorldOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void theOtherWorldOfAPageThatWasLeftLiesBesideTheClusterOfThen() throws IOException {
     var more = "  - {say: {en: More.}, do: [add 4 at n2], until: settled}\nclaims:";
     var file = Files.writeString(directory.resolve("on.yaml"), LESSON.replace("claims:", more));
@@ -100,6 +102,7 @@ class OtherWorldOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void onAProjectorTheOtherWorldHasRoomForItsVerdictAndForWhy() throws IOException {
     var file = Files.writeString(directory.resolve("apart.yaml"), LESSON);
     lab.run(() -> lab.viewModel().appearance().projectorProperty().set(true));

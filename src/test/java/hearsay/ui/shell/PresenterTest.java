@@ -18,6 +18,7 @@ import java.util.concurrent.Callable;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,6 +120,7 @@ class PresenterTest {
   }
 
   @Test
+  @Tag("long")
   void theSheetFitsTheSmallestWindowAndAMenuKeepsItsKeysFromIt() {
     makeSmallest();
     lab.robot().clickOn("#menu-file");
@@ -133,6 +135,7 @@ class PresenterTest {
   }
 
   @Test
+  @Tag("long")
   void aKeyTriedOnTheSheetOfKeysActsInSight() {
     lab.click("#help");
     lab.until(() -> lab.isShown("#content"));
@@ -213,6 +216,7 @@ class PresenterTest {
   }
 
   @Test
+  @Tag("long")
   void theSmallestWindowHasTheProjectorOnItsBarAndThenStillAMinusOnEachCard() {
     makeSmallest();
 
@@ -227,6 +231,7 @@ class PresenterTest {
   }
 
   @Test
+  @Tag("long")
   void theCrossOfASmallCardRestartsItsNode() {
     crashOnASmallCard();
 
@@ -236,6 +241,7 @@ class PresenterTest {
   }
 
   @Test
+  @Tag("long")
   void arrowsLeadFromACardThatWasClickedToASmallOneThatIsDown() {
     crashOnASmallCard();
 
@@ -246,6 +252,7 @@ class PresenterTest {
   }
 
   @Test
+  @Tag("long")
   void aQuestionIsReadToItsEndInHalfOfTheSmallestWindow() {
     var choice = lab.viewModel().choice();
     makeSmallest();

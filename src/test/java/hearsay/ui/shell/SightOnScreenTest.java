@@ -11,6 +11,7 @@ import javafx.geometry.Point2D;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.PickResult;
 import javafx.scene.input.ScrollEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -21,6 +22,7 @@ class SightOnScreenTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 
   @Test
+  @Tag("long")
   void nearThePointerALinkIsCutAndANodeCountsWhereTheyAreSeen() {
     lab.until(() -> lab.sockets(LINK) > 0);
     var before = lab.middle(LINK);

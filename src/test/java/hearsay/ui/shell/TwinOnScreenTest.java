@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,6 +89,7 @@ class TwinOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void bothGraphsHaveTheSameRoomThoughOneVerdictTakesMore() {
     lab.run(() -> lab.stage().setWidth(1_281));
     lab.run(() -> twin().verdict().whyShownProperty().set(true));
@@ -104,6 +106,7 @@ class TwinOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void aLongVerdictMovesNoCard() {
     var graph = lab.onFx(() -> lab.stage().getScene().lookup("#twin .graph"));
     lab.run(() -> twin().pace().togglePause());
@@ -128,6 +131,7 @@ class TwinOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void arrowsStayAmongTheAnswersToAQuestion() {
     lab.run(() -> lab.viewModel().choice().askForLog(true));
     lab.until(() -> "keep".equals(lab.stage().getScene().getFocusOwner().getId()));
@@ -138,6 +142,7 @@ class TwinOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void whereThereIsLittleRoomEachSaysItsVerdictAlone() {
     lab.run(() -> lab.stage().setWidth(1_400));
     lab.until(() -> lab.isShown("#detail"));
@@ -167,6 +172,7 @@ class TwinOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void theInspectorTellsOfTheSideOnWhichSomethingWasSelectedLast() {
     lab.run(() -> lab.viewModel().selection().selectedNodeProperty().set("n1"));
 
@@ -188,6 +194,7 @@ class TwinOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void bothGossipOtherwiseAndKeepWhatTheyHold() {
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
     lab.until(() -> say(there(), 1));
@@ -203,6 +210,7 @@ class TwinOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void whatIsClickedAndCutOnEitherSideWhileBothRestartIsDoneOnBoth() {
     var before = twin();
 
@@ -223,6 +231,7 @@ class TwinOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void theSignOfAPauseCoversNoHeading() {
     lab.run(
         () -> {
@@ -235,6 +244,7 @@ class TwinOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void healAllIsThereForWhatIsCutInTheOtherAlone() {
     twin().cluster().steps().sever(Set.of(new Link("n1", "n2")), "Cut");
 
@@ -245,6 +255,7 @@ class TwinOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void faultsAreOfTheSideOnWhichALinkIsSelectedAndMakeWayWhereTwoHaveNoRoom() {
     lab.fillScreen();
     lab.run(
@@ -263,6 +274,7 @@ class TwinOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void theHeadingFollowsWhenTheFirstIsRewired() {
     lab.run(() -> lab.viewModel().twin().end());
     var twin = lab.viewModel().twin();
@@ -286,6 +298,7 @@ class TwinOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void aFrameThatIsDroppedHereIsDroppedThere() {
     lab.run(() -> lab.viewModel().twin().end());
     lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(InjectedBug.SUMS)));
@@ -318,6 +331,7 @@ class TwinOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void aMomentTakesItsPlaceOnlyIfSomebodySaysSo() {
     var before = twin();
 
@@ -330,6 +344,7 @@ class TwinOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void whoSavesIsToldThatItIsOneSide(@TempDir Path directory) {
     var said = new CompletableFuture<String>();
     var captions = lab.viewModel().captions().currentProperty();
@@ -346,6 +361,7 @@ class TwinOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void aRumourThatIsTracedThereIsToldOfInTheInspector() {
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
     lab.until(() -> say(there(), 1));
@@ -363,6 +379,7 @@ class TwinOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void whoForksIsToldThatBothEnd() {
     var choice = lab.viewModel().choice();
 
@@ -401,6 +418,7 @@ class TwinOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void eachSideSaysWhatAClickTook() {
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
 

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,7 @@ class DiscoveryClientTest {
   }
 
   @Test
+  @Tag("long")
   void heartbeatsKeepANodeListedBeyondItsTtl() throws IOException {
     var heard = new RecordingListener();
     try (var server = server(0)) {
@@ -338,6 +340,7 @@ class DiscoveryClientTest {
   }
 
   @Test
+  @Tag("long")
   void manyNodesOfOneProcessFindEachOther(TestReporter reporter) throws IOException {
     var nodes = Integer.getInteger("hearsay.discovery.nodes", 200);
     var heard = new ArrayList<RecordingListener>();

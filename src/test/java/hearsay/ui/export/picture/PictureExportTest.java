@@ -34,6 +34,7 @@ import javax.imageio.ImageIO;
 import javax.imageio.ImageReader;
 import javax.imageio.metadata.IIOMetadataNode;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -216,6 +217,7 @@ class PictureExportTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("long")
   void aCaptionTellsWhatAndWhenAndLeavesThePictureItsSize(View view) throws Exception {
     var options =
         new Options(
@@ -271,6 +273,7 @@ class PictureExportTest {
   }
 
   @Test
+  @Tag("long")
   void longStretchIsPlayedFaster() throws IOException {
     var longer = RecordedStory.session(120);
     var last = longer.journal().end();

@@ -25,6 +25,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Labels of sides among cards, on screens from a small laptop's to a projector's.
@@ -32,6 +33,7 @@ class HullLayoutTest {
   private static final int SEEDS = 300;
 
   @Test
+  @Tag("long")
   void wordsOfASideStandInNoOtherHullAndNearestToItsOwnCards() {
     for (var seed = 0; seed < SEEDS; seed++) {
       var random = new Random(seed);

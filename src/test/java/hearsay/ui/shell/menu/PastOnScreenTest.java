@@ -37,6 +37,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +86,7 @@ class PastOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void lookingBackMovesNeitherCardsNorButtonsAndCoversNoWords() {
     clickAndSpread();
     lab.run(() -> lab.viewModel().selection().showCausality(30));
@@ -99,6 +101,7 @@ class PastOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void aChartHasEachMomentRightBelowWhereTheScrubberHasIt() {
     clickAndSpread();
     lab.viewModel().cluster().time().pause();
@@ -128,6 +131,7 @@ class PastOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void whoListensIsToldOfTheWayIntoThePastAndBack() {
     var heard = new CopyOnWriteArrayList<String>();
     clickAndSpread();
@@ -148,6 +152,7 @@ class PastOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void aKeyThatIsHeldShowsTheOtherOfNowAndThen() {
     clickAndSpread();
     lab.run(() -> lab.viewModel().timeline().seek(30));
@@ -180,6 +185,7 @@ class PastOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void aNameForAMomentIsTypedAndItsLettersAreNoCommands() {
     clickAndSpread();
     lab.robot().type(KeyCode.B);
@@ -207,6 +213,7 @@ class PastOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void whoScrolledUpInTheEventsStaysThereWhileMoreHappens() {
     clickAndSpread();
     lab.click("#tab-events");
@@ -230,6 +237,7 @@ class PastOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void lettersOfASearchAreNoCommandsAndEscapeLeavesIt() {
     lab.click("#tab-events");
     lab.click("#eventSearch");
@@ -261,6 +269,7 @@ class PastOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void theVerdictOfThePastLiesWithinItsFrame() {
     clickAndSpread();
     lab.robot().type(KeyCode.PAGE_UP);
@@ -326,6 +335,7 @@ class PastOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void aMomentFarIntoALongRecordingIsFoundInTheEvents() {
     var story = Story.of(CounterRule.PN, "n1");
     IntStream.range(0, 10_000)
