@@ -28,6 +28,7 @@ final class StableLayout {
   private record Basis(double width, double height, TextSize text, Set<String> nodes) {}
 
   private @Nullable Basis basis;
+  private @Nullable Basis latest;
 
   /// See [CardLayout#plan] for the parameters.
   CardPlan plan(
@@ -35,6 +36,8 @@ final class StableLayout {
     var fresh = ClusterLayout.plan(area.width(), area.height(), snapshot, positions, text);
     var wanted = new Basis(area.width(), area.height(), text, snapshot.nodes().keySet());
     var from = basis;
+    var last = latest;
+    latest = wanted;
     if (from != null
         && !from.equals(wanted)
         && from.nodes().equals(wanted.nodes())
@@ -43,9 +46,11 @@ final class StableLayout {
         && from.nodes().size() <= MAX_NODES
         && NodePlacement.isFree(snapshot)) {
       var earlier =
-          ClusterLayout.plan(from.width(), from.height(), snapshot, positions, from.text());
-      var stretched = stretch(earlier, from, fresh, wanted, positions.keySet());
-      if (stretched.isPresent()) {
+          ClusterLayout.plan(from.width(), from.height(), snapshot, Map.of(), from.text());
+      var stretched = stretch(earlier, from, fresh, wanted, positions);
+      // A dragged card may crowd its neighbours, which is no reason to shuffle all the others.
+      if (stretched.isPresent()
+          && (fits(stretched.get()) || (wanted.equals(last) && !positions.isEmpty()))) {
         return stretched.get();
       }
     }
@@ -57,9 +62,9 @@ final class StableLayout {
     return Math.max(length, other) < 2.5 * Math.min(length, other);
   }
 
-  /// Puts the cards of `fresh` at the relative positions of `earlier`; empty if they do not fit.
+  /// Puts the cards of `fresh` at the relative positions of `earlier`; empty if some have none.
   private static Optional<CardPlan> stretch(
-      CardPlan earlier, Basis from, CardPlan fresh, Basis to, Set<String> dragged) {
+      CardPlan earlier, Basis from, CardPlan fresh, Basis to, Map<String, double[]> dragged) {
     if (!earlier.boxes().keySet().equals(to.nodes())
         || !fresh.boxes().keySet().equals(to.nodes())) {
       return Optional.empty(); // external nodes share a card of another size
@@ -68,7 +73,13 @@ final class StableLayout {
     var metrics = fresh.metrics();
     var scaled =
         names.stream()
-            .map(name -> earlier.box(name).center())
+            .map(
+                name -> {
+                  var at = dragged.get(name);
+                  return at == null
+                      ? earlier.box(name).center()
+                      : new Point(at[0] * from.width(), at[1] * from.height());
+                })
             .map(
                 at ->
                     new Point(
@@ -76,12 +87,14 @@ final class StableLayout {
             .map(at -> Box.around(at, metrics.width(), metrics.height()))
             .map(box -> box.clampedTo(to.width(), to.height(), MARGIN))
             .toList();
-    var isPinned = names.stream().map(dragged::contains).toList();
+    var isPinned = names.stream().map(dragged::containsKey).toList();
     var placed = Separation.separate(scaled, isPinned, to.width(), to.height(), GAP);
     var boxes = new LinkedHashMap<String, Box>();
     names.forEach(name -> boxes.put(name, placed.get(boxes.size())));
-    return Clearance.areApart(placed, 1)
-        ? Optional.of(new CardPlan(metrics, boxes))
-        : Optional.empty();
+    return Optional.of(new CardPlan(metrics, boxes));
+  }
+
+  private static boolean fits(CardPlan plan) {
+    return Clearance.areApart(List.copyOf(plan.boxes().values()), 1);
   }
 }
