@@ -242,6 +242,9 @@ class SelectionOnScreenTest {
     lab.viewModel().cluster().time().pause();
     lab.click("#plus-n1");
     lab.until(() -> lab.text("#value-n1").equals("1"));
+    // The button's tooltip would cover the link and take the next click.
+    lab.robot().moveTo(lab.middle(new Link("n3", "n4")));
+    lab.until(() -> Window.getWindows().stream().noneMatch(PopupWindow.class::isInstance));
     return pauseHalfway(flight -> lab.now().wouldChangeReceiver(flight));
   }
 

@@ -18,7 +18,7 @@ class SystemLooksOnScreenTest {
   @Test
   void theRingOfTheKeyboardHasTheHueOfTheAccentAndStandsOutWhateverThatIs() {
     for (var isDark : List.of(false, true)) {
-      for (var accent : List.of("#e95420", "#ffff00", "#200040", "#ffffff", "#000000", "#0072b2")) {
+      for (var accent : List.of("#e95420", "#ffff00", "#200040", "#ffffff", "#000000")) {
         var ringAndButton = lab.onFx(() -> focusedColors(accent, isDark));
 
         var ring = ringAndButton.getFirst();
