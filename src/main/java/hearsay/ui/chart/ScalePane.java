@@ -172,6 +172,7 @@ public final class ScalePane extends VBox {
     var cancel = button(() -> TEXTS.get("cancel"), "scaleCancel", lab::cancel);
     Visibility.bind(cancel, isRunning);
     var progress = label("", "quiet");
+    progress.setId("scaleProgress");
     LocalizedBindings.bind(
         progress.textProperty(),
         () ->

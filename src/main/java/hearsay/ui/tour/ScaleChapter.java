@@ -7,6 +7,7 @@ import java.util.Optional;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.Label;
 import javafx.scene.control.RadioButton;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
@@ -29,18 +30,29 @@ record ScaleChapter(TourDriver driver) {
           ((ChoiceBox<?>) scene.lookup("#scaleEnd")).getSelectionModel().select(SIZE_OPTION);
           ((Button) scene.lookup(START)).fire();
         });
-    FxThread.until(() -> "the scale simulation has finished", scene.lookup(START)::isVisible);
+    untilFinished("the scale simulation", scene);
     driver.capture("33-scale-lab", scene);
     FxThread.run(
         () -> {
           ((RadioButton) scene.lookup("#scaleKill")).fire();
           ((Button) scene.lookup(START)).fire();
         });
-    FxThread.until(
-        () -> "the mass failure simulation has finished", scene.lookup(START)::isVisible);
+    untilFinished("the mass failure simulation", scene);
     driver.capture("33-mass-failure", scene);
     FxThread.run(scene.getWindow()::hide);
     driver.robot().type(KeyCode.E);
+  }
+
+  /// Waits for as long as a simulation makes progress, because its duration depends on the machine.
+  private static void untilFinished(String simulation, Scene scene) {
+    var start = FxThread.get(() -> scene.lookup(START));
+    var progress = FxThread.get(() -> (Label) scene.lookup("#scaleProgress"));
+    while (!FxThread.get(start::isVisible)) {
+      var before = FxThread.get(progress::getText);
+      FxThread.until(
+          () -> simulation + " makes progress",
+          () -> start.isVisible() || !progress.getText().equals(before));
+    }
   }
 
   private static Optional<Scene> scene() {
