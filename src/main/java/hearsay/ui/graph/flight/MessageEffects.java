@@ -107,7 +107,11 @@ public final class MessageEffects {
             < FlightTable.SHORTEST_SHOWN_NANOS * at.clockRate()) {
       addArrival(MessageEffect.Kind.FLASH, frame.link(), shape, "", entry);
     }
-    var kind = kind(frame.reception());
+    // An older version is routine gossip, unlike a conflict between equal versions.
+    var kind =
+        frame.reason().hasKey("version.old")
+            ? MessageEffect.Kind.REDUNDANT
+            : kind(frame.reception());
     var text = kind == MessageEffect.Kind.REJECTED ? frame.reason().text() : "";
     addArrival(kind, frame.link(), shape, text, entry);
   }
