@@ -40,6 +40,9 @@ final class LessonStage implements LessonCluster {
   /// True until the cluster that the lesson requested has started.
   private boolean isStartingOver;
 
+  /// The caption to show once that cluster has started; empty for none.
+  private String restartCaption = "";
+
   /// Whether the lesson's cluster has to wait because another cluster is still starting.
   private boolean isQueued;
 
@@ -59,6 +62,7 @@ final class LessonStage implements LessonCluster {
     trouble = "";
     if (command instanceof Command.StartOver(var rule)) {
       isStartingOver = true;
+      restartCaption = "";
       choice.startOver(Objects.requireNonNullElse(rule, choice.ruleProperty().get()));
     } else {
       running.command(
@@ -78,7 +82,8 @@ final class LessonStage implements LessonCluster {
     var nodes =
         new LabSettings.Nodes(
             needs.nodes(), needs.rule(), needs.topology(), snapshot().hopNanos(), needs.isLogged());
-    isStartingOver = choice.reportStart(choice.start(nodes), TEXTS.get("lesson.replaying"));
+    restartCaption = TEXTS.get("lesson.replaying");
+    isStartingOver = choice.start(nodes);
   }
 
   @Override
@@ -108,6 +113,11 @@ final class LessonStage implements LessonCluster {
   /// Handles a cluster replacement, and returns whether the lesson requested it.
   boolean clusterChanged() {
     var wasAsked = isStartingOver;
+    if (wasAsked) {
+      // Restoring the previous run would end the lesson, so that offer is withdrawn.
+      captions.clear();
+      captions.showText(restartCaption);
+    }
     isStartingOver = false;
     wasLessonCluster = isLessonCluster;
     isLessonCluster = wasAsked;
