@@ -74,6 +74,20 @@ public final class NodeCommands {
             captions::showText);
   }
 
+  /// Removes a node, after confirmation if it stores updates that no other node has.
+  public void askToRemove(String node) {
+    var loss = atRisk(node);
+    if (loss.isEmpty()) {
+      remove(node);
+    } else if (gate.requiring(Control.NODES).isOpen()) {
+      gate.confirmation()
+          .ask(
+              () -> TEXTS.get("held.alone", loss.get().text(), node),
+              () -> TEXTS.get("remove.yes"),
+              () -> remove(node));
+    }
+  }
+
   /// Describes the updates that only this node stores; empty if there are none.
   public String heldOnlyBy(String node) {
     return atRisk(node).map(loss -> TEXTS.get("held.alone", loss.text(), node)).orElse("");

@@ -9,6 +9,7 @@ import hearsay.journal.event.JournalEvent.NodeStarted;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
+import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
@@ -76,9 +77,13 @@ public final class RestartReports {
     if (snapshot.rule() == CounterRule.PART0) {
       return TEXTS.phrase("back.empty", node, isFilled);
     }
-    return snapshot.environment().isAmnesiac()
-        ? TEXTS.phrase("back.amnesia", node)
-        : TEXTS.phrase("back.new", node, isFilled);
+    if (snapshot.environment().isAmnesiac()) {
+      return TEXTS.phrase("back.amnesia", node);
+    }
+    var entry = Replicas.of(snapshot).label(back.actor());
+    return entry.equals(node)
+        ? TEXTS.phrase("back.new", node, isFilled)
+        : TEXTS.phrase("back.entry", node, entry);
   }
 
   private static boolean canRecoverFromPeers(String node, ClusterSnapshot snapshot) {

@@ -10,6 +10,7 @@ import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.ui.graph.model.LastOperation;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.shell.action.Action;
@@ -52,10 +53,12 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
                 () -> operations.incrementConcurrently(lab.partitions().leftToRight()))
             .enabledIf(() -> isLive() && !operations.isLocked()),
         queue(),
+        perNode("node.trace", node -> true, this::traceLatest).enabledIf(() -> true),
         SEPARATOR,
         Action.of("nodes.more", shape::addOne).enabledIf(this::isLive),
         Action.of("nodes.less", shape::removeOne).enabledIf(this::isLive),
         ActionGroup.dynamic("nodes.count", this::nodeCounts).enabledIf(this::isLive),
+        perNode("node.remove", node -> !node.isExternal(), lab.nodes()::askToRemove),
         perNode("node.crash", NodeSnapshot::isRunning, lab.nodes()::askToCrash),
         perNode("node.restart", ClusterMenus::isDown, lab.nodes()::restart),
         SEPARATOR,
@@ -122,6 +125,14 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
     return ActionGroup.dynamic(
             key, () -> nodeActions(NodeSnapshot::isRunning, handler).map(withDigit).toList())
         .enabledIf(this::isLive);
+  }
+
+  private void traceLatest(String node) {
+    var found =
+        LastOperation.of(lab.timeline().journal(), node, lab.snapshotProperty().get().position());
+    if (found.isEmpty() || !lab.selection().trace(found.getAsLong())) {
+      lab.captions().showText(TEXTS.phrase("node.trace.none", NodeNames.printable(node)));
+    }
   }
 
   private ActionGroup queue() {

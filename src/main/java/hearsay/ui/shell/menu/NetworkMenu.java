@@ -67,6 +67,9 @@ record NetworkMenu(
         cluster.perNode("node.mute", NodeSnapshot::isRunning, links::mute).enabledIf(hasFaults),
         cluster.perNode("node.deafen", NodeSnapshot::isRunning, links::deafen).enabledIf(hasFaults),
         perLink("link.cut", false, link -> links.cut(Set.of(link, link.reversed()))),
+        ActionGroup.dynamic(
+                "link.cut.direction", () -> linkActions(false, true, links::toggleDirection))
+            .enabledIf(hasFaults),
         perLink("link.heal", true, link -> links.heal(Set.of(link, link.reversed()))),
         Action.of("name.healAll", links::healAll)
             .enabledIf(
@@ -110,12 +113,13 @@ record NetworkMenu(
   }
 
   private ActionGroup perLink(String key, boolean isCut, Consumer<Link> handler) {
-    return ActionGroup.dynamic(key, () -> linkActions(isCut, handler)).enabledIf(cluster::isLive);
+    return ActionGroup.dynamic(key, () -> linkActions(isCut, false, handler))
+        .enabledIf(cluster::isLive);
   }
 
   /// Lists the cut or the intact links, starting with those of the selected node. The list is empty
   /// while a lesson asks the user to find a faulty link.
-  private List<Action> linkActions(boolean isCut, Consumer<Link> handler) {
+  private List<Action> linkActions(boolean isCut, boolean isDirected, Consumer<Link> handler) {
     if (lab.lessons().isHunt()) {
       return List.of();
     }
@@ -131,11 +135,21 @@ record NetworkMenu(
             .map(state -> state.link())
             .map(
                 link ->
-                    NodeNames.ORDER.compare(link.from(), link.to()) < 0 ? link : link.reversed())
+                    isDirected || NodeNames.ORDER.compare(link.from(), link.to()) < 0
+                        ? link
+                        : link.reversed())
             .distinct()
             .sorted(order)
             .limit(MAX_LINKS + 1)
-            .map(link -> Action.named(NodeNames.undirected(link), () -> handler.accept(link)))
+            .map(
+                link ->
+                    Action.named(
+                        isDirected
+                            ? NodeNames.printable(link.from())
+                                + " → "
+                                + NodeNames.printable(link.to())
+                            : NodeNames.undirected(link),
+                        () -> handler.accept(link)))
             .collect(Collectors.toCollection(ArrayList::new));
     if (actions.size() > MAX_LINKS) {
       actions.set(MAX_LINKS, Action.of("link.more", () -> {}).enabledIf(() -> false));

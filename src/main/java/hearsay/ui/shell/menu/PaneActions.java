@@ -44,6 +44,7 @@ record PaneActions(LabViewModel lab, Stage stage) {
     var timeline = lab.timeline();
     return ActionGroup.of(
         "view.history",
+        Action.of("history.rewind", withPanes(timeline::stepBack)),
         Action.of(KeyCommand.BACK, this::stepBack),
         Action.of(KeyCommand.FORWARD, this::stepForward),
         Action.of(KeyCommand.START, withPanes(timeline::toStart)),
