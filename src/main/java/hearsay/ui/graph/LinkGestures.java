@@ -3,6 +3,7 @@ package hearsay.ui.graph;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.teach.lesson.Page.Form;
+import hearsay.ui.control.MouseClicks;
 import hearsay.ui.graph.flight.MessageHit;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
@@ -248,7 +249,7 @@ final class LinkGestures {
     if (menu != null) {
       menu.hide();
     }
-    if (event.getButton() == MouseButton.PRIMARY || event.getButton() == MouseButton.MIDDLE) {
+    if (MouseClicks.isPrimary(event) || event.getButton() == MouseButton.MIDDLE) {
       pressed = at(event);
       pressedOn = target(at(event));
       isCutting = false;

@@ -1,5 +1,6 @@
 package hearsay.ui.spacetime;
 
+import hearsay.ui.control.MouseClicks;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
@@ -11,7 +12,6 @@ import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.scene.input.ZoomEvent;
@@ -92,8 +92,7 @@ final class DiagramGestures {
     pressedY = event.getY();
     lastX = pressedX;
     lastY = pressedY;
-    dragTarget =
-        event.getButton() == MouseButton.PRIMARY ? dragTarget(pressedX, pressedY) : DragTarget.NONE;
+    dragTarget = MouseClicks.isPrimary(event) ? dragTarget(pressedX, pressedY) : DragTarget.NONE;
     isDragging = false;
     surface.requestFocus();
   }
@@ -129,12 +128,13 @@ final class DiagramGestures {
 
   private void release(MouseEvent event) {
     surface.setCursor(Cursor.DEFAULT);
+    var isClick = dragTarget != DragTarget.NONE && !isDragging;
     dragTarget = DragTarget.NONE;
     var order = viewModel.dropLine();
     if (order != null) {
       selectionState.lines().change(order);
     }
-    if (isDragging || event.getButton() != MouseButton.PRIMARY) {
+    if (!isClick) {
       return;
     }
     var hit = viewModel.hit(event.getX(), event.getY());

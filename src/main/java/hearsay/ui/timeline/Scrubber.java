@@ -6,6 +6,7 @@ import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.journal.analysis.EventText;
 import hearsay.ui.control.LocalizedBindings;
+import hearsay.ui.control.MouseClicks;
 import hearsay.ui.control.TimeScaleEvent;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.model.history.Timeline;
@@ -23,7 +24,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
 import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import javafx.stage.Window;
@@ -196,7 +196,7 @@ final class Scrubber extends Region {
 
   private void grab(MouseEvent event) {
     menu.hide(); // auto-hide reacts only to clicks outside the owner
-    isGrabbed = event.getButton() == MouseButton.PRIMARY;
+    isGrabbed = MouseClicks.isPrimary(event);
     requestFocus();
     drag(event);
   }

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.card;
 
+import hearsay.ui.control.MouseClicks;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
@@ -16,7 +17,6 @@ import javafx.scene.control.ContextMenu;
 import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +67,7 @@ public final class CardGestures {
   private void press(MouseEvent event) {
     hideMenu();
     var isOnOperation = button(event) instanceof OperationButton;
-    if (event.getButton() == MouseButton.PRIMARY && !isOnOperation) {
+    if (MouseClicks.isPrimary(event) && !isOnOperation) {
       pressPoint = new Point(event.getX(), event.getY());
       isDragging = false;
     }

@@ -10,6 +10,7 @@ import javafx.animation.Timeline;
 import javafx.event.ActionEvent;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.control.Button;
+import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
@@ -51,6 +52,7 @@ final class OperationButton extends Button {
     setOnAction(this::operate);
     addEventFilter(MouseEvent.MOUSE_PRESSED, this::pressed);
     addEventFilter(MouseEvent.MOUSE_RELEASED, this::released);
+    addEventFilter(ContextMenuEvent.CONTEXT_MENU_REQUESTED, this::menuRequested);
     addEventFilter(KeyEvent.KEY_PRESSED, this::keyPressed);
     if (amount > 0) {
       hoverProperty().addListener(any -> updatePreview());
@@ -98,6 +100,13 @@ final class OperationButton extends Button {
       operations.arm(node, amount);
     }
     isArming = false;
+  }
+
+  /// Suppresses the context menu that macOS requests during a Control-click.
+  private void menuRequested(ContextMenuEvent event) {
+    if (isArming) {
+      event.consume();
+    }
   }
 
   private void armByHolding() {

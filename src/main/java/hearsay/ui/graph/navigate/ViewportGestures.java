@@ -61,7 +61,7 @@ public final class ViewportGestures {
   }
 
   private void key(KeyEvent event) {
-    if (event.isShortcutDown()) {
+    if (event.isControlDown() || event.isAltDown() || event.isMetaDown()) {
       return;
     }
     switch (event.getCode()) {

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.navigate;
 
+import hearsay.base.platform.OperatingSystem;
 import hearsay.base.text.Texts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.control.FormControls;
@@ -89,7 +90,11 @@ public final class ViewportPane extends Pane {
     var button = new Button("", FormControls.icon(name + "-icon"));
     button.setId(id);
     button.setOnAction(any -> action.run());
-    Supplier<String> text = () -> TEXTS.get("sight." + name);
+    Supplier<String> text =
+        () ->
+            TEXTS.get(
+                "sight." + name,
+                OperatingSystem.MAC.isCurrent() ? "⌘" : TEXTS.get("sight.control") + "+");
     LocalizedBindings.bind(button.accessibleTextProperty(), text);
     Tooltips.install(button, text);
     return button;

@@ -1,5 +1,6 @@
 package hearsay.ui.model.settings;
 
+import hearsay.base.platform.OperatingSystem;
 import hearsay.base.text.Texts;
 import hearsay.ui.model.format.CurrentLanguage;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ public record KeyChoice(Map<KeyCommand, String> changed) {
 
   private static final Texts TEXTS = Texts.of(KeyChoice.class);
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z_]+)}");
+  private static final String BACK_QUOTE_ALIAS = "V";
 
   private static volatile KeyChoice current = DEFAULT;
 
@@ -42,6 +44,12 @@ public record KeyChoice(Map<KeyCommand, String> changed) {
 
   public Optional<KeyCommand> find(String key) {
     return Stream.of(KeyCommand.values()).filter(each -> key(each).equals(key)).findFirst();
+  }
+
+  /// Whether this key also acts as the key left of 1, as V does unless it is bound to a command. On
+  /// some layouts the key left of 1 is a dead key, for which Windows sends no events.
+  public boolean isBackQuoteAlias(String key) {
+    return key.equals(BACK_QUOTE_ALIAS) && find(key).isEmpty();
   }
 
   public KeyChoice with(KeyCommand command, String key) {
@@ -78,7 +86,10 @@ public record KeyChoice(Map<KeyCommand, String> changed) {
       case "Enter" -> TEXTS.get("key.enter");
       case "Home" -> TEXTS.get("key.home");
       case "End" -> TEXTS.get("key.end");
-      case "Back Quote" -> TEXTS.get("key.left_of_1");
+      case "Back Quote" ->
+          TEXTS.get("key.left_of_1")
+              + (current.isBackQuoteAlias(BACK_QUOTE_ALIAS) ? " / " + BACK_QUOTE_ALIAS : "");
+      case "F11" -> OperatingSystem.MAC.isCurrent() ? "⌃⌘F" : key;
       case "Period" -> ".";
       case "Plus" -> "+";
       case "Minus" -> "−";

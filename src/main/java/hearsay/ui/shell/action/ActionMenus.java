@@ -1,5 +1,6 @@
 package hearsay.ui.shell.action;
 
+import hearsay.base.platform.OperatingSystem;
 import java.util.List;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Menu;
@@ -49,7 +50,7 @@ public final class ActionMenus {
     item.setOnAction(event -> action.run());
     var keys = action.shortcutText();
     if (!keys.isEmpty()) {
-      if (Shortcut.IS_MAC) {
+      if (OperatingSystem.MAC.isCurrent()) {
         // The system menu bar displays only accelerators that it also handles.
         item.setText(item.getText() + " (" + keys + ")");
       } else {

@@ -1,5 +1,6 @@
 package hearsay.ui.shell.action;
 
+import hearsay.base.platform.OperatingSystem;
 import hearsay.base.text.Texts;
 import hearsay.ui.model.settings.KeyChoice;
 import hearsay.ui.model.settings.KeyCommand;
@@ -17,8 +18,6 @@ public record Shortcut(
     Supplier<String> key, @Nullable KeyCommand command, boolean hasControl, boolean hasShift) {
   private static final Texts TEXTS = Texts.of(Shortcut.class);
 
-  static final boolean IS_MAC = System.getProperty("os.name", "").startsWith("Mac");
-
   public static Shortcut of(KeyCommand command) {
     return new Shortcut(() -> KeyChoice.current().key(command), command, false, false);
   }
@@ -29,7 +28,7 @@ public record Shortcut(
 
   /// The combination that was pressed, where `code` is the key after layout translation.
   public static Shortcut of(KeyEvent event, KeyCode code) {
-    return new Shortcut(code::getName, null, event.isShortcutDown(), event.isShiftDown());
+    return new Shortcut(code::getName, null, Modifiers.isShortcut(event), event.isShiftDown());
   }
 
   public static Shortcut control(KeyCode code) {
@@ -49,10 +48,17 @@ public record Shortcut(
   /// The name of the combination in the current language and the platform's notation.
   public String text() {
     var name = KeyChoice.nameOf(key.get());
-    return IS_MAC
-        ? (hasShift ? "⇧" : "") + (hasControl ? "⌘" : "") + name
+    return OperatingSystem.MAC.isCurrent()
+        ? macModifiers() + name
         : (hasControl ? TEXTS.get("key.control") + "+" : "")
             + (hasShift ? TEXTS.get("key.shift") + "+" : "")
             + name;
+  }
+
+  private String macModifiers() {
+    if (hasControl && hasShift && key.get().matches("[1-9]")) {
+      return "⌃⇧"; // Shift+Command+3, 4 and 5 take screenshots
+    }
+    return (hasShift ? "⇧" : "") + (hasControl ? "⌘" : "");
   }
 }

@@ -1,8 +1,14 @@
 package hearsay.ui.shell.help;
 
+import hearsay.base.platform.OperatingSystem;
+import hearsay.ui.shell.action.Modifiers;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+import javafx.scene.input.KeyCharacterCombination;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 
 /// A translator from key events on any keyboard layout to Latin key codes. The typed character
@@ -32,16 +38,54 @@ public final class KeyTranslator {
   /// The keys `'` and `-` count as digits only on the French layout.
   private boolean isFrench = "fr".equals(System.getProperty("user.language"));
 
+  private final BiPredicate<KeyEvent, String> layout;
+
+  public KeyTranslator() {
+    this(KeyTranslator::isOnKey);
+  }
+
+  /// @param layout tests whether the keyboard layout has a character on the pressed key
+  KeyTranslator(BiPredicate<KeyEvent, String> layout) {
+    this.layout = layout;
+  }
+
+  private static boolean isOnKey(KeyEvent event, String character) {
+    try {
+      return new KeyCharacterCombination(
+              character, KeyCombination.SHIFT_ANY, KeyCombination.CONTROL_ANY)
+          .match(event);
+    } catch (UnsupportedOperationException _) {
+      return false; // the headless platform has no keyboard layout
+    }
+  }
+
+  /// Returns the character of a key press. Windows reports it without applying Shift, so the layout
+  /// decides there whether a shifted digit is + or ?.
+  public String character(KeyEvent event) {
+    if (OperatingSystem.WINDOWS.isCurrent()
+        && event.isShiftDown()
+        && event.getCode().isDigitKey()) {
+      return Stream.of("+", "?")
+          .filter(sign -> layout.test(event, sign))
+          .findFirst()
+          .orElse(event.getText());
+    }
+    return event.getText();
+  }
+
   public KeyCode translate(KeyEvent event) {
+    if (Modifiers.isMacFullScreen(event)) {
+      return KeyCode.F11;
+    }
     var code = event.getCode();
-    var text = event.getText().toLowerCase(Locale.ROOT);
+    var text = character(event).toLowerCase(Locale.ROOT);
     detectLayout(code, event.isShiftDown());
     return switch (text) {
       case "+" -> KeyCode.PLUS;
       case "." -> KeyCode.PERIOD;
       case "ı" -> KeyCode.I; // the Turkish dotless i is labelled I
       case "" -> isDeadKey(code) ? KeyCode.BACK_QUOTE : code;
-      default -> code.isKeypadKey() ? code : translate(code, text, event.isShortcutDown());
+      default -> code.isKeypadKey() ? code : translate(code, text, Modifiers.isShortcut(event));
     };
   }
 
@@ -66,7 +110,7 @@ public final class KeyTranslator {
     if (text.matches("[0-9]")) {
       return digit(text.charAt(0) - '0');
     }
-    if (LEFT_OF_1.contains(text)) {
+    if (!code.isDigitKey() && LEFT_OF_1.contains(text)) {
       return KeyCode.BACK_QUOTE;
     }
     return code == KeyCode.UNDEFINED ? byPosition(text) : code;

@@ -9,6 +9,7 @@ import hearsay.ui.model.settings.KeyChoice;
 import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionList;
+import hearsay.ui.shell.action.Modifiers;
 import hearsay.ui.shell.action.Shortcut;
 import hearsay.ui.shell.help.CommandPalette;
 import hearsay.ui.shell.help.HelpController;
@@ -16,8 +17,6 @@ import hearsay.ui.shell.help.KeyTranslator;
 import hearsay.ui.shell.help.Overlays;
 import hearsay.ui.shell.presenter.KeyStrip;
 import hearsay.ui.shell.presenter.TeacherPen;
-import java.util.EnumMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import javafx.event.Event;
@@ -56,9 +55,7 @@ public final class LabKeys {
 
   private final KeyTranslator reader = new KeyTranslator();
   private final ActionList actions;
-
-  /// The keys being held down, as a map from JavaFX key code to translated key code.
-  private final Map<KeyCode, KeyCode> down = new EnumMap<>(KeyCode.class);
+  private final HeldKeys held = new HeldKeys();
 
   public LabKeys(
       LabViewModel viewModel,
@@ -86,7 +83,7 @@ public final class LabKeys {
         InputMethodEvent.INPUT_METHOD_TEXT_CHANGED,
         event -> isComposing = !event.getComposed().isEmpty());
     // A key released in another window sends no event here.
-    scene.windowProperty().flatMap(Window::focusedProperty).subscribe(any -> down.clear());
+    scene.windowProperty().flatMap(Window::focusedProperty).subscribe(any -> held.clear());
   }
 
   private void pressed(Scene scene, KeyEvent event) {
@@ -104,15 +101,41 @@ public final class LabKeys {
     var isForOthers =
         isComposing
             || CommandPalette.isOpen(scene)
-            || event.getText().equals("?")
-            || (isEditingText(scene) && !event.isShortcutDown() && !bypassesTextInput(scene, code));
+            || Modifiers.of(event) == Modifiers.OTHER
+            || reader.character(event).equals("?")
+            || (isEditingText(scene)
+                && !Modifiers.isShortcut(event)
+                && !bypassesTextInput(scene, code));
     if (isForOthers) {
       isHandled = false;
-      return;
+    } else if (code == KeyCode.PLUS && event.getCode().isDigitKey()) {
+      resendAsPlus(event);
+    } else {
+      var isAlias = KeyChoice.current().isBackQuoteAlias(code.getName());
+      dispatch(scene, event, isAlias ? KeyCode.BACK_QUOTE : code);
     }
-    var isRepeat = code.equals(down.put(event.getCode(), code));
+  }
+
+  /// Replaces the press of a digit key that types +, because the views zoom by key code.
+  private static void resendAsPlus(KeyEvent event) {
+    event.consume();
+    Event.fireEvent(
+        event.getTarget(),
+        new KeyEvent(
+            KeyEvent.KEY_PRESSED,
+            KeyEvent.CHAR_UNDEFINED,
+            "+",
+            KeyCode.PLUS,
+            false,
+            event.isControlDown(),
+            false,
+            event.isMetaDown()));
+  }
+
+  private void dispatch(Scene scene, KeyEvent event, KeyCode code) {
+    var isRepeat = held.press(event, code);
     isHandled =
-        event.isShortcutDown()
+        Modifiers.isShortcut(event)
             ? handleShortcut(scene, event, code, isRepeat)
             : isGraphKey(code)
                 ? forwardToGraph(scene, event)
@@ -173,7 +196,7 @@ public final class LabKeys {
   /// Handles a key release. Releasing Space would fire the focused button, so that event is
   /// consumed.
   private void released(Scene scene, KeyEvent event) {
-    var code = down.remove(event.getCode());
+    var code = held.release(event);
     if (code != null && command(code).filter(KeyCommand.FLIP::equals).isPresent()) {
       actions.find(Shortcut.of(code)).filter(Action::isEnabled).ifPresent(Action::run);
     }
@@ -257,7 +280,7 @@ public final class LabKeys {
 
   /// Returns the number of the lesson answer that this letter chooses (A is 1), or 0 if none.
   private int option(KeyEvent event, KeyCode code) {
-    if (event.isShortcutDown()
+    if (Modifiers.isShortcut(event)
         || !code.isLetterKey()
         || !viewModel.lessons().answer().isAskedFor(Form.CHOICE)) {
       return 0;

@@ -3,6 +3,7 @@ package hearsay.ui.shell.presenter;
 import hearsay.base.text.Texts;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.shell.action.ActionList;
+import hearsay.ui.shell.action.Modifiers;
 import hearsay.ui.shell.action.Shortcut;
 import java.util.Map;
 import javafx.animation.PauseTransition;
@@ -44,7 +45,7 @@ public final class KeyStrip {
       return;
     }
     if (key.isDigitKey() && !key.getName().endsWith("0")) {
-      var what = event.isShortcutDown() ? "pressed.arm" : "pressed.count";
+      var what = Modifiers.isShortcut(event) ? "pressed.arm" : "pressed.count";
       var node = key.getName().substring(key.getName().length() - 1);
       show(event, key, TEXTS.get(what, event.isShiftDown() ? "−1" : "+1", "n" + node));
     } else if (CONTEXT_KEYS.containsKey(key)) {

@@ -4,6 +4,7 @@ import hearsay.ui.model.Kiosk;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.WindowPreset;
+import hearsay.ui.shell.action.Modifiers;
 import hearsay.ui.shell.help.Overlays;
 import java.util.List;
 import java.util.Set;
@@ -114,8 +115,7 @@ public final class KioskGuard {
 
   private static boolean isAllowed(KeyEvent key) {
     var code = key.getCode();
-    return !key.isShortcutDown()
-        && !key.isAltDown()
+    return Modifiers.of(key) == Modifiers.NONE
         && (code.isDigitKey() || code.isArrowKey() || code == KeyCode.TAB || code == KeyCode.ENTER);
   }
 }

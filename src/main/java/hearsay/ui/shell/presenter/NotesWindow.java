@@ -9,6 +9,7 @@ import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.KeyChoice;
 import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.model.settings.LabSettings.NotesBounds;
+import hearsay.ui.shell.action.Modifiers;
 import hearsay.ui.shell.help.KeyTranslator;
 import hearsay.ui.shell.theme.AppIcon;
 import hearsay.ui.shell.theme.LabTheme;
@@ -95,6 +96,9 @@ public final class NotesWindow {
 
   /// Handles the keys of a presentation remote while this window has the focus.
   private void pressed(KeyEvent event) {
+    if (Modifiers.of(event) != Modifiers.NONE) {
+      return;
+    }
     var code = reader.translate(event);
     var command = KeyChoice.current().find(code.getName()).orElse(null);
     if (command == KeyCommand.FORWARD) {
