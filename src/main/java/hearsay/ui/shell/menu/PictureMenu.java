@@ -1,6 +1,5 @@
 package hearsay.ui.shell.menu;
 
-
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.ui.export.picture.PictureExport;
