@@ -138,6 +138,7 @@ final class Repair implements Benchmark {
                     Message.DigestAck _,
                     Message.Prune _,
                     Message.Graft _,
+                    Message.Quorum _,
                     Message.Pull _,
                     Message.Push _ ->
                     0;

@@ -95,6 +95,7 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
           journal.append(new JournalEvent.RoundRescheduled(name, next));
       case NodeObservation.TreeChanged(var peer, var actors, var isEager) ->
           journal.append(new JournalEvent.TreeChanged(name, names.of(peer), actors, isEager));
+      case NodeObservation.QuorumChanged _ -> {}
       case NodeObservation.StateFilled(var actors) ->
           journal.append(new JournalEvent.StateFilled(name, actors));
       case NodeObservation.ActorRenewed(var before, var after, var reason, var moved) ->

@@ -1,5 +1,6 @@
 package hearsay.engine.node;
 
+import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.engine.crdt.PnCounter;
@@ -84,6 +85,7 @@ final class BuggyReplication implements Replication {
       }
       case Message.Delta(var entries) -> merge(entries, from, nowNanos);
       case Message.State(var entries) -> merge(entries, from, nowNanos);
+      case Message.Quorum _ -> ReceiveResult.ignored(Detail.of("quorum.unsupported"));
       case Message.Prune _, Message.Graft _ -> ReceiveResult.UNCHANGED;
       case Message.Pull _, Message.Push _ ->
           ReceiveResult.otherRule(message.kind(), CounterRule.PN);

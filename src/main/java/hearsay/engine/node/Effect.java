@@ -14,7 +14,8 @@ import hearsay.engine.protocol.PeerAddress;
 /// "Time, Clocks, and the Ordering of Events in a Distributed System").
 public sealed interface Effect {
   /// Writes a record to the log. The runtime must respond with [Event.Persisted] or
-  /// [Event.PersistFailed]. At most one write is pending, and other effects do not wait for it.
+  /// [Event.PersistFailed]. At most one write is pending, and other effects do not wait for it. The
+  /// write must also make [NodeCore#state] durable, because quorum answers depend on it.
   ///
   /// @param state the node's new entry (PN-counter) or the whole new state (versioned counter)
   record Persist(ActorId actor, CounterState state) implements Effect {}

@@ -3,6 +3,8 @@ package hearsay.engine.node;
 import static hearsay.base.contract.Contract.require;
 
 import hearsay.base.text.Detail;
+import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.engine.node.quorum.ReplicaSet;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.List;
@@ -11,7 +13,7 @@ import java.util.List;
 public sealed interface Event {
   /// A request to apply local operations. The PN-counter accepts a batch. The versioned counter
   /// accepts exactly one operation, because its operations are order-dependent. This event is not
-  /// allowed while [NodeCore#isPersisting] is true.
+  /// allowed until the previous `Operate` has been answered.
   record Operate(long increments, long decrements) implements Event {
     public Operate {
       require(increments >= 0 && decrements >= 0, "operation counts must not be negative");
@@ -19,6 +21,23 @@ public sealed interface Event {
 
     boolean isEmpty() {
       return increments == 0 && decrements == 0;
+    }
+  }
+
+  /// A request to wait until `level` replicas have all local operations acknowledged so far.
+  /// [NodeObservation.QuorumChanged] reports the progress and the result under the caller's `id`.
+  record ConfirmWrite(long id, ConsistencyLevel level, long timeoutNanos) implements Event {}
+
+  /// A request to read from `level` replicas. It is answered like a [ConfirmWrite].
+  record Read(long id, ConsistencyLevel level, long timeoutNanos) implements Event {}
+
+  /// The replicas, including this node, were configured. A change aborts pending quorum requests.
+  ///
+  /// @param isPeersOnly whether links exist only to peers. Other replicas then count towards N but
+  ///   are never contacted.
+  record ReplicasChanged(ReplicaSet replicas, boolean isPeersOnly) implements Event {
+    public ReplicasChanged(ReplicaSet replicas) {
+      this(replicas, false);
     }
   }
 

@@ -5,6 +5,8 @@ import static hearsay.base.contract.Contract.require;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.CounterLimitException;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.PnCounter;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// While a log record is being written, an incoming message can replace a versioned counter's state
 /// or change the node's replica ID. The record is then stale, so the node recomputes the
 /// operation's result and writes a new record.
+///
+/// Each log write also stores the updates received from peers. [#sync] starts a write for these
+/// alone, and an operation that arrives in the meantime waits for it.
 final class LocalOperations {
   /// Maximum log writes per batch, so that incoming messages cannot force rewrites forever.
   static final int MAX_TRIES = 8;
@@ -23,6 +28,15 @@ final class LocalOperations {
   private final Outbox outbox;
   private final boolean isLogged;
   private @Nullable PendingWrite pending;
+  private boolean isSyncing;
+  private Event.@Nullable Operate deferred;
+
+  /// The state when the latest log write began.
+  private CounterState submitted;
+
+  // The disk holds the merge of these two, which is computed only when a quorum needs it.
+  private CounterState durable;
+  private CounterState durableCommit = PnCounter.empty();
 
   /// A log write in progress. `tries` is the number of attempts so far, including this one.
   private record PendingWrite(Event.Operate operation, CounterState result, int tries) {
@@ -35,14 +49,37 @@ final class LocalOperations {
     this.replication = replication;
     this.outbox = outbox;
     this.isLogged = isLogged;
+    this.submitted = replication.state();
+    this.durable = submitted;
   }
 
   boolean isPersisting() {
-    return pending != null;
+    return pending != null || isSyncing;
+  }
+
+  /// Returns the part of a PN-counter that is known to be on disk, or all of it without a log.
+  PnCounter durableState() {
+    if (!isLogged) {
+      return (PnCounter) replication.state();
+    }
+    durable = ((PnCounter) durable).merge((PnCounter) durableCommit);
+    return (PnCounter) durable;
+  }
+
+  /// Starts writing the current PN-counter to the log, unless a write is already pending.
+  void sync() {
+    if (!isPersisting()) {
+      isSyncing = true;
+      persist(((PnCounter) replication.state()).only(List.of(replication.actor())));
+    }
   }
 
   void operate(Event.Operate operation, long nowNanos) {
-    require(!isPersisting(), "operations are not allowed during a log write");
+    require(pending == null && deferred == null, "operations are not allowed during a log write");
+    if (isSyncing) {
+      deferred = operation;
+      return;
+    }
     try {
       if (isLogged && !operation.isEmpty()) {
         startWrite(operation, replication.outcome(operation), 1);
@@ -55,11 +92,17 @@ final class LocalOperations {
   }
 
   void persisted(long nowNanos) {
+    durable = submitted;
+    if (isSyncing) {
+      finishSync(nowNanos);
+      return;
+    }
     var write = finishWrite();
     var operation = write.operation();
     try {
       var outcome = replication.outcome(operation);
       if (outcome.equals(write.result())) {
+        durableCommit = outcome;
         replication.apply(operation, nowNanos);
       } else if (write.tries() < MAX_TRIES) {
         startWrite(operation, outcome, write.tries() + 1);
@@ -71,7 +114,11 @@ final class LocalOperations {
     }
   }
 
-  void failed(Detail reason, boolean isUnknown) {
+  void failed(Detail reason, boolean isUnknown, long nowNanos) {
+    if (isSyncing) {
+      finishSync(nowNanos);
+      return;
+    }
     var write = finishWrite();
     if (isUnknown || write.hasStaleRecord()) {
       outbox.reportUnknown(write.operation(), reason);
@@ -82,7 +129,21 @@ final class LocalOperations {
 
   private void startWrite(Event.Operate operation, CounterState result, int tries) {
     pending = new PendingWrite(operation, result, tries);
+    persist(result);
+  }
+
+  private void persist(CounterState result) {
+    submitted = replication.state();
     outbox.persist(replication.actor(), result);
+  }
+
+  private void finishSync(long nowNanos) {
+    var operation = deferred;
+    isSyncing = false;
+    deferred = null;
+    if (operation != null) {
+      operate(operation, nowNanos);
+    }
   }
 
   private PendingWrite finishWrite() {

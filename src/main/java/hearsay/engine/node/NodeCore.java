@@ -12,6 +12,10 @@ import hearsay.engine.node.peer.PeerTable;
 import hearsay.engine.node.peer.Provenance;
 import hearsay.engine.node.peer.ReceiveResult;
 import hearsay.engine.node.peer.UnconfirmedPeers;
+import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.engine.node.quorum.QuorumRequest;
+import hearsay.engine.node.quorum.ReplicaSet;
+import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.Collections;
 import java.util.List;
@@ -34,6 +38,7 @@ public final class NodeCore {
   private final AntiEntropyRound round;
   private final Replication replication;
   private final LocalOperations localOperations;
+  private final Quorums quorums;
 
   /// Creates a node. `random` is its only source of randomness and must not be shared.
   public NodeCore(NodeSettings settings, RandomGenerator random, long nowNanos) {
@@ -54,12 +59,18 @@ public final class NodeCore {
     boolean isLogged = settings.recovered().kind() == RecoveredState.Kind.LOG;
     this.localOperations =
         new LocalOperations(replication, outbox, isLogged && settings.bug() != InjectedBug.HASTE);
+    this.quorums = new Quorums(settings, peers, replication, localOperations, outbox, random);
   }
 
   /// Handles one event and returns the effects to execute, in order.
   public List<Effect> step(Event event, long nowNanos) {
     switch (event) {
       case Event.Operate operation -> localOperations.operate(operation, nowNanos);
+      case Event.ConfirmWrite(var id, var level, var timeoutNanos) ->
+          quorums.start(new QuorumRequest(id, true, level, timeoutNanos), nowNanos);
+      case Event.Read(var id, var level, var timeoutNanos) ->
+          quorums.start(new QuorumRequest(id, false, level, timeoutNanos), nowNanos);
+      case Event.ReplicasChanged change -> quorums.onReplicasChanged(change);
       case Event.FrameReceived frame -> receive(frame, nowNanos);
       case Event.PeersLearned(var learned) -> learn(learned, Provenance.CONFIGURED, nowNanos);
       case Event.PeersListed(var listed) -> {
@@ -84,6 +95,7 @@ public final class NodeCore {
         }
       }
       case Event.ConnectionLost(var address) -> {
+        quorums.onConnectionLost(address, nowNanos);
         unconfirmed.remove(address);
         var peer = peers.find(address);
         if (peer != null && !peer.isKnown()) {
@@ -91,17 +103,21 @@ public final class NodeCore {
         }
       }
       case Event.LinkOpened opened -> {
+        quorums.onLinkOpened(opened.peer());
         var peer = peers.find(opened.peer());
         if (peer != null) {
           onLinkOpened(peer, nowNanos);
         }
       }
       case Event.Persisted _ -> localOperations.persisted(nowNanos);
-      case Event.PersistFailed(var reason, var isUnknown) ->
-          localOperations.failed(reason, isUnknown);
+      case Event.PersistFailed(var reason, var isUnknown) -> {
+        quorums.onDiskFailure();
+        localOperations.failed(reason, isUnknown, nowNanos);
+      }
       case Event.RoundRequested _ -> startRound(nowNanos);
       case Event.Tick _ -> tick(nowNanos);
     }
+    quorums.finishStep(nowNanos);
     return outbox.drain();
   }
 
@@ -114,7 +130,7 @@ public final class NodeCore {
     return replication.actor();
   }
 
-  /// Whether an [Effect.Persist] is pending, in which case [Event.Operate] is not allowed.
+  /// Whether an [Effect.Persist] is pending.
   public boolean isPersisting() {
     return localOperations.isPersisting();
   }
@@ -122,7 +138,22 @@ public final class NodeCore {
   /// Returns when the next [Event.Tick] is due, or [Long#MAX_VALUE] if none is needed.
   public long nextWakeNanos() {
     long roundNanos = peers.isEmpty() ? Long.MAX_VALUE : round.nextNanos();
-    return Math.min(roundNanos, replication.nextWakeNanos());
+    return Math.min(Math.min(roundNanos, replication.nextWakeNanos()), quorums.nextWakeNanos());
+  }
+
+  /// Returns why a request at this level would be refused now, or null if it would be accepted.
+  /// Check this before applying a write, because a write is never rolled back.
+  public @Nullable Detail quorumRefusal(ConsistencyLevel level, boolean isWrite) {
+    return quorums.refusal(level, isWrite);
+  }
+
+  /// Returns the number of writes and reads that are waiting for a quorum.
+  public int pendingQuorums() {
+    return quorums.pendingCount();
+  }
+
+  public ReplicaSet replicas() {
+    return quorums.replicas();
   }
 
   /// Returns all peers, sorted by address.
@@ -151,6 +182,11 @@ public final class NodeCore {
     var peer = peers.find(frame.sender());
     if (peer != null) {
       onMessageFrom(peer, nowNanos);
+    }
+    if (kind.isQuorum()) {
+      return quorums.receive(frame.sender(), peer, (Message.Quorum) frame.message(), nowNanos);
+    }
+    if (peer != null) {
       var result = replication.receive(peer, frame.message(), nowNanos);
       peers.handled(peer, kind, result, nowNanos);
       return result;
@@ -250,6 +286,7 @@ public final class NodeCore {
 
   /// Replaces an alias with the peer's real address. Messages from the alias are still accepted.
   private void rename(PeerAddress alias, PeerAddress name, long nowNanos) {
+    quorums.onAliasFound(alias, name);
     unconfirmed.remove(alias);
     var peer = peers.find(alias);
     if (peer != null) {

@@ -6,6 +6,7 @@ import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.node.peer.Reception;
+import hearsay.engine.node.quorum.QuorumStatus;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.List;
@@ -34,6 +35,9 @@ public sealed interface NodeObservation {
       CounterState before,
       CounterState after)
       implements NodeObservation {}
+
+  /// A quorum request started, made progress or ended. Each request has one final status.
+  record QuorumChanged(QuorumStatus status) implements NodeObservation {}
 
   /// A peer was added, or the failure detector changed a peer's state.
   record PeerChanged(PeerAddress peer, PeerState state, Detail reason) implements NodeObservation {}

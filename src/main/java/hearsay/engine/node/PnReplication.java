@@ -105,6 +105,7 @@ final class PnReplication implements Replication {
       case Message.Request request -> exchange(request, from, nowNanos);
       case Message.Delta(var entries) -> onDelta(entries, from, nowNanos);
       case Message.State(var entries) -> onState(entries, from, nowNanos);
+      case Message.Quorum quorum -> merge(quorum.entries(), from, nowNanos).result();
       // Actors without an entry are ignored, so that a peer cannot create arbitrary trees.
       case Message.Prune(var actors) -> {
         broadcast.prune(state.known(actors), from);

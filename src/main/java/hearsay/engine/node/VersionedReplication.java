@@ -75,7 +75,8 @@ final class VersionedReplication implements Replication {
           Message.Delta _,
           Message.State _,
           Message.Prune _,
-          Message.Graft _ ->
+          Message.Graft _,
+          Message.Quorum _ ->
           ReceiveResult.otherRule(message.kind(), CounterRule.PART0);
     };
   }

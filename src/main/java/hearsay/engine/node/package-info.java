@@ -6,5 +6,6 @@
 /// - Protocols: [PnReplication], [VersionedReplication], and [InjectedBug] for faulty variants.
 /// - Broadcast: [Broadcast], [BroadcastTree], [Coalescer].
 /// - Anti-entropy: [AntiEntropyRound], [AntiEntropyTargets], [AntiEntropyThrottle].
+/// - Quorum writes and reads: [Quorums].
 /// - Membership: [PeerView], [hearsay.engine.node.peer.FailureDetector].
 package hearsay.engine.node;

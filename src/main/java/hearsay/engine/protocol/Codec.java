@@ -35,6 +35,7 @@ public final class Codec {
       case Message.Request request -> inBody(out, () -> request(out, request));
       case Message.Delta(var entries) -> inBody(out, () -> entries(out, entries));
       case Message.State(var entries) -> inBody(out, () -> entries(out, entries));
+      case Message.Quorum quorum -> inBody(out, () -> quorum(out, quorum));
       case Message.Prune(var actors) -> inBody(out, () -> actors(out, actors));
       case Message.Graft(var actors) -> inBody(out, () -> actors(out, actors));
     }
@@ -98,6 +99,23 @@ public final class Codec {
       actor(out, upTo);
     }
     entries(out, request.entries());
+  }
+
+  private static void quorum(ByteWriter out, Message.Quorum message) {
+    switch (message) {
+      case Message.Write write -> out.u64(write.id());
+      case Message.WriteAck ack -> out.u64(ack.id());
+      case Message.Read read -> out.u64(read.id());
+      case Message.ReadReply reply -> {
+        out.u64(reply.id());
+        out.u64(reply.hash().high());
+        out.u64(reply.hash().low());
+      }
+      case Message.ReadRepair _ -> {}
+    }
+    if (message.kind() != MessageKind.WRITE_ACK) {
+      entries(out, message.entries());
+    }
   }
 
   private static void entries(ByteWriter out, PnCounter entries) {

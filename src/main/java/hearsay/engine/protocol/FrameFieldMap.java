@@ -51,7 +51,8 @@ public final class FrameFieldMap {
       }
       case DIGEST, DIGEST_ACK -> summary();
       case REQUEST -> request();
-      case DELTA, STATE -> {
+      case WRITE, WRITE_ACK, READ, READ_REPLY -> quorum(kind);
+      case DELTA, STATE, READ_REPAIR -> {
         bodyLength();
         entries();
       }
@@ -71,6 +72,21 @@ public final class FrameFieldMap {
     actor("actor");
     i128("value");
     i128("version");
+    hash();
+  }
+
+  private void quorum(MessageKind kind) {
+    bodyLength();
+    number("request ID", 8);
+    if (kind == MessageKind.READ_REPLY) {
+      hash();
+    }
+    if (kind != MessageKind.WRITE_ACK) {
+      entries();
+    }
+  }
+
+  private void hash() {
     int at = position();
     add("hash", "%016x%016x".formatted(in.u64(), in.u64()), at);
   }

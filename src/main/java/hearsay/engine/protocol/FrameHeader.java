@@ -53,7 +53,18 @@ final class FrameHeader {
     kind = announced;
     return switch (announced) {
       case PULL, PUSH -> bodyAt + Wire.VERSIONED_BODY_BYTES;
-      case DIGEST, DIGEST_ACK, REQUEST, DELTA, STATE, PRUNE, GRAFT ->
+      case DIGEST,
+          DIGEST_ACK,
+          REQUEST,
+          DELTA,
+          STATE,
+          PRUNE,
+          GRAFT,
+          WRITE,
+          WRITE_ACK,
+          READ,
+          READ_REPLY,
+          READ_REPAIR ->
           endOfBody(bytes, offset, available);
     };
   }

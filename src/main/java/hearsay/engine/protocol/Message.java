@@ -4,6 +4,7 @@ import static hearsay.base.contract.Contract.require;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.VersionedCounter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ public sealed interface Message {
       case Request request -> request.entries().size();
       case Delta(var entries) -> entries.size();
       case State(var entries) -> entries.size();
+      case Quorum quorum -> quorum.entries().size();
       case Prune(var actors) -> actors.size();
       case Graft(var actors) -> actors.size();
     };
@@ -124,6 +126,57 @@ public sealed interface Message {
     @Override
     public MessageKind kind() {
       return MessageKind.GRAFT;
+    }
+  }
+
+  /// A message of a quorum write or read. An answer repeats the `id` of its request.
+  sealed interface Quorum extends Message {
+    /// Returns the counter entries that the receiver merges before it does anything else.
+    PnCounter entries();
+  }
+
+  /// A request to store the entries and then reply with a [WriteAck].
+  record Write(long id, PnCounter entries) implements Quorum {
+    @Override
+    public MessageKind kind() {
+      return MessageKind.WRITE;
+    }
+  }
+
+  /// A confirmation that the sender has the entries of a [Write], on disk if it has a log.
+  record WriteAck(long id) implements Quorum {
+    @Override
+    public PnCounter entries() {
+      return PnCounter.empty();
+    }
+
+    @Override
+    public MessageKind kind() {
+      return MessageKind.WRITE_ACK;
+    }
+  }
+
+  /// A request for a [ReadReply]. Only the later rounds of a linearizable read carry entries.
+  record Read(long id, PnCounter entries) implements Quorum {
+    @Override
+    public MessageKind kind() {
+      return MessageKind.READ;
+    }
+  }
+
+  /// The sender's durable state, or one page of it. `hash` is the fingerprint of the whole state.
+  record ReadReply(long id, StateHash hash, PnCounter entries) implements Quorum {
+    @Override
+    public MessageKind kind() {
+      return MessageKind.READ_REPLY;
+    }
+  }
+
+  /// The entries of a read's result that the receiver's [ReadReply] lacked. It has no reply.
+  record ReadRepair(PnCounter entries) implements Quorum {
+    @Override
+    public MessageKind kind() {
+      return MessageKind.READ_REPAIR;
     }
   }
 

@@ -13,7 +13,12 @@ public enum MessageKind {
   DELTA(0x13, CounterRule.PN),
   STATE(0x14, CounterRule.PN),
   PRUNE(0x15, CounterRule.PN),
-  GRAFT(0x16, CounterRule.PN);
+  GRAFT(0x16, CounterRule.PN),
+  WRITE(0x30, CounterRule.PN),
+  WRITE_ACK(0x31, CounterRule.PN),
+  READ(0x32, CounterRule.PN),
+  READ_REPLY(0x33, CounterRule.PN),
+  READ_REPAIR(0x34, CounterRule.PN);
 
   private static final @Nullable MessageKind[] BY_CODE = new MessageKind[256];
 
@@ -38,6 +43,11 @@ public enum MessageKind {
 
   static @Nullable MessageKind ofCode(int code) {
     return BY_CODE[code];
+  }
+
+  /// Whether messages of this kind are [Message.Quorum] messages.
+  public boolean isQuorum() {
+    return code >= WRITE.code && code <= READ_REPAIR.code;
   }
 
   public CounterRule rule() {

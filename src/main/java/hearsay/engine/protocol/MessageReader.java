@@ -31,6 +31,12 @@ record MessageReader(ByteReader in) {
       case STATE -> new Message.State(entries());
       case PRUNE -> new Message.Prune(actors());
       case GRAFT -> new Message.Graft(actors());
+      case WRITE -> new Message.Write(in.u64(), entries());
+      case WRITE_ACK -> new Message.WriteAck(in.u64());
+      case READ -> new Message.Read(in.u64(), entries());
+      case READ_REPLY ->
+          new Message.ReadReply(in.u64(), new StateHash(in.u64(), in.u64()), entries());
+      case READ_REPAIR -> new Message.ReadRepair(entries());
     };
   }
 

@@ -21,7 +21,7 @@ public final class MessageSplitter {
 
   static List<Message> of(Message message, int pageSize) {
     return switch (message) {
-      case Message.Pull _, Message.Push _, Message.Digest _, Message.DigestAck _ ->
+      case Message.Pull _, Message.Push _, Message.Digest _, Message.DigestAck _, Message.Write _ ->
           List.of(message);
       case Message.Request request ->
           cut(message, request.entries().size(), pageSize, (from, to) -> part(request, from, to));
@@ -29,6 +29,8 @@ public final class MessageSplitter {
           cut(message, entries.size(), pageSize, (i, j) -> new Message.Delta(part(entries, i, j)));
       case Message.State(var entries) ->
           cut(message, entries.size(), pageSize, (i, j) -> new Message.State(part(entries, i, j)));
+      case Message.Quorum quorum ->
+          cut(message, quorum.size(), pageSize, (from, to) -> part(quorum, from, to));
       case Message.Prune(var actors) ->
           cut(message, actors.size(), pageSize, (i, j) -> new Message.Prune(actors.subList(i, j)));
       case Message.Graft(var actors) ->
@@ -53,6 +55,18 @@ public final class MessageSplitter {
 
   private static PnCounter part(PnCounter entries, int from, int to) {
     return entries.between(from == 0 ? null : entries.actorAt(from - 1), entries.actorAt(to - 1));
+  }
+
+  /// Returns one part of a quorum message. A write holds only its sender's own entries, and is
+  /// never split because a confirmation must cover all of them.
+  private static Message part(Message.Quorum whole, int from, int to) {
+    var entries = part(whole.entries(), from, to);
+    return switch (whole) {
+      case Message.ReadReply(var id, var hash, _) -> new Message.ReadReply(id, hash, entries);
+      case Message.Read(var id, _) when to == whole.size() -> new Message.Read(id, entries);
+      case Message.Read _, Message.ReadRepair _ -> new Message.ReadRepair(entries);
+      case Message.Write _, Message.WriteAck _ -> whole;
+    };
   }
 
   /// Returns one part of a split request. The replica ID ranges of the parts leave no gaps.

@@ -22,6 +22,7 @@ public final class MessageWeight {
       case Message.Request request -> of(request.entries());
       case Message.Delta(var entries) -> of(entries);
       case Message.State(var entries) -> of(entries);
+      case Message.Quorum quorum -> of(quorum.entries());
       case Message.Prune(var actors) -> of(actors);
       case Message.Graft(var actors) -> of(actors);
     };
@@ -33,7 +34,7 @@ public final class MessageWeight {
   public static int sent(Message message) {
     return switch (message) {
       case Message.Pull _, Message.Push _, Message.Digest _, Message.DigestAck _ -> 0;
-      case Message.Request _, Message.Delta _, Message.State _, Message.Graft _ ->
+      case Message.Request _, Message.Delta _, Message.State _, Message.Graft _, Message.Quorum _ ->
           BYTES_PER_ENTRY * message.size();
       case Message.Prune _ -> received(message);
     };

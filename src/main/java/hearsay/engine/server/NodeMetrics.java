@@ -84,6 +84,7 @@ public final class NodeMetrics implements NodeObserver, TransportObserver {
         case NodeObservation.StateFilled _ -> isStateFull = true;
         case NodeObservation.PeerChanged _,
             NodeObservation.PeerRemoved _,
+            NodeObservation.QuorumChanged _,
             NodeObservation.RoundRescheduled _,
             NodeObservation.TreeChanged _,
             NodeObservation.ActorRenewed _ -> {}

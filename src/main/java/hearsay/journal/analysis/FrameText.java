@@ -74,7 +74,7 @@ public final class FrameText {
       case Message.Request request -> TEXTS.get("content.request", request.entries().size());
       case Message.Delta(var entries) -> TEXTS.get("content.delta", entries.size());
       case Message.State(var entries) -> TEXTS.get("content.state", entries.size());
-      case Message.Prune _, Message.Graft _ -> kind(message.kind());
+      case Message.Prune _, Message.Graft _, Message.Quorum _ -> kind(message.kind());
     };
   }
 }

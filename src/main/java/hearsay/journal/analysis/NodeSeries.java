@@ -102,7 +102,8 @@ final class NodeSeries {
             Message.Delta _,
             Message.State _,
             Message.Prune _,
-            Message.Graft _ -> {}
+            Message.Graft _,
+            Message.Quorum _ -> {}
       }
     }
   }

@@ -137,7 +137,8 @@ public final class LostUpdates {
           Message.Delta _,
           Message.State _,
           Message.Prune _,
-          Message.Graft _ ->
+          Message.Graft _,
+          Message.Quorum _ ->
           null;
     };
   }

@@ -262,6 +262,7 @@ final class NodeFold {
             case Message.Request request -> merge(draft, request.entries());
             case Message.Delta delta -> merge(draft, delta.entries());
             case Message.State state -> merge(draft, state.entries());
+            case Message.Quorum quorum -> merge(draft, quorum.entries());
             case Message.Prune _, Message.Graft _ -> {}
           }
         });

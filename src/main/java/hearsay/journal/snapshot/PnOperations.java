@@ -40,6 +40,7 @@ public final class PnOperations {
       case Message.Delta delta -> delta.entries();
       case Message.State state -> state.entries();
       case Message.Request request -> request.entries();
+      case Message.Quorum quorum -> quorum.entries();
       case Message.Pull _,
           Message.Push _,
           Message.Digest _,

@@ -294,8 +294,9 @@ record MessageInspection(
     }
     return switch (kind) {
       case DIGEST, DIGEST_ACK -> TEXTS.get("effect.equal");
-      case PRUNE, GRAFT -> TEXTS.get("effect.noted");
-      case PULL, PUSH, REQUEST, DELTA, STATE -> TEXTS.get("effect.knew");
+      case PRUNE, GRAFT, WRITE_ACK, READ -> TEXTS.get("effect.noted");
+      case PULL, PUSH, REQUEST, DELTA, STATE, WRITE, READ_REPLY, READ_REPAIR ->
+          TEXTS.get("effect.knew");
     };
   }
 }

@@ -43,6 +43,7 @@ record PayloadSection(
       case Message.Request request -> carried.entries(request.entries());
       case Message.Delta(var entries) -> carried.entries(entries);
       case Message.State(var entries) -> carried.entries(entries);
+      case Message.Quorum quorum -> carried.entries(quorum.entries());
       case Message.Prune(var actors) -> carried.actors(actors);
       case Message.Graft(var actors) -> carried.actors(actors);
     };

@@ -225,6 +225,7 @@ final class PnOracle implements Oracle {
       case Message.Delta(var entries) -> replica = replica.merge(entries);
       case Message.State(var entries) -> replica = replica.merge(entries);
       case Message.Request request -> replica = replica.merge(request.entries());
+      case Message.Quorum quorum -> replica = replica.merge(quorum.entries());
       case Message.Digest(var theirs) -> digest = theirs;
       case Message.DigestAck(var theirs) -> digest = theirs;
       case Message.Pull _, Message.Push _ ->

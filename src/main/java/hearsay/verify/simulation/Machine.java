@@ -342,6 +342,7 @@ final class Machine {
           NodeObservation.OperationsApplied _,
           NodeObservation.OperationsRefused _,
           NodeObservation.PeerRemoved _,
+          NodeObservation.QuorumChanged _,
           NodeObservation.RoundRescheduled _,
           NodeObservation.TreeChanged _,
           NodeObservation.StateFilled _ -> {}

@@ -71,7 +71,9 @@ final class Recorder {
               handled.reason(),
               handled.before(),
               handled.after());
-      case NodeObservation.FrameHandled _, NodeObservation.PeerRemoved _ ->
+      case NodeObservation.FrameHandled _,
+          NodeObservation.PeerRemoved _,
+          NodeObservation.QuorumChanged _ ->
           throw new IllegalStateException("no journal event for " + observation);
       case NodeObservation.OperationsApplied(
               var increments,

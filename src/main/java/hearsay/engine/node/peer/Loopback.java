@@ -2,6 +2,7 @@ package hearsay.engine.node.peer;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.protocol.PeerAddress;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// Recognizes loopback addresses from their text alone. Host names are never resolved.
@@ -33,6 +34,12 @@ public final class Loopback {
     return one.port() == other.port()
         && (one.host().equalsIgnoreCase(other.host())
             || (isUsualName(one.host()) && isUsualName(other.host())));
+  }
+
+  /// Returns the spelling that is shared by all addresses for which [#isSameEndpoint] is true.
+  public static PeerAddress normalized(PeerAddress address) {
+    var host = isUsualName(address.host()) ? "127.0.0.1" : address.host().toLowerCase(Locale.ROOT);
+    return host.equals(address.host()) ? address : new PeerAddress(host, address.port());
   }
 
   private static boolean isUsualName(String host) {

@@ -22,7 +22,7 @@ public record ReceiveResult(Reception reception, Detail reason) {
   boolean isCatchingUp(MessageKind kind) {
     return switch (kind) {
       case DIGEST, DIGEST_ACK, REQUEST, STATE, PULL, PUSH -> reason.isEmpty();
-      case DELTA, PRUNE, GRAFT -> false;
+      case DELTA, PRUNE, GRAFT, WRITE, WRITE_ACK, READ, READ_REPLY, READ_REPAIR -> false;
     };
   }
 

@@ -20,9 +20,9 @@ public enum MessageShape {
 
   public static MessageShape of(MessageKind kind) {
     return switch (kind) {
-      case DELTA, PUSH -> DELTA;
-      case STATE, REQUEST -> STATE;
-      case DIGEST, PULL -> DIGEST;
+      case DELTA, PUSH, WRITE -> DELTA;
+      case STATE, REQUEST, READ_REPLY, READ_REPAIR -> STATE;
+      case DIGEST, PULL, READ, WRITE_ACK -> DIGEST;
       case DIGEST_ACK, PRUNE, GRAFT -> CONTROL;
     };
   }

@@ -43,7 +43,7 @@ public enum FrameFilter {
 
   static boolean carriesUpdate(MessageKind kind) {
     return switch (kind) {
-      case DELTA, STATE, PUSH -> true;
+      case DELTA, STATE, PUSH, WRITE, WRITE_ACK, READ, READ_REPLY, READ_REPAIR -> true;
       case PULL, DIGEST, DIGEST_ACK, REQUEST, PRUNE, GRAFT -> false;
     };
   }

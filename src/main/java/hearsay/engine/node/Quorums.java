@@ -1,0 +1,232 @@
+package hearsay.engine.node;
+
+import hearsay.base.text.Detail;
+import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.node.peer.Loopback;
+import hearsay.engine.node.peer.Peer;
+import hearsay.engine.node.peer.PeerTable;
+import hearsay.engine.node.peer.Provenance;
+import hearsay.engine.node.peer.ReceiveResult;
+import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.engine.node.quorum.Coordinator;
+import hearsay.engine.node.quorum.LocalReplica;
+import hearsay.engine.node.quorum.QuorumRequest;
+import hearsay.engine.node.quorum.QuorumStatus;
+import hearsay.engine.node.quorum.QuorumStatus.Phase;
+import hearsay.engine.node.quorum.ReplicaSet;
+import hearsay.engine.node.quorum.Responder;
+import hearsay.engine.protocol.Message;
+import hearsay.engine.protocol.PeerAddress;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Connects the quorum protocol to a node's state, log and outbox. The node is one of its own
+/// replicas, and its messages to itself are delivered within the same step.
+final class Quorums implements LocalReplica {
+  private final NodeSettings settings;
+  private final PeerTable peers;
+  private final Replication replication;
+  private final LocalOperations operations;
+  private final Outbox outbox;
+  private final RandomGenerator random;
+  private final Responder responder = new Responder(this);
+  private final Queue<Message.Quorum> toSelf = new ArrayDeque<>(0);
+  private ReplicaSet replicas = ReplicaSet.NONE;
+  private boolean isPeersOnly;
+
+  /// Null until the first request, so that a node that only gossips keeps no state per replica.
+  private @Nullable Coordinator coordinator;
+
+  private boolean hasNewInput;
+
+  Quorums(
+      NodeSettings settings,
+      PeerTable peers,
+      Replication replication,
+      LocalOperations operations,
+      Outbox outbox,
+      RandomGenerator random) {
+    this.settings = settings;
+    this.peers = peers;
+    this.replication = replication;
+    this.operations = operations;
+    this.outbox = outbox;
+    this.random = random;
+  }
+
+  ReplicaSet replicas() {
+    return replicas;
+  }
+
+  int pendingCount() {
+    return coordinator == null ? 0 : coordinator.pendingCount();
+  }
+
+  long nextWakeNanos() {
+    return coordinator == null ? Long.MAX_VALUE : coordinator.nextWakeNanos();
+  }
+
+  @Nullable Detail refusal(ConsistencyLevel level, boolean isWrite) {
+    if (level.isLocal()) {
+      return null;
+    } else if (isWrite && level.isLinearizable()) {
+      return Detail.of("quorum.read_only");
+    } else if (!(replication instanceof PnReplication)) {
+      return Detail.of("quorum.unsupported");
+    } else if (!replicas.contains(settings.address())) {
+      return Detail.of("quorum.no_replicas");
+    } else if (level.required(replicas.size()) > replicas.size()) {
+      return Detail.of("quorum.impossible", level.count(), replicas.size());
+    } else if (pendingCount() >= Coordinator.MAX_PENDING) {
+      return Detail.of("quorum.busy", Coordinator.MAX_PENDING);
+    }
+    return null;
+  }
+
+  void start(QuorumRequest request, long nowNanos) {
+    boolean isWrite = request.isWrite();
+    var refusal = refusal(request.level(), isWrite);
+    if (refusal != null) {
+      int required = request.level().required(replicas.size());
+      report(new QuorumStatus(request.id(), isWrite, Phase.REFUSED, 0, required, 1, null, refusal));
+    } else if (request.level().isLocal()) {
+      var state = isWrite ? null : replication.state();
+      report(new QuorumStatus(request.id(), isWrite, Phase.CONFIRMED, 1, 1, 1, state, Detail.NONE));
+    } else if (isWrite) {
+      var ownEntry = state().only(List.of(replication.actor()));
+      coordinator(nowNanos).startWrite(request, ownEntry, nowNanos);
+    } else {
+      coordinator(nowNanos).startRead(request, nowNanos);
+    }
+    hasNewInput = true;
+  }
+
+  private Coordinator coordinator(long nowNanos) {
+    if (coordinator == null) {
+      // The time makes the offset differ even if a restarted node gets the same random seed.
+      long idOffset = random.nextLong() + Long.reverse(nowNanos);
+      coordinator = new Coordinator(this, replicas, settings.syncIntervalNanos(), idOffset);
+    }
+    return coordinator;
+  }
+
+  void onReplicasChanged(Event.ReplicasChanged change) {
+    if (coordinator != null && !change.replicas().equals(replicas)) {
+      coordinator.abortAll();
+    }
+    isPeersOnly = change.isPeersOnly();
+    setReplicas(change.replicas());
+  }
+
+  void onAliasFound(PeerAddress alias, PeerAddress name) {
+    setReplicas(replicas.renamed(alias, name));
+  }
+
+  private void setReplicas(ReplicaSet next) {
+    replicas = next;
+    if (coordinator != null) {
+      coordinator.setReplicas(next);
+      hasNewInput = true;
+    }
+  }
+
+  void onLinkOpened(PeerAddress address) {
+    if (coordinator != null) {
+      coordinator.onLinkOpened(address);
+      hasNewInput = true;
+    }
+  }
+
+  void onConnectionLost(PeerAddress address, long nowNanos) {
+    if (coordinator != null) {
+      coordinator.onConnectionLost(address, nowNanos);
+    }
+  }
+
+  void onDiskFailure() {
+    responder.onDiskFailure();
+  }
+
+  /// Handles a message from another node. Only replicas are answered, because a sender address can
+  /// be spoofed and the answer to a read is large.
+  ///
+  /// @param peer the sender's entry in the peer table, or null if this node does not gossip with it
+  ReceiveResult receive(
+      PeerAddress from, @Nullable Peer peer, Message.Quorum message, long nowNanos) {
+    if (!replicas.contains(from) || isSelf(from)) {
+      return ReceiveResult.ignored(Detail.of("quorum.not_replica"));
+    }
+    var sender = peer != null ? peer : new Peer(from, Provenance.CONFIGURED);
+    var result = replication.receive(sender, message, nowNanos);
+    if (replication instanceof PnReplication) {
+      dispatch(from, message);
+    }
+    return result;
+  }
+
+  private void dispatch(PeerAddress from, Message.Quorum message) {
+    if (message instanceof Message.Write write) {
+      responder.onWrite(from, write);
+    } else if (message instanceof Message.Read read) {
+      responder.onRead(from, read);
+    }
+    if (coordinator != null) {
+      coordinator.receive(from, message);
+      hasNewInput = true;
+    }
+  }
+
+  /// Sends what has become due in this step, and starts a log write if an answer needs one.
+  void finishStep(long nowNanos) {
+    if (responder.isWaitingForDisk()) {
+      responder.answer();
+    }
+    if (coordinator != null && (hasNewInput || !toSelf.isEmpty() || nowNanos >= nextWakeNanos())) {
+      do {
+        while (!toSelf.isEmpty()) {
+          dispatch(settings.address(), toSelf.remove());
+          responder.answer();
+        }
+        coordinator.sendDue(nowNanos);
+      } while (!toSelf.isEmpty());
+      coordinator.reportProgress(nowNanos);
+      hasNewInput = false;
+    }
+    if (responder.isWaitingForDisk()) {
+      operations.sync();
+    }
+  }
+
+  private boolean isSelf(PeerAddress address) {
+    return Loopback.isSameEndpoint(settings.address(), address);
+  }
+
+  @Override
+  public PnCounter state() {
+    return (PnCounter) replication.state();
+  }
+
+  @Override
+  public PnCounter durableState() {
+    return operations.durableState();
+  }
+
+  @Override
+  public void send(PeerAddress to, Message.Quorum message) {
+    if (!isSelf(to)) {
+      if (!isPeersOnly || peers.find(to) != null) {
+        outbox.send(to, message);
+      }
+    } else if (!(message instanceof Message.ReadRepair)) { // this node merged every reply
+      toSelf.add(message);
+    }
+  }
+
+  @Override
+  public void report(QuorumStatus status) {
+    outbox.publish(new NodeObservation.QuorumChanged(status));
+  }
+}
