@@ -94,7 +94,12 @@ public final class Cluster implements Engine {
   /// @throws IOException if a port or write-ahead log cannot be opened
   public static Cluster start(ClusterSettings settings) throws IOException {
     var cluster = new Cluster(settings);
-    return cluster.initialize(() -> cluster.membership.start(), false);
+    return cluster.initialize(
+        () -> {
+          cluster.membership.start();
+          cluster.setConsistency(settings.consistency());
+        },
+        false);
   }
 
   /// Starts a new cluster from a snapshot of a running or recorded cluster. Each node keeps its

@@ -7,6 +7,8 @@ import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.runtime.Outcome;
 import hearsay.journal.Journal;
+import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -50,13 +52,36 @@ public interface Engine extends AutoCloseable {
 
   LinkEditor steps();
 
-  /// Journals and applies an increment (positive amount) or a decrement (negative amount).
+  /// Journals and applies an increment (positive amount) or a decrement (negative amount). The
+  /// future completes once the node has applied it. The outcome of a quorum write follows later, in
+  /// the journal.
   ///
   /// @throws IllegalArgumentException if the amount is 0 or does not fit in 32 bits
   CompletableFuture<Outcome> operate(String node, long amount);
 
   /// Applies one operation per node. No node receives another's update until all are applied.
   CompletableFuture<Map<String, Outcome>> operateConcurrently(Map<String, Long> amounts);
+
+  default Consistency consistency() {
+    return Consistency.EVENTUAL;
+  }
+
+  /// Sets the levels for later writes and reads. N is the number of [#nodes].
+  ///
+  /// @throws IllegalArgumentException if the engine does not support the levels
+  default void setConsistency(Consistency consistency) {
+    if (!consistency.isEventual()) {
+      throw CommandRefusal.because("refused.engine", capabilities().name());
+    }
+  }
+
+  /// Journals and starts a read. The future completes when the read ends, which may not happen
+  /// while the cluster is paused.
+  ///
+  /// @throws IllegalArgumentException if the engine does not support reads
+  default CompletableFuture<ClientRequest> read(String node) {
+    throw CommandRefusal.because("refused.engine", capabilities().name());
+  }
 
   /// Adds a node and returns its name.
   String addNode() throws IOException;

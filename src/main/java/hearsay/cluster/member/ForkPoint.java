@@ -103,7 +103,8 @@ public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSn
         base.discovery(),
         base.listenConfig(),
         base.gossip(),
-        bug.appliesTo(snapshot.rule(), base.isLogged()) ? bug : InjectedBug.NONE);
+        bug.appliesTo(snapshot.rule(), base.isLogged()) ? bug : InjectedBug.NONE,
+        snapshot.consistency());
   }
 
   public boolean isServerStopped() {

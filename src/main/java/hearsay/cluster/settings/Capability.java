@@ -14,5 +14,7 @@ public enum Capability {
   /// Support for adjusting gossip settings and for starting anti-entropy rounds manually.
   GOSSIP,
   /// Support for finding peers through a discovery server.
-  DISCOVERY
+  DISCOVERY,
+  /// Support for reads and for writes that wait for several replicas.
+  QUORUMS
 }

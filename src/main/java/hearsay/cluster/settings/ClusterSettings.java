@@ -4,6 +4,7 @@ import static hearsay.base.contract.Contract.require;
 
 import hearsay.engine.crdt.CounterRule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.Topology;
 
@@ -14,6 +15,7 @@ import hearsay.journal.event.Topology;
 /// @param seed the random seed for the topology, the faults and the nodes' own choices
 /// @param isLogged whether each node keeps a write-ahead log in a temporary directory
 /// @param bug the injected bug, which must apply to these settings; see [InjectedBug#appliesTo]
+/// @param consistency the initial levels; always eventual unless [#supportsQuorums]
 public record ClusterSettings(
     int nodes,
     CounterRule rule,
@@ -24,7 +26,8 @@ public record ClusterSettings(
     DiscoveryChoice discovery,
     ListenConfig listenConfig,
     GossipSettings gossip,
-    InjectedBug bug) {
+    InjectedBug bug,
+    Consistency consistency) {
   /// The default host, which other machines cannot reach.
   public static final String LOOPBACK = "127.0.0.1";
 
@@ -45,24 +48,104 @@ public record ClusterSettings(
         InjectedBug.NONE);
   }
 
+  public ClusterSettings(
+      int nodes,
+      CounterRule rule,
+      Topology topology,
+      long hopNanos,
+      long seed,
+      boolean isLogged,
+      DiscoveryChoice discovery,
+      ListenConfig listenConfig,
+      GossipSettings gossip,
+      InjectedBug bug) {
+    this(
+        nodes,
+        rule,
+        topology,
+        hopNanos,
+        seed,
+        isLogged,
+        discovery,
+        listenConfig,
+        gossip,
+        bug,
+        Consistency.EVENTUAL);
+  }
+
+  public ClusterSettings withConsistency(Consistency other) {
+    return new ClusterSettings(
+        nodes,
+        rule,
+        topology,
+        hopNanos,
+        seed,
+        isLogged,
+        discovery,
+        listenConfig,
+        gossip,
+        bug,
+        other);
+  }
+
   public ClusterSettings withRule(CounterRule other) {
     return new ClusterSettings(
-        nodes, other, topology, hopNanos, seed, isLogged, discovery, listenConfig, gossip, bug);
+        nodes,
+        other,
+        topology,
+        hopNanos,
+        seed,
+        isLogged,
+        discovery,
+        listenConfig,
+        gossip,
+        bug,
+        consistency);
   }
 
   public ClusterSettings withTopology(Topology other) {
     return new ClusterSettings(
-        nodes, rule, other, hopNanos, seed, isLogged, discovery, listenConfig, gossip, bug);
+        nodes,
+        rule,
+        other,
+        hopNanos,
+        seed,
+        isLogged,
+        discovery,
+        listenConfig,
+        gossip,
+        bug,
+        consistency);
   }
 
   public ClusterSettings withLog(boolean logged) {
     return new ClusterSettings(
-        nodes, rule, topology, hopNanos, seed, logged, discovery, listenConfig, gossip, bug);
+        nodes,
+        rule,
+        topology,
+        hopNanos,
+        seed,
+        logged,
+        discovery,
+        listenConfig,
+        gossip,
+        bug,
+        consistency);
   }
 
   public ClusterSettings withDiscovery(DiscoveryChoice choice) {
     return new ClusterSettings(
-        nodes, rule, topology, hopNanos, seed, isLogged, choice, listenConfig, gossip, bug);
+        nodes,
+        rule,
+        topology,
+        hopNanos,
+        seed,
+        isLogged,
+        choice,
+        listenConfig,
+        gossip,
+        bug,
+        consistency);
   }
 
   public ClusterSettings withHost(String address) {
@@ -72,12 +155,32 @@ public record ClusterSettings(
 
   public ClusterSettings withListenConfig(ListenConfig other) {
     return new ClusterSettings(
-        nodes, rule, topology, hopNanos, seed, isLogged, discovery, other, gossip, bug);
+        nodes,
+        rule,
+        topology,
+        hopNanos,
+        seed,
+        isLogged,
+        discovery,
+        other,
+        gossip,
+        bug,
+        consistency);
   }
 
   public ClusterSettings withGossip(GossipSettings other) {
     return new ClusterSettings(
-        nodes, rule, topology, hopNanos, seed, isLogged, discovery, listenConfig, other, bug);
+        nodes,
+        rule,
+        topology,
+        hopNanos,
+        seed,
+        isLogged,
+        discovery,
+        listenConfig,
+        other,
+        bug,
+        consistency);
   }
 
   /// Returns a copy with the given bug injected. If the bug requires a particular counter type or
@@ -94,7 +197,17 @@ public record ClusterSettings(
         discovery,
         listenConfig,
         gossip,
-        other);
+        other,
+        consistency);
+  }
+
+  /// Whether W and R may exceed 1, which requires a correctly replicated PN-counter.
+  public boolean supportsQuorums() {
+    return supportsQuorums(rule, bug);
+  }
+
+  private static boolean supportsQuorums(CounterRule rule, InjectedBug bug) {
+    return rule == CounterRule.PN && !bug.affectsReplication();
   }
 
   public ClusterSettings {
@@ -102,6 +215,7 @@ public record ClusterSettings(
     require(hopNanos >= 0 && hopNanos <= 5_000_000_000L, "the message delay must be 0 to 5 s");
     require(
         bug.appliesTo(rule, isLogged), "the injected bug must suit the counter type and storage");
+    consistency = supportsQuorums(rule, bug) ? consistency : Consistency.EVENTUAL;
   }
 
   public static ClusterSettings of(int nodes) {

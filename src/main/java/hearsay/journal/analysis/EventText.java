@@ -39,6 +39,7 @@ public final class EventText {
       case JournalEvent.AmnesiaChanged _, JournalEvent.NodeEvent _, JournalEvent.GossipEvent _ ->
           Kind.NODE;
       case JournalEvent.BytesRejected _, JournalEvent.Warned _ -> Kind.TROUBLE;
+      case JournalEvent.ConsistencyChanged _ -> Kind.OPERATION;
       case JournalEvent.ClusterEvent _ -> Kind.TIME;
       case JournalEvent.OperationEvent _ -> Kind.OPERATION;
       case JournalEvent.FrameEvent _ -> Kind.MESSAGE;
@@ -71,6 +72,8 @@ public final class EventText {
           withReason(TEXTS.get("operation.refused", node, signed(up, down)), reason);
       case JournalEvent.OperationsInDoubt(var node, var up, var down, var reason) ->
           withReason(TEXTS.get("operation.doubt", node, signed(up, down)), reason);
+      case JournalEvent.ConsistencyChanged changed -> RequestText.of(changed.consistency());
+      case JournalEvent.RequestEvent step -> RequestText.of(step.request());
       case JournalEvent.FrameSent sent -> FrameText.sent(sent);
       case JournalEvent.FrameUnsent unsent -> FrameText.unsent(unsent);
       case JournalEvent.FrameHeld held -> FrameText.held(held);

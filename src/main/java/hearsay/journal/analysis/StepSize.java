@@ -9,7 +9,8 @@ public enum StepSize {
   ENTRY,
   /// Stops at each message that is sent, delivered or lost.
   MESSAGE,
-  /// Stops at each operation that is applied, is refused or has an unknown outcome.
+  /// Stops at each operation that is applied, is refused or has an unknown outcome, and at the end
+  /// of each read or quorum write.
   OPERATION,
   /// Stops at each change to a node's state or lifecycle.
   STATE;
@@ -25,7 +26,8 @@ public enum StepSize {
       case OPERATION ->
           event instanceof JournalEvent.OperationsApplied
               || event instanceof JournalEvent.OperationsRefused
-              || event instanceof JournalEvent.OperationsInDoubt;
+              || event instanceof JournalEvent.OperationsInDoubt
+              || event instanceof JournalEvent.RequestEnded;
       case STATE ->
           event instanceof JournalEvent.OperationsApplied
               || event instanceof JournalEvent.NodeStarted

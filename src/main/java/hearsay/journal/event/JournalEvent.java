@@ -27,9 +27,19 @@ public sealed interface JournalEvent {
     String node();
   }
 
-  /// The request or outcome of an increment or decrement.
+  /// The request or outcome of an increment, a decrement or a read.
   sealed interface OperationEvent extends JournalEvent {
     String node();
+  }
+
+  /// A step in a read or a quorum write. A write with W = 1 has no such events.
+  sealed interface RequestEvent extends OperationEvent {
+    ClientRequest request();
+
+    @Override
+    default String node() {
+      return request().node();
+    }
   }
 
   /// A step in the transmission of a frame.
@@ -83,8 +93,24 @@ public sealed interface JournalEvent {
 
   /// The cluster was forked from another cluster's state at a journal position. A fork does not
   /// inherit in-flight messages. This event follows [ClusterStarted].
-  record Forked(long fromPosition, long fromNanos, OperationLedger operations)
-      implements ClusterEvent {}
+  record Forked(
+      long fromPosition, long fromNanos, OperationLedger operations, @Nullable Requests requests)
+      implements ClusterEvent {
+    public Forked(long fromPosition, long fromNanos, OperationLedger operations) {
+      this(fromPosition, fromNanos, operations, null);
+    }
+  }
+
+  /// The consistency levels changed. Waiting requests keep the levels that they started with.
+  record ConsistencyChanged(Consistency consistency) implements ClusterEvent {}
+
+  /// A client started a request. For a write, this event follows [OperationClicked].
+  record RequestStarted(ClientRequest request) implements RequestEvent {}
+
+  /// The number of answers to a waiting request changed.
+  record RequestProgressed(ClientRequest request) implements RequestEvent {}
+
+  record RequestEnded(ClientRequest request) implements RequestEvent {}
 
   /// The amnesia bug was turned on or off. This bug makes a restarted node reuse its replica ID.
   record AmnesiaChanged(boolean isOn) implements ClusterEvent {}

@@ -63,6 +63,8 @@ public final class ShivizExport {
           JournalEvent.OperationsApplied _,
           JournalEvent.OperationsRefused _,
           JournalEvent.OperationsInDoubt _,
+          JournalEvent.RequestStarted _,
+          JournalEvent.RequestEnded _,
           JournalEvent.ActorRenewed _,
           JournalEvent.FrameSent _,
           JournalEvent.FrameDelivered _ ->

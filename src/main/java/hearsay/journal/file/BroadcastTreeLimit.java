@@ -45,7 +45,8 @@ final class BroadcastTreeLimit {
         base.environment(),
         base.operations(),
         base.reachability(),
-        base.partitionMerge());
+        base.partitionMerge(),
+        base.trackedRequests());
   }
 
   private static LinkSnapshot only(List<ActorId> actors, LinkSnapshot link) {

@@ -37,7 +37,7 @@ record SessionHeader(
   static final String KIND = "session";
 
   /// The recording format version, to be increased whenever older releases cannot read new files.
-  static final int VERSION = 5;
+  static final int VERSION = 6;
 
   SessionHeader {
     bookmarks = List.copyOf(bookmarks);

@@ -7,6 +7,7 @@ import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.event.OperationSet;
 import hearsay.journal.snapshot.Reachability;
@@ -48,6 +49,7 @@ final class SessionTypes extends SimpleModule {
     setDeserializerModifier(new SessionDetails.LegacyLosses());
     text(ActorId.class, SessionTypes::actor);
     text(PeerAddress.class, PeerAddress::parse);
+    text(ConsistencyLevel.class, SessionTypes::level);
     text(StateHash.class, SessionTypes::hash);
     write(VersionedCounter.class, (state, _) -> new Versioned(state.version(), state.value()));
     read(Versioned.class, VersionedCounter.class, (part0, _) -> part0.state());
@@ -149,6 +151,12 @@ final class SessionTypes extends SimpleModule {
       throw new IllegalArgumentException("'%s' is not a replica ID such as n1#1f".formatted(text));
     }
     return new ActorId(text.substring(0, mark), word(text.substring(mark + 1)));
+  }
+
+  private static ConsistencyLevel level(String text) {
+    return ConsistencyLevel.parse(text)
+        .orElseThrow(
+            () -> new IllegalArgumentException("'%s' is not a consistency level".formatted(text)));
   }
 
   private static StateHash hash(String text) {

@@ -12,6 +12,8 @@ import hearsay.engine.protocol.StateDigest;
 import hearsay.journal.Bookmark;
 import hearsay.journal.RowOrder;
 import hearsay.journal.event.Acknowledgement;
+import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.JournalEntry;
@@ -23,6 +25,7 @@ import hearsay.journal.event.NodeLineage;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationRequest;
 import hearsay.journal.event.OperationSet;
+import hearsay.journal.event.Requests;
 import hearsay.journal.event.TraceNote;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.DiscoverySnapshot;
@@ -75,7 +78,7 @@ public final class StoredNames {
         JournalEvent.ClusterStarted.class,
         "ClusterStarted",
         "rule topology hopNanos seed isLogged mistake tuned");
-    subtype(JournalEvent.Forked.class, "Forked", "fromPosition fromNanos operations");
+    subtype(JournalEvent.Forked.class, "Forked", "fromPosition fromNanos operations requests");
     subtype(JournalEvent.AmnesiaChanged.class, "AmnesiaChanged", "isOn");
     subtype(JournalEvent.Paused.class, "Paused", "");
     subtype(JournalEvent.Resumed.class, "Resumed", "");
@@ -163,12 +166,27 @@ public final class StoredNames {
     members(OperationSet.Saved.class, "runs");
   }
 
+  // Reads and quorum writes
+  static {
+    subtype(JournalEvent.ConsistencyChanged.class, "ConsistencyChanged", "consistency");
+    subtype(JournalEvent.RequestStarted.class, "RequestStarted", "request");
+    subtype(JournalEvent.RequestProgressed.class, "RequestProgressed", "request");
+    subtype(JournalEvent.RequestEnded.class, "RequestEnded", "request");
+    members(Consistency.class, "write read");
+    members(ClientRequest.class, "id node amount status answers required state");
+    members(ClientRequest.Status.class, "WAITING CONFIRMED STALE UNKNOWN FAILED");
+    members(
+        Requests.class,
+        "consistency confirmedState open current lastReads lastWrites confirmed unknown "
+            + "staleReads failedReads");
+  }
+
   // The base snapshot
   static {
     members(
         ClusterSnapshot.class,
         "position atNanos rule topology hopNanos clockRate isPaused nodes links flights "
-            + "environment operations reachability reunion");
+            + "environment operations reachability reunion requests");
     members(
         NodeSnapshot.class,
         "name address actor lifecycle state told happening happenedAtNanos lastRoundAtNanos"

@@ -11,6 +11,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationRequest;
+import hearsay.journal.event.Requests;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 
@@ -33,6 +34,7 @@ final class ClusterFold {
   private OperationFold operations;
   private Reachability reachability;
   private @Nullable PartitionMerge partitionMerge;
+  private @Nullable RequestFold requests;
 
   ClusterFold(ClusterSnapshot start) {
     position = start.position();
@@ -49,6 +51,7 @@ final class ClusterFold {
     operations = new OperationFold(start.operations());
     reachability = start.reachability();
     partitionMerge = start.partitionMerge();
+    requests = start.trackedRequests() == null ? null : new RequestFold(start.requests());
   }
 
   ClusterSnapshot snapshot() {
@@ -66,7 +69,8 @@ final class ClusterFold {
         environment.environment(),
         operations.ledger(),
         reachability,
-        partitionMerge);
+        partitionMerge,
+        requests == null ? null : requests.requests());
   }
 
   @SuppressWarnings("ReferenceEquality") // an unchanged value is the same instance
@@ -75,6 +79,9 @@ final class ClusterFold {
     atNanos = entry.atNanos();
     var groups = reachability.groups();
     dispatch(entry);
+    if (requests != null) {
+      requests.accept(entry.event(), nodes);
+    }
     position = entry.position() + 1;
     if (flights.sweep(beforeNanos, atNanos)
         || (rule == CounterRule.PART0 && groups != reachability.groups())) {
@@ -131,7 +138,8 @@ final class ClusterFold {
               atNanos);
       case JournalEvent.LogRecovered event -> nodes.recovered(event, atNanos);
       case JournalEvent.LogAppended event -> nodes.logged(event, atNanos);
-      case JournalEvent.Forked event -> operations = new OperationFold(event.operations().forked());
+      case JournalEvent.Forked event -> forked(event);
+      case JournalEvent.ConsistencyChanged _, JournalEvent.RequestEvent _ -> trackRequests();
       case JournalEvent.AmnesiaChanged event -> environment.amnesiaChanged(event.isOn());
       case JournalEvent.DiscoveryStarted event -> environment.discoveryStarted(event);
       case JournalEvent.DiscoveryStopped _ -> environment.discoveryStopped();
@@ -156,6 +164,19 @@ final class ClusterFold {
     operations = new OperationFold(OperationLedger.EMPTY);
     reachability = Reachability.EMPTY;
     partitionMerge = null;
+    requests = null;
+  }
+
+  private void forked(JournalEvent.Forked event) {
+    operations = new OperationFold(event.operations().forked());
+    requests = event.requests() == null ? null : new RequestFold(event.requests());
+  }
+
+  /// Starts tracking on first use, so that a run without reads or quorums does not pay for it.
+  private void trackRequests() {
+    if (requests == null) {
+      requests = new RequestFold(Requests.startingFrom(snapshot().confirmedState()));
+    }
   }
 
   private void nodeStarted(JournalEvent.NodeStarted event) {

@@ -1,17 +1,20 @@
 package hearsay.journal.snapshot;
 
 import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.BuggyState;
 import hearsay.engine.node.InjectedBug;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationSet;
+import hearsay.journal.event.Requests;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +39,7 @@ import org.pcollections.PVector;
 /// @param links the directed links of the topology, plus those to and from external nodes
 /// @param flights the frames that were sent and are not yet delivered or lost
 /// @param partitionMerge the merge that follows a healed partition, or null if there is none
+/// @param trackedRequests null until the first read or change of consistency; see [#requests]
 public record ClusterSnapshot(
     long position,
     long atNanos,
@@ -50,7 +54,8 @@ public record ClusterSnapshot(
     Environment environment,
     OperationLedger operations,
     Reachability reachability,
-    @Nullable PartitionMerge partitionMerge) {
+    @Nullable PartitionMerge partitionMerge,
+    @Nullable Requests trackedRequests) {
 
   public static final ClusterSnapshot EMPTY =
       new ClusterSnapshot(
@@ -67,6 +72,7 @@ public record ClusterSnapshot(
           Environment.NONE,
           OperationLedger.EMPTY,
           Reachability.EMPTY,
+          null,
           null);
 
   /// Returns a snapshot with the entry applied. To apply many entries, [#with(Iterable)] is faster.
@@ -325,6 +331,68 @@ public record ClusterSnapshot(
   /// [ExternalPeers#mayBridge].
   public PVector<Group> groups() {
     return reachability.groups();
+  }
+
+  public Requests requests() {
+    return trackedRequests == null ? Requests.NONE : trackedRequests;
+  }
+
+  public Consistency consistency() {
+    return requests().consistency();
+  }
+
+  /// Returns the merge of all confirmed writes. A read that starts now is stale if it lacks any.
+  public CounterState confirmedState() {
+    if (trackedRequests != null) {
+      return trackedRequests.confirmedState();
+    }
+    return switch (rule) {
+      case PN -> PnOperations.of(operations.acknowledged());
+      case PART0 ->
+          inOrder(node -> !node.isExternal()).stream()
+              .map(NodeSnapshot::state)
+              .max(Comparator.comparing(CounterState::version))
+              .orElse(new VersionedCounter(0, 0));
+    };
+  }
+
+  /// Returns N: the number of local nodes, including crashed ones.
+  public int replicaCount() {
+    return (int) nodes.values().stream().filter(node -> !node.isExternal()).count();
+  }
+
+  public boolean hasMajority(Group side) {
+    return side.members().size() > replicaCount() / 2;
+  }
+
+  /// Whether at least one member of `side` can reach W replicas.
+  public boolean canConfirmWrites(Group side) {
+    int required = consistency().writeQuorum(replicaCount());
+    return side.members().size() >= required
+        && (required <= 1
+            || answeringLinks(side.members())
+                .collect(Collectors.groupingBy(Link::from, Collectors.counting()))
+                .values()
+                .stream()
+                .anyMatch(neighbours -> neighbours + 1 >= required));
+  }
+
+  /// Counts the replicas that can answer a node's request, including the node itself. Requests are
+  /// not relayed, so only direct neighbours can answer.
+  public int reachableReplicas(String node) {
+    return isRunning(node) ? 1 + (int) answeringLinks(Set.of(node)).count() : 0;
+  }
+
+  private Stream<Link> answeringLinks(Set<String> from) {
+    return links.values().stream()
+        .filter(out -> from.contains(out.link().from()) && out.isPassable())
+        .map(LinkSnapshot::link)
+        .filter(out -> isRunning(out.to()))
+        .filter(out -> link(out.reversed()).filter(LinkSnapshot::isPassable).isPresent());
+  }
+
+  private boolean isRunning(String node) {
+    return node(node).filter(NodeSnapshot::isRunning).isPresent();
   }
 
   public ExternalPeers external() {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import hearsay.base.text.Detail;
 import hearsay.base.text.Language;
+import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.engine.crdt.PnCounter;
@@ -18,6 +19,8 @@ import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.protocol.StateDigest;
+import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.EventKinds;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
@@ -43,6 +46,22 @@ class EventWordsTest {
   private static final Link LINK = new Link("n1", "n2");
   private static final FrameKey FRAME = new FrameKey(1, 2, 0);
   private static final FrameKey COPY = new FrameKey(1, 2, 1);
+  private static final Texts REQUESTS = Texts.of(RequestText.class, "requests");
+  private static final ClientRequest WRITE =
+      new ClientRequest(1, "n1", 1, ClientRequest.Status.WAITING, 2, 3, null);
+  private static final ClientRequest READ =
+      new ClientRequest(2, "n1", 0, ClientRequest.Status.STALE, 1, 1, FOUR);
+
+  private static Stream<Arguments> requests() {
+    var waiting = REQUESTS.get("write.waiting", "n1", "+1", 2, 3);
+    return Stream.of(
+        arguments(
+            new JournalEvent.ConsistencyChanged(Consistency.EVENTUAL),
+            REQUESTS.get("consistency", "1", "1")),
+        arguments(new JournalEvent.RequestStarted(WRITE), waiting),
+        arguments(new JournalEvent.RequestProgressed(WRITE), waiting),
+        arguments(new JournalEvent.RequestEnded(READ), REQUESTS.get("read.stale", "n1", "4")));
+  }
 
   @AfterEach
   void speakEnglishAgain() {
@@ -63,7 +82,8 @@ class EventWordsTest {
   }
 
   static Stream<Arguments> events() {
-    return Stream.of(operations(), frames(), nodes(), links(), rest()).flatMap(each -> each);
+    return Stream.of(requests(), operations(), frames(), nodes(), links(), rest())
+        .flatMap(each -> each);
   }
 
   private static Stream<Arguments> operations() {

@@ -167,11 +167,11 @@ class BrokenSessionTest {
         Arguments.of(
             "\"session\"", "\"lesson\"", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
-            "\"version\":5",
-            "\"version\":6,\"x\":[{}]",
-            RECORDING.text("line", "1", RECORDING.text("newer", "6", "5"))),
+            "\"version\":6",
+            "\"version\":7,\"x\":[{}]",
+            RECORDING.text("line", "1", RECORDING.text("newer", "7", "6"))),
         Arguments.of(
-            "\"version\":5,", "", RECORDING.text("line", "1", RECORDING.text("no_session"))),
+            "\"version\":6,", "", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
             "\"rule\":\"PN\"",
             "\"rule\":\"XX\"",

@@ -109,8 +109,8 @@ class RoundTripTest {
     var marks = List.of(new Bookmark(0, "begin"), Bookmark.of(1, "as long as it takes ".repeat(9)));
     var noted = new Session(plain.journal(), marks, Map.of(), 0);
 
-    assertThat(SessionFixtures.lines(plain).getFirst()).contains("\"version\":5");
-    assertThat(SessionFixtures.lines(noted).getFirst()).contains("\"version\":5");
+    assertThat(SessionFixtures.lines(plain).getFirst()).contains("\"version\":6");
+    assertThat(SessionFixtures.lines(noted).getFirst()).contains("\"version\":6");
     assertThat(SessionFixtures.read(SessionFixtures.packed(noted)).bookmarks()).isEqualTo(marks);
   }
 
@@ -120,7 +120,7 @@ class RoundTripTest {
         SessionFixtures.journal(RandomStory.of(CounterRule.PN, 7, 4_500).entries(), 1_000);
     var lines =
         SessionFixtures.lines(SessionFixtures.of(journal)).stream()
-            .map(line -> line.replace("\"version\":5", "\"version\":1"))
+            .map(line -> line.replace("\"version\":6", "\"version\":1"))
             .map(line -> line.replaceFirst(",\"originMillis\":\\d+", ""))
             .map(
                 line ->

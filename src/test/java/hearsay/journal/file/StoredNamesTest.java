@@ -7,6 +7,7 @@ import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.StateHash;
+import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.OperationSet;
@@ -27,6 +28,7 @@ class StoredNamesTest {
           PeerAddress.class,
           StateHash.class,
           Detail.class,
+          ConsistencyLevel.class,
           CounterState.class,
           OperationSet.class,
           Reachability.class);

@@ -65,6 +65,7 @@ final class ActionReader {
       case JournalEvent.AmnesiaChanged(boolean isOn) -> add(entry, new Command.Amnesia(isOn));
       case JournalEvent.ClusterStarted _,
           JournalEvent.Forked _,
+          JournalEvent.ConsistencyChanged _,
           JournalEvent.PaceChanged _,
           JournalEvent.BytesRejected _,
           JournalEvent.Warned _ -> {}

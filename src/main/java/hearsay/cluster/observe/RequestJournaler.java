@@ -1,0 +1,124 @@
+package hearsay.cluster.observe;
+
+import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.VersionedCounter;
+import hearsay.journal.Journal;
+import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.ClientRequest.Status;
+import hearsay.journal.event.Consistency;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Requests;
+import hearsay.journal.snapshot.PnOperations;
+import java.util.Collection;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Journals a cluster's consistency levels, reads and quorum writes, and detects stale reads.
+/// Thread-safe.
+public final class RequestJournaler {
+  private final Journal journal;
+  private final AtomicLong lastId = new AtomicLong();
+  private final AtomicLong changes = new AtomicLong();
+  private volatile Consistency consistency = Consistency.EVENTUAL;
+
+  public RequestJournaler(Journal journal) {
+    this.journal = journal;
+  }
+
+  public Consistency consistency() {
+    return consistency;
+  }
+
+  public synchronized void setConsistency(Consistency next) {
+    if (!next.equals(consistency)) {
+      journal.append(new JournalEvent.ConsistencyChanged(next));
+      consistency = next;
+    }
+  }
+
+  /// Takes over the levels of the cluster that this one was forked from. Its waiting requests end
+  /// as if they had timed out, because a fork inherits no messages.
+  public void inherit(Requests past) {
+    consistency = past.consistency();
+    Stream.of(past.lastReads().values(), past.lastWrites().values(), past.open().values())
+        .flatMap(Collection::stream)
+        .forEach(request -> lastId.accumulateAndGet(request.id(), Math::max));
+    past.waiting().forEach(request -> new Pending(request, null).timeOut());
+  }
+
+  /// Counts how often a request has progressed or ended.
+  public long changes() {
+    return changes.get();
+  }
+
+  /// Journals the start of a write of `amount`, or of a read if `amount` is 0.
+  public Pending start(String node, int amount, int required) {
+    var expected = amount == 0 ? journal.latest().confirmedState() : null;
+    var request =
+        new ClientRequest(
+            lastId.incrementAndGet(), node, amount, Status.WAITING, 1, required, null);
+    journal.append(new JournalEvent.RequestStarted(request));
+    return new Pending(request, expected);
+  }
+
+  /// A request that has started. Once it has ended, further reports are ignored.
+  public final class Pending {
+    /// The writes that were confirmed when a read began, or null for a write.
+    private final @Nullable CounterState expected;
+
+    private ClientRequest request;
+
+    private Pending(ClientRequest request, @Nullable CounterState expected) {
+      this.request = request;
+      this.expected = expected;
+    }
+
+    public synchronized void progress(int answers, int required) {
+      if (answers < required && (answers != request.answers() || required != request.required())) {
+        change(Status.WAITING, answers, required, null);
+      }
+    }
+
+    /// Ends the request with the result of a read, or with the writer's state just after a write.
+    public synchronized ClientRequest succeed(CounterState state) {
+      var status = isStale(state) ? Status.STALE : Status.CONFIRMED;
+      return change(status, request.required(), request.required(), state);
+    }
+
+    /// Ends the request after a timeout or because its node has stopped.
+    public synchronized ClientRequest timeOut() {
+      var status = request.isRead() ? Status.FAILED : Status.UNKNOWN;
+      return change(status, request.answers(), request.required(), null);
+    }
+
+    /// Ends a request that the node did not accept.
+    public synchronized ClientRequest refuse() {
+      return change(Status.FAILED, 0, request.required(), null);
+    }
+
+    private boolean isStale(CounterState result) {
+      return switch (expected) {
+        case null -> false;
+        case PnCounter writes -> !PnOperations.of(result).covers(writes);
+        case VersionedCounter newest -> result.version().compareTo(newest.version()) < 0;
+      };
+    }
+
+    private ClientRequest change(
+        Status status, int answers, int required, @Nullable CounterState state) {
+      if (request.isWaiting()) {
+        request =
+            new ClientRequest(
+                request.id(), request.node(), request.amount(), status, answers, required, state);
+        journal.append(
+            request.isWaiting()
+                ? new JournalEvent.RequestProgressed(request)
+                : new JournalEvent.RequestEnded(request));
+        changes.incrementAndGet();
+      }
+      return request;
+    }
+  }
+}

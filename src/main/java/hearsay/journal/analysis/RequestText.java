@@ -1,0 +1,36 @@
+package hearsay.journal.analysis;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Tally;
+import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.Consistency;
+import hearsay.journal.event.NodeNames;
+
+/// Localized descriptions of reads, quorum writes and consistency levels.
+public final class RequestText {
+  private static final Texts TEXTS = Texts.of(RequestText.class, "requests");
+
+  private RequestText() {}
+
+  public static String of(ClientRequest request) {
+    long amount = request.amount();
+    return TEXTS.get(
+        EventText.key(request.isRead() ? "read." : "write.", request.status()),
+        request.node(),
+        request.isRead()
+            ? request.value().map(NodeNames::number).orElse("")
+            : NodeNames.signed(new Tally(Math.max(amount, 0), Math.max(-amount, 0))),
+        request.answers(),
+        request.required());
+  }
+
+  public static String of(Consistency consistency) {
+    return TEXTS.get("consistency", level(consistency.write()), level(consistency.read()));
+  }
+
+  private static String level(ConsistencyLevel level) {
+    var name = level.toString();
+    return Character.isDigit(name.charAt(0)) ? name : TEXTS.get("level." + name);
+  }
+}
