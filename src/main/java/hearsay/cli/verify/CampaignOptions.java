@@ -70,6 +70,9 @@ final class CampaignOptions {
       paramLabel = "NAME")
   private InjectedBug bug = InjectedBug.NONE;
 
+  @Option(names = "--quorums")
+  private boolean hasQuorums;
+
   @Option(names = "--minimal", descriptionKey = "least")
   private boolean isMinimal;
 
@@ -98,7 +101,7 @@ final class CampaignOptions {
   /// @param seed the seed of the first fault schedule, or null to start at seed 1
   int run(@Nullable NumberRange nodes, @Nullable Long seed)
       throws IOException, InterruptedException {
-    boolean isRandom = schedules != null || seed != null || nodes != null;
+    boolean isRandom = schedules != null || seed != null || nodes != null || hasQuorums;
     long count = schedules != null ? schedules : seed != null ? 1 : DEFAULT_SCHEDULES;
     check(count, nodes);
     if (isMinimal && (isRandom || (bug == InjectedBug.NONE && rule != CounterRule.PART0))) {
@@ -109,7 +112,7 @@ final class CampaignOptions {
     }
     LogConfiguration.silence("hearsay.engine.wal"); // disk faults are injected deliberately
     var size = requireNonNullElse(nodes, new NumberRange(0, 0));
-    var constraints = new Schedule.Constraints(size.from(), size.to(), rule, bug);
+    var constraints = new Schedule.Constraints(size.from(), size.to(), rule, bug, hasQuorums);
     long first = requireNonNullElse(seed, 1L);
     var run = new CampaignRun(constraints, first, count, spec.commandLine().getErr());
     var result =
@@ -122,7 +125,7 @@ final class CampaignOptions {
                       command(early.next(), nodes), first + count - early.next());
             });
     var report = result.report();
-    boolean isUnconstrained = constraints.equals(Schedule.Constraints.NONE);
+    boolean isUnconstrained = nodes == null && rule == null && bug == InjectedBug.NONE;
     var missed = isUnconstrained ? report.missed() : List.<CoveragePoint>of();
     var json = summarize(result, missed, nodes);
     var failure = report.failures().stream().findFirst();
@@ -181,6 +184,7 @@ final class CampaignOptions {
         || bug != InjectedBug.NONE
         || isRunWanted()
         || isJson
+        || hasQuorums
         || isMinimal) {
       throw Usage.error(spec, "simulate.other");
     }
@@ -217,6 +221,9 @@ final class CampaignOptions {
     }
     if (bug != InjectedBug.NONE && rule == CounterRule.PART0) {
       throw Usage.error(spec, "mistake.rule");
+    }
+    if (hasQuorums && (isMinimal || rule == CounterRule.PART0 || bug.affectsReplication())) {
+      throw Usage.error(spec, "simulate.quorums");
     }
     if (save != null) {
       AtomicFile.checkDestination(save);
@@ -272,6 +279,7 @@ final class CampaignOptions {
         + " --seed "
         + seed
         + (nodes == null ? "" : " --nodes " + nodes)
+        + (hasQuorums ? " --quorums" : "")
         + (rule == null ? "" : " --rule " + rule.keyword())
         + (bug == InjectedBug.NONE ? "" : " --bug " + EnumConverters.keyword(bug));
   }

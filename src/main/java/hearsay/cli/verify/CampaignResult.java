@@ -87,7 +87,7 @@ record CampaignResult(long first, long count, long next, double seconds, Report 
     return "Reached %d of %d coverage targets (listed by --json).%s%s"
         .formatted(
             report.coverage().size(),
-            CoveragePoint.values().length,
+            report.targets().size(),
             rarest.orElse(""),
             isUnconstrained ? "" : " Some targets may be unreachable with these options.");
   }
@@ -110,7 +110,7 @@ record CampaignResult(long first, long count, long next, double seconds, Report 
             .put("withLosses", report.withLosses())
             .put("ofPart0", report.versionedRuns());
     var reached = root.putObject("reached");
-    for (var target : CoveragePoint.values()) {
+    for (var target : report.targets()) {
       reached.put(name(target), report.coverage().getOrDefault(target, 0L));
     }
     var seldom = root.putArray("tooSeldom");

@@ -1,5 +1,8 @@
 package hearsay.verify.simulation;
 
+import java.util.EnumSet;
+import java.util.List;
+
 /// A rare condition that simulations should exercise. A batch of simulations is meaningful only if
 /// it reaches each of these conditions often enough.
 public enum CoveragePoint {
@@ -22,7 +25,11 @@ public enum CoveragePoint {
   PEER_BACK(2_000, "a peer that had been declared dead responded again"),
   MANY_PAGES(8, "a state was too large for one message"),
   QUEUE_FULL(80, "a stalled node's mailbox overflowed"),
-  LOST_FOR_GOOD(150, "an acknowledged update was lost with its last replica");
+  LOST_FOR_GOOD(150, "an acknowledged update was lost with its last replica"),
+  WRITE_CONFIRMED(5_000, "a write was confirmed by other replicas"),
+  WRITE_UNKNOWN(3_000, "the outcome of a quorum write was unknown"),
+  READ_STALE(1_000, "a read with too small a quorum was stale"),
+  READ_REPEATED(2_000, "a linearizable read needed more than one round");
 
   private final int minPerTenThousand;
   private final String text;
@@ -30,6 +37,12 @@ public enum CoveragePoint {
   CoveragePoint(int minPerTenThousand, String text) {
     this.minPerTenThousand = minPerTenThousand;
     this.text = text;
+  }
+
+  /// Returns the points that a batch with or without quorum requests is meant to reach.
+  static List<CoveragePoint> targets(boolean hasQuorums) {
+    var ofQuorums = EnumSet.range(WRITE_CONFIRMED, READ_REPEATED);
+    return List.copyOf(hasQuorums ? ofQuorums : EnumSet.complementOf(ofQuorums));
   }
 
   /// Returns how many of 10,000 random schedules must reach this point.

@@ -11,6 +11,9 @@ public enum Invariant {
   RETURN("a node can restart regardless of the condition of its log"),
   AGREEMENT("all nodes converge once every fault is healed"),
   TOTAL("every acknowledged update is included unless all its copies were lost"),
+  QUORUM_WRITE("a write confirmed by W replicas survives the loss of fewer than W replicas"),
+  QUORUM_READ("a read with R + W > N contains every write confirmed before it began"),
+  LINEARIZABILITY("a single order of the calls explains all linearizable reads"),
   CONTRACT("no internal assertion fails");
 
   private final String text;

@@ -56,7 +56,7 @@ final class InvariantChecker {
     this.isEnforced = isEnforced;
   }
 
-  private void check(Invariant invariant, boolean holds, String text, Object... parts) {
+  void check(Invariant invariant, boolean holds, String text, Object... parts) {
     if (isEnforced && !holds) {
       throw new ViolationException(
           invariant, text.formatted(Stream.of(parts).map(InvariantChecker::printable).toArray()));

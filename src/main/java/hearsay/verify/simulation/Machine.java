@@ -15,14 +15,17 @@ import hearsay.engine.node.NodeObservation;
 import hearsay.engine.node.NodeSettings;
 import hearsay.engine.node.RecoveredState;
 import hearsay.engine.node.peer.PeerState;
+import hearsay.engine.node.quorum.ReplicaSet;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.engine.protocol.PeerAddress;
+import hearsay.journal.event.ClientRequest.Status;
 import hearsay.journal.event.JournalEvent;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A simulated host that runs one node with a drifting clock and a virtual disk.
@@ -39,12 +42,13 @@ final class Machine {
   private final SplittableRandom random;
   private final double clockRate;
   private final MachineLog log;
+  private final QuorumClient client;
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
-  private final ArrayDeque<Tally> pendingOperations = new ArrayDeque<>();
+  private final ArrayDeque<Operation> pendingOperations = new ArrayDeque<>();
 
   private final Set<PeerAddress> deadPeers = new HashSet<>();
-  private Tally currentOperation = Tally.ZERO;
+  private @Nullable Operation currentOperation;
   private @Nullable NodeCore core;
   private @Nullable ActorId lastActor;
   private int epoch;
@@ -54,6 +58,8 @@ final class Machine {
   private long wakeNanos = Long.MAX_VALUE;
 
   private record Waiting(Event event, @Nullable VirtualFrame cause) {}
+
+  private record Operation(Tally tally, Consumer<Status> onReply) {}
 
   /// Creates the host of the node with the given number. Node numbers start at 1.
   Machine(VirtualWorld world, int number) {
@@ -65,6 +71,7 @@ final class Machine {
     this.random = new SplittableRandom(settings.seed() * 31 + number).split();
     this.clockRate = 1 + settings.maxDrift() * (2 * random.nextDouble() - 1);
     this.log = new MachineLog(world, this, random.nextLong());
+    this.client = new QuorumClient(world, this);
   }
 
   String name() {
@@ -89,7 +96,7 @@ final class Machine {
   }
 
   boolean isIdle() {
-    return core == null || (pendingOperations.isEmpty() && !core.isPersisting());
+    return core == null || (pendingOperations.isEmpty() && !core.isPersisting() && client.isIdle());
   }
 
   boolean hasLeft() {
@@ -106,6 +113,10 @@ final class Machine {
 
   MachineLog log() {
     return log;
+  }
+
+  QuorumClient client() {
+    return client;
   }
 
   private NodeCore running() {
@@ -156,6 +167,8 @@ final class Machine {
       log.journalRecovery();
     }
     receive(new Event.PeersLearned(peers), null);
+    var replicas = world.network().machines().stream().map(Machine::address).toList();
+    receive(new Event.ReplicasChanged(ReplicaSet.of(replicas)), null);
     return true;
   }
 
@@ -163,7 +176,7 @@ final class Machine {
     if (world.settings().isLogged()) {
       log.crash(running().actor(), running().state(), isPowerLost);
     } else {
-      world.invariants().stateLost(name);
+      world.stateLost(name);
     }
     end();
     world.recorder().add(() -> new JournalEvent.NodeCrashed(name));
@@ -179,7 +192,7 @@ final class Machine {
 
   void leave() {
     hasLeft = true;
-    world.invariants().stateLost(name);
+    world.stateLost(name);
     end();
     world.recorder().add(() -> new JournalEvent.NodeRemoved(name));
   }
@@ -190,6 +203,8 @@ final class Machine {
     waiting.forEach(item -> lose(item.cause, Detail.of("down")));
     waiting.clear();
     pendingOperations.clear();
+    currentOperation = null;
+    client.disconnected();
     world.network().down(this);
   }
 
@@ -199,14 +214,21 @@ final class Machine {
     }
   }
 
-  /// Queues operations. A versioned counter handles them one at a time.
   void operate(long increments, long decrements) {
     world.recorder().clicked(name, increments, decrements);
+    submit(increments, decrements, _ -> {});
+  }
+
+  /// Queues operations. A versioned counter handles them one at a time.
+  ///
+  /// @param onReply receives the local outcome, which does not involve other replicas
+  void submit(long increments, long decrements, Consumer<Status> onReply) {
     if (world.settings().rule() == CounterRule.PN) {
-      pendingOperations.add(new Tally(increments, decrements));
+      pendingOperations.add(new Operation(new Tally(increments, decrements), onReply));
     } else {
       for (long i = 0; i < increments + decrements; i++) {
-        pendingOperations.add(i < increments ? new Tally(1, 0) : new Tally(0, 1));
+        var single = i < increments ? new Tally(1, 0) : new Tally(0, 1);
+        pendingOperations.add(new Operation(single, onReply));
       }
     }
     drain();
@@ -252,19 +274,34 @@ final class Machine {
       return;
     }
     isHandling = true;
-    for (var next = waiting.poll(); next != null; next = waiting.poll()) {
-      step(next.event, next.cause);
-    }
-    while (!pendingOperations.isEmpty() && !running().isPersisting()) {
+    handleWaiting();
+    while (!pendingOperations.isEmpty() && currentOperation == null) {
       currentOperation = pendingOperations.remove();
-      world.invariants().requested(currentOperation);
-      step(new Event.Operate(currentOperation.increments(), currentOperation.decrements()), null);
+      var tally = currentOperation.tally;
+      world.invariants().requested(tally);
+      step(new Event.Operate(tally.increments(), tally.decrements()), null);
+      handleWaiting();
     }
     isHandling = false;
     scheduleWake();
     if (world.settings().isLogged() && !running().isPersisting()) {
       log.persistWhenIdle(running().actor(), running().state());
     }
+  }
+
+  private void handleWaiting() {
+    for (var next = waiting.poll(); next != null; next = waiting.poll()) {
+      step(next.event, next.cause);
+    }
+  }
+
+  private void reply(Status outcome) {
+    var operation = requireNonNull(currentOperation, "a node replied without an operation");
+    currentOperation = null;
+    if (outcome == Status.CONFIRMED) {
+      world.invariants().acknowledged(actor(), operation.tally, persistsBeforeAck());
+    }
+    operation.onReply.accept(outcome);
   }
 
   private long nowNanos() {
@@ -288,9 +325,10 @@ final class Machine {
               .recorder()
               .observation(name, cause, observation, nowNanos - world.eventQueue().nowNanos());
         }
-        case Effect.Acknowledge _ ->
-            world.invariants().acknowledged(core.actor(), currentOperation, persistsBeforeAck());
-        case Effect.Send _, Effect.Disconnect _, Effect.Refuse _, Effect.ReportUnknown _ -> {}
+        case Effect.Acknowledge _ -> reply(Status.CONFIRMED);
+        case Effect.Refuse _ -> reply(Status.FAILED);
+        case Effect.ReportUnknown _ -> reply(Status.UNKNOWN);
+        case Effect.Send _, Effect.Disconnect _ -> {}
       }
     }
     if (core.state() != before) {
@@ -321,6 +359,7 @@ final class Machine {
         coverage.hit(CoveragePoint.ACTOR_RENEWED);
         world.invariants().renewed(before, after, running().state());
       }
+      case NodeObservation.QuorumChanged(var status) -> client.changed(status);
       case NodeObservation.OperationsInDoubt _ -> coverage.hit(CoveragePoint.OPERATION_IN_DOUBT);
       case NodeObservation.TreeChanged(_, _, var isEager) when !isEager ->
           coverage.hit(CoveragePoint.TREE_PRUNED);
@@ -342,7 +381,6 @@ final class Machine {
           NodeObservation.OperationsApplied _,
           NodeObservation.OperationsRefused _,
           NodeObservation.PeerRemoved _,
-          NodeObservation.QuorumChanged _,
           NodeObservation.RoundRescheduled _,
           NodeObservation.TreeChanged _,
           NodeObservation.StateFilled _ -> {}

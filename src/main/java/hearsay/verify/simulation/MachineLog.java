@@ -263,7 +263,7 @@ final class MachineLog {
 
   private void recordLossIf(boolean isLost, ScheduledAction.DiskFault fault, Detail text) {
     if (isLost) {
-      world.invariants().stateLost(machine.name());
+      world.stateLost(machine.name());
       injectedFaults.add(fault);
       machine.recordFault(text);
     }

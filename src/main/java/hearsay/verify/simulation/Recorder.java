@@ -2,12 +2,14 @@ package hearsay.verify.simulation;
 
 import hearsay.engine.node.NodeObservation;
 import hearsay.engine.protocol.PeerAddress;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Records a simulation in the same journal format as a real cluster, so that the application can
@@ -17,6 +19,7 @@ final class Recorder {
   private final boolean isOn;
   private final Function<PeerAddress, String> names;
   private final List<JournalEntry> entries = new ArrayList<>();
+  private Consistency consistency = Consistency.EVENTUAL;
 
   Recorder(EventQueue eventQueue, boolean isOn, Function<PeerAddress, String> names) {
     this.eventQueue = eventQueue;
@@ -37,6 +40,14 @@ final class Recorder {
     }
   }
 
+  void changeConsistency(UnaryOperator<Consistency> change) {
+    var changed = change.apply(consistency);
+    if (!changed.equals(consistency)) {
+      consistency = changed;
+      add(() -> new JournalEvent.ConsistencyChanged(changed));
+    }
+  }
+
   void clicked(String node, long increments, long decrements) {
     int batch = entries.size();
     if (increments > 0) {
@@ -54,7 +65,9 @@ final class Recorder {
   /// @param aheadNanos how far the node's clock is ahead of cluster time
   void observation(
       String node, @Nullable VirtualFrame cause, NodeObservation observation, long aheadNanos) {
-    if (isOn && !(observation instanceof NodeObservation.PeerRemoved)) {
+    if (isOn
+        && !(observation instanceof NodeObservation.PeerRemoved)
+        && !(observation instanceof NodeObservation.QuorumChanged)) {
       add(() -> event(node, cause, observation, aheadNanos));
     }
   }

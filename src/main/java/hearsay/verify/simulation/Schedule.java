@@ -22,7 +22,8 @@ public record Schedule(SimulationSettings settings, List<Planned> actions) {
   }
 
   public static Schedule generate(long seed, Constraints constraints) {
-    return new ScheduleGenerator(seed, constraints).generate();
+    var schedule = new ScheduleGenerator(seed, constraints).generate();
+    return constraints.hasQuorums() ? QuorumWorkload.applyTo(schedule) : schedule;
   }
 
   /// Constraints on a generated schedule.
@@ -30,8 +31,15 @@ public record Schedule(SimulationSettings settings, List<Planned> actions) {
   /// @param minNodes the minimum cluster size, or 0 for the default sizes (mostly 3 to 7 nodes)
   /// @param maxNodes the maximum cluster size, which must be at least `minNodes`
   /// @param rule the counter type, or null for a random one
+  /// @param hasQuorums whether clients make quorum writes and reads, which need the PN-counter
   public record Constraints(
-      int minNodes, int maxNodes, @Nullable CounterRule rule, InjectedBug bug) {
+      int minNodes, int maxNodes, @Nullable CounterRule rule, InjectedBug bug, boolean hasQuorums) {
     public static final Constraints NONE = new Constraints(0, 0, null, InjectedBug.NONE);
+    public static final Constraints QUORUMS = new Constraints(0, 0, null, InjectedBug.NONE, true);
+
+    /// Creates constraints for schedules without quorum requests.
+    public Constraints(int minNodes, int maxNodes, @Nullable CounterRule rule, InjectedBug bug) {
+      this(minNodes, maxNodes, rule, bug, false);
+    }
   }
 }

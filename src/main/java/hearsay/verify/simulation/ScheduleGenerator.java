@@ -54,7 +54,7 @@ final class ScheduleGenerator {
     var bug = constraints.bug();
     var drawn = random.nextInt(8) == 0 ? CounterRule.PART0 : CounterRule.PN;
     var rule = constraints.rule() != null ? constraints.rule() : drawn;
-    if (bug != InjectedBug.NONE) {
+    if (bug != InjectedBug.NONE || constraints.hasQuorums()) {
       rule = CounterRule.PN;
     }
     boolean isLogged = random.nextBoolean();
@@ -65,7 +65,7 @@ final class ScheduleGenerator {
     return new SimulationSettings(
         seed,
         count,
-        topology(seed, bug),
+        constraints.hasQuorums() ? Topology.MESH : topology(seed, bug),
         rule,
         isLogged,
         random.nextLong(50_000, random.nextBoolean() ? 1 * MILLI : 80 * MILLI),

@@ -1,6 +1,7 @@
 package hearsay.verify.simulation;
 
 import hearsay.engine.fault.LinkFaults;
+import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import java.util.Locale;
@@ -15,6 +16,9 @@ public sealed interface ScheduledAction {
     return switch (this) {
       case Operate(var node, long increments, long decrements) ->
           "%s applies +%d −%d".formatted(node, increments, decrements);
+      case Write(var node, int amount, var level) ->
+          "%s writes %+d with W = %s".formatted(node, amount, level);
+      case Read(var node, var level) -> "%s reads with R = %s".formatted(node, level);
       case Sever(var link) -> link + " is cut";
       case Heal(var link) -> link + " is healed";
       case Disturb(var link, var faults) -> "%s: %s".formatted(link, text(faults));
@@ -39,6 +43,8 @@ public sealed interface ScheduledAction {
     return switch (this) {
       case Operate(var node, long increments, long decrements) ->
           new Operate(name.apply(node), increments, decrements);
+      case Write(var node, int amount, var level) -> new Write(name.apply(node), amount, level);
+      case Read(var node, var level) -> new Read(name.apply(node), level);
       case Sever(var link) -> new Sever(way.apply(link));
       case Heal(var link) -> new Heal(way.apply(link));
       case Disturb(var link, var faults) -> new Disturb(way.apply(link), faults);
@@ -66,6 +72,12 @@ public sealed interface ScheduledAction {
   }
 
   record Operate(String node, long increments, long decrements) implements ScheduledAction {}
+
+  /// Adds a signed power of two, which no other write may use, and waits for a quorum. A schedule
+  /// with writes or reads must start at zero and contain no [Operate], [Join] or [Leave].
+  record Write(String node, int amount, ConsistencyLevel level) implements ScheduledAction {}
+
+  record Read(String node, ConsistencyLevel level) implements ScheduledAction {}
 
   record Sever(Link link) implements ScheduledAction {}
 

@@ -15,6 +15,7 @@ import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.verify.simulation.history.Call;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,13 +47,15 @@ public final class Simulation {
   /// @param intervals the number of anti-entropy intervals that the cluster needed to converge
   /// @param lost the number of acknowledged operations of which every copy was lost
   /// @param entries the journal entries; empty unless the run was recorded
+  /// @param history the quorum writes and reads, as their clients saw them
   public record Outcome(
       Optional<Violation> violation,
       Map<CoveragePoint, Integer> coverage,
       long virtualNanos,
       int intervals,
       long lost,
-      List<JournalEntry> entries) {}
+      List<JournalEntry> entries,
+      List<Call> history) {}
 
   private Simulation(Schedule schedule, boolean isRecorded, boolean enforcesInvariants) {
     this.schedule = schedule;
@@ -61,12 +64,14 @@ public final class Simulation {
     var recorder = new Recorder(eventQueue, isRecorded, Simulation::name);
     var coverage = new CoverageCounts();
     var network = new Network(settings, eventQueue, recorder, coverage);
+    var invariants = new InvariantChecker(enforcesInvariants);
     this.world =
         new VirtualWorld(
             settings,
             eventQueue,
             network,
-            new InvariantChecker(enforcesInvariants),
+            invariants,
+            new QuorumChecker(settings.nodes(), invariants),
             recorder,
             coverage);
     this.initialState = RecoveredState.empty(settings.rule());
@@ -119,6 +124,7 @@ public final class Simulation {
       }
       if (schedule.settings().rule() == CounterRule.PN) {
         lost = world.invariants().checkTotal(known, world.network().mergedState());
+        world.quorums().checkConverged(world.network().mergedState().value().longValue());
         if (lost > 0) {
           world.coverage().hit(CoveragePoint.LOST_FOR_GOOD);
         }
@@ -135,7 +141,8 @@ public final class Simulation {
         eventQueue.nowNanos(),
         intervals,
         lost,
-        world.recorder().entries());
+        world.recorder().entries(),
+        world.quorums().history());
   }
 
   private Violation violation(Invariant invariant, RuntimeException broken) {
@@ -218,6 +225,10 @@ public final class Simulation {
     switch (action) {
       case ScheduledAction.Operate(var node, long increments, long decrements) ->
           machine(node, true).ifPresent(machine -> machine.operate(increments, decrements));
+      case ScheduledAction.Write(var node, int amount, var level) ->
+          machine(node, true).ifPresent(machine -> machine.client().write(amount, level));
+      case ScheduledAction.Read(var node, var level) ->
+          machine(node, true).ifPresent(machine -> machine.client().read(level));
       case ScheduledAction.Sever(var link) ->
           change(link::equals, faults -> faults.withSevered(true));
       case ScheduledAction.Heal(var link) ->

@@ -14,6 +14,7 @@ public final class SimulationBatch {
   private static final int MIN_EXPECTED_HITS = 5;
 
   private final Schedule.Constraints constraints;
+  private final List<CoveragePoint> targets;
   private final Map<CoveragePoint, Long> coverage = new EnumMap<>(CoveragePoint.class);
   private final List<Failure> failures = new ArrayList<>();
   private long schedules;
@@ -29,7 +30,8 @@ public final class SimulationBatch {
   /// @param intervals the largest number of anti-entropy intervals that any run needed to converge
   /// @param withLosses the number of runs that lost every copy of an acknowledged operation
   /// @param versionedRuns how many runs used the versioned counter, where losses are expected
-  /// @param coverage the number of runs that reached each coverage point
+  /// @param targets the coverage points that the batch is meant to reach
+  /// @param coverage the number of runs that reached each target
   /// @param failures the invariant violations, sorted by seed
   public record Report(
       long schedules,
@@ -37,12 +39,13 @@ public final class SimulationBatch {
       int intervals,
       long withLosses,
       long versionedRuns,
+      List<CoveragePoint> targets,
       Map<CoveragePoint, Long> coverage,
       List<Failure> failures) {
     /// Returns the coverage points that were reached less often than required. Points that are too
     /// rare to be expected in a batch of this size are ignored.
     public List<CoveragePoint> missed() {
-      return List.of(CoveragePoint.values()).stream().filter(this::isMissed).toList();
+      return targets.stream().filter(this::isMissed).toList();
     }
 
     private boolean isMissed(CoveragePoint point) {
@@ -53,6 +56,7 @@ public final class SimulationBatch {
 
   public SimulationBatch(Schedule.Constraints constraints) {
     this.constraints = constraints;
+    this.targets = CoveragePoint.targets(constraints.hasQuorums());
   }
 
   public void run(long seed) {
@@ -64,7 +68,9 @@ public final class SimulationBatch {
       intervals = Math.max(intervals, outcome.intervals());
       withLosses += outcome.lost() > 0 ? 1 : 0;
       versionedRuns += schedule.settings().rule() == CounterRule.PART0 ? 1 : 0;
-      outcome.coverage().forEach((point, times) -> coverage.merge(point, 1L, Long::sum));
+      targets.stream()
+          .filter(outcome.coverage()::containsKey)
+          .forEach(point -> coverage.merge(point, 1L, Long::sum));
       if (failures.size() < MAX_FAILURES) {
         outcome.violation().ifPresent(broken -> failures.add(new Failure(seed, broken)));
       }
@@ -80,6 +86,7 @@ public final class SimulationBatch {
         intervals,
         withLosses,
         versionedRuns,
+        targets,
         Map.copyOf(coverage),
         List.copyOf(sorted));
   }

@@ -6,5 +6,12 @@ record VirtualWorld(
     EventQueue eventQueue,
     Network network,
     InvariantChecker invariants,
+    QuorumChecker quorums,
     Recorder recorder,
-    CoverageCounts coverage) {}
+    CoverageCounts coverage) {
+  /// Records that a node lost some or all of its state.
+  void stateLost(String node) {
+    invariants.stateLost(node);
+    quorums.stateLost(node);
+  }
+}
