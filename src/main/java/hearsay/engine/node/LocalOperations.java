@@ -3,6 +3,7 @@ package hearsay.engine.node;
 import static hearsay.base.contract.Contract.require;
 
 import hearsay.base.text.Detail;
+import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterLimitException;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
@@ -30,6 +31,7 @@ final class LocalOperations {
   private @Nullable PendingWrite pending;
   private boolean isSyncing;
   private Event.@Nullable Operate deferred;
+  private ActorId lastWriter;
 
   /// The state when the latest log write began.
   private CounterState submitted;
@@ -49,6 +51,7 @@ final class LocalOperations {
     this.replication = replication;
     this.outbox = outbox;
     this.isLogged = isLogged;
+    this.lastWriter = replication.actor();
     this.submitted = replication.state();
     this.durable = submitted;
   }
@@ -64,6 +67,13 @@ final class LocalOperations {
     }
     durable = ((PnCounter) durable).merge((PnCounter) durableCommit);
     return (PnCounter) durable;
+  }
+
+  /// Returns the PN-counter entries that hold the latest local operation. There can be two if the
+  /// node has taken a new replica ID since.
+  PnCounter ownEntries() {
+    var state = (PnCounter) replication.state();
+    return state.only(List.of(lastWriter)).merge(state.only(List.of(replication.actor())));
   }
 
   /// Starts writing the current PN-counter to the log, unless a write is already pending.
@@ -84,7 +94,7 @@ final class LocalOperations {
       if (isLogged && !operation.isEmpty()) {
         startWrite(operation, replication.outcome(operation), 1);
       } else {
-        replication.apply(operation, nowNanos);
+        apply(operation, nowNanos);
       }
     } catch (CounterLimitException e) {
       outbox.refuse(operation, e.reason());
@@ -103,7 +113,7 @@ final class LocalOperations {
       var outcome = replication.outcome(operation);
       if (outcome.equals(write.result())) {
         durableCommit = outcome;
-        replication.apply(operation, nowNanos);
+        apply(operation, nowNanos);
       } else if (write.tries() < MAX_TRIES) {
         startWrite(operation, outcome, write.tries() + 1);
       } else {
@@ -125,6 +135,11 @@ final class LocalOperations {
     } else {
       outbox.refuse(write.operation(), reason);
     }
+  }
+
+  private void apply(Event.Operate operation, long nowNanos) {
+    replication.apply(operation, nowNanos);
+    lastWriter = replication.actor();
   }
 
   private void startWrite(Event.Operate operation, CounterState result, int tries) {

@@ -18,7 +18,6 @@ import hearsay.engine.node.quorum.Responder;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Queue;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -96,8 +95,7 @@ final class Quorums implements LocalReplica {
       var state = isWrite ? null : replication.state();
       report(new QuorumStatus(request.id(), isWrite, Phase.CONFIRMED, 1, 1, 1, state, Detail.NONE));
     } else if (isWrite) {
-      var ownEntry = state().only(List.of(replication.actor()));
-      coordinator(nowNanos).startWrite(request, ownEntry, nowNanos);
+      coordinator(nowNanos).startWrite(request, operations.ownEntries(), nowNanos);
     } else {
       coordinator(nowNanos).startRead(request, nowNanos);
     }

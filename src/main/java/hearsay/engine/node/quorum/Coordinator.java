@@ -70,16 +70,16 @@ public final class Coordinator {
     return nextWakeNanos;
   }
 
-  public void startWrite(QuorumRequest request, PnCounter ownEntry, long nowNanos) {
+  public void startWrite(QuorumRequest request, PnCounter ownEntries, long nowNanos) {
     boolean isSameBatch =
-        !pending.isEmpty() && pending.getLast().request.isWrite() && isLastWrite(ownEntry);
-    written = written.merge(ownEntry);
+        !pending.isEmpty() && pending.getLast().request.isWrite() && isLastWrite(ownEntries);
+    written = written.merge(ownEntries);
     long sequence = isSameBatch ? lastSequence : ++lastSequence;
     pending.add(new PendingRequest(request, sequence, PnCounter.empty(), nowNanos));
   }
 
-  private boolean isLastWrite(PnCounter ownEntry) {
-    return pending.getLast().sequence == lastSequence && written.covers(ownEntry);
+  private boolean isLastWrite(PnCounter ownEntries) {
+    return pending.getLast().sequence == lastSequence && written.covers(ownEntries);
   }
 
   public void startRead(QuorumRequest request, long nowNanos) {
@@ -111,7 +111,7 @@ public final class Coordinator {
     replica.repaired = state;
     for (var each : pending) {
       if (!each.request.isWrite() && each.firstSequence <= sequence) {
-        each.onReport(replica, state, replicas.size());
+        each.onReport(replica.address, state, replicas.size());
       }
     }
     repair(replica);

@@ -3,7 +3,9 @@ package hearsay.engine.node.quorum;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.StateHash;
+import hearsay.engine.node.peer.Loopback;
 import hearsay.engine.node.quorum.QuorumStatus.Phase;
+import hearsay.engine.protocol.PeerAddress;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -33,7 +35,7 @@ final class PendingRequest {
 
   @Nullable QuorumStatus lastStatus;
 
-  private final SequencedMap<StateHash, Set<ReplicaProgress>> reporters = new LinkedHashMap<>();
+  private final SequencedMap<StateHash, Set<PeerAddress>> reporters = new LinkedHashMap<>();
   private int agreeing;
 
   PendingRequest(QuorumRequest request, long sequence, PnCounter result, long nowNanos) {
@@ -45,13 +47,13 @@ final class PendingRequest {
   }
 
   /// Adds a state that a replica reported after this read began.
-  void onReport(ReplicaProgress replica, PnCounter state, int replicas) {
+  void onReport(PeerAddress replica, PnCounter state, int replicas) {
     if (!request.level().isLinearizable()) {
       result = result.merge(state);
       return;
     }
     var same = reporters.computeIfAbsent(state.hash(), _ -> new HashSet<>());
-    same.add(replica);
+    same.add(Loopback.normalized(replica));
     if (same.size() > agreeing) {
       agreeing = same.size();
       result = state;
