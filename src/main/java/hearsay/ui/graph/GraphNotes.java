@@ -47,9 +47,9 @@ final class GraphNotes extends Pane {
   private static final double LOW = 0.8;
 
   /// The fraction of the top edge, from the left, that the pause or history banner can cover.
-private static final double BANNER_WIDTH = 0.5;
+  private static final double BANNER_WIDTH = 0.5;
 
-private final Label linkCount = Styles.styled(new Label(), "note");
+  private final Label linkCount = Styles.styled(new Label(), "note");
 
   /// Whether the first-run hint has its own position instead of appearing beside the link count.
   private boolean hasRoomForHint = true;
@@ -222,9 +222,11 @@ private final Label linkCount = Styles.styled(new Label(), "note");
             new Point(right, bottom),
             new Point(area.x() + EDGE, bottom),
             new Point(right, area.y() + EDGE),
-            new Point(right, area.y() + 2), new Point(right, bottom + EDGE - 2))
+            new Point(right, area.y() + 2),
+            new Point(right, bottom + EDGE - 2))
         .map(at -> new Box(at.x(), at.y(), legend.getWidth(), legend.getHeight()))
-        .filter(area::contains).filter(box -> box.y() > area.y() + EDGE || box.x() >= BANNER_WIDTH * area.right())
+        .filter(area::contains)
+        .filter(box -> box.y() > area.y() + EDGE || box.x() >= BANNER_WIDTH * area.right())
         .filter(box -> cards.stream().noneMatch(card -> card.grown(clearance).overlaps(box)))
         .filter(box -> hulls.stream().noneMatch(hull -> hull.touches(box)))
         .findFirst();

@@ -8,16 +8,20 @@ import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.analysis.FaultText;
+import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Requests;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.event.TraceNote;
 import hearsay.journal.file.StoredNames;
@@ -25,6 +29,7 @@ import hearsay.ui.inspector.content.InspectorFormat;
 import hearsay.ui.inspector.content.Row;
 import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.format.TimeFormat;
+import hearsay.ui.model.narration.RequestText;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -118,6 +123,10 @@ final class EventFields {
       case Collection<?> many -> list(context, many);
       case MessageKind kind -> kind.toString();
       case CounterRule rule -> ClusterChoice.name(rule);
+      case ClientRequest request -> RequestText.label(request);
+      case Consistency(var write, var read) ->
+          "W = %s, R = %s".formatted(level(write), level(read));
+      case Requests requests -> text(context, name, requests.consistency());
       case InjectedBug bug -> InjectedBugText.name(bug);
       case GossipSettings gossip -> EventText.gossip(gossip);
       case Enum<?> one -> constantName(one);
@@ -125,6 +134,12 @@ final class EventFields {
       case String text -> text.isEmpty() ? "–" : StoredText.translate(text);
       default -> value.toString().isEmpty() ? "–" : value.toString();
     };
+  }
+
+  private static String level(ConsistencyLevel level) {
+    return level.kind() == ConsistencyLevel.Kind.COUNT
+        ? level.toString()
+        : constantName(level.kind());
   }
 
   static String constantName(Enum<?> one) {

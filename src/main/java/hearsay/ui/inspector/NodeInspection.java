@@ -18,13 +18,16 @@ import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
 import hearsay.ui.inspector.content.Tone;
 import hearsay.ui.model.entry.Replicas;
+import hearsay.ui.model.narration.RequestText;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The inspector content for a node: its replica ID, state, sockets, peers, last message and log.
 record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory history) {
@@ -45,6 +48,7 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
     var sections = new ArrayList<Section>();
     sections.add(identity());
     sections.add(state());
+    requests().ifPresent(sections::add);
     var other = context.snapshot().nodes().get(compared);
     if (other != null && !compared.equals(node.name())) {
       sections.add(
@@ -120,6 +124,18 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
             now,
             InspectorFormat.number(number.apply(change.before())),
             change.cause(context.snapshot()));
+  }
+
+  private Optional<Section> requests() {
+    var requests = context.snapshot().requests();
+    var rows =
+        Stream.of(requests.lastWrite(node.name()), requests.lastRead(node.name()))
+            .flatMap(Optional::stream)
+            .map(request -> Row.text(RequestText.sentence(request)))
+            .toList();
+    return rows.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Section.of(TEXTS.get("requests"), SectionColumn.FACTS, rows));
   }
 
   private Section identity() {

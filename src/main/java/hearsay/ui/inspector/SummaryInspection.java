@@ -13,6 +13,7 @@ import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
 import hearsay.ui.inspector.content.Tone;
+import hearsay.ui.model.narration.QuorumSummary;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +52,18 @@ final class SummaryInspection {
     var bug = snapshot.environment().bug();
     if (bug != InjectedBug.NONE) {
       rows.add(Row.labelled(TEXTS.get("make.mistake"), InjectedBugText.name(bug)));
+    }
+    var level = snapshot.consistency();
+    if (!level.isEventual()) {
+      var n = snapshot.replicaCount();
+      rows.add(
+          Row.labelled(
+              TEXTS.get("field.consistency"),
+              "N = %s, W = %s, R = %s".formatted(n, level.writeQuorum(n), level.readQuorum(n))));
+    }
+    var counts = QuorumSummary.counts(snapshot.requests());
+    if (!counts.isEmpty()) {
+      rows.add(Row.labelled(TEXTS.get("field.requests"), counts));
     }
     rows.add(Row.labelled(TEXTS.get("make.topology"), StoredText.translate(snapshot.topology())));
     rows.add(Row.labelled(TEXTS.get("make.nodes"), nodes(context)));

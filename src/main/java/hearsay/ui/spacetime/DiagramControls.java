@@ -8,6 +8,7 @@ import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.spacetime.model.Axis;
 import hearsay.ui.spacetime.model.FrameFilter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import javafx.beans.property.IntegerProperty;
@@ -37,6 +38,7 @@ final class DiagramControls extends HBox {
   private final Button fit = new Button();
   private final Button follow = new Button();
   private final IntegerProperty hiddenCount = new SimpleIntegerProperty();
+  private boolean hasQuorums;
   private FrameFilter legendFilter = FrameFilter.UPDATES;
   private SelectionState.Highlight legendHighlight = SelectionState.Highlight.NONE;
 
@@ -94,7 +96,10 @@ final class DiagramControls extends HBox {
     // There is no room for a button that clears the measurement; any click clears it.
     Visibility.set(zoomIn, !(selectionState.measureProperty().get() instanceof Measure.None));
     Visibility.set(clearHighlight, !(light instanceof SelectionState.Highlight.None));
-    if (!light.equals(legendHighlight) || legendFilter != viewModel.filter()) {
+    if (!light.equals(legendHighlight)
+        || legendFilter != viewModel.filter()
+        || hasQuorums != viewModel.hasQuorums()) {
+      hasQuorums = viewModel.hasQuorums();
       legendFilter = viewModel.filter();
       legendHighlight = light;
       updateLegend(light);
@@ -113,7 +118,7 @@ final class DiagramControls extends HBox {
     var entries = legend.getChildren();
     switch (light) {
       case SelectionState.Highlight.None _ -> {
-        entries.setAll(defaultLegend(legendFilter));
+        entries.setAll(defaultLegend(legendFilter, hasQuorums));
         entries.forEach(sign -> hideIfClipped((Region) sign));
       }
       case SelectionState.Highlight.Cone _ ->
@@ -128,13 +133,18 @@ final class DiagramControls extends HBox {
     }
   }
 
-  static List<Label> defaultLegend(FrameFilter filter) {
-    var changed = legendEntry(TEXTS.get("legend.taught"), "news");
-    var ignored = legendEntry(TEXTS.get("legend.ignored"), "quiet");
-    var lost = legendEntry(TEXTS.get("legend.lost"), "cut");
-    return filter == FrameFilter.ALL
-        ? List.of(changed, legendEntry(TEXTS.get("legend.old"), "quiet"), ignored, lost)
-        : List.of(changed, ignored, lost);
+  static List<Label> defaultLegend(FrameFilter filter, boolean hasQuorums) {
+    var entries = new ArrayList<Label>();
+    entries.add(legendEntry(TEXTS.get(hasQuorums ? "legend.request" : "legend.taught"), "news"));
+    if (hasQuorums) {
+      entries.add(legendEntry(TEXTS.get("legend.reply"), "reply"));
+    }
+    if (filter == FrameFilter.ALL) {
+      entries.add(legendEntry(TEXTS.get("legend.old"), "quiet"));
+    }
+    entries.add(legendEntry(TEXTS.get("legend.ignored"), "quiet"));
+    entries.add(legendEntry(TEXTS.get("legend.lost"), "cut"));
+    return entries;
   }
 
   private static Label legendEntry(String text, String styleClass) {

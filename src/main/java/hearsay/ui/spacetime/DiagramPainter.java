@@ -298,7 +298,9 @@ public final class DiagramPainter {
     }
     switch (shape.mark().kind()) {
       case OPERATION -> surface.disc(shape.x(), shape.y(), radius, color);
-      case REFUSED, IN_DOUBT -> cross(shape.x(), shape.y(), radius, 1.6, color);
+      case READ_STARTED -> surface.ring(shape.x(), shape.y(), radius, 1.6, color);
+      case CONFIRMED -> surface.square(shape.x(), shape.y(), radius, color);
+      case REFUSED, IN_DOUBT, UNCONFIRMED -> cross(shape.x(), shape.y(), radius, 1.6, color);
       case CRASHED, FAILED, STARTED, REMOVED, GONE -> {
         var half = Math.max(2, Math.min(0.55 * plot.em(), 0.4 * frame.lanes().pitch()));
         surface.fill(shape.x() - 1, shape.y() - half, 2, 2 * half, color);

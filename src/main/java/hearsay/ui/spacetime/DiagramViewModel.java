@@ -296,6 +296,10 @@ final class DiagramViewModel {
     return index != null && !index.idlePeriods(filter).all().isEmpty();
   }
 
+  boolean hasQuorums() {
+    return index != null && index.hasQuorums();
+  }
+
   void moveLine(String node, double y) {
     if (index != null && frame != null) {
       isDirty = true;

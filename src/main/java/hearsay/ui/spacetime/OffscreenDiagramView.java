@@ -111,10 +111,10 @@ public final class OffscreenDiagramView {
     return pane;
   }
 
-  public static Region legend(FrameFilter filter) {
+  public static Region legend(FrameFilter filter, boolean hasQuorums) {
     var legend = new HBox();
     legend.getStyleClass().add("diagram-legend");
-    legend.getChildren().setAll(DiagramControls.defaultLegend(filter));
+    legend.getChildren().setAll(DiagramControls.defaultLegend(filter, hasQuorums));
     return legend;
   }
 }

@@ -77,6 +77,7 @@ final class PageData {
   private final Map<Link, LinkStatus> linkStates = new HashMap<>();
   private final PageEntries entries = new PageEntries();
   private final Map<String, Integer> rows = new HashMap<>();
+  private final PageRequests requests = new PageRequests();
   private final PageMessages frames;
   private final PageCaptions captions;
   private final ArrayNode clock = page.putArray("clock");
@@ -158,7 +159,9 @@ final class PageData {
         addBookmarks(marks, shown.position());
         isChanged |=
             shown.nodes().size() <= MAX_EXACT_NODES
-                && (areLinksDirty || StepSize.STATE.stopsAt(entry.event()));
+                && (areLinksDirty
+                    || entry.event() instanceof JournalEvent.RequestEvent
+                    || StepSize.STATE.stopsAt(entry.event()));
         if (shown.position() == start) {
           page.put(
               "start",
@@ -241,6 +244,7 @@ final class PageData {
       }
     }
     frames.sample(shown);
+    requests.sample(shown, time);
     if (areLinksDirty || shown.hasSeenExternal()) {
       sampleLinks(shown);
       areLinksDirty = false;
@@ -397,6 +401,7 @@ final class PageData {
         card.putArray("box").add(box.x()).add(box.y()).add(box.width()).add(box.height());
       }
       card.set("states", state(node));
+      card.set("requests", requests.of(node));
     }
     var pairs = page.putArray("links");
     links.forEach(

@@ -7,6 +7,7 @@ import hearsay.engine.protocol.Message;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LostUpdates;
+import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.model.entry.Entry;
 import hearsay.ui.model.entry.EntryStyle;
 import hearsay.ui.model.entry.Replicas;
@@ -50,6 +51,13 @@ final class PageEntries {
     if (replicas.style() == EntryStyle.DOT || message instanceof Message.Pull) {
       return NO_ROW;
     }
+    if (message instanceof Message.Quorum quorum) {
+      return index(
+          false,
+          MessageContent.ofQuorum(quorum, replicas).cells().stream()
+              .map(PageEntries::cell)
+              .toList());
+    }
     var pair = LostUpdates.carried(message);
     return pair == null ? row(replicas.entries(message)) : row(pair);
   }
@@ -71,6 +79,16 @@ final class PageEntries {
         entry.increments() + (entry.decrements() == 0 ? "" : "−" + entry.decrements()),
         "node-" + entry.colour(),
         (double) entry.increments() + entry.decrements());
+  }
+
+  private static Cell cell(MessageContent.Cell cell) {
+    var colour =
+        switch (cell.colour()) {
+          case MessageContent.Cell.NEUTRAL -> "ink";
+          case MessageContent.Cell.REPLY -> "good";
+          default -> "node-" + cell.colour();
+        };
+    return new Cell(cell.label(), cell.figure(), colour, cell.updates());
   }
 
   private int index(boolean isBar, List<Cell> row) {

@@ -30,7 +30,7 @@ public final class PageExport {
       List.of(
           "play", "pause", "speed", "theme", "time", "graph", "diagram", "values", "taught",
           "nothing", "lost", "crashed", "failed", "foreign", "keys", "made", "node", "linked",
-          "severed", "left", "cut", "half", "worn", "slowed", "digest");
+          "severed", "left", "cut", "half", "worn", "slowed", "digest", "reply");
 
   private PageExport() {}
 

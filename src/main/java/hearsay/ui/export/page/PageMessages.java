@@ -70,7 +70,9 @@ final class PageMessages {
           end(
               delivered.frame(),
               ticks,
-              delivered.reception() == Reception.TAUGHT ? APPLIED : REDUNDANT);
+              delivered.reception() == Reception.TAUGHT || delivered.kind().isQuorum()
+                  ? APPLIED
+                  : REDUNDANT);
       case JournalEvent.FrameLost lost -> end(lost.frame(), ticks, LOST);
       case JournalEvent.FrameHeld held -> {
         var original = messages.get(held.frame().original());
@@ -88,7 +90,7 @@ final class PageMessages {
     for (var flight : shown.flights().values()) {
       var isFirstSeen = !toggles.containsKey(flight.frame());
       var its = toggles.computeIfAbsent(flight.frame(), _ -> new ArrayList<>());
-      if (shown.wouldChangeReceiver(flight) != (its.size() % 2 == 1)) {
+      if (MessageShape.isProminent(flight, shown) != (its.size() % 2 == 1)) {
         its.add(isFirstSeen ? time.ticks(flight.sentAtNanos()) : now);
       }
       if (flight.isExternal()) {

@@ -5,6 +5,7 @@ import hearsay.journal.file.Session;
 import hearsay.ui.model.narration.VerdictText;
 import hearsay.ui.model.narration.VerdictViewModel;
 import hearsay.ui.spacetime.OffscreenDiagramView;
+import hearsay.ui.spacetime.model.DiagramReader;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Scene;
@@ -24,7 +25,8 @@ final class OffscreenDiagram {
     var all = new VBox();
     caption = OffscreenGraph.addCaption(all, session, options);
     if (caption != null) {
-      all.getChildren().add(OffscreenDiagramView.legend(options.look().filter()));
+      var hasQuorums = DiagramReader.readAll(journal, journal.end()).hasQuorums();
+      all.getChildren().add(OffscreenDiagramView.legend(options.look().filter(), hasQuorums));
       all.getChildren()
           .addAll(
               OffscreenGraph.label("picture-verdict", verdict.map(VerdictText::text)),

@@ -92,7 +92,8 @@ final class BadgeLayout {
     return placed;
   }
 
-  /// Lists the messages that have content: those with new state first, then the oldest first.
+  /// Lists the messages that have content: those with new state first, quorum messages before
+  /// gossip, and then the oldest first.
   private static List<Integer> byPriority(FlightTable flights, long clusterNanos) {
     return IntStream.range(0, flights.size())
         .filter(dot -> !flights.content(dot).cells().isEmpty() && flights.segment(dot).length() > 1)
@@ -100,6 +101,7 @@ final class BadgeLayout {
         .boxed()
         .sorted(
             Comparator.<Integer, Boolean>comparing(dot -> !flights.hasNewState(dot))
+                .thenComparing(dot -> !flights.kind(dot).isQuorum())
                 .thenComparingLong(flights::position))
         .toList();
   }

@@ -86,6 +86,11 @@ public final class BadgePainter {
     }
     var ink = hasNewState ? palette.onNode() : palette.muted();
     var y = box.center().y() + 0.4 * em;
+    if (cell.label().isEmpty()) {
+      surface.text(
+          cell.figure(), box.center().x(), y, Surface.Anchor.MIDDLE, FIGURE_SIZE * em, true, ink);
+      return;
+    }
     var left = box.x() + CELL_PADDING * em;
     var right = box.right() - CELL_PADDING * em;
     surface.text(cell.label(), left, y, Surface.Anchor.START, LABEL_SIZE * em, false, ink);

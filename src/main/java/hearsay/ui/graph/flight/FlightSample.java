@@ -9,7 +9,7 @@ import java.util.List;
 /// nodes, only those on a sample of the links (1/2, 1/4 and so on) are drawn. Links are chosen by
 /// hash, so dots do not flicker and replays look identical.
 ///
-/// @param informative the messages that carry state that is new to their receivers
+/// @param informative quorum messages, and those that carry state that is new to their receivers
 /// @param redundant the other messages
 /// @param omitted the number of messages left out of the sample
 record FlightSample(
@@ -35,7 +35,7 @@ record FlightSample(
     var redundant = new ArrayList<InFlightMessage>();
     for (var flight : snapshot.flights().values()) {
       if (flight.dueNanos() - flight.sentAtNanos() >= shortest) {
-        (snapshot.wouldChangeReceiver(flight) ? informative : redundant).add(flight);
+        (MessageShape.isProminent(flight, snapshot) ? informative : redundant).add(flight);
       }
     }
     int all = informative.size() + redundant.size();

@@ -45,7 +45,8 @@ public final class FlightTable {
 
   /// A dot that represents one or more messages.
   ///
-  /// @param hasNewState whether it carries state that is new to the receiver
+  /// @param hasNewState whether it carries state that is new to the receiver, or is a quorum
+  ///   message
   /// @param isExternal whether the receiver is external, so that no delivery will be recorded
   /// @param frame the leading message
   /// @param position the journal position at which that message was sent
@@ -139,7 +140,9 @@ public final class FlightTable {
     dots.sort(Comparator.comparingLong(Dot::dueNanos).thenComparingLong(Dot::position));
     dots.replaceAll(
         dot ->
-            dot.content().cells().size() < 2 || seen.add(Map.entry(dot.link().to(), dot.content()))
+            dot.kind().isQuorum()
+                    || dot.content().cells().size() < 2
+                    || seen.add(Map.entry(dot.link().to(), dot.content()))
                 ? dot
                 : dot.withoutContent(dot.kind(), false));
   }

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.flight;
 
+import hearsay.base.text.Texts;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.snapshot.LostUpdates;
 import hearsay.ui.draw.Palette;
@@ -9,25 +10,32 @@ import hearsay.ui.model.entry.Replicas;
 import java.math.BigInteger;
 import java.util.List;
 
-/// What a message's badge shows: PN-counter entries, or a versioned counter's version and value.
+/// What a message's badge shows: PN-counter entries, a versioned counter's version and value, or
+/// the purpose of a quorum message.
 ///
 /// @param isBar whether the cells are drawn as a stacked bar without text
 public record MessageContent(List<Cell> cells, boolean isBar) {
   /// The content of a message that is drawn as a dot.
   public static final MessageContent NONE = new MessageContent(List.of(), false);
 
-  /// One entry, or the versioned pair.
+  /// One entry, the versioned pair, or a word.
   ///
-  /// @param colour the index of a node colour, or [#NEUTRAL]
+  /// @param colour the index of a node colour, [#NEUTRAL] or [#REPLY]
   /// @param updates the cell's weight in a stacked bar
   public record Cell(String label, String figure, int colour, double updates) {
     public static final int NEUTRAL = -1;
+    public static final int REPLY = -2;
 
     int argb(Palette palette) {
-      return colour == NEUTRAL ? palette.ink() : palette.node(colour);
+      return switch (colour) {
+        case NEUTRAL -> palette.ink();
+        case REPLY -> palette.good();
+        default -> palette.node(colour);
+      };
     }
   }
 
+  private static final Texts BADGES = Texts.of(MessageContent.class, "badges");
   private static final int MAX_LABEL_LENGTH = 7;
 
   public MessageContent {
@@ -36,6 +44,9 @@ public record MessageContent(List<Cell> cells, boolean isBar) {
 
   /// @param maxCells the number of entries above which a stacked bar is drawn
   static MessageContent of(Message message, Replicas replicas, int maxCells) {
+    if (message instanceof Message.Quorum quorum) {
+      return ofQuorum(quorum, replicas);
+    }
     var pair = LostUpdates.carried(message);
     var cells =
         pair == null
@@ -44,6 +55,33 @@ public record MessageContent(List<Cell> cells, boolean isBar) {
                 new Cell(
                     "v" + NumberText.of(pair.version()), number(pair.counter()), Cell.NEUTRAL, 1));
     return new MessageContent(cells, cells.size() > maxCells);
+  }
+
+  /// Names a quorum request, or shows the answer in a reply. A write also shows its entry.
+  public static MessageContent ofQuorum(Message.Quorum message, Replicas replicas) {
+    var cells =
+        switch (message) {
+          case Message.Write write when write.entries().size() == 1 ->
+              List.of(word("write"), cell(replicas.entries(write).getFirst()));
+          case Message.Write _ -> List.of(word("write"));
+          case Message.Read _ -> List.of(word("read"));
+          case Message.ReadRepair _ -> List.of(word("read_repair"));
+          case Message.WriteAck _ -> List.of(new Cell("", "✓", Cell.REPLY, 1));
+          case Message.ReadReply reply ->
+              List.of(new Cell(BADGES.get("read_reply"), value(reply), Cell.REPLY, 1));
+        };
+    return new MessageContent(cells, false);
+  }
+
+  /// The sender's value, or an ellipsis if the reply holds only part of the sender's state.
+  private static String value(Message.ReadReply reply) {
+    return reply.entries().hash().equals(reply.hash())
+        ? NumberText.of(reply.entries().value())
+        : "…";
+  }
+
+  private static Cell word(String key) {
+    return new Cell("", BADGES.get(key), Cell.NEUTRAL, 1);
   }
 
   private static Cell cell(Entry entry) {

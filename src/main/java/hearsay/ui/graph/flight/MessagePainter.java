@@ -61,7 +61,7 @@ public final class MessagePainter {
         tail(surface, flights, dot, fraction, x, y);
       }
       if (color != palette.ink()) {
-        // Only messages that could have a badge are coloured, and they are too few to need stamps.
+        // Coloured messages are too few to need stamps.
         paintFilled(surface, flights.kind(dot), x, y, 1, color);
         continue;
       }
@@ -87,6 +87,9 @@ public final class MessagePainter {
 
   /// A dot that carries one new entry has the colour of that entry's origin.
   private int color(FlightTable flights, int dot) {
+    if (flights.kind(dot) == MessageShape.REPLY) {
+      return palette.good();
+    }
     var cells = flights.content(dot).cells();
     return flights.hasNewState(dot) && cells.size() == 1
         ? cells.getFirst().argb(palette)
@@ -173,7 +176,7 @@ public final class MessagePainter {
   private static void fill(
       Surface surface, MessageShape kind, double x, double y, double radius, int color) {
     switch (kind) {
-      case DELTA, CONTROL -> surface.disc(x, y, radius, color);
+      case DELTA, CONTROL, REQUEST, REPLY -> surface.disc(x, y, radius, color);
       case STATE -> surface.square(x, y, radius, color);
       case DIGEST -> surface.diamond(x, y, radius * 1.2, color);
     }
@@ -182,14 +185,14 @@ public final class MessagePainter {
   double radius(MessageShape kind) {
     return switch (kind) {
       case DELTA -> radius;
-      case STATE, DIGEST -> radius * 0.86;
+      case STATE, DIGEST, REQUEST, REPLY -> radius * 0.86;
       case CONTROL -> hollowRadius(kind);
     };
   }
 
   double hollowRadius(MessageShape kind) {
     return switch (kind) {
-      case DELTA, STATE, DIGEST -> Math.max(2.4, radius * 0.5);
+      case DELTA, STATE, DIGEST, REQUEST, REPLY -> Math.max(2.4, radius * 0.5);
       case CONTROL -> Math.max(1.6, radius * 0.25);
     };
   }

@@ -1,6 +1,8 @@
 package hearsay.ui.graph.flight;
 
 import hearsay.engine.protocol.MessageKind;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
 
 /// The shape used to draw a message, chosen by its purpose.
 public enum MessageShape {
@@ -11,7 +13,20 @@ public enum MessageShape {
   /// A digest or pull request, drawn as a diamond.
   DIGEST,
   /// A message without counter state, drawn as a tiny disc.
-  CONTROL;
+  CONTROL,
+  /// A quorum write, read or read repair.
+  REQUEST,
+  /// The reply to a quorum request, drawn in green.
+  REPLY;
+
+  /// Whether a message is drawn at full size. A quorum message matters even if it changes no state.
+  public static boolean isProminent(InFlightMessage flight, ClusterSnapshot snapshot) {
+    return flight.message().kind().isQuorum() || snapshot.wouldChangeReceiver(flight);
+  }
+
+  boolean isQuorum() {
+    return this == REQUEST || this == REPLY;
+  }
 
   /// Whether the purpose of such a message is to deliver state.
   boolean transfersState() {
@@ -20,9 +35,11 @@ public enum MessageShape {
 
   public static MessageShape of(MessageKind kind) {
     return switch (kind) {
-      case DELTA, PUSH, WRITE -> DELTA;
-      case STATE, REQUEST, READ_REPLY, READ_REPAIR -> STATE;
-      case DIGEST, PULL, READ, WRITE_ACK -> DIGEST;
+      case DELTA, PUSH -> DELTA;
+      case STATE, REQUEST -> STATE;
+      case DIGEST, PULL -> DIGEST;
+      case WRITE, READ, READ_REPAIR -> REQUEST;
+      case WRITE_ACK, READ_REPLY -> REPLY;
       case DIGEST_ACK, PRUNE, GRAFT -> CONTROL;
     };
   }

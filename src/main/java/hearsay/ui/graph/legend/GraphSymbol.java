@@ -2,8 +2,11 @@ package hearsay.ui.graph.legend;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.protocol.Message;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.Surface;
@@ -22,6 +25,7 @@ import hearsay.ui.graph.link.LinkPainter;
 import hearsay.ui.graph.link.LinkState;
 import hearsay.ui.graph.model.LinkWeight;
 import hearsay.ui.graph.style.LossSign;
+import hearsay.ui.model.entry.Replicas;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -43,6 +47,8 @@ public enum GraphSymbol {
   NEWS,
   QUESTION,
   CONTROL,
+  REQUEST,
+  REPLY,
   LOST,
   CUT,
   ONE_WAY,
@@ -61,7 +67,8 @@ public enum GraphSymbol {
   /// Whether the symbol can appear in a cluster with the given counter type.
   public boolean isUsedUnder(CounterRule rule) {
     return switch (this) {
-      case STATE, CHANGED, RESTARTED, DELTA, REPAIR, BAR, CONTROL, TREE -> rule == CounterRule.PN;
+      case STATE, CHANGED, RESTARTED, DELTA, REPAIR, BAR, CONTROL, REQUEST, REPLY, TREE ->
+          rule == CounterRule.PN;
       case PAIR -> rule != CounterRule.PN;
       case DISCS, OLD, UNCHANGED, NEWS, QUESTION, LOST, CUT, ONE_WAY, DOWN, LOSSY, ENCRYPTED ->
           true;
@@ -102,7 +109,7 @@ public enum GraphSymbol {
         surface.disc(middle.x(), middle.y(), 0.6 * em, palette.ink());
         surface.disc(middle.x() + 1.5 * em, middle.y(), 0.6 * em, palette.good());
       }
-      case DELTA, PAIR, REPAIR, BAR, OLD -> {
+      case DELTA, PAIR, REPAIR, BAR, OLD, REQUEST, REPLY -> {
         var bounds = badges.bounds(content(), this != OLD, middle);
         badges.paint(surface, content(), this != OLD, bounds);
         badges.paintArrowhead(surface, this != OLD, bounds, segment);
@@ -141,6 +148,11 @@ public enum GraphSymbol {
   }
 
   private MessageContent content() {
+    if (this == REQUEST || this == REPLY) {
+      return MessageContent.ofQuorum(
+          this == REPLY ? new Message.WriteAck(0) : new Message.Read(0, PnCounter.empty()),
+          Replicas.of(ClusterSnapshot.EMPTY));
+    }
     var cells =
         this == PAIR
             ? List.of(new Cell("v4", "2", Cell.NEUTRAL, 1))

@@ -22,6 +22,7 @@ public final class Legend extends GridPane {
   private final Label entry = entry(new Label("n1 3"), "legend-entry");
   private final Label pair = entry(new Label("v4 2"), "legend-pair");
   private final Label unchanged = entry(new Label("="), "legend-unchanged");
+  private final Label reply = entry(new Label("✓"), "legend-reply");
   private final Label pushed = entry("legend-delta");
   private final Label repair = entry("legend-state");
   private final Label digest = entry("legend-digest");
@@ -36,7 +37,7 @@ public final class Legend extends GridPane {
     setMouseTransparent(true);
     setManaged(false);
     getChildren()
-        .addAll(entry, pair, pushed, repair, redundant, unchanged, digest, lost, discovery);
+        .addAll(entry, pair, pushed, repair, reply, redundant, unchanged, digest, lost, discovery);
   }
 
   /// Creates a single-row legend for an exported image.
@@ -68,6 +69,8 @@ public final class Legend extends GridPane {
     entry.setText(SYMBOLS.get("short.entry"));
     pair.setText(SYMBOLS.get("short.pair"));
     unchanged.setText(SYMBOLS.get("short.unchanged"));
+    reply.setText(SYMBOLS.get("short.reply"));
+    Visibility.set(reply, isPn && !cluster.consistency().isEventual());
     Visibility.set(entry, hasBadges && isPn);
     Visibility.set(pair, hasBadges && !isPn);
     Visibility.set(unchanged, hasBadges || isCounterTypeHidden);

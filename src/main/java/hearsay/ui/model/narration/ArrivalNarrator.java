@@ -102,7 +102,8 @@ final class ArrivalNarrator {
             && shown.message().equals(arrival.message());
     var isRelevant =
         arrival.isChange()
-            || (!PnOperations.carried(arrival.message()).isEmpty()
+            || (!arrival.message().kind().isQuorum()
+                && !PnOperations.carried(arrival.message()).isEmpty()
                 && (isSought || waiting == null || !waiting.isChange()));
     if (isRelevant && !isRepeat) {
       waiting = arrival;

@@ -80,6 +80,7 @@ public final class SpokenEvents {
           say("event.rewired", StoredText.translate(rewired.topology()));
       case JournalEvent.LogRecovered read when read.dropped().isEmpty() ->
           say("event.log", read.node());
+      case JournalEvent.RequestEvent request -> RequestText.sentence(request.request());
       case JournalEvent _ -> EventText.line(event);
     };
   }
@@ -156,7 +157,9 @@ public final class SpokenEvents {
       // Failures repeat with every heartbeat, and the graph shows them.
       case JournalEvent.DiscoveryContacted contact ->
           contact.request() == JournalEvent.DiscoveryRequest.REGISTER && contact.isOk();
+      case JournalEvent.RequestStarted(var request) -> request.required() > 1;
       case JournalEvent.OperationClicked _,
+          JournalEvent.RequestProgressed _,
           JournalEvent.LogAppended _,
           JournalEvent.FrameSent _,
           JournalEvent.FrameUnsent _,

@@ -10,9 +10,9 @@ import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/// View model of the narration line, which shows the first of these that applies: the sum after a
-/// healed partition, the arithmetic of a recent delivery, or how the latest update spread.
-/// Application thread only.
+/// View model of the narration line, which shows the first of these that applies: the status of a
+/// request, the sum after a healed partition, the arithmetic of a recent delivery, or how the
+/// latest update spread. Application thread only.
 public final class StoryLine {
   private final Supplier<Journal> journal;
   private final ReadOnlyObjectWrapper<StoryText> text = new ReadOnlyObjectWrapper<>(StoryText.NONE);
@@ -20,6 +20,7 @@ public final class StoryLine {
   private final ReadOnlyBooleanWrapper headline = new ReadOnlyBooleanWrapper();
   private final ReadOnlyBooleanWrapper merging = new ReadOnlyBooleanWrapper();
   private final ArrivalNarrator arrivals = new ArrivalNarrator();
+  private final RequestNarrator requests;
   private LatestUpdates updates = new LatestUpdates();
   private StoryText summary = StoryText.NONE;
   private boolean isMerged;
@@ -29,6 +30,7 @@ public final class StoryLine {
 
   public StoryLine(Supplier<Journal> journal) {
     this.journal = journal;
+    requests = new RequestNarrator(journal);
   }
 
   public ReadOnlyObjectProperty<StoryText> textProperty() {
@@ -52,8 +54,8 @@ public final class StoryLine {
 
   public void onFrame(ShownMoment showing) {
     summarize(showing);
-    var line =
-        arrivals.onFrame(showing).filter(_ -> !isResult).map(StoryText::plain).orElse(summary);
+    var arrival = arrivals.onFrame(showing).filter(_ -> !isResult);
+    var line = requests.onFrame(showing).or(() -> arrival).map(StoryText::plain).orElse(summary);
     var isHealed = showing.snapshot().partitionMerge() != null;
     headline.set(isMerged && line.equals(summary));
     merging.set(isMerged || (isHealed && !line.equals(summary)));

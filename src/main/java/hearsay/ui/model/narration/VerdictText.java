@@ -197,6 +197,18 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     return new VerdictText(shape, tone, text, joined(detail, mean), heal);
   }
 
+  /// Adds the outcomes of requests. During a partition, the headline names the sides that cannot
+  /// confirm writes.
+  VerdictText withQuorums(ClusterSnapshot snapshot, Map<String, Tally> lost) {
+    var counts = QuorumSummary.counts(snapshot.requests());
+    var unavailable = QuorumSummary.unavailable(snapshot);
+    if (unavailable.isPresent() && shape == Shape.SLASHES && snapshot.groups().size() > 1) {
+      var headline = TEXTS.get("verdict.partitioned", unavailable.get());
+      return new VerdictText(shape, tone, headline, joined(counts, lost(lost)), heal);
+    }
+    return new VerdictText(shape, tone, text, joined(detail, counts, unavailable.orElse("")), heal);
+  }
+
   VerdictText withJoining(List<String> nodes) {
     if (nodes.isEmpty()) {
       return this;

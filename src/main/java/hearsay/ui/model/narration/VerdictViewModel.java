@@ -96,15 +96,16 @@ public final class VerdictViewModel {
   public static VerdictText judge(ClusterSnapshot snapshot) {
     var judged = verdict(snapshot);
     var operations = snapshot.operations();
+    var lost = lost(snapshot);
     var isAlone = snapshot.external().isAllLocal();
-    return VerdictText.of(
-            judged, operations.increments(), operations.decrements(), lost(snapshot), isAlone)
+    return VerdictText.of(judged, operations.increments(), operations.decrements(), lost, isAlone)
         .withPartition(snapshot)
         .unlessOutranked(judged, snapshot)
         .withRemovals(judged, snapshot.nodes().keySet())
         .withReunion(snapshot.partitionMerge(), judged)
         .withJoining(judged instanceof Verdict.Spreading ? snapshot.joining() : List.of())
         .withMean(judged, snapshot)
+        .withQuorums(snapshot, lost)
         .withDissent(dissent(snapshot))
         .withBug(snapshot.environment().bug());
   }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// An explanation of the convergence status, with the most important line first. Lines that explain
-/// the merge rule or suggest a remedy do not count toward [#MAX_LINES].
+/// the merge rule or quorums, or suggest a remedy, do not count toward [#MAX_LINES].
 public record WhyText(List<String> lines) {
   static final int MAX_LINES = 8;
 
@@ -95,6 +95,8 @@ public record WhyText(List<String> lines) {
       }
       remedy(cut, snapshot).ifPresent(lines::add);
     }
+    var isUnavailable = QuorumSummary.unavailable(snapshot).isPresent();
+    lines.addAll(isUnavailable ? 0 : lines.size(), QuorumSummary.explanation(snapshot));
     return new WhyText(lines);
   }
 

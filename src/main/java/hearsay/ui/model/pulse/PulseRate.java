@@ -101,7 +101,11 @@ public final class PulseRate {
         || showing.isJump()
         || showing.fresh().stream().anyMatch(entry -> isSignificant(entry, snapshot))
         || (isFlying
-            && snapshot.flights().values().stream().anyMatch(snapshot::wouldChangeReceiver))) {
+            && snapshot.flights().values().stream()
+                .anyMatch(
+                    flight ->
+                        flight.message().kind().isQuorum()
+                            || snapshot.wouldChangeReceiver(flight)))) {
       markActive(realNanos);
     }
   }

@@ -243,7 +243,8 @@ final class LabelLayout {
     var role =
         switch (kind) {
           case OPERATION -> Role.ACCENT;
-          case REFUSED, IN_DOUBT, CRASHED, FAILED, GONE -> Role.CUT;
+          case READ_STARTED, CONFIRMED -> Role.PLAIN;
+          case REFUSED, IN_DOUBT, UNCONFIRMED, CRASHED, FAILED, GONE -> Role.CUT;
           case STARTED, REMOVED -> Role.MUTED;
         };
     if (kind != NodeMark.Kind.OPERATION) {

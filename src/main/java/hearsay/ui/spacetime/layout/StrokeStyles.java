@@ -47,12 +47,13 @@ public final class StrokeStyles {
   }
 
   /// Whether the message changed its receiver's state, may still change that state, or was lost. A
-  /// message with an unknown outcome is prominent if it carries an update.
+  /// message with an unknown outcome is prominent if it carries an update. Quorum messages always
+  /// are.
   public static boolean isProminent(ArrowShape arrow) {
     return switch (arrow.outcome()) {
       case CHANGED, IN_FLIGHT, LOST -> true;
       case UNKNOWN -> arrow.arrow().carriesUpdate();
-      case STALE, REDUNDANT, REFUSED -> false;
+      case STALE, REDUNDANT, REFUSED -> arrow.arrow().isQuorum();
     };
   }
 
@@ -70,6 +71,9 @@ public final class StrokeStyles {
     }
     if (!isProminent(arrow)) {
       return redundantColor();
+    }
+    if (arrow.arrow().isQuorumReply()) {
+      return colors.good();
     }
     var origin = arrow.arrow().origin();
     return origin == null ? colors.ink() : nodeColor(origin);
@@ -115,8 +119,9 @@ public final class StrokeStyles {
   public int color(MarkShape shape) {
     var plain =
         switch (shape.mark().kind()) {
-          case OPERATION -> nodeColor(shape.mark().node());
-          case REFUSED, IN_DOUBT, CRASHED, FAILED, GONE -> colors.cut();
+          case OPERATION, READ_STARTED -> nodeColor(shape.mark().node());
+          case CONFIRMED -> colors.good();
+          case REFUSED, IN_DOUBT, UNCONFIRMED, CRASHED, FAILED, GONE -> colors.cut();
           case STARTED, REMOVED -> colors.muted();
         };
     return shape.emphasis() == Emphasis.FADED && !shape.isSelected()

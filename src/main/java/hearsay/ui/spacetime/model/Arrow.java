@@ -82,6 +82,14 @@ public final class Arrow {
     return carriesUpdate;
   }
 
+  public boolean isQuorum() {
+    return kind.isQuorum();
+  }
+
+  public boolean isQuorumReply() {
+    return kind == MessageKind.WRITE_ACK || kind == MessageKind.READ_REPLY;
+  }
+
   Arrow copy(FrameKey copyKey) {
     var copy = new Arrow(copyKey, link, kind, sentPosition, sentNanos, dueNanos, isExternal);
     copy.setCarriesUpdate(carriesUpdate);

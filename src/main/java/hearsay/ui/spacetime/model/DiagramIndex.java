@@ -53,6 +53,7 @@ public final class DiagramIndex {
   private final IgnoredUpdates ignoredUpdates = new IgnoredUpdates();
   private boolean isIgnoredUpdate;
 
+  private boolean hasQuorums;
   private long updateSteps;
   private long allSteps;
   private long classifiedAt = -1;
@@ -97,6 +98,11 @@ public final class DiagramIndex {
 
   public NodeLifetimes lifetimes() {
     return lifetimes;
+  }
+
+  /// Whether any quorum message has been indexed.
+  public boolean hasQuorums() {
+    return hasQuorums;
   }
 
   public Bands bands() {
@@ -195,6 +201,7 @@ public final class DiagramIndex {
             entry.atNanos() + hopNanos(),
             lifetimes.isExternal(event.link().to()) || event.isOutcomeUnknown());
     arrow.setCarriesUpdate(arrow.carriesUpdate() && !isRedundant);
+    hasQuorums |= arrow.isQuorum();
     var trigger = triggers.of(event.link().from(), entry.atNanos());
     arrow.setSource(event.message(), event.note() == null ? trigger : entry.position());
     blocks.getLast().add(arrow);

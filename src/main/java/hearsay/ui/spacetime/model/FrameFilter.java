@@ -6,7 +6,8 @@ import hearsay.journal.event.JournalEvent;
 
 /// The filter that selects which messages the diagram shows.
 public enum FrameFilter {
-  /// Messages that changed the receiver's state or may still do so, and updates that failed.
+  /// Messages that changed the receiver's state or may still do so, updates that failed, and quorum
+  /// messages.
   UPDATES,
   ALL;
 
@@ -15,7 +16,7 @@ public enum FrameFilter {
         || switch (arrow.outcome()) {
           case CHANGED, IN_FLIGHT -> true;
           case LOST, REFUSED, UNKNOWN -> arrow.carriesUpdate();
-          case REDUNDANT, STALE -> false;
+          case REDUNDANT, STALE -> arrow.isQuorum();
         };
   }
 
@@ -26,6 +27,7 @@ public enum FrameFilter {
       case JournalEvent.FrameSent sent -> this == ALL || sent.note() != null;
       case JournalEvent.FrameDelivered delivered ->
           this == ALL
+              || delivered.kind().isQuorum()
               || (carriesUpdate(delivered.kind()) && delivered.reception() != Reception.KNEW)
               || delivered.reception() == Reception.TAUGHT;
       case JournalEvent.FrameLost _ -> this == ALL;

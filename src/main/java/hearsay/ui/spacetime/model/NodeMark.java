@@ -2,10 +2,13 @@ package hearsay.ui.spacetime.model;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Tally;
+import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.TraceNote;
+import hearsay.ui.model.narration.RequestText;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +16,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param tally the increments and decrements involved, if any
 /// @param note the annotation from an imported trace, or null
+/// @param request the read or quorum write that the marker belongs to, or null
 public record NodeMark(
-    long position, long atNanos, String node, Kind kind, Tally tally, @Nullable TraceNote note) {
+    long position,
+    long atNanos,
+    String node,
+    Kind kind,
+    Tally tally,
+    @Nullable TraceNote note,
+    @Nullable ClientRequest request) {
   private static final Texts TEXTS = Texts.of(NodeMark.class);
 
   private static final int MAX_CHARACTERS = 24;
@@ -23,6 +33,11 @@ public record NodeMark(
     OPERATION,
     REFUSED,
     IN_DOUBT,
+    READ_STARTED,
+    /// A write was confirmed, or a read returned an up-to-date value.
+    CONFIRMED,
+    /// A request ended without a quorum, or a read returned a stale value.
+    UNCONFIRMED,
     CRASHED,
     FAILED,
     STARTED,
@@ -42,12 +57,15 @@ public record NodeMark(
                 event.node(),
                 Kind.OPERATION,
                 tally,
-                event.note()));
+                event.note(),
+                null));
       }
       case JournalEvent.OperationsRefused event ->
           mark(entry, event.node(), Kind.REFUSED, event.increments(), event.decrements());
       case JournalEvent.OperationsInDoubt event ->
           mark(entry, event.node(), Kind.IN_DOUBT, event.increments(), event.decrements());
+      case JournalEvent.RequestEvent event when isMark(event) ->
+          Optional.of(ofRequest(entry, event.request()));
       case JournalEvent.NodeCrashed event -> mark(entry, event.node(), Kind.CRASHED, 0, 0);
       case JournalEvent.NodeFailed event -> mark(entry, event.node(), Kind.FAILED, 0, 0);
       case JournalEvent.NodeStarted event -> mark(entry, event.node(), Kind.STARTED, 0, 0);
@@ -63,10 +81,25 @@ public record NodeMark(
     };
   }
 
+  private static NodeMark ofRequest(JournalEntry entry, ClientRequest request) {
+    var kind =
+        switch (request.status()) {
+          case WAITING -> Kind.READ_STARTED;
+          case CONFIRMED -> Kind.CONFIRMED;
+          case STALE, UNKNOWN, FAILED -> Kind.UNCONFIRMED;
+        };
+    return new NodeMark(
+        entry.position(), entry.atNanos(), request.node(), kind, Tally.ZERO, null, request);
+  }
+
   static boolean isMark(JournalEvent event) {
     return event instanceof JournalEvent.OperationsApplied
         || event instanceof JournalEvent.OperationsRefused
         || event instanceof JournalEvent.OperationsInDoubt
+        || (event instanceof JournalEvent.RequestStarted(var request)
+            && request.isRead()
+            && request.required() > 1)
+        || event instanceof JournalEvent.RequestEnded
         || event instanceof JournalEvent.NodeCrashed
         || event instanceof JournalEvent.NodeFailed
         || event instanceof JournalEvent.NodeStarted
@@ -76,7 +109,8 @@ public record NodeMark(
   static Optional<NodeMark> mark(
       JournalEntry entry, String node, Kind kind, long increments, long decrements) {
     var tally = new Tally(increments, decrements);
-    return Optional.of(new NodeMark(entry.position(), entry.atNanos(), node, kind, tally, null));
+    return Optional.of(
+        new NodeMark(entry.position(), entry.atNanos(), node, kind, tally, null, null));
   }
 
   private static String noteText(TraceNote note) {
@@ -94,6 +128,8 @@ public record NodeMark(
       case OPERATION -> note == null ? NodeNames.signed(tally) : noteText(note);
       case REFUSED -> TEXTS.get("mark.refused", NodeNames.signed(tally));
       case IN_DOUBT -> TEXTS.get("mark.in_doubt", NodeNames.signed(tally));
+      case READ_STARTED -> TEXTS.get("mark.read");
+      case CONFIRMED, UNCONFIRMED -> RequestText.label(Objects.requireNonNull(request));
       case CRASHED -> TEXTS.get("mark.crashed");
       case FAILED -> TEXTS.get("mark.failed");
       case STARTED -> TEXTS.get("mark.started");

@@ -6,9 +6,8 @@ import hearsay.journal.event.JournalEvent;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Finds the update or merge that triggered a message, so that the arrows of one broadcast can
-/// start at one point. A trigger is always the sender's latest event, which preserves
-/// happens-before.
+/// Finds the event that triggered a message, so that the arrows of one broadcast can start at one
+/// point. A trigger is always the sender's latest event, which preserves happens-before.
 final class SendTriggers {
   /// The longest cluster time between a state change and a message that it triggers.
   private static final long MAX_DELAY_NANOS = 20_000_000;
@@ -19,10 +18,15 @@ final class SendTriggers {
     var event = entry.event();
     if (event instanceof JournalEvent.OperationsApplied applied) {
       lastChanges.put(applied.node(), entry);
+    } else if (event instanceof JournalEvent.RequestEvent request && NodeMark.isMark(event)) {
+      lastChanges.put(request.node(), entry);
     } else if (event instanceof JournalEvent.FrameDelivered delivered) {
       lastChanges.compute(
           delivered.link().to(),
-          (_, _) -> delivered.reception() == Reception.TAUGHT ? entry : null);
+          (_, _) ->
+              delivered.reception() == Reception.TAUGHT || delivered.kind().isQuorum()
+                  ? entry
+                  : null);
     } else if (event instanceof JournalEvent.LinkFaultsChanged || NodeMark.isMark(event)) {
       lastChanges.clear(); // an arrow must not start before the heal or restart that allowed it
     }

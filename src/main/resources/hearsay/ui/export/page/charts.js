@@ -42,6 +42,19 @@ function drawTroubles(pen, x, y) {
   });
 }
 
+// A square marks the end of a read or a quorum write. Where labels would overlap, the newest is shown.
+function drawOutcomes(pen, x, y) {
+  nodes.forEach((node, number) => {
+    let next = Infinity;
+    for (const [, at, label, tone] of node.requests.filter(([made, , , , isEnded]) => isEnded && made <= time).reverse()) {
+      pen.fillStyle = colour(tone);
+      pen.fillRect(x(at) - 4, y(number) - 4, 8, 8);
+      if (x(at) + pen.measureText(label).width < next) pen.fillText(label, x(at) + 6, y(number) - 11);
+      next = x(at);
+    }
+  });
+}
+
 function drawDiagram(now) {
   const gap = rows.length > 12 ? 14 : 24, [pen, width] = canvas('diagram', gap * rows.length + TOP);
   const end = now + SEEN / 4, begin = end - SEEN;
@@ -63,7 +76,7 @@ function drawDiagram(now) {
     const [sent, took, outcome, from, to, kind, ink, , row] = data.frames.slice(at, at + FRAME);
     if (sent > end) break;
     const arrived = Math.min(sent + took, now), part = took > 0 ? (arrived - sent) / took : 1, isLost = outcome === 2;
-    const isShown = outcome === 0 || (outcome === 1 ? part < 1 && isNews(ink, arrived - sent) : kind === DISC || kind === SQUARE);
+    const isShown = outcome === 0 || (outcome === 1 ? part < 1 && isNews(ink, arrived - sent) : kind === DISC || kind === SQUARE || kind >= REQUEST);
     // In slow motion, a push that changes nothing may be the point of the recording.
     const isSlowPush = kind === DISC && data.real.length && took > 100 * pace;
     if (!isShown && !isSlowPush || sent > now) continue;
@@ -85,6 +98,7 @@ function drawDiagram(now) {
     written[number] = x(at) + pen.measureText(words).width + 3;
     pen.fillText(words, x(at) - 9, y(number) - 13);
   }
+  drawOutcomes(pen, x, y);
   pen.strokeStyle = colour('ink');
   line(pen, x(now), 0, x(now), 1e4);
   pen.restore();

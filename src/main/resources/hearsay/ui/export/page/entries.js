@@ -20,7 +20,7 @@ function drawEntries(parent, row, [x, y, width, height], before = row) {
     if (isStacked) svg('title', group).append(`${label}: ${text}`);
     else {
       write(label.length > 8 ? `${label.slice(0, 3)}…${label.slice(-3)}` : label, 0.37, 0.34);
-      write(text, 0.87, 0.52);
+      write(text, label ? 0.87 : 0.68, 0.52);
     }
     x += step;
   }

@@ -1,6 +1,6 @@
 // Draws the graph and its status text for a given playback time.
 const graph = byId('graph'), lines = svg('g', graph), delays = svg('g', graph), flying = svg('g', graph), cards = svg('g', graph);
-const em = data.em, STATES = 8, FRAME = 9, DISC = 0, SQUARE = 1, DIAMOND = 2;
+const em = data.em, STATES = 8, FRAME = 9, DISC = 0, SQUARE = 1, DIAMOND = 2, REQUEST = 4, REPLY = 5;
 const middle = node => node.box ? [node.box[0] + node.box[2] / 2, node.box[1] + node.box[3] / 2] : [500, 280];
 // The point where a link leaves a card, or where a message of the given size is clear of the card.
 function edge(node, other, [wide, high] = [0, 0]) {
@@ -36,8 +36,9 @@ const nodes = data.nodes.map(node => {
   const label = isDot ? text('name middle', isNamed ? width / 2 : -1e4, 0.4 * height, 0.27 * width) : text('name chip', pad + 0.4 * em, header, em);
   const version = text('version', isFull ? width - pad : -1e4, header, em);
   const life = text('life loss', width / 2, height + 0.6 * em, em), loss = text('life loss', width / 2, 0.35 * em, em);
+  const request = text('life loss', width / 2, height + 1.1 * em, em);
   const room = isDot ? 0.85 * width : isInline ? 0.4 * width : width - (isFull ? 5 : 1.4) * em, entries = card.insertBefore(svg('g'), life);
-  return { ...node, card, value, valueRoom, chip, label, version, entries, rowBox, life, loss, isDot, room, size, whole: svg('title', card) };
+  return { ...node, card, value, valueRoom, chip, label, version, entries, rowBox, life, loss, request, isDot, room, size, whole: svg('title', card) };
 });
 
 const isDown = state => ['crashed', 'failed', 'left'].includes(state.life);
@@ -53,12 +54,15 @@ function stateOf(node, time) {
 const HIGHLIGHT = 1200;
 
 function showNode(node, time) {
-  const state = { ...stateOf(node, time), before: stateOf(node, time - HIGHLIGHT).row };
+  const [, , status = '', tone = 'ink'] = node.requests.findLast(([at]) => at <= time) ?? [];
+  const state = { ...stateOf(node, time), status, before: stateOf(node, time - HIGHLIGHT).row };
   node.card.style.display = state.life === 'gone' || !node.box ? 'none' : '';
   if (node.shown === JSON.stringify(state) || !node.box) return state;
   node.shown = JSON.stringify(state);
   node.card.classList.toggle('down', isDown(state));
   node.loss.textContent = state.lost ? `${state.lost} ${say.lost}` : '';
+  node.request.textContent = isDown(state) ? '' : status;
+  node.request.style.fill = `var(--${tone})`;
   node.whole.textContent = state.title;
   fitted(state.title, text => { node.label.textContent = text; return node.label.getComputedTextLength() <= node.room; });
   node.value.textContent = state.value;
@@ -134,12 +138,13 @@ function showFrames(now, time) {
     const lane = (hasEntries ? 0.55 * height : 5) / Math.max(1, Math.hypot(x2 - x1, y2 - y1)); // each direction has its own lane
     const transform = `translate(${x1 + (x2 - x1) * part - (y2 - y1) * lane} ${y1 + (y2 - y1) * part + (x2 - x1) * lane})`;
     if (isLost && now >= sent + took) { svg('path', flying, { class: 'frame lost', transform, d: 'M-7-7L7 7M7-7L-7 7' }); continue; }
-    const style = { class: isNew ? 'frame' : 'frame old', transform };
+    const style = { class: kind === REPLY ? 'frame reply' : kind === REQUEST ? 'frame request' : isNew ? 'frame' : 'frame old', transform };
     if (hasEntries) drawMessage(svg('g', flying, style), row, Math.atan2(y2 - y1, x2 - x1), width, height);
-    else if (kind === DISC) svg('circle', flying, { ...style, r: 8 });
+    else if (kind === DISC || kind >= REQUEST) svg('circle', flying, { ...style, r: 8 });
     else if (kind === SQUARE) svg('rect', flying, { ...style, x: -7, y: -7, width: 14, height: 14 });
     else svg('path', flying, { ...style, d: kind === DIAMOND ? 'M0-6L6 0L0 6L-6 0Z' : 'M-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0' });
   }
+  flying.append(...flying.querySelectorAll('.request, .reply'));
   flying.prepend(...flying.querySelectorAll('.old')); // redundant messages never cover the others
 }
 
@@ -167,7 +172,7 @@ function showWords(time, states) {
     const others = isCut => links.filter(link => link.isThere && link.isCut === isCut && (link.from === number || link.to === number))
       .map(link => states[link.from === number ? link.to : link.from].title).join(', ');
     const linked = others(false), severed = others(true);
-    return [filled(say.node, states[number].title, states[number].value), linked && filled(say.linked, linked),
+    return [filled(say.node, states[number].title, states[number].value), states[number].status, linked && filled(say.linked, linked),
       severed && filled(say.severed, severed)].filter(Boolean).join(', ');
   });
   graph.setAttribute('aria-label', say.graph + ': ' + described.filter(Boolean).join('; '));

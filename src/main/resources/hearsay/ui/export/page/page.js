@@ -55,6 +55,7 @@ byId('moment').max = data.end;
 const hasWay = test => links.some(link => link.states.some((way, at) => at % 3 === 1 && test(way) && !(link.states[at + 2] < link.states[at - 1] + 500)));
 const MESSAGE = data.rows.length && data.card !== 'dot' ? 'M-9-6H3L9 0L3 6H-9Z' : 'M-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0';
 [['frame', 'taught', MESSAGE], ['frame old', 'nothing', MESSAGE], ['frame old', 'digest', 'M0-6L6 0L0 6L-6 0Z'], ['frame lost', 'lost', 'M-7-7L7 7M7-7L-7 7'],
+  data.frames.some((kind, at) => at % FRAME === 5 && kind === REPLY) && ['frame reply', 'reply', MESSAGE],
   hasWay(way => way & 12 && !isHalf(way)) && ['frame lost', 'cut', 'M-10 0h7m6 0h7'], hasWay(isHalf) && ['frame lost', 'half', 'M-10 0H7m0-8v16'],
   hasWay(way => way & 16) && ['frame old', 'worn', 'M-10 0h13m4 0h3']].filter(Boolean).forEach(([style, key, d]) => {
   const entry = byId('legend').appendChild(document.createElement('span'));

@@ -1,0 +1,41 @@
+package hearsay.ui.model.narration;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Tally;
+import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.NodeNames;
+import java.util.Locale;
+
+/// Describes the status of a read or a quorum write.
+public final class RequestText {
+  private static final Texts REQUESTS = Texts.of(RequestText.class, "requests");
+
+  private RequestText() {}
+
+  /// A full sentence that names the node.
+  public static String sentence(ClientRequest request) {
+    return text("", request);
+  }
+
+  /// A few words, for places that already identify the node.
+  public static String label(ClientRequest request) {
+    return text("label.", request);
+  }
+
+  private static String text(String prefix, ClientRequest request) {
+    var amount = new Tally(Math.max(0, request.amount()), Math.max(0, -request.amount()));
+    return REQUESTS.get(
+        prefix + key(request),
+        request.node(),
+        request.isRead()
+            ? request.value().map(NodeNames::number).orElse("")
+            : NodeNames.signed(amount),
+        request.answers(),
+        request.required());
+  }
+
+  private static String key(ClientRequest request) {
+    return (request.isRead() ? "read." : "write.")
+        + request.status().name().toLowerCase(Locale.ROOT);
+  }
+}

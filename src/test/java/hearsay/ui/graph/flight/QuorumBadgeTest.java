@@ -1,0 +1,46 @@
+package hearsay.ui.graph.flight;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.protocol.Message;
+import hearsay.journal.Story;
+import hearsay.journal.snapshot.PnOperations;
+import hearsay.ui.QuorumStory;
+import hearsay.ui.draw.Palette;
+import hearsay.ui.graph.GraphWorld;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class QuorumBadgeTest {
+
+  private final Story story = QuorumStory.waiting();
+
+  @Test
+  void aWriteTakesTheBadgeFromTheGossipThatTravelsWithIt() {
+    story.send("n3", "n1");
+    story.send("n3", "n1", new Message.Write(1, PnOperations.of(story.node("n3").state())));
+
+    assertThat(figures())
+        .containsExactly(Texts.of(MessageContent.class, "badges").get("write"), "1");
+  }
+
+  @Test
+  void repliesHaveBadgesEvenIfTheyChangeNothing() {
+    var state = PnOperations.of(story.tell("n3", "n2").node("n2").state());
+    story.send("n1", "n3", new Message.WriteAck(1));
+    story.send("n2", "n1", new Message.ReadReply(2, state.hash(), state));
+
+    assertThat(figures()).containsExactly("✓", "1");
+  }
+
+  private List<String> figures() {
+    var plan = GraphWorld.mesh(3).plan();
+    var flights = FlightTable.inSlowMotion(story.snapshot(), plan, List.of());
+    return new GraphPainter(Palette.of(false), plan, false)
+        .badges(flights, 0).keySet().stream()
+            .flatMap(dot -> flights.content(dot).cells().stream())
+            .map(MessageContent.Cell::figure)
+            .toList();
+  }
+}
