@@ -9,7 +9,7 @@ public final class PeerAddressConverter implements ITypeConverter<PeerAddress> {
   @Override
   public PeerAddress convert(String text) {
     try {
-      return PeerAddress.parse(text);
+      return PeerAddress.parse(text.strip());
     } catch (IllegalArgumentException e) {
       throw new TypeConversionException(String.valueOf(e.getMessage()));
     }

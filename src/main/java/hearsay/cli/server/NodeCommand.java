@@ -15,6 +15,8 @@ import hearsay.engine.net.discovery.DnsClient;
 import hearsay.engine.net.discovery.DnsName;
 import hearsay.engine.net.http.BearerToken;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.peer.Loopback;
+import hearsay.engine.node.quorum.ReplicaSet;
 import hearsay.engine.protocol.Introduction;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.server.StandaloneNode;
@@ -66,6 +68,13 @@ public final class NodeCommand implements Callable<Integer> {
       paramLabel = "HOST:PORT",
       converter = PeerAddressConverter.class)
   private List<PeerAddress> peers = List.of();
+
+  @Option(
+      names = "--replicas",
+      split = ",",
+      paramLabel = "HOST:PORT",
+      converter = PeerAddressConverter.class)
+  private List<PeerAddress> replicas = List.of();
 
   @Option(names = "--discovery", paramLabel = "URL", converter = HttpUrlConverter.class)
   private @Nullable URI discovery;
@@ -120,7 +129,9 @@ public final class NodeCommand implements Callable<Integer> {
     DnsClient.shortenDnsCache();
     validate();
     var out = spec.commandLine().getOut();
-    var node = StandaloneNode.start(settings(), line -> out.println(Printable.line(line)));
+    var node =
+        StandaloneNode.start(
+            settings(), ReplicaSet.of(replicas), line -> out.println(Printable.line(line)));
     var stop = StopSignal.exitWith(() -> stop(node, out));
     try {
       node.awaitEnd();
@@ -189,6 +200,22 @@ public final class NodeCommand implements Callable<Integer> {
     check(!isRepairing || dataDirectory != null, "repair.log");
     check(dataDirectory == null || !dataDirectory.toString().isEmpty(), "directory.empty");
     check(dataDirectory == null || name != null || listen.port() != 0, "directory.name");
+    if (!replicas.isEmpty()) {
+      validateReplicas();
+    }
+  }
+
+  private void validateReplicas() {
+    check(rule == CounterRule.PN, "replicas.rule");
+    var advertised = advertise == null ? listen : advertise;
+    int port = advertised.port() == 0 ? listen.port() : advertised.port();
+    check(port != 0, "replicas.port");
+    var own = new PeerAddress(advertised.host(), port);
+    check(ReplicaSet.of(replicas).contains(own), "replicas.own", own);
+    for (var replica : replicas) {
+      check(
+          !Loopback.isLoopback(own) || Loopback.isLoopback(replica), "replicas.loopback", replica);
+    }
   }
 
   private static boolean isName(String text) {

@@ -1,5 +1,6 @@
 package hearsay.engine.runtime;
 
+import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.net.transport.Clock;
@@ -10,8 +11,12 @@ import hearsay.engine.node.Event;
 import hearsay.engine.node.NodeCore;
 import hearsay.engine.node.NodeObservation;
 import hearsay.engine.node.peer.PeerStatus;
+import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.engine.node.quorum.QuorumStatus;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /// A driver that passes events to a [NodeCore] and executes the resulting [Effect]s in order. Only
@@ -25,6 +30,7 @@ final class EffectExecutor {
   private final Clock clock;
   private final NodeObserver observer;
   private final LogWriter log;
+  private final Queue<QuorumStatus> statuses = new ArrayDeque<>(0);
   private long nowNanos;
   private volatile Published published;
 
@@ -78,10 +84,20 @@ final class EffectExecutor {
                 new Outcome.Refused(
                     isDiskFailing ? Outcome.Cause.DISK : Outcome.Cause.COUNTER, reason);
         case Effect.ReportUnknown(var reason) -> outcome = new Outcome.Unknown(reason);
+        case Effect.Publish(NodeObservation.QuorumChanged(var status)) -> statuses.add(status);
         case Effect.Persist _, Effect.Publish _ -> {}
       }
     }
     return outcome;
+  }
+
+  /// Removes and returns the oldest status change of a quorum request, or null if there is none.
+  @Nullable QuorumStatus pollStatus() {
+    return statuses.poll();
+  }
+
+  @Nullable Detail quorumRefusal(ConsistencyLevel level, boolean isWrite) {
+    return core.quorumRefusal(level, isWrite);
   }
 
   /// Publishes an observation that did not originate in the `NodeCore`.

@@ -16,6 +16,8 @@ import hearsay.engine.node.NodeCore;
 import hearsay.engine.node.NodeSettings;
 import hearsay.engine.node.RecoveredState;
 import hearsay.engine.node.peer.PeerStatus;
+import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.engine.node.quorum.ReplicaSet;
 import hearsay.engine.protocol.Frame;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.wal.Log;
@@ -24,6 +26,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +48,7 @@ public final class NodeRunner implements AutoCloseable {
   private final LogWriter log;
   private final EffectExecutor executor;
   private final OperationQueue operations;
+  private final QuorumRequests quorums;
   private final WakeTimer timer;
   private final PeerQueries peers = new PeerQueries();
   private volatile boolean isWakeDue;
@@ -81,6 +85,7 @@ public final class NodeRunner implements AutoCloseable {
             Thread::startVirtualThread);
     this.executor = new EffectExecutor(core, transport, clock, observer, this.log);
     this.operations = new OperationQueue(settings.rule(), executor);
+    this.quorums = new QuorumRequests(executor, operations, clock);
     this.timer = new WakeTimer(clock, this::wake);
   }
 
@@ -144,13 +149,69 @@ public final class NodeRunner implements AutoCloseable {
     return answer;
   }
 
-  /// Queues an event, which must not be an operation or the result of a log write.
+  /// Sets the N replicas of quorum requests, including this node. If the set changes, requests that
+  /// are waiting for replicas end as [QuorumOutcome.Unconfirmed].
+  public void setReplicas(List<PeerAddress> replicas) {
+    setReplicas(new Event.ReplicasChanged(ReplicaSet.of(replicas)));
+  }
+
+  /// Changes the replicas for all requests that are submitted after this call.
+  public void setReplicas(Event.ReplicasChanged change) {
+    quorums.setReplicas(change);
+    loop.run();
+  }
+
+  /// Applies operations like [#operate], then waits until `level` replicas have them. The future's
+  /// callbacks run on the node's event loop and must not block.
+  ///
+  /// @param timeoutNanos measured on the node's clock; it does not interrupt the local log write
+  public CompletableFuture<QuorumOutcome> write(
+      long increments, long decrements, ConsistencyLevel level, long timeoutNanos) {
+    require(increments >= 0 && decrements >= 0, "operation counts must not be negative");
+    var answer = quorums.write(increments, decrements, level, timeoutNanos);
+    loop.run();
+    return answer;
+  }
+
+  /// Waits until `level` replicas have all operations that this node has acknowledged so far. This
+  /// is the second half of [#write], so the outcome is either confirmed or unconfirmed.
+  ///
+  /// @param onAnswers receives the number of answers so far, including this node's; must not block
+  public CompletableFuture<QuorumOutcome> confirm(
+      ConsistencyLevel level, long timeoutNanos, IntConsumer onAnswers) {
+    var answer = quorums.confirm(level, timeoutNanos, onAnswers);
+    loop.run();
+    return answer;
+  }
+
+  /// Reads the merged state of `level` replicas. Callbacks and the timeout work as in [#write].
+  public CompletableFuture<QuorumOutcome> read(ConsistencyLevel level, long timeoutNanos) {
+    return read(level, timeoutNanos, _ -> {});
+  }
+
+  /// Reads and reports progress like [#confirm].
+  public CompletableFuture<QuorumOutcome> read(
+      ConsistencyLevel level, long timeoutNanos, IntConsumer onAnswers) {
+    var answer = quorums.read(level, timeoutNanos, onAnswers);
+    loop.run();
+    return answer;
+  }
+
+  /// Returns the number of quorum requests that have not completed.
+  public int pendingQuorums() {
+    return quorums.pending();
+  }
+
+  /// Queues an event, which must not be an operation, a quorum request or the result of a log
+  /// write.
   public void offer(Event event) {
     require(
         !(event instanceof Event.Operate
+            || event instanceof Event.ConfirmWrite
+            || event instanceof Event.Read
             || event instanceof Event.Persisted
             || event instanceof Event.PersistFailed),
-        "operations must use operate(), and log results are internal");
+        "requests have their own methods, and log results are internal");
     if (event instanceof Event.PeersLearned(var peers)) {
       transport.configured(peers);
     } else if (event instanceof Event.PeersListed(var peers)) {
@@ -272,8 +333,12 @@ public final class NodeRunner implements AutoCloseable {
       executor.logRemoteUpdates();
       return true;
     }
+    var hasServed = quorums.serve();
     var hasBegun = operations.begin();
     if (mailbox.serve(this::handle)) {
+      return true;
+    }
+    if (hasServed) {
       return true;
     }
     timer.armFor(executor.nextWakeNanos());
@@ -294,6 +359,7 @@ public final class NodeRunner implements AutoCloseable {
     timer.cancel();
     log.cancelTimer();
     operations.discard(reason);
+    quorums.discard(reason);
     return mailbox.serve(this::discard);
   }
 

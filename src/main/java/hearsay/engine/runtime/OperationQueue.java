@@ -8,7 +8,6 @@ import hearsay.engine.node.Event;
 import hearsay.engine.node.NodeObservation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -101,9 +100,15 @@ final class OperationQueue {
     return true;
   }
 
-  /// Continues the current batch with the result of its log write.
+  /// Passes on the result of a log write and continues the current batch. There may be no batch,
+  /// because a replica also writes its log before it answers a quorum request.
   void resume(Event answer) {
-    advance(Objects.requireNonNull(activeBatch, "no batch is waiting for the log"), answer);
+    var current = activeBatch;
+    if (current == null) {
+      executor.step(answer, null);
+    } else {
+      advance(current, answer);
+    }
   }
 
   /// Completes the current batch with an unknown outcome and refuses all queued operations.

@@ -35,6 +35,7 @@ record MetricsPage(
     addNode(text, peers);
     addGossip(text, peers);
     addOperations(text);
+    addQuorums(text);
     addFrames(text);
     addHttp(text, http);
     if (log != null) {
@@ -137,6 +138,23 @@ record MetricsPage(
             "hearsay_doubts_total",
             "Batches of local updates whose outcome on disk is unknown.",
             metrics.unknownOutcomes.sum());
+  }
+
+  private void addQuorums(PrometheusText text) {
+    text.gauge(
+            "hearsay_quorum_pending", "Quorum writes and reads in progress.", node.pendingQuorums())
+        .counters(
+            "hearsay_quorum_writes_total",
+            "Completed quorum writes, by outcome.",
+            "outcome",
+            metrics.quorumWrites,
+            LongAdder::sum)
+        .counters(
+            "hearsay_quorum_reads_total",
+            "Completed quorum reads, by outcome.",
+            "outcome",
+            metrics.quorumReads,
+            LongAdder::sum);
   }
 
   private void addFrames(PrometheusText text) {

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 /// | `GET /health` | 200, or 503 if the node is stopping or has lost its log |
 /// | `GET /metrics` | Prometheus text |
 ///
-/// An invalid parameter results in 400. [OperationRoutes] lists the statuses of failed updates.
+/// Updates take a consistency level as `w` and reads as `r`; both take a `timeout`. An invalid
+/// parameter results in 400. [OperationRoutes] lists the statuses of failed requests.
 public final class NodeApi implements AutoCloseable {
   private static final double NANOS_PER_SECOND = 1e9;
 
@@ -62,7 +63,7 @@ public final class NodeApi implements AutoCloseable {
     var operations = new OperationRoutes(node, this::isServing);
     var routes =
         List.of(
-            Route.get("/counter", this::counter),
+            Route.get("/counter", operations::read),
             Route.post("/increment", operations::increment),
             Route.post("/decrement", operations::decrement),
             Route.get("/peers", this::peers),
@@ -104,11 +105,6 @@ public final class NodeApi implements AutoCloseable {
 
   private boolean isServing() {
     return !isStopping && node.isRunning();
-  }
-
-  private Response counter(Request request) {
-    QueryParameters.requireNone(request);
-    return counter(node, node.state());
   }
 
   private Response peers(Request request) {

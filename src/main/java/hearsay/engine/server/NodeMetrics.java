@@ -8,6 +8,7 @@ import hearsay.engine.net.transport.LossReason;
 import hearsay.engine.net.transport.TransportObserver;
 import hearsay.engine.node.NodeObservation;
 import hearsay.engine.node.peer.Reception;
+import hearsay.engine.node.quorum.QuorumStatus.Phase;
 import hearsay.engine.protocol.Frame;
 import hearsay.engine.protocol.MalformedFrameException;
 import hearsay.engine.protocol.Message;
@@ -52,6 +53,8 @@ public final class NodeMetrics implements NodeObserver, TransportObserver {
   final Map<MessageKind, LongAdder> received = counters(MessageKind.class);
   final Map<Reception, LongAdder> handled = counters(Reception.class);
   final Map<LossReason, LongAdder> lost = counters(LossReason.class);
+  final Map<Phase, LongAdder> quorumWrites = quorumOutcomes();
+  final Map<Phase, LongAdder> quorumReads = quorumOutcomes();
 
   /// The discovery status: `ok` while registered, an error message, or null if no server is set.
   volatile @Nullable String discovery;
@@ -76,15 +79,18 @@ public final class NodeMetrics implements NodeObserver, TransportObserver {
         case NodeObservation.OperationsInDoubt _ -> unknownOutcomes.increment();
         case NodeObservation.FrameHandled frame -> {
           count(handled, frame.reception());
-          if (frame.reception() == Reception.TAUGHT && frame.kind() != MessageKind.DELTA) {
+          if (frame.reception() == Reception.TAUGHT
+              && frame.kind() != MessageKind.DELTA
+              && !frame.kind().isQuorum()) {
             repairs.increment();
           }
         }
         case NodeObservation.RoundStarted _ -> rounds.increment();
         case NodeObservation.StateFilled _ -> isStateFull = true;
+        case NodeObservation.QuorumChanged(var status) ->
+            count(status.isWrite() ? quorumWrites : quorumReads, status.phase());
         case NodeObservation.PeerChanged _,
             NodeObservation.PeerRemoved _,
-            NodeObservation.QuorumChanged _,
             NodeObservation.RoundRescheduled _,
             NodeObservation.TreeChanged _,
             NodeObservation.ActorRenewed _ -> {}
@@ -149,6 +155,12 @@ public final class NodeMetrics implements NodeObserver, TransportObserver {
     if (counter != null) {
       counter.increment();
     }
+  }
+
+  private static Map<Phase, LongAdder> quorumOutcomes() {
+    var outcomes = new EnumMap<>(counters(Phase.class));
+    outcomes.keySet().retainAll(List.of(Phase.CONFIRMED, Phase.TIMED_OUT, Phase.ABORTED));
+    return outcomes;
   }
 
   /// Creates all counters up front. The map never changes afterwards, so it needs no locking.

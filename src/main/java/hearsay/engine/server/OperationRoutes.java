@@ -9,37 +9,52 @@ import hearsay.engine.net.http.Request;
 import hearsay.engine.net.http.Response;
 import hearsay.engine.runtime.NodeRunner;
 import hearsay.engine.runtime.Outcome;
+import hearsay.engine.runtime.QuorumOutcome;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
-/// HTTP handlers for increments and decrements. Each request waits for the outcome of its update.
+/// HTTP handlers for increments, decrements and reads. Each request waits for its outcome.
 ///
 /// | Outcome | Status |
 /// |---|---|
 /// | acknowledged | 200 |
+/// | rejected: the consistency level is impossible | 400 |
 /// | rejected: the counter is at a limit (0 for the versioned counter) | 409 |
 /// | rejected: the log cannot be written | 507 |
 /// | rejected: the node is stopping, or too many requests are waiting | 503 |
 /// | unknown: a write failed midway, or the node failed | 500 with `"outcome":"unknown"` |
-/// | unknown: timed out | 504 with `"outcome":"unknown"` |
+/// | unknown: timed out, or the node stopped before a quorum | 504 with `"outcome":"unknown"` |
+/// | a read reached no quorum | 504 |
 final class OperationRoutes {
   /// The largest increment or decrement that the versioned counter accepts in one request.
   static final long MAX_VERSIONED = 10_000;
 
   /// How long a request waits for its update's outcome before the disk is considered broken.
-  private static final long TIMEOUT_SECONDS = 10;
+  private static final Duration LOG_TIMEOUT = Duration.ofSeconds(10);
 
-  /// The maximum number of pending updates. It is lower than the HTTP connection limit, so that
+  private static final Duration QUORUM_TIMEOUT = Duration.ofSeconds(2);
+
+  /// Extra time for the node to report a quorum timeout itself, with the number of answers.
+  private static final Duration GRACE_PERIOD = Duration.ofMillis(250);
+
+  /// The maximum number of pending requests. It is lower than the HTTP connection limit, so that
   /// connections remain available for health checks if the disk hangs.
   static final int MAX_WAITING = HttpSettings.DEFAULT_CONNECTIONS * 3 / 4;
+
+  /// The part of [#MAX_WAITING] that quorum requests may use. The rest keeps updates with W = 1
+  /// available during a network partition.
+  static final int MAX_WAITING_FOR_QUORUM = HttpSettings.DEFAULT_CONNECTIONS / 2;
 
   private final NodeRunner node;
   private final BooleanSupplier isServing;
   private final Semaphore permits = new Semaphore(MAX_WAITING);
+  private final Semaphore quorumPermits = new Semaphore(MAX_WAITING_FOR_QUORUM);
 
   OperationRoutes(NodeRunner node, BooleanSupplier isServing) {
     this.node = node;
@@ -47,15 +62,31 @@ final class OperationRoutes {
   }
 
   Response increment(Request request) throws InterruptedException {
-    return operate(amount(request), 0);
+    return write(request, amount(request), 0);
   }
 
   Response decrement(Request request) throws InterruptedException {
-    return operate(0, amount(request));
+    return write(request, 0, amount(request));
+  }
+
+  Response read(Request request) throws InterruptedException {
+    QueryParameters.allowOnly(request, "r", "timeout");
+    var level = QueryParameters.level(request, "r");
+    var timeout = QueryParameters.timeout(request, QUORUM_TIMEOUT);
+    if (level.isLocal()) {
+      return NodeApi.counter(node, node.state());
+    }
+    try {
+      return response(awaitQuorum(() -> node.read(level, timeout.toNanos()), timeout), false);
+    } catch (TimeoutException e) {
+      throw HttpStatusException.of(504, "no quorum within %d ms".formatted(timeout.toMillis()));
+    } catch (ExecutionException e) {
+      throw HttpStatusException.of(500, "the node failed");
+    }
   }
 
   private long amount(Request request) {
-    QueryParameters.allowOnly(request, "by");
+    QueryParameters.allowOnly(request, "by", "w", "timeout");
     if (request.hasBody()) {
       throw HttpStatusException.of(400, "a request body is not allowed; pass the amount as ?by=n");
     }
@@ -63,35 +94,78 @@ final class OperationRoutes {
     return QueryParameters.count(request, "by", max);
   }
 
-  private Response operate(long increments, long decrements) throws InterruptedException {
+  private Response write(Request request, long increments, long decrements)
+      throws InterruptedException {
+    var level = QueryParameters.level(request, "w");
+    var timeout = QueryParameters.timeout(request, level.isLocal() ? LOG_TIMEOUT : QUORUM_TIMEOUT);
+    try {
+      if (level.isLocal()) {
+        return response(await(() -> node.operate(increments, decrements), timeout));
+      }
+      var outcome =
+          awaitQuorum(() -> node.write(increments, decrements, level, timeout.toNanos()), timeout);
+      return response(outcome, true);
+    } catch (TimeoutException e) {
+      return unknown(504, "no acknowledgement within %d ms".formatted(timeout.toMillis()));
+    } catch (ExecutionException e) {
+      return unknown(500, "the node failed");
+    }
+  }
+
+  private QuorumOutcome awaitQuorum(
+      Supplier<CompletableFuture<QuorumOutcome>> request, Duration timeout)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    if (!quorumPermits.tryAcquire()) {
+      throw overloaded(MAX_WAITING_FOR_QUORUM);
+    }
+    try {
+      return await(request, timeout.plus(GRACE_PERIOD));
+    } finally {
+      quorumPermits.release();
+    }
+  }
+
+  private <T> T await(Supplier<CompletableFuture<T>> request, Duration timeout)
+      throws InterruptedException, ExecutionException, TimeoutException {
     if (!isServing.getAsBoolean()) {
       throw HttpStatusException.of(503, "the node is shutting down");
     }
     if (!permits.tryAcquire()) {
-      throw HttpStatusException.of(
-          503,
-          "%d requests are already waiting for the log; try again later".formatted(MAX_WAITING));
+      throw overloaded(MAX_WAITING);
     }
     try {
-      return awaitResponse(node.operate(increments, decrements));
+      return request.get().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } finally {
       permits.release();
     }
   }
 
-  private Response awaitResponse(CompletableFuture<Outcome> answer) throws InterruptedException {
-    try {
-      return switch (answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        case Outcome.Acknowledged(var state) -> NodeApi.counter(node, state);
-        case Outcome.Refused(var cause, var reason) ->
-            throw HttpStatusException.of(status(cause), reason.toString());
-        case Outcome.Unknown(var reason) -> unknown(500, reason.toString());
-      };
-    } catch (TimeoutException e) {
-      return unknown(504, "no acknowledgement within %d s".formatted(TIMEOUT_SECONDS));
-    } catch (ExecutionException e) {
-      return unknown(500, "the node failed");
-    }
+  private Response response(QuorumOutcome outcome, boolean isWrite) {
+    return switch (outcome) {
+      case QuorumOutcome.Confirmed(var state) -> NodeApi.counter(node, state);
+      case QuorumOutcome.Unconfirmed(var reason) when isWrite -> unknown(504, reason.toString());
+      case QuorumOutcome.Unconfirmed(var reason) ->
+          throw HttpStatusException.of(504, reason.toString());
+      case QuorumOutcome.Impossible(var reason) ->
+          throw HttpStatusException.badField(isWrite ? "w" : "r", reason.toString());
+      case QuorumOutcome.Failed(var local) -> response(local);
+    };
+  }
+
+  private Response response(Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.Acknowledged(var state) -> NodeApi.counter(node, state);
+      case Outcome.Refused(var cause, var reason) ->
+          throw HttpStatusException.of(status(cause), reason.toString());
+      case Outcome.Unknown(var reason) -> unknown(500, reason.toString());
+    };
+  }
+
+  private static HttpStatusException overloaded(int limit) {
+    return HttpStatusException.of(
+        503,
+        "%d requests are already waiting for the log or a quorum; try again later"
+            .formatted(limit));
   }
 
   private static int status(Outcome.Cause cause) {

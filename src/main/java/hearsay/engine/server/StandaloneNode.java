@@ -9,9 +9,12 @@ import hearsay.engine.net.http.HttpSettings;
 import hearsay.engine.net.transport.Clock;
 import hearsay.engine.net.transport.SystemClock;
 import hearsay.engine.net.transport.TcpTransport;
+import hearsay.engine.node.Event;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
 import hearsay.engine.node.RecoveredState;
+import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.engine.node.quorum.ReplicaSet;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.runtime.NodeRunner;
 import java.io.IOException;
@@ -25,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A node that runs in real time with its own log, transport, event loop, HTTP API and discovery
@@ -40,19 +44,27 @@ public final class StandaloneNode implements AutoCloseable {
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final AtomicBoolean isClosed = new AtomicBoolean();
 
+  /// Starts a node that takes no part in quorums.
+  public static StandaloneNode start(StandaloneSettings settings, Consumer<String> output)
+      throws IOException {
+    return start(settings, ReplicaSet.NONE, output);
+  }
+
   /// Starts a node and returns once it has recovered and is serving requests.
   ///
+  /// @param replicas the replicas for quorums, including this node; the others also become peers
   /// @param output receives status lines from any thread and must not block
   /// @throws IOException if an address cannot be bound
   /// @throws hearsay.engine.wal.WalException if the log cannot be used
-  public static StandaloneNode start(StandaloneSettings settings, Consumer<String> output)
+  public static StandaloneNode start(
+      StandaloneSettings settings, ReplicaSet replicas, Consumer<String> output)
       throws IOException {
     var log = RecoveredLog.open(settings, output);
     try {
       var metrics = new NodeMetrics();
       var transport = listen(settings, metrics);
       try {
-        return new StandaloneNode(settings, log, transport, metrics, output);
+        return new StandaloneNode(settings, replicas, log, transport, metrics, output);
       } catch (RuntimeException | IOException e) {
         transport.abort();
         throw e;
@@ -79,6 +91,7 @@ public final class StandaloneNode implements AutoCloseable {
 
   private StandaloneNode(
       StandaloneSettings settings,
+      ReplicaSet replicas,
       @Nullable RecoveredLog log,
       TcpTransport transport,
       NodeMetrics metrics,
@@ -110,10 +123,17 @@ public final class StandaloneNode implements AutoCloseable {
     }
     var reporter = new NodeReporter(metrics, output, ended);
     meter = log == null ? null : log.meter();
+    var others = replicas.addresses().stream().filter(replica -> node.refusal(replica).isEmpty());
+    var peers = Stream.concat(settings.peers().stream(), others).distinct().toList();
     runner =
-        NodeRunner.start(
-            node, settings.peers(), transport, CLOCK, reporter, random.nextLong(), meter);
+        NodeRunner.start(node, List.of(), transport, CLOCK, reporter, random.nextLong(), meter);
     try {
+      if (replicas.size() > 0) {
+        runner.setReplicas(replicas.addresses());
+        output.accept(describe(replicas, log != null));
+      }
+      // Connecting to peers reveals their aliases, so the replicas must be set first.
+      runner.offer(new Event.PeersLearned(peers));
       var discovered = new DiscoveredPeers(runner, output);
       discovered.reportUnusable(settings.peers());
       api = serve(settings, runner, metrics, meter, output);
@@ -151,6 +171,14 @@ public final class StandaloneNode implements AutoCloseable {
     var bound = new PeerAddress(settings.listenHost(), port);
     var line = "node %s listens on %s".formatted(node.actor().name(), bound);
     return bound.equals(node.address()) ? line : line + ", advertised as " + node.address();
+  }
+
+  private static String describe(ReplicaSet replicas, boolean hasLog) {
+    return "replicas: %d, majority: %d%s"
+        .formatted(
+            replicas.size(),
+            ConsistencyLevel.MAJORITY.required(replicas.size()),
+            hasLog ? "" : "; without --data-dir, a restart can lose confirmed writes");
   }
 
   private static @Nullable NodeApi serve(

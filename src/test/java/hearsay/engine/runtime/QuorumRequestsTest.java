@@ -1,0 +1,123 @@
+package hearsay.engine.runtime;
+
+import static hearsay.engine.node.quorum.ConsistencyLevel.ALL;
+import static hearsay.engine.runtime.RecordingTransport.ADDRESS;
+import static hearsay.engine.runtime.RecordingTransport.PEER;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Tally;
+import hearsay.engine.node.NodeSettings;
+import hearsay.engine.node.RecoveredState;
+import hearsay.engine.node.quorum.Coordinator;
+import hearsay.engine.protocol.Message;
+import hearsay.engine.protocol.MessageKind;
+import hearsay.engine.wal.Log;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Tests one of two replicas. The other replica never answers.
+class QuorumRequestsTest {
+  private static final long TIMEOUT_NANOS = 1_000_000_000L;
+
+  private final RecordingTransport transport = new RecordingTransport();
+  private final SteppedClock clock = new SteppedClock();
+  private final StubLog log = new StubLog();
+  private final NodeSettings settings =
+      NodeSettings.of(new ActorId("a", 1), ADDRESS, CounterRule.PN)
+          .with(new RecoveredState(PnCounter.empty(), RecoveredState.Kind.LOG));
+  private final NodeRunner node =
+      NodeRunner.start(settings, List.of(), transport, clock, NodeObserver.NONE, 1, log);
+
+  @BeforeEach
+  void setReplicas() {
+    node.setReplicas(List.of(ADDRESS, PEER));
+  }
+
+  @AfterEach
+  void close() {
+    log.release();
+    node.close();
+  }
+
+  @Test
+  void reportsProgressAndTimesOutOnTheNodesClock() {
+    var answers = new CopyOnWriteArrayList<Integer>();
+    node.operate(1, 0).join();
+    var write = node.confirm(ALL, TIMEOUT_NANOS, answers::add);
+    await().until(node::isIdle);
+    assertThat(write).isNotDone();
+    assertThat(answers).containsOnly(1);
+
+    clock.advance(TIMEOUT_NANOS);
+
+    assertThat(outcome(write)).isInstanceOf(QuorumOutcome.Unconfirmed.class);
+    assertThat(node.pendingQuorums()).isZero();
+  }
+
+  @Test
+  void refusesAWriteBeyondTheLimitWithoutApplyingIt() {
+    var reads =
+        Stream.generate(() -> node.read(ALL, TIMEOUT_NANOS))
+            .limit(Coordinator.MAX_PENDING)
+            .toList();
+
+    assertRefused(node.write(1, 0, ALL, TIMEOUT_NANOS), Outcome.Cause.QUEUE_FULL);
+    assertThat(reads).noneMatch(CompletableFuture::isDone);
+  }
+
+  @Test
+  void refusesAWriteThatTheLocalDiskRejects() {
+    log.answer = new Log.Appended.NotWritten("full");
+
+    assertRefused(node.write(1, 0, ALL, TIMEOUT_NANOS), Outcome.Cause.DISK);
+  }
+
+  @Test
+  void aCrashEndsWaitingRequestsAndRefusesLaterOnes() {
+    var read = node.read(ALL, TIMEOUT_NANOS);
+    await().until(node::isIdle);
+
+    node.crash();
+
+    assertThat(outcome(read)).isInstanceOf(QuorumOutcome.Unconfirmed.class);
+    assertRefused(node.write(1, 0, ALL, TIMEOUT_NANOS), Outcome.Cause.STOP);
+  }
+
+  @Test
+  void aReplicaConfirmsOnlyAfterItsLogHasTheWrite() {
+    var entries = PnCounter.of(new ActorId("b", 1), new Tally(5, 0));
+    var confirmation = "sent " + MessageKind.WRITE_ACK;
+    log.isHanging = true;
+
+    transport.bring(new Message.Write(1, entries));
+    await().until(() -> log.begun.get() == 1 && node.isIdle());
+    assertThat(transport.log).doesNotContain(confirmation);
+    log.release();
+
+    await().until(() -> transport.log.contains(confirmation));
+    assertThat(log.records.getFirst().changed()).isEqualTo(entries);
+  }
+
+  private void assertRefused(CompletableFuture<QuorumOutcome> write, Outcome.Cause expected) {
+    assertThat(outcome(write))
+        .matches(
+            outcome ->
+                outcome instanceof QuorumOutcome.Failed(Outcome.Refused(var cause, _))
+                    && cause == expected);
+    assertThat(node.state().value()).isZero();
+  }
+
+  private static QuorumOutcome outcome(CompletableFuture<QuorumOutcome> request) {
+    return request.orTimeout(20, SECONDS).join();
+  }
+}
