@@ -1,5 +1,8 @@
 package hearsay.cluster;
 
+import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.Consistency;
+import hearsay.cluster.observe.RequestJournaler;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.clock.Pace;
 import hearsay.cluster.link.LinkControl;
@@ -56,6 +59,8 @@ public final class Cluster implements Engine {
   private final MembershipChanges membership;
   private final TimeControl time;
   private final OperationDispatcher operations;
+  private final RequestJournaler requests;
+  private final QuorumClient client;
   private final DemoNodes demoNodes;
   private final Retirement retirement;
 
@@ -71,15 +76,17 @@ public final class Cluster implements Engine {
     this.links = new LinkControl(members, journal);
     this.commands = new CommandLock(clock::recheckStopCondition);
     this.steps = new LinkEditor(commands, links);
+    this.requests = new RequestJournaler(journal);
+ this.client = new QuorumClient(members, clock, requests);
     this.time =
         new TimeControl(
             commands,
             clock,
             journal,
             members,
-            new StepCondition(clock, members, matcher),
+            new StepCondition(clock, members, matcher, requests),
             links::passable);
-    this.operations = new OperationDispatcher(members, clock, journal);
+    this.operations = new OperationDispatcher(members, clock, journal, client);
     this.demoNodes = new DemoNodes(settings.listenConfig().identity());
     this.discovery =
         new Discovery(
@@ -104,8 +111,10 @@ public final class Cluster implements Engine {
 
   /// Starts a new cluster from a snapshot of a running or recorded cluster. Each node keeps its
   /// name, replica ID, state and crash status. The counter type, links, faults, message delay,
-  /// paused state and amnesia setting are also copied. The undo history and in-flight messages are
-  /// not copied. External nodes must join the new cluster themselves. The new cluster has its own
+  /// paused state, consistency levels and amnesia setting are also copied. The undo history and
+  /// in-flight messages are not copied.
+  ///
+  /// External nodes must join the new cluster themselves. The new cluster has its own
   /// discovery server, which is stopped if the snapshot's server was stopped.
   ///
   /// @param base supplies the seed and the storage, gossip, discovery and host settings
@@ -115,7 +124,8 @@ public final class Cluster implements Engine {
     var past = ForkPoint.of(from);
     var cluster = new Cluster(past.settings(base));
     return cluster.initialize(
-        () -> cluster.membership.startFork(past, cluster.time), past.isServerStopped());
+        () -> {cluster.membership.startFork(past, cluster.time);
+ cluster.requests.inherit(from.requests());}, past.isServerStopped());
   }
 
   private interface Start {
@@ -215,6 +225,29 @@ public final class Cluster implements Engine {
   @Override
   public CompletableFuture<Map<String, Outcome>> operateConcurrently(Map<String, Long> amounts) {
     return operations.operateConcurrently(amounts);
+  }
+
+  @Override
+  public Consistency consistency() {
+    return requests.consistency();
+  }
+
+  @Override
+  public void setConsistency(Consistency consistency) {
+    if (!consistency.isEventual() && !settings.supportsQuorums()) {
+      throw CommandRefusal.because("refused.quorums");
+    }
+    commands.run(() -> {
+      if (!consistency.isEventual()) {
+        membership.enableQuorums();
+      }
+      requests.setConsistency(consistency);
+    });
+  }
+
+  @Override
+  public CompletableFuture<ClientRequest> read(String node) {
+    return client.read(members.get(node));
   }
 
   /// Reads a node's state directly, bypassing the journal. A crashed node reports its last state.

@@ -1,5 +1,7 @@
 package hearsay.cluster;
 
+import hearsay.engine.node.quorum.ReplicaSet;
+import hearsay.engine.node.Event;
 import hearsay.cluster.clock.Pace;
 import hearsay.cluster.link.LinkControl;
 import hearsay.cluster.member.Discovery;
@@ -30,6 +32,7 @@ final class MembershipChanges {
   private final LinkControl links;
   private final Discovery discovery;
   private volatile Topology topology;
+  private boolean usesQuorums;
 
   MembershipChanges(
       ClusterSettings settings,
@@ -69,7 +72,7 @@ final class MembershipChanges {
     journalStart();
     var snapshot = fork.snapshot();
     journal.append(
-        new JournalEvent.Forked(snapshot.position(), snapshot.atNanos(), snapshot.operations()));
+        new JournalEvent.Forked(snapshot.position(), snapshot.atNanos(), snapshot.operations(), snapshot.trackedRequests()));
     journalPace();
     if (snapshot.isPaused()) {
       time.pause();
@@ -89,6 +92,24 @@ final class MembershipChanges {
     }
     prepared.values().forEach(node -> startAmong(prepared, node));
     members.sort();
+    if (!snapshot.consistency().isEventual()) {
+      enableQuorums();
+    }
+  }
+
+  /// Tells the nodes who the replicas are, now and after every later change of membership.
+  void enableQuorums() {
+    usesQuorums = true;
+    announceReplicas(members.names());
+  }
+
+  private void announceReplicas(List<String> names) {
+    if (usesQuorums) {
+      var replicas = names.stream().map(members::get).toList();
+      var addresses = replicas.stream().map(Member::address).toList();
+      var change = new Event.ReplicasChanged(ReplicaSet.of(addresses), /* isPeersOnly= */ true);
+      replicas.forEach(member -> member.runner().setReplicas(change));
+    }
   }
 
   private void journalStart() {
@@ -139,6 +160,7 @@ final class MembershipChanges {
     var next = topology.links(names, settings.seed());
     journalTopology(next);
     links.rewire(next);
+    announceReplicas(names);
   }
 
   private void journalTopology(Set<Link> next) {
@@ -207,6 +229,7 @@ final class MembershipChanges {
     links.prepare(prepared);
     members.journalStart(prepared);
     members.start(prepared, links.neighbourAddresses(member.name()));
+    announceReplicas(members.names());
     links.announceLinks(member.name());
     discovery.join(member);
   }

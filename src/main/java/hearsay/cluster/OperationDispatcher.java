@@ -21,12 +21,14 @@ final class OperationDispatcher {
   private final Members members;
   private final ClusterClock clock;
   private final Journal journal;
+  private final QuorumClient client;
   private final AtomicLong batches = new AtomicLong();
 
-  OperationDispatcher(Members members, ClusterClock clock, Journal journal) {
+  OperationDispatcher(Members members, ClusterClock clock, Journal journal, QuorumClient client) {
     this.members = members;
     this.clock = clock;
     this.journal = journal;
+this.client = client;
   }
 
   CompletableFuture<Outcome> operate(String node, long amount) {
@@ -62,7 +64,7 @@ final class OperationDispatcher {
 
   private CompletableFuture<Outcome> operate(Member member, long amount, long batch) {
     journal.append(new JournalEvent.OperationClicked(member.name(), (int) amount, batch));
-    return member.runner().operate(Math.max(amount, 0), Math.max(-amount, 0));
+    return client.write(member, (int) amount);
   }
 
   private static Map<String, Outcome> answers(Map<String, CompletableFuture<Outcome>> outcomes) {

@@ -1,5 +1,6 @@
 package hearsay.cluster;
 
+import hearsay.cluster.observe.RequestJournaler;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.member.Members;
 import hearsay.cluster.observe.FrameMatcher;
@@ -10,8 +11,9 @@ import hearsay.journal.event.Link;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/// The condition that ends a time step: a message has changed a replica, or no update can spread.
-record StepCondition(ClusterClock clock, Members members, FrameMatcher matcher) {
+/// The condition that ends a time step: a message has changed a replica, a request has progressed
+/// or ended, or nothing remains to be done.
+record StepCondition(ClusterClock clock, Members members, FrameMatcher matcher, RequestJournaler requests) {
   /// Maximum length of a step in cluster time. It allows for two anti-entropy rounds, even when the
   /// interval between rounds has backed off to its maximum.
   static final long LIMIT_NANOS = 4_000_000_000L;
@@ -24,15 +26,19 @@ record StepCondition(ClusterClock clock, Members members, FrameMatcher matcher) 
   /// @param canPropagate tests whether an update can still spread; called repeatedly, because links
   ///   may be cut during the step
   BooleanSupplier untilStateChange(BooleanSupplier canPropagate) {
-    var changesBefore = matcher.stateChanges();
+    var changesBefore = changes();
     var endNanos = clock.nowNanos() + LIMIT_NANOS;
     return () -> {
       members.awaitIdle(IDLE_LIMIT_NANOS);
-      return matcher.stateChanges() != changesBefore
+      return changes() != changesBefore
           || clock.nowNanos() >= endNanos
           || !canPropagate.getAsBoolean();
     };
   }
+
+  private long changes() {
+ return matcher.stateChanges() + requests.changes();
+}
 
   /// Returns whether any running node has an update that a running neighbour lacks.
   boolean hasUpdatesToSend(Stream<Link> passable) {

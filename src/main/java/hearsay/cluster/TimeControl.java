@@ -69,9 +69,9 @@ public final class TimeControl {
     commands.run(() -> clock.resume(() -> journal.append(new JournalEvent.Resumed())));
   }
 
-  /// Runs the clock until a message changes a replica or no update can spread, then pauses.
+  /// Runs the clock until a message changes a replica or a request progresses, then pauses.
   ///
-  /// @return false if the clock was not started because no update can spread
+  /// @return false if the clock was not started because no update can spread and no request waits
   public boolean step() {
     return commands.call(
         () -> runIf(canPropagate(), () -> stepCondition.untilStateChange(this::canPropagate)));
@@ -101,7 +101,7 @@ public final class TimeControl {
   }
 
   boolean canPropagate() {
-    return stepCondition.hasUpdatesToSend(passable.get()) || isUpdateInFlight();
+    return stepCondition.hasUpdatesToSend(passable.get()) || isUpdateInFlight() || !journal.latest().requests().open().isEmpty();
   }
 
   /// Returns whether any message in flight would change its receiver's state. Messages from crashed

@@ -102,6 +102,10 @@ public final class ClusterClock implements Clock, AutoCloseable {
     return isPaused;
   }
 
+  public Pace pace() {
+ return pace;
+}
+
   public void setPace(Pace newPace) {
     change(() -> pace = newPace);
   }

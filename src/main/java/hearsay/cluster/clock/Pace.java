@@ -15,6 +15,9 @@ public record Pace(long hopNanos) {
 
   static final int HOPS_PER_ROUND = 5;
 
+  private static final int HOPS_PER_TIMEOUT = 12;
+  private static final long MIN_REAL_TIMEOUT_NANOS = 2_000_000_000L;
+
   public Pace {
     require(hopNanos >= 0 && hopNanos <= MAX_HOP_NANOS, "the message delay must be 0 to 5 s");
   }
@@ -22,6 +25,12 @@ public record Pace(long hopNanos) {
   /// Returns the number of cluster seconds per real second, greater than 0 and at most 1.
   public double rate() {
     return (double) ROUND_NANOS / Math.max(ROUND_NANOS, HOPS_PER_ROUND * hopNanos);
+  }
+
+  /// Returns the timeout of a quorum request in cluster time. In real time, it is 2 s or twelve
+  /// times the message delay, whichever is longer.
+  public long requestTimeoutNanos() {
+    return Math.round(rate() * Math.max(MIN_REAL_TIMEOUT_NANOS, HOPS_PER_TIMEOUT * hopNanos));
   }
 
   long hopClusterNanos() {

@@ -1,5 +1,6 @@
 package hearsay.journal.export;
 
+import hearsay.journal.analysis.RequestText;
 import hearsay.base.text.Printable;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.engine.fault.LinkFaults;
@@ -94,6 +95,18 @@ final class GraphExport {
         : snapshot.rule() == CounterRule.PART0 ? "versioned counter" : "";
   }
 
+  /// Adds the consistency levels and each node's latest request to the caption, if there are any.
+  private static String caption(ClusterSnapshot snapshot, String separator) {
+    var levels = snapshot.consistency();
+    return Stream.concat(
+            Stream.of(rule(snapshot), levels.isEventual() ? "" : RequestText.of(levels)),
+            nodes(snapshot).stream()
+                .flatMap(node -> snapshot.requests().latest(node.name()).stream())
+                .map(RequestText::of))
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining(separator));
+  }
+
   /// Writes Graphviz DOT. Both directions of a link share one edge if they have the same faults.
   static void dot(ClusterSnapshot snapshot, Appendable out) throws IOException {
     out.append("digraph hearsay {\n  layout=circo;\n  node [shape=box, style=rounded];\n");
@@ -130,7 +143,7 @@ final class GraphExport {
                     edgeStyle(link, state, snapshot.clockRate(), footnotes)));
       }
     }
-    var below = new StringBuilder(rule(snapshot));
+    var below = new StringBuilder(caption(snapshot, "\n").replace("&", "&amp;"));
     for (int i = 0; i < footnotes.size(); i++) {
       below.append("\n(%d) %s".formatted(i + 1, footnotes.get(i)));
     }
@@ -174,8 +187,9 @@ final class GraphExport {
               .formatted(key, key.equals("state") ? "all" : "node", key));
     }
     out.append("  <graph id=\"hearsay\" edgedefault=\"directed\">\n");
-    if (!rule(snapshot).isEmpty()) {
-      out.append("    <desc>%s</desc>\n".formatted(escaped(rule(snapshot))));
+    var caption = caption(snapshot, "; ");
+    if (!caption.isEmpty()) {
+      out.append("    <desc>%s</desc>\n".formatted(escaped(caption)));
     }
     for (var node : nodes(snapshot)) {
       out.append("    <node id=\"%s\">".formatted(escaped(node.name())));

@@ -1,5 +1,6 @@
 package hearsay.teach.lesson.record;
 
+import hearsay.journal.event.Requests;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
@@ -128,7 +129,7 @@ public final class Rerun {
   /// Starts a cluster in the recording's initial state. The initial state can already contain
   /// updates if the recording began with a fork, log recovery or a simulation.
   private Cluster begin() throws IOException {
-    return LessonRecorder.isBlank(beginning)
+    return LessonRecorder.isBlank(beginning) && beginning.trackedRequests() == null
         ? Cluster.start(settings())
         : Cluster.fork(beginning, settings());
   }
@@ -175,8 +176,10 @@ public final class Rerun {
       case JournalEvent.OperationClicked _,
           JournalEvent.NodeCrashed _,
           JournalEvent.NodeRemoved _,
+          JournalEvent.ConsistencyChanged _,
           JournalEvent.AmnesiaChanged _ ->
           true;
+      case JournalEvent.RequestStarted(var request) -> request.isRead();
       case JournalEvent.NodeStarted started -> !started.isExternal();
       case JournalEvent.TopologyChanged changed -> !changed.topology().equals(topology);
       default -> false;
@@ -201,10 +204,15 @@ public final class Rerun {
       cluster.time().resume();
       TimeUnit.NANOSECONDS.sleep(Math.min(nanos, MAX_GAP_NANOS));
       // On a busy machine, real nodes take longer to agree.
-      boolean wasAgreed = journal.snapshotAt(next.position()).isAgreed();
+      var recorded = journal.snapshotAt(next.position());
+      boolean wasAgreed = recorded.isAgreed();
       while (wasAgreed && waitBudgetNanos > 0 && !cluster.journal().latest().isAgreed()) {
         TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         waitBudgetNanos -= TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS);
+      }
+      // Requests that had ended by now must end here too. Their timeouts bound this wait.
+      while (cluster.journal().latest().requests().open().size() > recorded.requests().open().size()) {
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       }
       cluster.time().pause();
     } else if (nanos > 0) {
@@ -218,6 +226,10 @@ public final class Rerun {
         if (cluster.isRunning(node)) {
           cluster.operate(node, amount).join();
         }
+      }
+      case JournalEvent.ConsistencyChanged(var levels) -> cluster.setConsistency(levels);
+      case JournalEvent.RequestStarted(var read) -> {
+        var _ = cluster.read(read.node());
       }
       case JournalEvent.AmnesiaChanged(boolean isOn) -> cluster.setAmnesia(isOn);
       case JournalEvent.TopologyChanged(var words, _) -> cluster.setTopology(Topology.parse(words));
@@ -253,6 +265,9 @@ public final class Rerun {
         lines.add("%s %s in the recording, and %s on real sockets".formatted(name, then, now));
       }
     }
+    if (end.requests().open().isEmpty() && !text(end.requests()).equals(text(real.requests()))) {
+      lines.add("\"%s\" in the recording, and \"%s\" on real sockets".formatted(text(end.requests()), text(real.requests())));
+    }
     // Equal values are inconclusive while updates are in flight.
     var recorded = Verdict.of(end);
     var found = Verdict.of(real);
@@ -264,6 +279,11 @@ public final class Rerun {
               .formatted(recorded.text(), found.text()));
     }
     return lines;
+  }
+
+  private static String text(Requests requests) {
+    return "writes: %d confirmed, %d unknown; reads: %d stale, %d failed"
+        .formatted(requests.confirmed(), requests.unknown(), requests.staleReads(), requests.failedReads());
   }
 
   private static String text(NodeSnapshot node) {
