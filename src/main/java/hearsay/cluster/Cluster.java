@@ -1,8 +1,5 @@
 package hearsay.cluster;
 
-import hearsay.journal.event.ClientRequest;
-import hearsay.journal.event.Consistency;
-import hearsay.cluster.observe.RequestJournaler;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.clock.Pace;
 import hearsay.cluster.link.LinkControl;
@@ -14,6 +11,7 @@ import hearsay.cluster.member.Member;
 import hearsay.cluster.member.Members;
 import hearsay.cluster.member.NodeRecovery;
 import hearsay.cluster.observe.FrameMatcher;
+import hearsay.cluster.observe.RequestJournaler;
 import hearsay.cluster.settings.Capabilities;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandLock;
@@ -26,6 +24,8 @@ import hearsay.engine.node.Event;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.runtime.Outcome;
 import hearsay.journal.Journal;
+import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -77,7 +77,7 @@ public final class Cluster implements Engine {
     this.commands = new CommandLock(clock::recheckStopCondition);
     this.steps = new LinkEditor(commands, links);
     this.requests = new RequestJournaler(journal);
- this.client = new QuorumClient(members, clock, requests);
+    this.client = new QuorumClient(members, clock, requests);
     this.time =
         new TimeControl(
             commands,
@@ -114,8 +114,8 @@ public final class Cluster implements Engine {
   /// paused state, consistency levels and amnesia setting are also copied. The undo history and
   /// in-flight messages are not copied.
   ///
-  /// External nodes must join the new cluster themselves. The new cluster has its own
-  /// discovery server, which is stopped if the snapshot's server was stopped.
+  /// External nodes must join the new cluster themselves. The new cluster has its own discovery
+  /// server, which is stopped if the snapshot's server was stopped.
   ///
   /// @param base supplies the seed and the storage, gossip, discovery and host settings
   /// @throws IllegalArgumentException if the snapshot cannot be forked
@@ -124,8 +124,11 @@ public final class Cluster implements Engine {
     var past = ForkPoint.of(from);
     var cluster = new Cluster(past.settings(base));
     return cluster.initialize(
-        () -> {cluster.membership.startFork(past, cluster.time);
- cluster.requests.inherit(from.requests());}, past.isServerStopped());
+        () -> {
+          cluster.membership.startFork(past, cluster.time);
+          cluster.requests.inherit(from.requests());
+        },
+        past.isServerStopped());
   }
 
   private interface Start {
@@ -237,12 +240,13 @@ public final class Cluster implements Engine {
     if (!consistency.isEventual() && !settings.supportsQuorums()) {
       throw CommandRefusal.because("refused.quorums");
     }
-    commands.run(() -> {
-      if (!consistency.isEventual()) {
-        membership.enableQuorums();
-      }
-      requests.setConsistency(consistency);
-    });
+    commands.run(
+        () -> {
+          if (!consistency.isEventual()) {
+            membership.enableQuorums();
+          }
+          requests.setConsistency(consistency);
+        });
   }
 
   @Override

@@ -1,7 +1,5 @@
 package hearsay.cluster;
 
-import hearsay.engine.node.quorum.ReplicaSet;
-import hearsay.engine.node.Event;
 import hearsay.cluster.clock.Pace;
 import hearsay.cluster.link.LinkControl;
 import hearsay.cluster.member.Discovery;
@@ -10,7 +8,9 @@ import hearsay.cluster.member.Member;
 import hearsay.cluster.member.Members;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandRefusal;
+import hearsay.engine.node.Event;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.quorum.ReplicaSet;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -72,7 +72,11 @@ final class MembershipChanges {
     journalStart();
     var snapshot = fork.snapshot();
     journal.append(
-        new JournalEvent.Forked(snapshot.position(), snapshot.atNanos(), snapshot.operations(), snapshot.trackedRequests()));
+        new JournalEvent.Forked(
+            snapshot.position(),
+            snapshot.atNanos(),
+            snapshot.operations(),
+            snapshot.trackedRequests()));
     journalPace();
     if (snapshot.isPaused()) {
       time.pause();

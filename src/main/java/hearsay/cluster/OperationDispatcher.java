@@ -28,7 +28,7 @@ final class OperationDispatcher {
     this.members = members;
     this.clock = clock;
     this.journal = journal;
-this.client = client;
+    this.client = client;
   }
 
   CompletableFuture<Outcome> operate(String node, long amount) {

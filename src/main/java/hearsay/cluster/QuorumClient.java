@@ -34,7 +34,10 @@ record QuorumClient(Members members, ClusterClock clock, RequestJournaler reques
               if (local instanceof Outcome.Acknowledged(var written)) {
                 var _ =
                     runner
-                        .confirm(level, timeoutNanos(level), answers -> pending.progress(answers, required))
+                        .confirm(
+                            level,
+                            timeoutNanos(level),
+                            answers -> pending.progress(answers, required))
                         .thenAccept(outcome -> end(pending, outcome, written));
               } else if (local instanceof Outcome.Refused) {
                 pending.refuse();

@@ -1,9 +1,9 @@
 package hearsay.cluster;
 
-import hearsay.cluster.observe.RequestJournaler;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.member.Members;
 import hearsay.cluster.observe.FrameMatcher;
+import hearsay.cluster.observe.RequestJournaler;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 /// The condition that ends a time step: a message has changed a replica, a request has progressed
 /// or ended, or nothing remains to be done.
-record StepCondition(ClusterClock clock, Members members, FrameMatcher matcher, RequestJournaler requests) {
+record StepCondition(
+    ClusterClock clock, Members members, FrameMatcher matcher, RequestJournaler requests) {
   /// Maximum length of a step in cluster time. It allows for two anti-entropy rounds, even when the
   /// interval between rounds has backed off to its maximum.
   static final long LIMIT_NANOS = 4_000_000_000L;
@@ -37,8 +38,8 @@ record StepCondition(ClusterClock clock, Members members, FrameMatcher matcher, 
   }
 
   private long changes() {
- return matcher.stateChanges() + requests.changes();
-}
+    return matcher.stateChanges() + requests.changes();
+  }
 
   /// Returns whether any running node has an update that a running neighbour lacks.
   boolean hasUpdatesToSend(Stream<Link> passable) {

@@ -101,7 +101,9 @@ public final class TimeControl {
   }
 
   boolean canPropagate() {
-    return stepCondition.hasUpdatesToSend(passable.get()) || isUpdateInFlight() || !journal.latest().requests().open().isEmpty();
+    return stepCondition.hasUpdatesToSend(passable.get())
+        || isUpdateInFlight()
+        || !journal.latest().requests().open().isEmpty();
   }
 
   /// Returns whether any message in flight would change its receiver's state. Messages from crashed

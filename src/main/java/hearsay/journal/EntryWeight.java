@@ -31,7 +31,8 @@ final class EntryWeight {
                   ? news.bytes()
                   : BYTES_PER_ACTOR * sent.message().size();
           case JournalEvent.LogAppended appended -> bytes(appended.changed());
-          case JournalEvent.RequestEnded(var request) when request.isRead() -> request.state() == null ? 0 : bytes(request.state());
+          case JournalEvent.RequestEnded(var request) when request.isRead() ->
+              request.state() == null ? 0 : bytes(request.state());
           case JournalEvent.Forked forked ->
               BYTES_PER_ACTOR * forked.operations().acknowledged().size();
           case JournalEvent.TreeChanged changed -> BYTES_PER_ACTOR * changed.actors().size();

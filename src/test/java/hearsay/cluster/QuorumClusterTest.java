@@ -59,7 +59,8 @@ class QuorumClusterTest {
 
       assertThat(write(cluster, "n1").status()).isEqualTo(Status.CONFIRMED);
       var minorityRead = cluster.read("n4");
-      assertThat(write(cluster, "n5")).isEqualTo(new ClientRequest(3, "n5", 1, Status.UNKNOWN, 2, 3, null));
+      assertThat(write(cluster, "n5"))
+          .isEqualTo(new ClientRequest(3, "n5", 1, Status.UNKNOWN, 2, 3, null));
       assertThat(minorityRead.join().status()).isEqualTo(Status.FAILED);
       assertThat(cluster.read("n2").join().status()).isEqualTo(Status.CONFIRMED);
       var split = cluster.journal().latest();
@@ -105,7 +106,9 @@ class QuorumClusterTest {
       cluster.restart("n3");
       cluster.time().resume();
 
-      assertThat(outcome(cluster, "n1")).extracting(ClientRequest::status, ClientRequest::answers).containsExactly(Status.CONFIRMED, 3);
+      assertThat(outcome(cluster, "n1"))
+          .extracting(ClientRequest::status, ClientRequest::answers)
+          .containsExactly(Status.CONFIRMED, 3);
       assertThat(cluster.read("n3").join().value()).contains(BigInteger.ONE);
     }
   }
@@ -136,7 +139,8 @@ class QuorumClusterTest {
 
       assertThat(write(cluster, "n1").status()).isEqualTo(Status.CONFIRMED);
       awaitConverged(cluster, 1);
-      assertThat(events(cluster, JournalEvent.FrameSent.class).map(sent -> sent.link())).isSubsetOf(cluster.links());
+      assertThat(events(cluster, JournalEvent.FrameSent.class).map(sent -> sent.link()))
+          .isSubsetOf(cluster.links());
       assertThat(cluster.journal().latest().reachableReplicas("n1")).isEqualTo(3);
 
       cluster.setConsistency(new Consistency(ConsistencyLevel.ALL, ConsistencyLevel.ONE));
@@ -164,7 +168,8 @@ class QuorumClusterTest {
   }
 
   @Test
-  void aForkOfASavedSnapshotKeepsTheLevelsAndEndsWaitingWrites(@TempDir Path scratch) throws Exception {
+  void aForkOfASavedSnapshotKeepsTheLevelsAndEndsWaitingWrites(@TempDir Path scratch)
+      throws Exception {
     var file = scratch.resolve("run.hearsay");
     try (var cluster = Clusters.start(3)) {
       cluster.setConsistency(Consistency.MAJORITY);
@@ -202,7 +207,8 @@ class QuorumClusterTest {
   @Test
   void theVersionedCounterRefusesQuorums() throws Exception {
     try (var cluster = Cluster.start(Clusters.settings(1).withRule(CounterRule.PART0))) {
-      assertThatIllegalArgumentException().isThrownBy(() -> cluster.setConsistency(Consistency.MAJORITY));
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> cluster.setConsistency(Consistency.MAJORITY));
       assertThat(cluster.consistency()).isEqualTo(Consistency.EVENTUAL);
     }
   }

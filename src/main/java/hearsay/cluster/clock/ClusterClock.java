@@ -103,8 +103,8 @@ public final class ClusterClock implements Clock, AutoCloseable {
   }
 
   public Pace pace() {
- return pace;
-}
+    return pace;
+  }
 
   public void setPace(Pace newPace) {
     change(() -> pace = newPace);

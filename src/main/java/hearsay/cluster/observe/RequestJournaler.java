@@ -77,7 +77,9 @@ public final class RequestJournaler {
 
     public synchronized void progress(int answers, int required) {
       // A node reports 0 until its own log is synced; the request already counts that answer.
-      if (answers > 0 && answers < required && (answers != request.answers() || required != request.required())) {
+      if (answers > 0
+          && answers < required
+          && (answers != request.answers() || required != request.required())) {
         change(Status.WAITING, answers, required, null);
       }
     }

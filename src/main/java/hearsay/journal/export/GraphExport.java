@@ -1,11 +1,11 @@
 package hearsay.journal.export;
 
-import hearsay.journal.analysis.RequestText;
 import hearsay.base.text.Printable;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.analysis.FaultText;
+import hearsay.journal.analysis.RequestText;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;

@@ -143,6 +143,11 @@ public final class StoredNames {
     subtype(Message.State.class, "State", "entries");
     subtype(Message.Prune.class, "Prune", "actors");
     subtype(Message.Graft.class, "Graft", "actors");
+    subtype(Message.Write.class, "Write", "id entries");
+    subtype(Message.WriteAck.class, "WriteAck", "id");
+    subtype(Message.Read.class, "Read", "id entries");
+    subtype(Message.ReadReply.class, "ReadReply", "id hash entries");
+    subtype(Message.ReadRepair.class, "ReadRepair", "entries");
   }
 
   // Values inside events and snapshots
@@ -215,7 +220,10 @@ public final class StoredNames {
   static {
     members(CounterRule.class, "PN PART0");
     members(InjectedBug.class, "NONE ADDITION SUMS CLOCK SILENCE HASTE AMNESIA");
-    members(MessageKind.class, "PULL PUSH DIGEST DIGEST_ACK REQUEST DELTA STATE PRUNE GRAFT");
+    members(
+        MessageKind.class,
+        "PULL PUSH DIGEST DIGEST_ACK REQUEST DELTA STATE PRUNE GRAFT "
+            + "WRITE WRITE_ACK READ READ_REPLY READ_REPAIR");
     members(Reception.class, "TAUGHT KNEW REFUSED IGNORED");
     members(PeerState.class, "ACTIVE SUSPECT GONE");
     members(JournalEvent.DiscoveryRequest.class, "REGISTER HEARTBEAT PEERS DEREGISTER");

@@ -1,6 +1,5 @@
 package hearsay.teach.lesson.record;
 
-import hearsay.journal.event.Requests;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
@@ -11,6 +10,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.ClusterStarted;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Requests;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -211,7 +211,8 @@ public final class Rerun {
         waitBudgetNanos -= TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS);
       }
       // Requests that had ended by now must end here too. Their timeouts bound this wait.
-      while (cluster.journal().latest().requests().open().size() > recorded.requests().open().size()) {
+      while (cluster.journal().latest().requests().open().size()
+          > recorded.requests().open().size()) {
         TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       }
       cluster.time().pause();
@@ -266,7 +267,9 @@ public final class Rerun {
       }
     }
     if (end.requests().open().isEmpty() && !text(end.requests()).equals(text(real.requests()))) {
-      lines.add("\"%s\" in the recording, and \"%s\" on real sockets".formatted(text(end.requests()), text(real.requests())));
+      lines.add(
+          "\"%s\" in the recording, and \"%s\" on real sockets"
+              .formatted(text(end.requests()), text(real.requests())));
     }
     // Equal values are inconclusive while updates are in flight.
     var recorded = Verdict.of(end);
@@ -283,7 +286,11 @@ public final class Rerun {
 
   private static String text(Requests requests) {
     return "writes: %d confirmed, %d unknown; reads: %d stale, %d failed"
-        .formatted(requests.confirmed(), requests.unknown(), requests.staleReads(), requests.failedReads());
+        .formatted(
+            requests.confirmed(),
+            requests.unknown(),
+            requests.staleReads(),
+            requests.failedReads());
   }
 
   private static String text(NodeSnapshot node) {
