@@ -35,7 +35,7 @@ class EngineLessonsTest {
 
   @Test
   void hearsayTeachesWhatItShould() throws IOException {
-    play(Cluster::start, Cluster::start, "acknowledged at once: it knows no such write");
+    play(Cluster::start, Cluster::start, "acknowledged at once with W = 1");
   }
 
   @Test

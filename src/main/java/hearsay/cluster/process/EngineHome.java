@@ -5,6 +5,7 @@ import hearsay.base.file.TextFile;
 import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Engine;
 import hearsay.cluster.settings.Capabilities;
+import hearsay.cluster.settings.Capability;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.EngineOption;
 import hearsay.engine.net.http.Json;
@@ -29,6 +30,8 @@ import tools.jackson.databind.JsonNode;
 ///
 /// `{"name":"Pekko 1.7.1", "cuts":"a cut drops messages", "tunings":[{"key":"write", "words":"write
 /// to", "values":["local","all"], "fastest":"all"}]}`
+///
+/// An engine that serves the quorum requests of [NodeProcess] adds `"quorums":true`.
 public record EngineHome(Path directory, Capabilities capabilities) implements ClusterFactory {
   private static final Logger LOG = LoggerFactory.getLogger(EngineHome.class);
   private static final int MAX_FILE_BYTES = 1 << 20;
@@ -88,8 +91,13 @@ public record EngineHome(Path directory, Capabilities capabilities) implements C
               text(option, "fastest"),
               values.isEmpty() ? "" : values.getFirst()));
     }
+    var quorums = description.path("quorums");
+    if (!quorums.isMissingNode() && !quorums.isBoolean()) {
+      throw new IllegalArgumentException("'quorums' must be true or false, without quotes");
+    }
+    Set<Capability> supported = quorums.asBoolean(false) ? Set.of(Capability.QUORUMS) : Set.of();
     return new Capabilities(
-        text(description, "name"), text(description, "cuts"), Set.of(), options);
+        text(description, "name"), text(description, "cuts"), supported, options);
   }
 
   private static String text(JsonNode object, String field) {

@@ -33,6 +33,15 @@ import tools.jackson.databind.JsonNode;
 /// | `POST /cut?peer=…`, `POST /heal?peer=…` | starts or stops dropping traffic with the peer |
 /// | `POST /forget?peer=…` | removes the peer permanently |
 ///
+/// An engine with quorums also serves these requests. Any status but 200 counts as a timeout.
+///
+/// | Request | Effect |
+/// |---|---|
+/// | an update with `&w=n` | starts a write to n nodes and returns its number in `write` |
+/// | `POST /outcome?write=n` | waits for that write; `entries` is the state just after it |
+/// | `GET /counter?r=n` | reads from n nodes; `entries` is the merged state |
+/// | `POST /await?replicas=n` | waits until the node can use n replicas in a quorum |
+///
 /// The node exits when its standard input closes, so it cannot outlive this process.
 final class NodeProcess {
   private static final Texts TEXTS = Texts.of(NodeProcess.class);
@@ -117,8 +126,17 @@ final class NodeProcess {
 
   /// Posts an action such as "cut" to the node, ignoring failures because the node may have exited.
   void sendCommand(String action, PeerAddress peer) {
+    post("/%s?peer=%s".formatted(action, peer));
+  }
+
+  /// Waits until the node knows `count` replicas, or until the call times out.
+  void awaitReplicas(int count) {
+    post("/await?replicas=" + count);
+  }
+
+  private void post(String request) {
     try {
-      call("POST", "/%s?peer=%s".formatted(action, peer));
+      call("POST", request);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -6,19 +6,19 @@ import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Engine;
 import hearsay.cluster.link.LinkEditor;
 import hearsay.cluster.member.LogDirectory;
+import hearsay.cluster.observe.RequestJournaler;
 import hearsay.cluster.settings.Capabilities;
+import hearsay.cluster.settings.Capability;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.crdt.CounterRule;
-import hearsay.engine.crdt.CounterState;
-import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.fault.LinkFaults;
-import hearsay.engine.net.http.CallResult;
 import hearsay.engine.net.http.HttpCaller;
-import hearsay.engine.net.http.MalformedJsonException;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.runtime.Outcome;
 import hearsay.journal.Journal;
+import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
@@ -53,13 +53,14 @@ final class ProcessCluster implements Engine {
   private final long beginNanos = System.nanoTime();
   private final Journal journal = new Journal(this::nowNanos);
   private final ProcessJournaler journaler = new ProcessJournaler(journal);
+  private final RequestJournaler requests = new RequestJournaler(journal);
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final HttpCaller caller = new HttpCaller(threads);
   private final AtomicLong batches = new AtomicLong();
   private final @Nullable LogDirectory data;
 
   /// The most recent process of each node, even if the node has crashed.
-  private final Map<String, Member> members = new ConcurrentHashMap<>();
+  private final Map<String, ProcessRequests> members = new ConcurrentHashMap<>();
 
   private final Map<String, NodeProcess> running = new ConcurrentHashMap<>();
 
@@ -69,13 +70,12 @@ final class ProcessCluster implements Engine {
   private int lastNumber;
   private boolean isClosed;
 
-  private record Member(NodeProcess process, ReportReader reader) {}
-
   private ProcessCluster(EngineHome home, ClusterSettings wanted) {
     this.home = home;
     settings =
         new ClusterSettings(wanted.nodes(), CounterRule.PN, Topology.MESH, 0, wanted.seed())
-            .withLog(wanted.isLogged());
+            .withLog(wanted.isLogged())
+            .withConsistency(hasQuorums() ? wanted.consistency() : Consistency.EVENTUAL);
     data = settings.isLogged() ? new LogDirectory(CounterRule.PN) : null;
   }
 
@@ -93,6 +93,9 @@ final class ProcessCluster implements Engine {
     if (settings.nodes() > MAX_NODES) {
       throw new IOException(TEXTS.get("many", name, MAX_NODES));
     }
+    if (settings.consistency().read().isLinearizable()) {
+      throw new IOException(TEXTS.get("linearizable", name));
+    }
     var cluster = new ProcessCluster(home, settings);
     try {
       cluster.begin();
@@ -107,6 +110,7 @@ final class ProcessCluster implements Engine {
     journal.append(
         new JournalEvent.ClusterStarted(
             CounterRule.PN, Topology.MESH.text(), 0, settings.seed(), settings.isLogged()));
+    setConsistency(settings.consistency());
     var starting = new LinkedHashMap<String, Future<NodeProcess>>();
     for (var i = 0; i < settings.nodes(); i++) {
       var name = "n" + ++lastNumber;
@@ -121,6 +125,9 @@ final class ProcessCluster implements Engine {
     for (var joining :
         names.stream().map(name -> threads.submit(() -> join(name, first))).toList()) {
       await(joining);
+    }
+    if (hasQuorums()) {
+      running.values().forEach(process -> process.awaitReplicas(names.size()));
     }
   }
 
@@ -159,7 +166,7 @@ final class ProcessCluster implements Engine {
   private void register(String name, NodeProcess process) {
     journaler.started(name, process);
     var reader = new ReportReader(name, process, journaler);
-    members.put(name, new Member(process, reader));
+    members.put(name, new ProcessRequests(name, process, reader, journal, journaler, threads));
     running.put(name, process);
     reader.start();
     var _ = process.process().onExit().thenRun(() -> ended(name, process));
@@ -253,43 +260,43 @@ final class ProcessCluster implements Engine {
     }
     var member = member(node);
     journal.append(new JournalEvent.OperationClicked(node, (int) amount, batch));
-    return CompletableFuture.supplyAsync(() -> applyOperation(node, member, amount), threads);
+    var levels = consistency();
+    var replicas = levels.writeQuorum(names.size());
+    return member.write(
+        amount, levels.waitsForWrites() ? startRequest(node, (int) amount, replicas) : null);
   }
 
-  private Outcome applyOperation(String node, Member member, long amount) {
-    var up = Math.max(amount, 0);
-    var down = Math.max(-amount, 0);
-    if (!running.containsKey(node)) {
-      var reason = Detail.of("node.is_down", node);
-      journal.append(new JournalEvent.OperationsRefused(node, up, down, reason));
-      return new Outcome.Refused(Outcome.Cause.STOP, reason);
+  @Override
+  public CompletableFuture<ClientRequest> read(String node) {
+    return hasQuorums()
+        ? member(node).read(startRequest(node, 0, consistency().readQuorum(names.size())))
+        : Engine.super.read(node);
+  }
+
+  private ProcessRequests.Quorum startRequest(String node, int amount, int replicas) {
+    return new ProcessRequests.Quorum(replicas, requests.start(node, amount, replicas));
+  }
+
+  @Override
+  public Consistency consistency() {
+    return requests.consistency();
+  }
+
+  @Override
+  public void setConsistency(Consistency consistency) {
+    if (!hasQuorums()) {
+      Engine.super.setConsistency(consistency);
+    } else if (consistency.read().isLinearizable()) {
+      throw new IllegalArgumentException(TEXTS.get("linearizable", capabilities().name()));
     }
-    var doubt = Detail.of("no_answer");
-    try {
-      var request = "/%s?by=%d".formatted(up > 0 ? "increment" : "decrement", Math.abs(amount));
-      switch (member.process().call("POST", request)) {
-        case CallResult.Received answer when answer.status() == 200 -> {
-          member.reader().await(answer.json().path("events").asLong());
-          return new Outcome.Acknowledged(state(node));
-        }
-        case CallResult.Received answer ->
-            doubt = answer.json().path("error").asStringOpt().map(Detail::literal).orElse(doubt);
-        case CallResult.Failed(var reason) -> doubt = Detail.literal(reason);
-      }
-    } catch (MalformedJsonException e) {
-      doubt = Detail.messageOf(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    journal.append(new JournalEvent.OperationsInDoubt(node, up, down, doubt));
-    return new Outcome.Unknown(doubt);
+    requests.setConsistency(consistency);
   }
 
-  private CounterState state(String node) {
-    return journal.latest().node(node).map(found -> found.state()).orElse(PnCounter.empty());
+  private boolean hasQuorums() {
+    return capabilities().supported().contains(Capability.QUORUMS);
   }
 
-  private Member member(String node) {
+  private ProcessRequests member(String node) {
     var member = members.get(node);
     if (member == null) {
       throw CommandRefusal.noNode(node);

@@ -231,6 +231,10 @@ final class ProcessJournaler {
       case DELTA -> new Message.Delta(entries);
       case STATE -> new Message.State(entries);
       case REQUEST -> new Message.Request(null, null, entries);
+      case WRITE -> new Message.Write(0, entries);
+      case WRITE_ACK -> new Message.WriteAck(0);
+      case READ -> new Message.Read(0, entries);
+      case READ_REPLY -> new Message.ReadReply(0, entries.hash(), entries);
       case DIGEST -> new Message.Digest(StateDigest.of(sender.actor, sender.visible));
       default -> new Message.DigestAck(StateDigest.of(sender.actor, sender.visible));
     };
@@ -240,7 +244,7 @@ final class ProcessJournaler {
     return names.getOrDefault(address, address.toString());
   }
 
-  private PnCounter withNodeNames(PnCounter state) {
+  synchronized PnCounter withNodeNames(PnCounter state) {
     var entries = new TreeMap<ActorId, Tally>();
     state.forEach((actor, tally) -> entries.put(withNodeNames(actor), tally));
     return PnCounter.of(entries);

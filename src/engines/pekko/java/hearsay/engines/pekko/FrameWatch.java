@@ -112,10 +112,13 @@ public final class FrameWatch extends RemoteInstrument {
 
   private static MessageKind kind(Object message) {
     return switch (name(message).substring(REPLICATOR.length())) {
-      case "Write", "DeltaPropagation" -> MessageKind.DELTA;
-      case "Gossip", "ReadResult", "ReadRepair" -> MessageKind.STATE;
+      case "DeltaPropagation" -> MessageKind.DELTA;
+      case "Gossip" -> MessageKind.STATE;
       case "Status" -> MessageKind.DIGEST;
-      case "Read" -> MessageKind.REQUEST;
+      case "Write" -> MessageKind.WRITE;
+      case "WriteAck$" -> MessageKind.WRITE_ACK;
+      case "Read" -> MessageKind.READ;
+      case "ReadResult" -> MessageKind.READ_REPLY;
       default -> MessageKind.DIGEST_ACK;
     };
   }

@@ -17,8 +17,12 @@ import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The process of one node. Arguments are `name=n1`, `host=`, `port=`, `data=` for a directory if
 /// the node shall keep what it holds, and the settings that `engine.json` lists; the first line of
@@ -29,6 +33,10 @@ final class PekkoMain {
 
   private final String name;
   private final PekkoNode node;
+  private final AtomicLong lastWrite = new AtomicLong();
+
+  /// The quorum writes whose outcome has not been requested yet, by number.
+  private final Map<Long, PekkoNode.Write> writes = new ConcurrentHashMap<>();
 
   private PekkoMain(String name, PekkoNode node) {
     this.name = name;
@@ -92,9 +100,11 @@ final class PekkoMain {
 
   private List<Route> routes() {
     return List.of(
-        Route.get("/counter", _ -> counter(node.state())),
-        Route.post("/increment", request -> counter(node.add(by(request), 0))),
-        Route.post("/decrement", request -> counter(node.add(0, by(request)))),
+        Route.get("/counter", request -> Response.ok(counter(node.read(count(request, "r"))))),
+        Route.post("/increment", request -> update(request, by(request), 0)),
+        Route.post("/decrement", request -> update(request, 0, by(request))),
+        Route.post("/outcome", this::outcome),
+        Route.post("/await", this::awaitReplicas),
         Route.get("/events", request -> node.feed().after(number(request, "after", 0))),
         Route.post("/join", this::join),
         Route.post("/cut", request -> cut(request, true)),
@@ -102,14 +112,37 @@ final class PekkoMain {
         Route.post("/forget", this::forget));
   }
 
-  private Response counter(PnCounter state) {
-    return Response.ok(
-        Json.object()
-            .put("node", name)
-            .put("value", state.value())
-            .put("version", state.version())
-            .put("rule", "pn")
-            .put("events", node.feed().last()));
+  private Response update(Request request, long increments, long decrements) {
+    if (request.parameter("w").isEmpty()) {
+      return Response.ok(counter(node.add(increments, decrements)));
+    }
+    var write = node.write(increments, decrements, count(request, "w"));
+    var number = lastWrite.incrementAndGet();
+    writes.put(number, write);
+    return Response.ok(counter(write.state()).put("write", number));
+  }
+
+  private Response outcome(Request request) {
+    var write = writes.remove(number(request, "write", 0));
+    if (write == null) {
+      throw HttpStatusException.badField("write", "'write' must be the number of a pending write");
+    }
+    return Response.ok(counter(PekkoNode.outcome(write)));
+  }
+
+  private Response awaitReplicas(Request request) throws InterruptedException {
+    node.awaitReplicas(count(request, "replicas"));
+    return Response.empty(204);
+  }
+
+  private ObjectNode counter(PnCounter state) {
+    return Json.object()
+        .put("node", name)
+        .put("value", state.value())
+        .put("version", state.version())
+        .put("rule", "pn")
+        .put("events", node.feed().last())
+        .set("entries", ReportJson.write(state));
   }
 
   private Response join(Request request) throws InterruptedException {
@@ -137,6 +170,10 @@ final class PekkoMain {
     } catch (IllegalArgumentException e) {
       throw HttpStatusException.badField("peer", e.getMessage());
     }
+  }
+
+  private static int count(Request request, String name) {
+    return Math.clamp(number(request, name, 1), 1, Integer.MAX_VALUE);
   }
 
   private static long by(Request request) {

@@ -8,8 +8,9 @@ import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.net.http.HttpStatusException;
 import hearsay.engine.protocol.PeerAddress;
 import java.time.Duration;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Address;
@@ -30,9 +31,8 @@ import org.apache.pekko.remote.transport.ThrottlerTransportAdapter$Direction$Bot
 final class PekkoNode implements AutoCloseable {
   static final Key<PNCounter> KEY = PNCounterKey.create("counter");
 
-  /// Of a write that waits for others. A class won't wait longer, and on one machine nobody needs
-  /// it.
-  static final Duration WRITE_LIMIT = Duration.ofSeconds(2);
+  /// The timeout of a write or read that waits for other nodes.
+  static final Duration QUORUM_TIMEOUT = Duration.ofSeconds(2);
 
   /// The replicator always answers, but its first write to a disk may take seconds.
   private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -64,8 +64,8 @@ final class PekkoNode implements AutoCloseable {
   private static Replicator.WriteConsistency consistency(String name) {
     return switch (name) {
       case "local" -> Replicator.writeLocal();
-      case "majority" -> new Replicator.WriteMajority(WRITE_LIMIT);
-      case "all" -> new Replicator.WriteAll(WRITE_LIMIT);
+      case "majority" -> new Replicator.WriteMajority(QUORUM_TIMEOUT);
+      case "all" -> new Replicator.WriteAll(QUORUM_TIMEOUT);
       default ->
           throw new IllegalArgumentException(
               "write must be local, majority or all, not '%s'".formatted(name));
@@ -90,8 +90,18 @@ final class PekkoNode implements AutoCloseable {
   /// @throws HttpStatusException 504 on timeout; Pekko keeps trying
   void join(PeerAddress peer) throws InterruptedException {
     cluster.join(of(peer));
+    awaitMembership(this::isMember);
+  }
+
+  /// Waits until the replicator counts `count` replicas. Until then, a quorum may be impossible.
+  void awaitReplicas(int count) throws InterruptedException {
+    awaitMembership(
+        () -> ((Replicator.ReplicaCount) ask(Replicator.getReplicaCount()).join()).n() >= count);
+  }
+
+  private static void awaitMembership(BooleanSupplier condition) throws InterruptedException {
     var end = System.nanoTime() + JOIN_LIMIT_NANOS;
-    while (!isMember()) {
+    while (!condition.getAsBoolean()) {
       if (System.nanoTime() - end > 0) {
         throw HttpStatusException.of(504, "this node has not joined the cluster yet");
       }
@@ -134,6 +144,23 @@ final class PekkoNode implements AutoCloseable {
   /// @throws HttpStatusException 504 on timeout; the update still applies here, and reaches them
   ///   later
   PnCounter add(long increments, long decrements) {
+    outcome(write(increments, decrements, consistency));
+    return state();
+  }
+
+  /// An update that was applied locally, with the resulting state and the replicator's answer.
+  record Write(PnCounter state, CompletableFuture<Object> answer) {}
+
+  /// Starts a write to `replicas` nodes, this one included, and returns once it is applied locally.
+  Write write(long increments, long decrements, int replicas) {
+    return write(
+        increments,
+        decrements,
+        replicas == 1 ? Replicator.writeLocal() : new Replicator.WriteTo(replicas, QUORUM_TIMEOUT));
+  }
+
+  private Write write(long increments, long decrements, Replicator.WriteConsistency consistency) {
+    var applied = new CompletableFuture<PnCounter>();
     var update =
         new Replicator.Update<>(
             KEY,
@@ -143,10 +170,23 @@ final class PekkoNode implements AutoCloseable {
               var self = data.selfUniqueAddress();
               var after = before.increment(self, increments).decrement(self, decrements);
               feed.add(new NodeReport.Applied(increments, decrements, Vectors.of(after)));
+              applied.complete(Vectors.of(after));
               return after;
             });
-    return switch (ask(update)) {
-      case Replicator.UpdateSuccess<?> _ -> state();
+    var answer = ask(update);
+    CompletableFuture.anyOf(applied, answer).join();
+    if (!applied.isDone()) {
+      throw HttpStatusException.of(500, "the update failed: " + answer.join());
+    }
+    return new Write(applied.join(), answer);
+  }
+
+  /// Waits until the write is confirmed and returns its state.
+  ///
+  /// @throws HttpStatusException 504 on timeout
+  static PnCounter outcome(Write write) {
+    return switch (write.answer().join()) {
+      case Replicator.UpdateSuccess<?> _ -> write.state();
       case Replicator.UpdateTimeout<?> _ ->
           throw HttpStatusException.of(
               504, "too few nodes responded: the update was applied locally and may reach others");
@@ -156,16 +196,29 @@ final class PekkoNode implements AutoCloseable {
     };
   }
 
-  PnCounter state() {
-    return ask(new Replicator.Get<>(KEY, Replicator.readLocal()))
-            instanceof Replicator.GetSuccess<?> found
-        ? Vectors.within(found.dataValue())
-        : PnCounter.empty();
+  /// Merges the states of `replicas` nodes. Pekko's read repair updates only this node.
+  ///
+  /// @throws HttpStatusException 504 on timeout
+  PnCounter read(int replicas) {
+    var state = replicas == 1 ? state() : get(new Replicator.ReadFrom(replicas, QUORUM_TIMEOUT));
+    feed.add(new NodeReport.Visible(state));
+    return state;
   }
 
-  private Object ask(Object question) {
-    CompletionStage<Object> answer = Patterns.ask(replicator, question, PATIENCE);
-    return answer.toCompletableFuture().join();
+  PnCounter state() {
+    return get(Replicator.readLocal());
+  }
+
+  private PnCounter get(Replicator.ReadConsistency level) {
+    return switch (ask(new Replicator.Get<>(KEY, level)).join()) {
+      case Replicator.GetSuccess<?> found -> Vectors.within(found.dataValue());
+      case Replicator.NotFound<?> _ -> PnCounter.empty();
+      default -> throw HttpStatusException.of(504, "too few nodes responded to the read");
+    };
+  }
+
+  private CompletableFuture<Object> ask(Object question) {
+    return Patterns.ask(replicator, question, PATIENCE).toCompletableFuture();
   }
 
   @Override
