@@ -2,6 +2,7 @@ package hearsay.rivals;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -66,7 +67,7 @@ final class Cluster implements AutoCloseable {
         node.tell("await", at, total);
       }
     }
-    nodes.get(writer).tell("add", at, 1, 0);
+    nodes.get(writer).tell("one", at);
     var started = nodes.get(writer).number();
     var seen = started;
     for (var node : nodes) {
@@ -75,6 +76,41 @@ final class Cluster implements AutoCloseable {
       }
     }
     return seen - started;
+  }
+
+  /// Makes one majority write while no node reads, and returns its duration in nanoseconds.
+  long majority(int writer) throws IOException {
+    total++;
+    nodes.get(writer).tell("majority", System.nanoTime() + NOTICE_NANOS);
+    return nodes.get(writer).number();
+  }
+
+  /// Runs a warm-up command of [NodeMain] on all nodes. Then waits until their JIT compilers have
+  /// caught up, for at most half as long again.
+  ///
+  /// @return the number of updates made
+  long warmUp(String command, Duration duration) throws IOException, InterruptedException {
+    var end = System.nanoTime() + duration.toNanos();
+    var updates = sum(command, end, total);
+    total += updates;
+    many(0, 0);
+    long compiled;
+    do {
+      compiled = sum("compiled");
+      TimeUnit.MILLISECONDS.sleep(300);
+    } while (sum("compiled") > compiled && System.nanoTime() - end < duration.toNanos() / 2);
+    return updates;
+  }
+
+  private long sum(String command, long... numbers) throws IOException {
+    for (var node : nodes) {
+      node.tell(command, numbers);
+    }
+    var sum = 0L;
+    for (var node : nodes) {
+      sum += node.number();
+    }
+    return sum;
   }
 
   /// Counts many, spread over all nodes.

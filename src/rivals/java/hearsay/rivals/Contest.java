@@ -2,96 +2,126 @@ package hearsay.rivals;
 
 import com.hazelcast.core.Hazelcast;
 import hearsay.bench.Machine;
+import hearsay.rivals.Selection.Measurement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.apache.pekko.actor.ActorSystem;
 import org.jgroups.JChannel;
 
 /// `mvn -Privals verify -Drivals="…"`: every contestant does the same, on clusters of each size.
 final class Contest {
   private static final int SMALL = 3;
-  private static final List<Integer> SIZES = List.of(SMALL, 5, 10);
+  private static final int LARGE = 10;
   private static final int AT_ONCE = 10_000;
-  private static final int ROUNDS = 11;
-
-  /// Who tells the others every second must be asked at any moment of it.
-  private static final int LONGEST_REST_MILLIS = 1_000;
-
   private static final int STEADY_OPERATIONS = 500;
   private static final long STEADY_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final long KILL_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
   private static final int ACKNOWLEDGED = 1_000;
   private static final int IDLE_SECONDS = 10;
 
-  private final Random random = new Random(1);
+  private final Selection selection;
   private final Table table;
   private final Path directory;
+  private boolean hasFailed;
 
-  private Contest(List<Contestant> contestants, Path directory) {
-    this.table = new Table(contestants);
+  private Contest(Selection selection, Path directory) {
+    this.selection = selection;
+    this.table = new Table(selection.contestants());
     this.directory = directory;
   }
 
-  /// @param args names of contestants and sizes of clusters, by default all
+  /// Exits with status 1 if a measurement failed, or 2 if the arguments are no valid [Selection].
   static void main(String[] args) throws IOException, InterruptedException {
-    var contestants = chosen(List.of(Contestant.values()), Contestant::key, args);
-    var sizes = chosen(SIZES, String::valueOf, args);
-    var contest = new Contest(contestants, Files.createTempDirectory(Path.of("target"), "rivals-"));
+    Selection selection;
+    try {
+      selection = Selection.parse(List.of(args));
+    } catch (IllegalArgumentException e) {
+      System.err.println(e.getMessage());
+      System.exit(2);
+      return;
+    }
+    var contest = new Contest(selection, Files.createTempDirectory(Path.of("target"), "rivals-"));
     System.out.println(Machine.here().line());
     for (var engine : List.of(Hazelcast.class, ActorSystem.class, JChannel.class)) {
       var about = engine.getPackage();
       System.out.println(about.getName() + " " + about.getImplementationVersion());
     }
-    for (var size : sizes) {
-      for (var contestant : contestants) {
+    for (var size : selection.sizes()) {
+      for (var contestant : selection.contestants()) {
         contest.measure(contestant, size);
       }
       contest.table.lines().forEach(System.out::println);
     }
+    System.exit(contest.hasFailed ? 1 : 0);
   }
 
-  /// Those that are named, or all if none is.
-  private static <T> List<T> chosen(List<T> all, Function<T, String> name, String[] args) {
-    var named = all.stream().filter(each -> List.of(args).contains(name.apply(each))).toList();
-    return named.isEmpty() ? all : named;
-  }
-
+  /// Measures latency on a cluster of its own, so that the other measurements cannot affect it.
   private void measure(Contestant contestant, int size) throws InterruptedException {
     System.out.println(size + " nodes: " + contestant.engine() + ", " + contestant.settings());
-    var folder = directory.resolve(contestant.key() + "-" + size);
-    var started = System.nanoTime();
+    var folder = directory.resolve(Selection.key(contestant) + "-" + size);
+    try {
+      latency(contestant, size, folder.resolve("latency"));
+      if (size == SMALL && (selection.has(Measurement.COST) || selection.has(Measurement.LOSS))) {
+        costAndLoss(contestant, folder.resolve("cost"));
+      }
+    } catch (IOException e) {
+      hasFailed = true;
+      System.out.println("  FAILED: " + e.getMessage());
+    }
+  }
+
+  private void latency(Contestant contestant, int size, Path folder)
+      throws IOException, InterruptedException {
+    var hasMajority =
+        selection.has(Measurement.MAJORITY) && size < LARGE && contestant.hasMajorityWrites();
+    if (!hasMajority && !selection.has(Measurement.VISIBLE)) {
+      return;
+    }
+    var warmUp = selection.warmUpPerNode().multipliedBy(size);
     try (var cluster = Cluster.start(contestant, size, folder)) {
+      cluster.many(1, 0);
+      if (selection.has(Measurement.VISIBLE)) {
+        var updates = cluster.warmUp("warm-visible", warmUp);
+        put(contestant, "update visible on " + size, updates, Latencies.sample(cluster::one, size));
+      }
+      if (hasMajority) {
+        var updates = cluster.warmUp("warm-majority", warmUp);
+        put(
+            contestant,
+            "majority write on " + size,
+            updates,
+            Latencies.sample(cluster::majority, size));
+        cluster.many(0, 0); // fails unless all nodes reach the exact total
+      }
+    }
+  }
+
+  private void put(Contestant contestant, String row, long warmUpUpdates, Latencies latencies) {
+    System.out.printf(
+        "  %d samples after %d warm-up updates%n", latencies.nanos().size(), warmUpUpdates);
+    table.put(contestant, row + " nodes, median", "ms", latencies.medianMillis());
+    table.put(contestant, row + " nodes, 99th percentile", "ms", latencies.p99Millis());
+  }
+
+  private void costAndLoss(Contestant contestant, Path folder)
+      throws IOException, InterruptedException {
+    var started = System.nanoTime();
+    try (var cluster = Cluster.start(contestant, SMALL, folder)) {
       cluster.many(1, 0);
       var start = System.nanoTime() - started;
       var atOnce = cluster.many(AT_ONCE, 0);
-      System.out.println("  has counted " + AT_ONCE);
-      table.put(contestant, "one operation, seen by all of " + size, "ms", one(cluster) / 1e6);
-      if (size == SMALL) {
+      if (selection.has(Measurement.COST)) {
         table.put(contestant, "10,000 at once, until the exact total", "ms", atOnce / 1e6);
         table.put(contestant, "from start to the first operation seen by all", "ms", start / 1e6);
         usage(contestant, cluster);
+      }
+      if (selection.has(Measurement.LOSS)) {
         loss(contestant, cluster);
       }
-    } catch (IOException e) {
-      System.out.println("  " + e.getMessage());
     }
-  }
-
-  /// The median.
-  private long one(Cluster cluster) throws IOException, InterruptedException {
-    var nanos = new long[ROUNDS];
-    for (var i = 0; i < ROUNDS; i++) {
-      TimeUnit.MILLISECONDS.sleep(random.nextInt(LONGEST_REST_MILLIS));
-      nanos[i] = cluster.one(i % cluster.nodes().size());
-    }
-    Arrays.sort(nanos);
-    return nanos[ROUNDS / 2];
   }
 
   private void usage(Contestant contestant, Cluster cluster)

@@ -1,18 +1,31 @@
 package hearsay.rivals;
 
-import java.util.Locale;
-
 /// An engine with its settings. Those of one engine stand together.
 enum Contestant {
-  HEARSAY("Hearsay", "as it comes", place -> HearsayNode.start(place, false)),
-  HEARSAY_LOG("Hearsay", "with a log", place -> HearsayNode.start(place, true)),
+  HEARSAY("Hearsay", "as it comes", place -> HearsayNode.start(place, false, false)),
+  HEARSAY_LOG("Hearsay", "with a log", place -> HearsayNode.start(place, true, false)),
+  HEARSAY_MAJORITY(
+      "Hearsay", "waits for a majority", place -> HearsayNode.start(place, false, true)),
   HAZELCAST("Hazelcast PNCounter", "as it comes", place -> new HazelcastNode(place, false)),
   HAZELCAST_TUNED("Hazelcast PNCounter", "every 10 ms", place -> new HazelcastNode(place, true)),
-  PEKKO("Pekko Distributed Data", "as it comes", place -> new PekkoNode(place, false)),
+  PEKKO(
+      "Pekko Distributed Data",
+      "as it comes",
+      place -> new PekkoNode(place, PekkoNode.Tuning.NONE)),
+  PEKKO_GOSSIP(
+      "Pekko Distributed Data",
+      "every 10 ms",
+      place -> new PekkoNode(place, PekkoNode.Tuning.FAST_GOSSIP)),
   PEKKO_TUNED(
-      "Pekko Distributed Data", "waits for all replicas", place -> new PekkoNode(place, true)),
-  JGROUPS("JGroups COUNTER", "as it comes", place -> new JGroupsNode(place, false)),
-  JGROUPS_TUNED("JGroups COUNTER", "for low latency", place -> new JGroupsNode(place, true));
+      "Pekko Distributed Data",
+      "waits for all replicas",
+      place -> new PekkoNode(place, PekkoNode.Tuning.WRITE_ALL)),
+  JGROUPS("JGroups COUNTER", "as it comes", place -> new JGroupsNode(place, false, true)),
+  JGROUPS_TUNED("JGroups COUNTER", "for low latency", place -> new JGroupsNode(place, true, true)),
+  JGROUPS_PLATFORM(
+      "JGroups COUNTER",
+      "for low latency, platform threads",
+      place -> new JGroupsNode(place, true, false));
 
   private final String engine;
   private final String settings;
@@ -34,9 +47,8 @@ enum Contestant {
     return settings;
   }
 
-  /// As it is named on the command line.
-  String key() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  boolean hasMajorityWrites() {
+    return this != HAZELCAST && this != HAZELCAST_TUNED;
   }
 
   Engine start(Place place) throws Exception {

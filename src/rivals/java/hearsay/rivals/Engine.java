@@ -12,6 +12,11 @@ interface Engine {
   /// Counts one, and returns when that is acknowledged.
   void add() throws Exception;
 
+  /// Adds one with a majority write, or the engine's nearest equivalent, and waits for the result.
+  default void addToMajority() throws Exception {
+    throw new UnsupportedOperationException("this engine has no majority writes");
+  }
+
   /// What the node shows whoever asks it now.
   long read() throws Exception;
 }

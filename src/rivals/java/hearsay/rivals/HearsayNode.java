@@ -2,17 +2,26 @@ package hearsay.rivals;
 
 import hearsay.engine.crdt.CounterRule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.engine.node.quorum.Coordinator;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.runtime.Outcome;
+import hearsay.engine.runtime.QuorumOutcome;
 import hearsay.engine.server.StandaloneNode;
 import hearsay.engine.server.StandaloneSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 
-/// What `hearsay node --peers …` runs, with or without `--data-dir`.
-record HearsayNode(StandaloneNode node) implements Engine {
-  static HearsayNode start(Place place, boolean hasLog) throws IOException {
+/// What `hearsay node --peers … --replicas …` runs, with or without `--data-dir`.
+record HearsayNode(StandaloneNode node, boolean isMajority) implements Engine {
+  private static final long TIMEOUT_NANOS = Duration.ofMinutes(1).toNanos();
+
+  /// Keeps a burst below the number of pending requests at which a node refuses more.
+  private static final Semaphore IN_FLIGHT = new Semaphore(Coordinator.MAX_PENDING / 2);
+
+  static HearsayNode start(Place place, boolean hasLog, boolean isMajority) throws IOException {
     var peers =
         place.ports().stream()
             .filter(port -> port != place.port())
@@ -40,11 +49,30 @@ record HearsayNode(StandaloneNode node) implements Engine {
             hasLog ? place.directory() : null,
             false,
             InjectedBug.NONE);
-    return new HearsayNode(StandaloneNode.start(settings, System.err::println));
+    var node = StandaloneNode.start(settings, System.err::println);
+    node.runner().setReplicas(place.addresses().stream().map(PeerAddress::parse).toList());
+    return new HearsayNode(node, isMajority);
+  }
+
+  @Override
+  public void addToMajority() throws IOException {
+    var outcome = node.runner().write(1, 0, ConsistencyLevel.MAJORITY, TIMEOUT_NANOS).join();
+    if (!(outcome instanceof QuorumOutcome.Confirmed)) {
+      throw new IOException("not confirmed: " + outcome);
+    }
   }
 
   @Override
   public void add() throws IOException {
+    if (isMajority) {
+      IN_FLIGHT.acquireUninterruptibly();
+      try {
+        addToMajority();
+      } finally {
+        IN_FLIGHT.release();
+      }
+      return;
+    }
     var outcome = node.runner().operate(1, 0).join();
     if (!(outcome instanceof Outcome.Acknowledged)) {
       throw new IOException("not counted: " + outcome);

@@ -14,7 +14,9 @@ final class JGroupsNode implements Engine {
   private final JChannel channel;
   private final SyncCounter counter;
 
-  JGroupsNode(Place place, boolean isTuned) throws Exception {
+  JGroupsNode(Place place, boolean isTuned, boolean hasVirtualThreads) throws Exception {
+    System.setProperty("jgroups.bind_addr", Place.HOST);
+    System.setProperty("vthreads", String.valueOf(hasVirtualThreads));
     if (isTuned) { // what its sample configuration for low latency sets
       System.setProperty("jgroups.bundler.type", "no-bundler");
       System.setProperty("mpp", "all-direct");
@@ -22,6 +24,11 @@ final class JGroupsNode implements Engine {
     }
     channel = new JChannel("tcp.xml");
     var stack = channel.getProtocolStack();
+    if (isTuned) { // the sample configuration also omits these protocols and transport statistics
+      stack.removeProtocol("BARRIER");
+      stack.removeProtocol("STATE_TRANSFER");
+      stack.getTransport().enableStats(false);
+    }
     stack.addProtocol(new COUNTER().setBypassBundling(isTuned));
     var transport = stack.getTransport();
     transport.setBindAddress(InetAddress.getByName(Place.HOST)).setBindPort(place.port());
@@ -37,6 +44,12 @@ final class JGroupsNode implements Engine {
   @Override
   public void add() {
     counter.incrementAndGet();
+  }
+
+  /// COUNTER has no quorums. Its only kind of write waits for the coordinator, but not its backup.
+  @Override
+  public void addToMajority() {
+    add();
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -15,10 +16,15 @@ import java.util.concurrent.TimeUnit;
 /// The process of one node: does what its input says, line by line, and answers each with a line.
 /// Times are of the system's one clock for all processes.
 final class NodeMain {
+  /// Delays the answer to a sample, so that reporting it takes no CPU from nodes that still work.
+  private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(3);
+
   private final Engine engine;
+  private final Place place;
   private final PrintStream answers;
 
-  private NodeMain(Engine engine, PrintStream answers) {
+  private NodeMain(Engine engine, Place place, PrintStream answers) {
+    this.place = place;
     this.engine = engine;
     this.answers = answers;
   }
@@ -28,7 +34,7 @@ final class NodeMain {
     System.setOut(System.err); // whatever an engine has to say
     try {
       var place = Place.of(List.of(args).subList(1, args.length));
-      var node = new NodeMain(Contestant.valueOf(args[0]).start(place), answers);
+      var node = new NodeMain(Contestant.valueOf(args[0]).start(place), place, answers);
       answers.println("ready");
       node.serve(new BufferedReader(new InputStreamReader(System.in)));
     } catch (Exception e) {
@@ -50,9 +56,56 @@ final class NodeMain {
       case "add" -> add(numbers.get(0), numbers.get(1), numbers.get(2), this::add);
       case "tell" -> add(numbers.get(0), numbers.get(1), numbers.get(2), this::addAndTell);
       case "await" -> await(numbers.get(0), numbers.get(1));
+      case "one" -> one(numbers.get(0));
+      case "majority" -> majority(numbers.get(0));
+      case "warm-visible" -> takeTurns(numbers.get(0), numbers.get(1));
+      case "warm-majority" -> repeatMajority(numbers.get(0));
+      case "compiled" -> ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
       case "read" -> read();
       default -> throw new IOException("unknown: " + command);
     };
+  }
+
+  /// Makes one update and returns when it began.
+  private long one(long atNanos) throws Exception {
+    sleepUntil(atNanos);
+    var started = System.nanoTime();
+    engine.add();
+    return afterPause(started);
+  }
+
+  /// Makes one majority write and returns its duration.
+  private long majority(long atNanos) throws Exception {
+    sleepUntil(atNanos);
+    var started = System.nanoTime();
+    engine.addToMajority();
+    return afterPause(System.nanoTime() - started);
+  }
+
+  /// Makes an update whenever the previous node's update is visible, and returns how many it made.
+  /// A burst would be batched, and so would not warm up the code for a single update.
+  private long takeTurns(long endNanos, long initialValue) throws Exception {
+    for (var count = 0L; ; count++) {
+      var turn = initialValue + count * place.size() + place.index();
+      Waiting.until(() -> engine.read() == turn || System.nanoTime() - endNanos > 0);
+      if (System.nanoTime() - endNanos > 0) {
+        return count;
+      }
+      engine.add();
+    }
+  }
+
+  private long repeatMajority(long endNanos) throws Exception {
+    var count = 0L;
+    for (; System.nanoTime() - endNanos < 0; count++) {
+      engine.addToMajority();
+    }
+    return count;
+  }
+
+  private static long afterPause(long answer) throws InterruptedException {
+    TimeUnit.NANOSECONDS.sleep(QUIET_NANOS);
+    return answer;
   }
 
   /// Counts one by one, each when it is due, whatever became of those before; answers when the
@@ -90,7 +143,7 @@ final class NodeMain {
   private long await(long atNanos, long value) throws InterruptedException {
     sleepUntil(atNanos);
     Waiting.until(() -> engine.read() == value);
-    return System.nanoTime();
+    return afterPause(System.nanoTime());
   }
 
   private long read() throws InterruptedException {

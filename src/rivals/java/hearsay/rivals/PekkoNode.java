@@ -22,12 +22,29 @@ final class PekkoNode implements Engine {
   private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final Key<PNCounter> KEY = PNCounterKey.create("counter");
 
+  /// One inbound lane saves a thread switch per message. Artery drops messages when its outbound
+  /// queue (3,072 by default) is full, which makes a burst of `WriteAll` updates time out.
+  private static final String TUNED_TRANSPORT =
+      "pekko.remote.artery.advanced { inbound-lanes = 1, outbound-message-queue-size = 32768 }\n";
+
+  enum Tuning {
+    NONE(""),
+    FAST_GOSSIP(TUNED_TRANSPORT + "pekko.cluster.distributed-data.gossip-interval = 10 ms"),
+    WRITE_ALL(TUNED_TRANSPORT);
+
+    private final String config;
+
+    Tuning(String config) {
+      this.config = config;
+    }
+  }
+
   private final ActorSystem system;
   private final ActorRef replicator;
   private final DistributedData data;
   private final Replicator.WriteConsistency consistency;
 
-  PekkoNode(Place place, boolean isTuned) throws InterruptedException {
+  PekkoNode(Place place, Tuning tuning) throws InterruptedException {
     var seeds =
         place.addresses().stream()
             .map("\"pekko://counter@%s\""::formatted)
@@ -39,14 +56,16 @@ final class PekkoNode implements Engine {
         pekko.actor.provider = cluster
         pekko.remote.artery.canonical { hostname = "%s", port = %d }
         pekko.cluster.seed-nodes = %s
+        %s
         """
-            .formatted(Place.HOST, place.port(), seeds);
+            .formatted(Place.HOST, place.port(), seeds, tuning.config);
     system =
         ActorSystem.create(
             "counter", ConfigFactory.parseString(config).withFallback(ConfigFactory.load()));
     data = DistributedData.get(system);
     replicator = data.replicator();
-    consistency = isTuned ? new Replicator.WriteAll(LIMIT) : Replicator.writeLocal();
+    consistency =
+        tuning == Tuning.WRITE_ALL ? new Replicator.WriteAll(LIMIT) : Replicator.writeLocal();
     var cluster = Cluster.get(system);
     Waiting.until(
         () ->
@@ -58,6 +77,15 @@ final class PekkoNode implements Engine {
 
   @Override
   public void add() {
+    add(consistency);
+  }
+
+  @Override
+  public void addToMajority() {
+    add(new Replicator.WriteMajority(LIMIT));
+  }
+
+  private void add(Replicator.WriteConsistency consistency) {
     var update =
         new Replicator.Update<>(
             KEY,

@@ -1,6 +1,5 @@
 /// Hearsay beside other replicated counters, in the same run: each node a process of its own, all
-/// on loopback, each engine with its defaults and with one other setting. Hazelcast and JGroups are
-/// tuned for latency. Pekko uses `WriteAll`, which is a stronger guarantee and costs throughput.
+/// on loopback, each engine with its defaults and with its fastest settings.
 ///
 /// An [hearsay.rivals.Engine] starts, counts, reads and stops; a [hearsay.rivals.Contestant] is one
 /// with its settings. Start reading at [hearsay.rivals.Contest], which says what is measured. Not
