@@ -104,6 +104,7 @@ class QuorumClusterTest {
       assertThat(write(cluster, "n3").status()).isEqualTo(Status.FAILED);
       cluster.operate("n1", 1).join();
       cluster.restart("n3");
+      assertThat(requests(cluster).latest("n3")).isEmpty();
       cluster.time().resume();
 
       assertThat(outcome(cluster, "n1"))

@@ -187,6 +187,9 @@ final class ClusterFold {
     } else if (bug() == InjectedBug.AMNESIA) {
       operations.restartedWithAmnesia(event, snapshot());
     }
+    if (requests != null && nodes.isDown(event.node())) {
+      requests.restarted(event.node());
+    }
     nodes.started(event, environment.environment(), lost, atNanos);
     if (!event.isLocal()) {
       return;

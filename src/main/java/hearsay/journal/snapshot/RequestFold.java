@@ -71,7 +71,6 @@ final class RequestFold {
         lastWrites = lastWrites.minus(applied.node());
         confirm(nodes.get(applied.node()), applied.after());
       }
-      case JournalEvent.NodeStarted started -> current = current.minus(started.node());
       case JournalEvent.NodeRemoved(var node) -> {
         current = current.minus(node);
         lastReads = lastReads.minus(node);
@@ -85,6 +84,10 @@ final class RequestFold {
           JournalEvent.GossipEvent _,
           JournalEvent.DiscoveryEvent _ -> {}
     }
+  }
+
+  void restarted(String node) {
+    current = current.minus(node);
   }
 
   private void update(ClientRequest request, NodeFold nodes) {
