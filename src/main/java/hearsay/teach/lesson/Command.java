@@ -3,6 +3,7 @@ package hearsay.teach.lesson;
 import static java.util.stream.Collectors.joining;
 
 import hearsay.engine.crdt.CounterRule;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
@@ -41,6 +42,27 @@ public sealed interface Command {
           + NodeNames.sorted(amounts.keySet()).stream()
               .map(node -> node + " %+d".formatted(amounts.get(node)))
               .collect(joining(", "));
+    }
+  }
+
+  /// Starts a read at the current consistency level, without waiting for its result.
+  record Read(String node) implements Command {
+    @Override
+    public String toString() {
+      return "read at " + node;
+    }
+  }
+
+  /// Sets the consistency levels of later writes and reads.
+  record SetConsistency(Consistency consistency) implements Command {
+    @Override
+    public String toString() {
+      if (consistency.isEventual()) {
+        return "consistency eventual";
+      }
+      return consistency.equals(Consistency.MAJORITY)
+          ? "consistency majority"
+          : "consistency write " + consistency.write() + " read " + consistency.read();
     }
   }
 
@@ -184,7 +206,8 @@ public sealed interface Command {
     }
   }
 
-  /// Waits until every update has been delivered to all reachable nodes.
+  /// Waits until every update has been delivered to all reachable nodes and every request has
+  /// ended.
   record Wait() implements Command {
     @Override
     public String toString() {

@@ -3,6 +3,8 @@ package hearsay.teach.lesson;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.syntax.SyntaxException;
@@ -24,6 +26,8 @@ final class CommandParser {
           "add",
           "subtract",
           "together",
+          "read",
+          "consistency",
           "cut",
           "split",
           "isolate",
@@ -65,6 +69,8 @@ final class CommandParser {
       case "add" -> operate(1);
       case "subtract" -> operate(-1);
       case "together" -> together();
+      case "read" -> read();
+      case "consistency" -> new Command.SetConsistency(consistency());
       case "cut" -> new Command.Cut(links());
       case "split" -> split();
       case "isolate" -> new Command.Isolate(node());
@@ -106,6 +112,33 @@ final class CommandParser {
       }
     } while (line.takeIf(","));
     return new Command.Together(amounts);
+  }
+
+  private Command read() {
+    line.expect("at");
+    return new Command.Read(node());
+  }
+
+  private Consistency consistency() {
+    return switch (line.oneOf(List.of("eventual", "majority", "write"))) {
+      case "eventual" -> Consistency.EVENTUAL;
+      case "majority" -> Consistency.MAJORITY;
+      default -> {
+        var write = level(List.of("majority", "all"));
+        line.expect("read");
+        yield new Consistency(write, level(List.of("majority", "all", "linearizable")));
+      }
+    };
+  }
+
+  private ConsistencyLevel level(List<String> names) {
+    if (line.peek().kind() == Token.Kind.NUMBER) {
+      return ConsistencyLevel.of(number(ClusterSettings.MAX_NODES));
+    }
+    if (!names.contains(line.peek().text())) {
+      throw line.unexpected("a number of replicas or one of " + String.join(", ", names));
+    }
+    return ConsistencyLevel.parse(line.take().text()).orElseThrow();
   }
 
   private Command split() {

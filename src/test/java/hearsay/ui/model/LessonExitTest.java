@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Named.named;
 
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.journal.event.Consistency;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -42,6 +44,26 @@ class LessonExitTest {
               user.until(user.lessons::isPlaying);
               user.lessons.close();
             }));
+  }
+
+  @Test
+  void leavingRestoresThePreviousConsistency() throws IOException {
+    try (var user = new LessonDriver("last-ticket")) {
+      user.until(() -> user.lessons.cluster().consistency().equals(Consistency.MAJORITY));
+      user.lessons.close();
+      user.until(() -> !user.model.isBusy());
+      assertThat(user.model.cluster().consistency()).isEqualTo(Consistency.EVENTUAL);
+
+      user.model.cluster().setConsistency(Consistency.MAJORITY);
+      user.lab.pulse();
+      user.lessons.start(LessonDriver.builtIn("one-click"));
+      user.until(user.lessons::isPlaying);
+      assertThat(user.model.cluster().consistency()).isEqualTo(Consistency.EVENTUAL);
+
+      user.lessons.close();
+      user.until(() -> !user.model.isBusy());
+      assertThat(user.model.cluster().consistency()).isEqualTo(Consistency.MAJORITY);
+    }
   }
 
   @ParameterizedTest

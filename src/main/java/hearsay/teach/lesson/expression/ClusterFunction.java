@@ -6,6 +6,7 @@ import static hearsay.teach.lesson.expression.Value.Type.NODE;
 import static hearsay.teach.lesson.expression.Value.Type.NODES;
 import static hearsay.teach.lesson.expression.Value.Type.TRUTH;
 
+import hearsay.journal.event.ClientRequest.Status;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
@@ -32,6 +33,15 @@ enum ClusterFunction {
   SOCKETS("sockets(n1, n2)", COUNT, ClusterQueries::sockets),
   HOPS("hops(n1, n2)", COUNT, ClusterQueries::hops),
   HOPS_OF_NEWS("hops", COUNT, (all, _) -> ClusterQueries.hops(all)),
+  READ("read(n1)", COUNT, RequestQueries::readValue),
+  CONFIRMED("confirmed", COUNT, (all, _) -> ClusterQueries.count(all.requests().confirmed())),
+  UNKNOWN("unknown", COUNT, (all, _) -> ClusterQueries.count(all.requests().unknown())),
+  WAITING("waiting", COUNT, (all, _) -> ClusterQueries.count(all.requests().waiting().size())),
+  CONFIRMED_AT("confirmed(n1)", TRUTH, RequestQueries.lastWriteIs(Status.CONFIRMED)),
+  UNKNOWN_AT("unknown(n1)", TRUTH, RequestQueries.lastWriteIs(Status.UNKNOWN)),
+  ANSWERED("answered(n1)", TRUTH, RequestQueries.lastReadIs(Status.CONFIRMED, Status.STALE)),
+  STALE("stale(n1)", TRUTH, RequestQueries.lastReadIs(Status.STALE)),
+  FAILED("failed(n1)", TRUTH, RequestQueries.lastReadIs(Status.FAILED)),
   SETTLED("settled", TRUTH, (all, _) -> new Value.Bool(ClusterQueries.isSettled(all))),
   STUCK("stuck", TRUTH, (all, _) -> ClusterQueries.stuck(all)),
   CONVERGED("converged", TRUTH, (all, _) -> ClusterQueries.converged(all)),

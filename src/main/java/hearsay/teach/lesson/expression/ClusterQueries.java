@@ -240,9 +240,10 @@ final class ClusterQueries {
             .collect(Collectors.toSet()));
   }
 
-  /// Whether no replica's state will change unless the user acts.
+  /// Whether no request is waiting and no replica's state will change unless the user acts.
   static boolean isSettled(ClusterSnapshot cluster) {
-    return cluster.flights().values().stream()
+    return cluster.requests().waiting().isEmpty()
+        && cluster.flights().values().stream()
             .noneMatch(flight -> cluster.canArrive(flight) && cluster.wouldChangeReceiver(flight))
         && cluster.links().values().stream()
             .filter(LinkSnapshot::isPassable)

@@ -48,6 +48,10 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
   }
 
   private String ofStatement(ClusterFunction function, List<String> nodes, Evaluator evaluator) {
+    var waiting = evaluator.cluster().requests().waiting();
+    if (function == ClusterFunction.SETTLED && !waiting.isEmpty()) {
+      return format("waiting", waiting.size());
+    }
     if (function.isClusterWide()) {
       return missingUpdates(evaluator.cluster(), List.of())
           .orElseGet(() -> format(state(evaluator.cluster())));
@@ -86,6 +90,10 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
     if (!(term instanceof Term.Call(var function, var nodes))
         || !texts().containsKey(key(function))) {
       return format("found", term, value.text());
+    }
+    if (function == ClusterFunction.READ
+        && !evaluator.holds(new Term.Call(ClusterFunction.ANSWERED, nodes))) {
+      return ofStatement(ClusterFunction.ANSWERED, evaluator.names(nodes), evaluator);
     }
     var parts = new ArrayList<Object>();
     parts.add(value instanceof Value.Count(var number) ? number : value.text());

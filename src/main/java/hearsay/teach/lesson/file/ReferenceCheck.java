@@ -1,6 +1,8 @@
 package hearsay.teach.lesson.file;
 
 import hearsay.base.text.NearestWord;
+import hearsay.engine.crdt.CounterRule;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
@@ -32,11 +34,13 @@ final class ReferenceCheck {
   private final Set<String> removedNodes = new HashSet<>();
 
   private Topology topology;
+  private CounterRule rule;
 
   ReferenceCheck(Lesson lesson, ParseContext context) {
     this.lesson = lesson;
     this.context = context;
     this.nodes = lesson.setup().nodes();
+    this.rule = lesson.setup().rule();
     this.topology = lesson.setup().topology();
   }
 
@@ -92,6 +96,9 @@ final class ReferenceCheck {
       case Command.Join(int count) -> nodes += count;
       case Command.Rewire(var next) -> topology = next;
       case Command.Operate(var node, _) -> checkNode(command, node);
+      case Command.Read(var node) -> checkNode(command, node);
+      case Command.SetConsistency(var consistency) -> checkConsistency(command, consistency);
+      case Command.StartOver(var next) -> rule = next == null ? rule : next;
       case Command.Isolate(var node) -> checkNode(command, node);
       case Command.Crash(var node) -> checkNode(command, node);
       case Command.Restart(var node) -> checkNode(command, node);
@@ -105,11 +112,23 @@ final class ReferenceCheck {
       case Command.Heal(var links) -> checkLinks(command, links);
       case Command.Lose(_, var links) -> checkLinks(command, links);
       case Command.Amnesia _,
-          Command.StartOver _,
           Command.StartExternalNode _,
           Command.Pause _,
           Command.Play _,
           Command.Wait _ -> {}
+    }
+  }
+
+  private void checkConsistency(Command command, Consistency consistency) {
+    int replicas = nodes - removedNodes.size();
+    int required = Math.max(consistency.write().count(), consistency.read().count());
+    if (rule != CounterRule.PN && !consistency.isEventual()) {
+      context.failAt(command, "the versioned counter does not support quorums: use 'rule: pn'");
+    } else if (required > replicas) {
+      context.failAt(
+          command,
+          "a quorum of %d exceeds the number of nodes at this point: use at most %d"
+              .formatted(required, replicas));
     }
   }
 
@@ -167,13 +186,17 @@ final class ReferenceCheck {
 
   private static Optional<Control> control(Command command) {
     return switch (command) {
-      case Command.Operate _, Command.Together _ -> Optional.of(Control.PLUS_MINUS);
+      case Command.Operate _, Command.Together _, Command.Read _ -> Optional.of(Control.PLUS_MINUS);
       case Command.Cut _ -> Optional.of(Control.CUT);
       case Command.Split _, Command.Isolate _ -> Optional.of(Control.PARTITION);
       case Command.Heal _ -> Optional.of(Control.HEAL);
       case Command.Crash _, Command.Restart _ -> Optional.of(Control.CRASH);
       case Command.Join _, Command.Leave _ -> Optional.of(Control.NODES);
-      case Command.Lose _, Command.Amnesia _, Command.Rewire _, Command.StartOver _ ->
+      case Command.Lose _,
+          Command.SetConsistency _,
+          Command.Amnesia _,
+          Command.Rewire _,
+          Command.StartOver _ ->
           Optional.of(Control.EVERYTHING);
       case Command.StartExternalNode _,
           Command.Pause _,

@@ -115,19 +115,21 @@ final class SessionReplay {
     }
 
     /// Replays the next part of the recording. Returns false if the recording has ended. Replay
-    /// stops before each user action, so that goals can be checked before the action changes the
-    /// cluster.
+    /// stops before each user action and before a request ends, so that goals that hold only until
+    /// then can be checked.
     boolean advance() {
       var next = journal.read(now.position(), STEP);
       var passiveEvents =
-          next.stream().skip(1).takeWhile(entry -> !isUserAction(entry.event())).count();
+          next.stream().skip(1).takeWhile(entry -> !canUndoGoal(entry.event())).count();
       now = journal.snapshotAt(now.position() + Math.min(next.size(), 1 + passiveEvents));
       awaitingHeal.retainAll(now.cutLinks());
       return !next.isEmpty();
     }
 
-    private static boolean isUserAction(JournalEvent event) {
+    private static boolean canUndoGoal(JournalEvent event) {
       return event instanceof JournalEvent.OperationClicked
+          || event instanceof JournalEvent.RequestStarted
+          || event instanceof JournalEvent.RequestEnded
           || event instanceof JournalEvent.LinkFaultsChanged
           || event instanceof JournalEvent.TopologyChanged
           || event instanceof JournalEvent.NodeCrashed

@@ -18,6 +18,7 @@ public final class CommandRunner {
   private CommandRunner() {}
 
   /// Runs a command and blocks until the journal shows its outcome, which may be a rejected update.
+  /// It does not wait for a quorum, whose result appears in the journal later.
   ///
   /// @param command the command to run. The caller must handle `start over`, `wait` and `remember`.
   /// @throws IllegalArgumentException if a node or link does not exist
@@ -26,6 +27,10 @@ public final class CommandRunner {
     switch (command) {
       case Command.Operate(var node, int amount) -> cluster.operate(node, amount).join();
       case Command.Together(var amounts) -> fire(cluster, amounts);
+      case Command.Read(var node) -> {
+        var _ = cluster.read(node);
+      }
+      case Command.SetConsistency(var consistency) -> cluster.setConsistency(consistency);
       case Command.Cut(var links) -> cluster.steps().sever(links, "Cut " + text(links));
       case Command.Split(var groups) ->
           cluster.steps().partition(groups, "Partitioned into %d sides".formatted(groups.size()));

@@ -65,7 +65,7 @@ public final class HeadlessCluster implements LessonCluster, AutoCloseable {
   }
 
   private void startOver(@Nullable CounterRule rule) throws IOException {
-    var settings = cluster.settings();
+    var settings = cluster.settings().withConsistency(cluster.consistency());
     var next = cluster.startAnother(rule == null ? settings : settings.withRule(rule));
     cluster.close();
     cluster = next;

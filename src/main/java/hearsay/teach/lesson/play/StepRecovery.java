@@ -22,13 +22,17 @@ record StepRecovery(Lesson lesson, int page) {
     return (page == 0 && hasUpdates) || !now.links().keySet().containsAll(begin.links().keySet());
   }
 
-  /// Returns instructions that undo the student's fault injection and resume a paused cluster.
+  /// Returns instructions that undo the student's faults and consistency changes, and resume a
+  /// paused cluster.
   ///
   /// @param begin the snapshot taken when the student's task began
   List<Instruction> repair(ClusterSnapshot begin, ClusterSnapshot now) {
     var commands = new ArrayList<Command>();
     if (isPausedByUser(now)) {
       commands.add(new Command.Play());
+    }
+    if (!now.consistency().equals(begin.consistency())) {
+      commands.add(new Command.SetConsistency(begin.consistency()));
     }
     for (var node : now.down()) {
       var restart = new Command.Restart(node.name());

@@ -70,6 +70,7 @@ final class ActionMerger {
       case Command.Join(int more) when first instanceof Command.Join(int count) ->
           List.of(new Command.Join(count + more));
       case Command.Rewire _ when first instanceof Command.Rewire -> List.of(second);
+      case Command.SetConsistency _ when first instanceof Command.SetConsistency -> List.of(second);
       case Command.Play _ when first instanceof Command.Pause -> List.of();
       case Command.Pause _ when first instanceof Command.Play -> List.of(); // single-stepping
       case Command _ -> List.of(first, second);

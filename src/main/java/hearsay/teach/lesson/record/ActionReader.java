@@ -51,6 +51,8 @@ final class ActionReader {
         }
         batch = together;
       }
+      case JournalEvent.RequestStarted(var request) when request.isRead() ->
+          add(entry, new Command.Read(request.node()));
       case JournalEvent.OperationEvent _,
           JournalEvent.FrameEvent _,
           JournalEvent.GossipEvent _,
@@ -63,9 +65,10 @@ final class ActionReader {
       case JournalEvent.Paused _ -> add(entry, new Command.Pause());
       case JournalEvent.Resumed _ -> add(entry, new Command.Play());
       case JournalEvent.AmnesiaChanged(boolean isOn) -> add(entry, new Command.Amnesia(isOn));
+      case JournalEvent.ConsistencyChanged(var levels) ->
+          add(entry, new Command.SetConsistency(levels));
       case JournalEvent.ClusterStarted _,
           JournalEvent.Forked _,
-          JournalEvent.ConsistencyChanged _,
           JournalEvent.PaceChanged _,
           JournalEvent.BytesRejected _,
           JournalEvent.Warned _ -> {}

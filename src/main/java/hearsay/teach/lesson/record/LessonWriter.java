@@ -99,7 +99,7 @@ final class LessonWriter {
       writeSay(page.name(), isFirst);
       writeUntil("    ", !isFirst && page.isSettledBefore());
       writeQuestion(page);
-    } else if (goal.isEmpty()) {
+    } else if (goal.isEmpty() || page.isDemonstration()) {
       writeSay(
           page.name().isEmpty() ? Phrases.listing("watch", page.commands()) : page.name(), isFirst);
       writeCommands("    do:", page.commands());
@@ -140,11 +140,18 @@ final class LessonWriter {
   private void writeQuestion(RecordedPage page) {
     line("    ask:");
     line("      form: number # or choice, node, link, side, order");
-    line("      answer: value(%s) # evaluated on the cluster after the reveal", questionNode(page));
+    line("      answer: %s # evaluated on the cluster after the reveal", answer(page));
     line("      reveal:");
     writeCommands("        do:", page.commands());
     writeUntil("        ", page.isSettledAfter());
     line("        say: %s # fill in: the explanation", quoted(Phrases.of("reveal")));
+  }
+
+  /// Asks for the result of the page's last command if that is a read, or else for a node's value.
+  private static String answer(RecordedPage page) {
+    return !page.commands().isEmpty() && page.commands().getLast() instanceof Command.Read(var node)
+        ? "read(" + node + ")"
+        : "value(" + questionNode(page) + ")";
   }
 
   private static String questionNode(RecordedPage page) {

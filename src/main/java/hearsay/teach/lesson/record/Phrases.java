@@ -64,6 +64,8 @@ final class Phrases {
           Command.Leave _ ->
           "hint.nodes";
       case Command.Amnesia _,
+          Command.Read _,
+          Command.SetConsistency _,
           Command.StartOver _,
           Command.Pause _,
           Command.Play _,
@@ -81,11 +83,13 @@ final class Phrases {
       case Command.Heal(var links) -> ends(links);
       case Command.Lose(_, var links) -> ends(links);
       case Command.Split(var groups) -> groups.stream().flatMap(Set::stream).toList();
+      case Command.Read(var node) -> List.of(node);
       case Command.Isolate(var node) -> List.of(node);
       case Command.Crash(var node) -> List.of(node);
       case Command.Restart(var node) -> List.of(node);
       case Command.Leave(var node) -> List.of(node);
       case Command.Join _,
+          Command.SetConsistency _,
           Command.StartExternalNode _,
           Command.Rewire _,
           Command.Amnesia _,

@@ -34,6 +34,12 @@ record RecordedPage(
       var own = acts.stream().filter(act -> act.begin() >= begin && act.begin() < next).toList();
       var commands = new ArrayList<Command>();
       for (var act : ActionMerger.merge(own)) {
+        var before = journal.snapshotAt(act.begin());
+        var isTimingRelevant =
+            act.command() instanceof Command.Read || !before.consistency().isEventual();
+        if (isTimingRelevant && !commands.isEmpty() && isSettled(before)) {
+          commands.add(new Command.Wait());
+        }
         commands.add(LinkCommandSimplifier.simplify(act.command(), journal.snapshotAt(act.end())));
       }
       var name = beginnings.get(page).name();
@@ -61,6 +67,12 @@ record RecordedPage(
     }
     beginnings.sort(Comparator.comparingLong(Beginning::position));
     return beginnings;
+  }
+
+  /// Whether the lesson must run this page's commands itself, because a goal would not cover them.
+  boolean isDemonstration() {
+    return commands.stream()
+        .anyMatch(it -> it instanceof Command.Read || it instanceof Command.SetConsistency);
   }
 
   boolean isQuestion() {

@@ -13,6 +13,9 @@ public final class Course {
           new Unit("replication", List.of("one-click", "two-at-once", "same-version")),
           new Unit("crdts", List.of("partition-and-heal", "merge-maximum", "decrements")),
           new Unit("consistency", List.of("happens-before", "cant-have-it-all")),
+          new Unit(
+              "quorums",
+              List.of("stale-read", "timeout-and-retry", "last-ticket", "crashed-or-cut-off")),
           new Unit("gossip", List.of("one-way", "lossy", "late-joiner", "rumour")),
           new Unit("systems", List.of("crash-and-recover", "never-forgets", "own-node")),
           new Unit("challenges", List.of("corner", "one-bridge", "three-truths", "one-by-one")),

@@ -161,10 +161,13 @@ final class LessonStage implements LessonCluster {
 
   /// Returns the controls that can cause `event`; empty if the event is not a user action.
   private Set<Control> controlsFor(JournalEvent event) {
-    if (event instanceof JournalEvent.OperationClicked) {
+    if (event instanceof JournalEvent.OperationClicked
+        || event instanceof JournalEvent.RequestStarted) {
       return Set.of(Control.PLUS_MINUS);
     } else if (event instanceof JournalEvent.LinkFaultsChanged) {
       return Set.of(Control.CUT, Control.HEAL, Control.PARTITION);
+    } else if (event instanceof JournalEvent.ConsistencyChanged) {
+      return Set.of(Control.EVERYTHING);
     } else if (event instanceof JournalEvent.TopologyChanged) {
       return Set.of(Control.NODES);
     }

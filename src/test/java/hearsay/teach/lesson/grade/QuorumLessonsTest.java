@@ -1,0 +1,31 @@
+package hearsay.teach.lesson.grade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.teach.lesson.file.LessonLibrary;
+import hearsay.teach.lesson.play.LessonRun;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("long")
+class QuorumLessonsTest {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cant-have-it-all",
+        "stale-read",
+        "timeout-and-retry",
+        "last-ticket",
+        "crashed-or-cut-off"
+      })
+  void onlyACompleteRunGetsFullMarks(String id) throws IOException {
+    var lesson = LessonLibrary.open().find(id, 1).orElseThrow().lesson().orElseThrow();
+    var run = LessonRun.record(lesson, 1, _ -> {});
+
+    assertThat(SessionReplay.mark(lesson, run)).isNotEmpty().allMatch(Grade.Criterion::isMet);
+    assertThat(SessionReplay.mark(lesson, run.recordedUntil(run.end() / 4)))
+        .anyMatch(criterion -> !criterion.isMet());
+  }
+}
