@@ -9,13 +9,13 @@ import hearsay.journal.event.NodeNames;
 
 /// Localized descriptions of reads, quorum writes and consistency levels.
 public final class RequestText {
-  private static final Texts TEXTS = Texts.of(RequestText.class, "requests");
+  private static final Texts REQUESTS = Texts.of(RequestText.class, "requests");
 
   private RequestText() {}
 
   public static String of(ClientRequest request) {
     long amount = request.amount();
-    return TEXTS.get(
+    return REQUESTS.get(
         EventText.key(request.isRead() ? "read." : "write.", request.status()),
         request.node(),
         request.isRead()
@@ -26,11 +26,11 @@ public final class RequestText {
   }
 
   public static String of(Consistency consistency) {
-    return TEXTS.get("consistency", level(consistency.write()), level(consistency.read()));
+    return REQUESTS.get("consistency", level(consistency.write()), level(consistency.read()));
   }
 
   private static String level(ConsistencyLevel level) {
     var name = level.toString();
-    return Character.isDigit(name.charAt(0)) ? name : TEXTS.get("level." + name);
+    return Character.isDigit(name.charAt(0)) ? name : REQUESTS.get("level." + name);
   }
 }
