@@ -263,7 +263,9 @@ final class CampaignOptions {
       print(lastNanos, planned.action().text());
     }
     var found = Simulation.run(small).violation().orElse(broken);
-    if (found.atNanos() > lastNanos || found.invariant() == Invariant.TOTAL) {
+    if (found.atNanos() > lastNanos
+        || found.invariant() == Invariant.TOTAL
+        || found.invariant() == Invariant.QUORUM_WRITE) {
       print(lastNanos, "the schedule ends: all links heal and crashed nodes restart");
     }
     print(found.atNanos(), found.text());

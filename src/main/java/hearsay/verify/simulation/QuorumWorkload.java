@@ -1,6 +1,8 @@
 package hearsay.verify.simulation;
 
+import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.journal.event.Link;
 import hearsay.verify.simulation.Schedule.Planned;
 import hearsay.verify.simulation.ScheduledAction.DiskFault;
 import java.util.ArrayList;
@@ -53,34 +55,61 @@ final class QuorumWorkload {
   }
 
   private void addBurst(long atNanos, boolean isLast) {
-    long stepNanos = settings.hopNanos() + (settings.isLogged() ? settings.diskNanos() : 0);
-    long spanNanos = random.nextLong(1, 9) * stepNanos;
+    long spanNanos = random.nextLong(1, 9) * stepNanos();
     for (int i = random.nextInt(MAX_WRITES_PER_BURST); i >= 0; i--) {
       int amount = (random.nextInt(3) == 0 ? -1 : 1) << writes++;
       var write = new ScheduledAction.Write(node(), amount, level(ConsistencyLevel.MAJORITY));
       add(atNanos + random.nextLong(spanNanos), write);
     }
     for (int i = random.nextInt(MAX_READS_PER_BURST); i >= 0; i--) {
-      var read = new ScheduledAction.Read(node(), level(ConsistencyLevel.LINEARIZABLE));
-      add(atNanos + random.nextLong(2 * spanNanos), read);
+      add(atNanos + random.nextLong(2 * spanNanos), read(node()));
+    }
+    if (random.nextInt(3) == 0) {
+      addSlowReader(atNanos, spanNanos);
     }
     if (settings.isLogged() && (isLast || random.nextInt(4) == 0)) {
       addPowerFailure(atNanos + random.nextLong(2 * spanNanos), isLast);
     }
   }
 
-  /// Restarts every node, so that only what is on disk survives.
+  /// Delays all messages to one node, so that old answers arrive during its later reads.
+  private void addSlowReader(long atNanos, long spanNanos) {
+    var reader = node();
+    var slow = new LinkFaults(false, 2 * spanNanos, 0, 0, 0, 0);
+    for (int i = 1; i <= settings.nodes(); i++) {
+      var link = new Link("n" + i, reader);
+      add(atNanos, new ScheduledAction.Disturb(link, slow));
+      add(atNanos + 2 * spanNanos, new ScheduledAction.Disturb(link, LinkFaults.NONE));
+    }
+    for (int i = 0; i <= 2; i++) {
+      add(atNanos + i * spanNanos, read(reader));
+    }
+  }
+
+  private ScheduledAction read(String node) {
+    return new ScheduledAction.Read(node, level(ConsistencyLevel.LINEARIZABLE));
+  }
+
+  /// Restarts every node, so that only what is on disk survives. A bare majority returns first and
+  /// serves a read.
   private void addPowerFailure(long atNanos, boolean destroysMinority) {
     int nodes = settings.nodes();
     int first = random.nextInt(nodes);
     for (int i = 0; i < nodes; i++) {
       var node = "n" + ((first + i) % nodes + 1);
       add(atNanos, new ScheduledAction.LosePower(node));
-      if (destroysMinority && i < (nodes - 1) / 2) {
+      boolean isInMinority = i > nodes / 2;
+      if (destroysMinority && isInMinority) {
         add(atNanos, new ScheduledAction.InjectDiskFault(node, DiskFault.LOSS));
       }
-      add(atNanos + 1, new ScheduledAction.Restart(node));
+      add(atNanos + (isInMinority ? 8 * stepNanos() : 1), new ScheduledAction.Restart(node));
     }
+    add(atNanos + 2, read("n" + (first + 1)));
+  }
+
+  /// Returns roughly how long it takes to deliver a message and store its entries.
+  private long stepNanos() {
+    return settings.hopNanos() + (settings.isLogged() ? settings.diskNanos() : 0);
   }
 
   private ConsistencyLevel level(ConsistencyLevel usual) {
