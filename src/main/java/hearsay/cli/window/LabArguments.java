@@ -1,5 +1,6 @@
 package hearsay.cli.window;
 
+import hearsay.cli.option.ConsistencyConverter;
 import hearsay.cli.option.EngineOptions;
 import hearsay.cli.option.HostConverter;
 import hearsay.cli.option.HttpUrlConverter;
@@ -13,6 +14,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.ListenConfig;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Topology;
 import hearsay.teach.classroom.Classroom;
 import hearsay.teach.lesson.grade.StudentSeed;
@@ -50,6 +52,9 @@ public final class LabArguments {
       names = {"--bug", "--mistake"},
       paramLabel = "NAME")
   private InjectedBug bug = InjectedBug.NONE;
+
+  @Option(names = "--consistency", paramLabel = "LEVEL|W,R", converter = ConsistencyConverter.class)
+  private Consistency consistency = Consistency.EVENTUAL;
 
   @Option(names = "--topology", paramLabel = "T")
   private @Nullable Topology topology;
@@ -128,6 +133,7 @@ public final class LabArguments {
       throw Usage.error(spec, "unknown", session);
     }
     var home = engine.find(spec);
+    checkConsistency(spec);
     var hasOwnScenario =
         rule == CounterRule.PART0
             || bug != InjectedBug.NONE
@@ -136,7 +142,7 @@ public final class LabArguments {
             || lesson != null
             || session != null;
     var hasOwnNetwork = topology != null || discoveryPort != null || host != null || tls != null;
-    if (home != null && (hasOwnScenario || hasOwnNetwork)) {
+    if (home != null && (hasOwnScenario || hasOwnNetwork || !consistency.isEventual())) {
       throw Usage.error(spec, "engine.only");
     }
     if (isKiosk && (hasOwnScenario || home != null || (nodes != null && nodes < MIN_KIOSK_NODES))) {
@@ -152,6 +158,18 @@ public final class LabArguments {
     }
     return launcher(spec, listen, discoveryPort, home)
         .run(speechSetup(spec).andThen(isKiosk ? LabWindow::enterKioskMode : window -> {}));
+  }
+
+  private void checkConsistency(CommandSpec spec) {
+    var isUnsupported = rule == CounterRule.PART0 || bug.affectsReplication();
+    if (!consistency.isEventual()
+        && (isUnsupported || lesson != null || session != null || isKiosk)) {
+      throw Usage.error(spec, "consistency.only");
+    }
+    var needed = Math.max(consistency.write().count(), consistency.read().count());
+    if (nodes != null && needed > nodes) {
+      throw Usage.error(spec, "consistency.nodes", needed, nodes);
+    }
   }
 
   private LabLauncher launcher(
@@ -175,6 +193,7 @@ public final class LabArguments {
                 ? null
                 : LessonArgument.open(spec, firstLesson, seed),
             bug,
+            consistency,
             home,
             shown);
     var command = spec.commandLine();

@@ -309,6 +309,7 @@ public final class GraphView extends Region {
         || isCounting
         || highlights != Highlights.NONE
         || before.nodes() != next.nodes()
+        || before.requests() != next.requests()
         || before.isPaused() != next.isPaused()) {
       refresh();
     }
@@ -382,7 +383,7 @@ public final class GraphView extends Region {
     notes.place(area, plan, viewportPane.taken());
     notes.showCounts(links.frame(), treeDisplay.shown(), flights);
     var around = new HullLayout.Surroundings(plan, links.frame(), area, label, notes.taken());
-    var found = HullLayout.hulls(groups, around);
+    var found = HullLayout.hulls(groups, side -> GroupText.title(snapshot, side), around);
     groupLabels =
         found.stream().flatMap(hull -> hull.labelBounds(label.width(), label.height())).toList();
     notes.avoid(

@@ -8,6 +8,7 @@ import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.cluster.settings.ListenConfig;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.Lesson;
@@ -44,6 +45,7 @@ public record LabOptions(
     @Nullable FirstSession session,
     @Nullable FirstLesson lesson,
     InjectedBug bug,
+    Consistency consistency,
     @Nullable ClusterFactory engine,
     Look look) {
   public static final LabOptions NONE =
@@ -122,6 +124,7 @@ public record LabOptions(
         session,
         lesson,
         InjectedBug.NONE,
+        Consistency.EVENTUAL,
         null,
         Look.SAVED);
   }
@@ -153,7 +156,7 @@ public record LabOptions(
     var settings =
         new ClusterSettings(
             nodes != null ? nodes : discovery == null ? defaults.count() : 1,
-            rule == null ? defaults.rule() : rule,
+            rule != null ? rule : consistency.isEventual() ? defaults.rule() : CounterRule.PN,
             topology != null
                 ? topology
                 : nodes == null ? defaults.topology() : defaults.topology().grownTo(nodes),
@@ -166,6 +169,7 @@ public record LabOptions(
             listenConfig == null ? ListenConfig.LOOPBACK : listenConfig,
             GossipSettings.DEFAULT,
             InjectedBug.NONE);
-    return bug == InjectedBug.NONE ? settings : settings.withBug(bug);
+    return (bug == InjectedBug.NONE ? settings : settings.withBug(bug))
+        .withConsistency(consistency);
   }
 }

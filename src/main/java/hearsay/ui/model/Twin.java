@@ -127,7 +127,7 @@ public final class Twin implements Comparison, AutoCloseable {
     if (!running.abilities().supported().contains(Capability.RULES)) {
       return List.of(TwinVariant.of(BUILT_IN));
     }
-    var settings = TwinVariant.rewired(running.settings(), running.latest());
+    var settings = TwinVariant.asShown(running.settings(), running.latest());
     var offers = TwinVariant.offers(settings, running.latest().nodes().size());
     return Stream.concat(offers.stream(), engines.stream().map(TwinVariant::of)).toList();
   }

@@ -29,6 +29,7 @@ import javafx.scene.control.SeparatorMenuItem;
 /// The context menu of a card. It lists the node's links so that keyboard users can cut them.
 public final class CardMenu {
   private static final Texts TEXTS = Texts.of(CardMenu.class);
+  private static final Texts REQUESTS = Texts.of(CardMenu.class, "requests");
 
   /// The maximum number of external nodes listed, so that the menu fits on screen.
   private static final int MAX_LISTED = 12;
@@ -74,6 +75,9 @@ public final class CardMenu {
         menu.getItems().add(crash(node, menu));
         if (engine.can(Capability.GOSSIP)) {
           menu.getItems().add(item(TEXTS.get("menu.round"), () -> nodes.runRound(node)));
+        }
+        if (nodes.canRead()) {
+          menu.getItems().add(item(REQUESTS.get("read.node", node), () -> nodes.read(node)));
         }
       }
       case CRASHED, FAILED ->

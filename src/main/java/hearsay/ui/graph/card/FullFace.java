@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// buttons, a crashed node shows what it will recover, and an external node shows its status.
 final class FullFace implements CardFace {
   private static final Texts TEXTS = Texts.of(FullFace.class);
+  private static final Texts REQUESTS = Texts.of(FullFace.class, "requests");
 
   /// The fraction of the card's width available for the name, assuming a font size of 1 em.
   private static final double NAME_FRACTION = 0.7;
@@ -47,8 +48,11 @@ final class FullFace implements CardFace {
   private final HBox body = Styles.styled(new HBox(), "body");
   private @Nullable Lifecycle arranged;
   private final Button restart = new Button(TEXTS.get("restart"));
+  private final Button read = new Button(REQUESTS.get("read"));
+  private final NodeCommands nodes;
 
   FullFace(OperationCommands operations, NodeCommands nodes, String node) {
+    this.nodes = nodes;
     menu = new CardMenuButton(node);
     entries = new StateRow(node);
     value = new ValueLabel(node);
@@ -63,6 +67,12 @@ final class FullFace implements CardFace {
     restart.getStyleClass().setAll("restart");
     restart.setId("restart-" + node);
     restart.setOnAction(any -> nodes.restart(node));
+    read.getStyleClass().setAll("read");
+    read.setId("read-" + node);
+    read.setMinWidth(Region.USE_PREF_SIZE);
+    read.setFocusTraversable(false); // the card's menu has the same action
+    read.setAccessibleText(REQUESTS.get("read.node", node));
+    read.setOnAction(any -> nodes.read(node));
     header.setAlignment(Pos.CENTER_LEFT);
     body.setAlignment(Pos.CENTER);
     value.setMaxWidth(Double.MAX_VALUE);
@@ -82,7 +92,7 @@ final class FullFace implements CardFace {
     HBox.setHgrow(recovery, Priority.ALWAYS);
     switch (lifecycle) {
       case RUNNING -> {
-        header.getChildren().setAll(name, version, space(), menu);
+        header.getChildren().setAll(name, version, space(), read, menu);
         body.getChildren().setAll(minus, value, plus);
       }
       case CRASHED, FAILED -> {
@@ -148,6 +158,18 @@ final class FullFace implements CardFace {
     restart.setDisable(model.isPast());
     minus.setDisable(model.isPast());
     plus.setDisable(model.isPast());
+    read.setDisable(model.isPast());
+    Visibility.set(read, nodes.canRead() && hasRoomForRead(model, metrics));
+  }
+
+  private static boolean hasRoomForRead(CardModel model, CardMetrics metrics) {
+    var maxCharacters =
+        switch (metrics.fit()) {
+          case ROOMY -> 7;
+          case TIGHT -> 6;
+          case DENSE -> 5;
+        };
+    return model.title().length() + model.version().length() <= maxCharacters;
   }
 
   private static int maxNameLength(CardMetrics metrics) {

@@ -183,11 +183,22 @@ public final class NodeCard extends Region {
     }
     badge.setVisible(!badge.getText().isEmpty());
     showHighlight(next.highlight(), isDot);
+    showLine(next, isDot);
+  }
+
+  private void showLine(CardModel next, boolean isDot) {
+    var kind = next.lineKind();
     var hasLine =
-        next.lineKind() == CardModel.LineKind.REFUSAL
-            ? !isDot
-            : face instanceof FullFace && next.lineKind() != CardModel.LineKind.CHANGE;
-    line.setText(hasLine && !next.isDown() ? next.line() : "");
+        switch (kind) {
+          case CHANGE -> false;
+          case EVENT, ROUND -> face instanceof FullFace && !next.isDown();
+          case REFUSAL -> !isDot && !next.isDown();
+          case WAITING, CONFIRMED, WARNING -> !isDot;
+        };
+    Styles.toggle(line, "request", kind.isRequest());
+    Styles.toggle(line, "request-confirmed", kind == CardModel.LineKind.CONFIRMED);
+    Styles.toggle(line, "request-warning", kind == CardModel.LineKind.WARNING);
+    line.setText(hasLine ? next.line() : "");
     line.setVisible(!line.getText().isEmpty() && !highlightBadge.isVisible());
   }
 

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 /// The label texts for the sides of a partition.
 public final class GroupText {
   private static final Texts TEXTS = Texts.of(GroupText.class);
+  private static final Texts REQUESTS = Texts.of(GroupText.class, "requests");
 
   /// The number of node names that fit in a partition side's label.
   private static final int MAX_NAMED = 2;
@@ -34,6 +35,14 @@ public final class GroupText {
 
   static String title(Group group) {
     return TEXTS.get("side", group.letter());
+  }
+
+  /// Names a side. While quorums are in use, the title says whether the side has a majority.
+  public static String title(ClusterSnapshot snapshot, Group group) {
+    return snapshot.consistency().isEventual() || snapshot.groups().size() == 1
+        ? title(group)
+        : REQUESTS.get(
+            snapshot.hasMajority(group) ? "side.majority" : "side.minority", group.letter());
   }
 
   /// Describes a partition side's counter values and one-way links. After the partition has healed,

@@ -19,6 +19,9 @@ public record Hull(
 
   private static final double TITLE = 0.42;
 
+  /// The width of each character of a longer title, in the same unit.
+  private static final double CHARACTER = 0.052;
+
   public Hull {
     outline = List.copyOf(outline);
   }
@@ -31,6 +34,7 @@ public record Hull(
 
   /// The size of a title-only label, given the width of a full label.
   static Box briefSize(String title, double width) {
-    return new Box(0, 0, (title.contains(" ") ? TITLE : LETTER) * width, LETTER * width);
+    var fraction = title.contains(" ") ? Math.max(TITLE, CHARACTER * title.length()) : LETTER;
+    return new Box(0, 0, fraction * width, LETTER * width);
   }
 }

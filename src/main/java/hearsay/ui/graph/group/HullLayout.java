@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The layout of the outlines and labels for the sides of a partition.
@@ -72,8 +73,13 @@ public final class HullLayout {
   public record Surroundings(
       CardPlan plan, LinkFrame links, Box area, Box label, List<Box> notes) {}
 
+  static List<Hull> hulls(List<Group> groups, Surroundings around) {
+    return hulls(groups, GroupText::title, around);
+  }
+
   @SuppressWarnings("ReferenceEquality") // excludes this very outline
-  public static List<Hull> hulls(List<Group> groups, Surroundings around) {
+  public static List<Hull> hulls(
+      List<Group> groups, Function<Group, String> titles, Surroundings around) {
     var plan = around.plan();
     if (groups.size() < 2) {
       return List.of();
@@ -95,7 +101,13 @@ public final class HullLayout {
           var own = near(around.area(), boxes(plan, group, true));
           var nonMembers = near(around.area(), boxes(plan, group, false));
           var places = new Candidates(own, nonMembers, outline, others, List.copyOf(taken), around);
-          var hull = labelled(group, outline.clippedTo(edge).corners(), places, outlines.size());
+          var hull =
+              labelled(
+                  group,
+                  titles.apply(group),
+                  outline.clippedTo(edge).corners(),
+                  places,
+                  outlines.size());
           hull.labelBounds(around.label().width(), around.label().height()).forEach(taken::add);
           hulls.add(hull);
         });
@@ -103,13 +115,16 @@ public final class HullLayout {
   }
 
   /// Labels a partition side with the longest form that fits: full text, title or a single letter.
-  private static Hull labelled(Group group, List<Point> corners, Candidates places, int groups) {
+  private static Hull labelled(
+      Group group, String title, List<Point> corners, Candidates places, int groups) {
     var room = places.around().label();
     var isDiscs = places.around().plan().metrics().size() == CardSize.DOT;
-    var title = GroupText.title(group);
     if (!isDiscs || groups <= MAX_FULL_LABELS) {
       var whole = places.best(room);
       var at = whole != null ? whole : places.best(Hull.briefSize(title, room.width()));
+      if (at == null && !title.equals(GroupText.title(group))) {
+        return labelled(group, GroupText.title(group), corners, places, groups);
+      }
       if (at != null || !isDiscs) {
         return new Hull(group.index(), corners, title, at, whole == null);
       }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// @param version for example "v5"; empty if the state is unknown
 /// @param state the entries or the versioned pair; without cells if they are unknown
 /// @param isAhead whether the node has every update of its group while other members do not
-/// @param line the latest event, a rejection, or the time until the next anti-entropy round
+/// @param line the latest request, event or rejection, or the time until the next round
 /// @param recoveryText what a crashed node will recover, or why an external node counts as gone;
 ///   else empty
 /// @param group the index of the node's side of a partition; -1 if there is no partition
@@ -50,7 +50,15 @@ public record CardModel(
     CHANGE,
     EVENT,
     ROUND,
-    REFUSAL
+    REFUSAL,
+    WAITING,
+    CONFIRMED,
+    /// A request that failed, has an unknown outcome or returned a stale value.
+    WARNING;
+
+    public boolean isRequest() {
+      return this == WAITING || this == CONFIRMED || this == WARNING;
+    }
   }
 
   /// Returns a copy without the anti-entropy countdown, so that a change of the countdown alone

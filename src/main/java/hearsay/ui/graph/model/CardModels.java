@@ -165,26 +165,30 @@ public final class CardModels {
     return node.state().version();
   }
 
-  private record Line(String text, CardModel.LineKind kind) {}
-
-  private static Line line(
+  private static CardLine line(
       ClusterSnapshot snapshot,
       NodeSnapshot node,
       UiState uiState,
       Set<String> rounds,
       long clusterNanos) {
     var refusal = uiState.refusal(node.name());
+    // A refusal explains a failed write better than the write's status does.
+    var request =
+        snapshot.requests().latest(node.name()).filter(it -> refusal == null || it.isRead());
+    if (request.isPresent()) {
+      return CardLine.of(request.get());
+    }
     if (refusal != null) {
-      return new Line(StoredText.translate(refusal), CardModel.LineKind.REFUSAL);
+      return new CardLine(StoredText.translate(refusal), CardModel.LineKind.REFUSAL);
     }
     if (snapshot.isGone(node)) {
-      return new Line(TEXTS.get("gone.why"), CardModel.LineKind.EVENT);
+      return new CardLine(TEXTS.get("gone.why"), CardModel.LineKind.EVENT);
     }
     if (!node.hasKnownValue() && !node.isTraced()) {
-      return new Line(TEXTS.get("silent"), CardModel.LineKind.EVENT);
+      return new CardLine(TEXTS.get("silent"), CardModel.LineKind.EVENT);
     }
     if (snapshot.external().isUnreachable(node)) {
-      return new Line(TEXTS.get("unheard"), CardModel.LineKind.EVENT);
+      return new CardLine(TEXTS.get("unheard"), CardModel.LineKind.EVENT);
     }
     var sinceNanos = realNanos(snapshot, clusterNanos - node.activityAtNanos());
     var isRecent = !node.activity().isEmpty() && sinceNanos < eventNanos(snapshot);
@@ -193,10 +197,10 @@ public final class CardModels {
     var happening =
         isRecent ? StoredText.translate(withDisplayNames(snapshot, node.activity())) : "";
     return isIdle && uiState.showsCountdown()
-        ? new Line(
+        ? new CardLine(
             TEXTS.get("round", Long.toString((long) Math.ceil(untilNanos / 1e9))),
             CardModel.LineKind.ROUND)
-        : new Line(happening, kindOf(node.activity()));
+        : new CardLine(happening, kindOf(node.activity()));
   }
 
   private static CardModel.LineKind kindOf(Detail activity) {

@@ -24,10 +24,12 @@ public final class LayoutChanges {
   }
 
   /// Whether the snapshots differ in a way that no journal entry records directly. This covers
-  /// links to external nodes, partition sides, and delay labels, which depend on the clock rate.
+  /// links to external nodes, partition sides and their titles, and delay labels, which depend on
+  /// the clock rate.
   public static boolean differImplicitly(ClusterSnapshot one, ClusterSnapshot other) {
     return one.links().size() != other.links().size()
         || !one.sides().equals(other.sides())
+        || !one.consistency().equals(other.consistency())
         || (one.clockRate() != other.clockRate()
             && other.links().values().stream()
                 .map(LinkSnapshot::faults)

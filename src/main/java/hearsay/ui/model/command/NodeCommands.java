@@ -1,6 +1,7 @@
 package hearsay.ui.model.command;
 
 import hearsay.base.text.Texts;
+import hearsay.cluster.settings.Capability;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.UpdatesAtRisk.Durability;
 import hearsay.ui.model.message.Captions;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Commands that crash, restart and remove nodes. Application thread only.
+/// Commands that read, crash, restart and remove nodes. Application thread only.
 public final class NodeCommands {
   private static final Texts TEXTS = Texts.of(NodeCommands.class);
 
@@ -22,6 +23,19 @@ public final class NodeCommands {
     this.gate = gate;
     this.captions = captions;
     this.notices = notices;
+  }
+
+  public boolean canRead() {
+    return gate.can(Capability.QUORUMS);
+  }
+
+  /// Reads the counter at the cluster's consistency level, after any updates submitted earlier.
+  @SuppressWarnings("FutureReturnValueIgnored") // the journal reports the outcome
+  public void read(String node) {
+    if (canRead() && gate.requiring(Control.PLUS_MINUS).isOpenFor(node)) {
+      captions.withdrawOutdated();
+      gate.operate(cluster -> cluster.read(node));
+    }
   }
 
   public void crash(String node) {

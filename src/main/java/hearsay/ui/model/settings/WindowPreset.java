@@ -28,6 +28,7 @@ public record WindowPreset(
           "step",
           "pace",
           "rule",
+          "consistency",
           "topology",
           "nodes",
           "log",

@@ -40,6 +40,7 @@ public final class ClusterChoice {
   private final TwinLauncher launcher;
   private final CommandGate gate;
   private final ClusterShape shape;
+  private final ConsistencyChoice consistency;
   private final Captions captions;
   private final Notices notices;
   private final PaceControl pace;
@@ -67,6 +68,7 @@ public final class ClusterChoice {
     this.launcher = launcher;
     this.gate = gate.requiring(Control.EVERYTHING);
     shape = new ClusterShape(running, gate, captions, notices);
+    consistency = new ConsistencyChoice(running, this.gate, captions);
     this.captions = captions;
     this.notices = notices;
     this.pace = pace;
@@ -78,6 +80,10 @@ public final class ClusterChoice {
 
   public ReadOnlyObjectProperty<CounterRule> ruleProperty() {
     return rule.getReadOnlyProperty();
+  }
+
+  public ConsistencyChoice consistency() {
+    return consistency;
   }
 
   public ClusterShape shape() {
@@ -196,7 +202,8 @@ public final class ClusterChoice {
   private void fork(ClusterSnapshot moment, String text) {
     var base =
         settings(new CounterSetup(moment.rule(), moment.environment().isLogged(), InjectedBug.NONE))
-            .withGossip(moment.environment().gossip());
+            .withGossip(moment.environment().gossip())
+            .withConsistency(moment.consistency());
     var isBegun =
         running.replace(
             TEXTS.get("choice.forking", text),
@@ -290,7 +297,8 @@ public final class ClusterChoice {
         .withDiscovery(sameServer(settings.discovery()))
         .withListenConfig(settings.listenConfig())
         .withGossip(settings.gossip())
-        .withBug(wanted.bug());
+        .withBug(wanted.bug())
+        .withConsistency(consistency.current());
   }
 
   /// Restarts the nodes with new gossip settings, keeping their state. A restart drops in-flight

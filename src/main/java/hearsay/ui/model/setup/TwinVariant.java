@@ -7,10 +7,12 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.model.format.ConsistencyText;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -38,6 +40,7 @@ public record TwinVariant(
 
   public enum Aspect {
     RULE,
+    CONSISTENCY,
     LOG,
     TOPOLOGY,
     FANOUT;
@@ -53,6 +56,7 @@ public record TwinVariant(
             settings.bug().appliesTo(settings.rule(), !settings.isLogged())
                 ? TEXTS.get(settings.isLogged() ? "difference.log" : "difference.no_log")
                 : RULE.text(settings);
+        case CONSISTENCY -> ConsistencyText.name(settings.consistency(), settings.nodes());
         case TOPOLOGY -> ClusterChoice.name(settings.topology());
         case FANOUT -> TEXTS.get("difference.fanout", settings.gossip().fanout());
       };
@@ -70,30 +74,33 @@ public record TwinVariant(
   }
 
   /// Adjusts the main cluster's settings so that the compared clusters differ in one respect only.
-  /// Features that the comparison cluster's engine lacks are turned off. The write-ahead log is
-  /// turned on or off as the comparison cluster's injected bug requires.
+  /// Features that the comparison cluster lacks are turned off. The write-ahead log is turned on or
+  /// off as the comparison cluster's injected bug requires.
   public ClusterSettings mainSettings(ClusterSettings wanted) {
     var other = change.apply(wanted);
     if (engine != null) {
       return other.withDiscovery(wanted.discovery());
     }
+    var own = other.supportsQuorums() ? wanted : wanted.withConsistency(Consistency.EVENTUAL);
     return other.bug() != InjectedBug.NONE
             && other.bug() != wanted.bug()
             && wanted.bug().appliesTo(wanted.rule(), other.isLogged())
-        ? wanted.withLog(other.isLogged())
-        : wanted;
+        ? own.withLog(other.isLogged())
+        : own;
   }
 
-  /// Returns the heading of one of the compared clusters. The heading uses the topology in `shown`,
-  /// which may differ from the cluster's initial topology.
+  /// Returns the heading of one of the compared clusters. The heading uses the topology and the
+  /// consistency level in `shown`, which may differ from the initial ones.
   public String name(Engine cluster, ClusterSnapshot shown) {
     return engine == null
-        ? aspect.apply(rewired(cluster.settings(), shown))
+        ? aspect.apply(asShown(cluster.settings(), shown))
         : cluster.capabilities().name();
   }
 
-  public static ClusterSettings rewired(ClusterSettings started, ClusterSnapshot now) {
-    return started.withTopology(ShownSetup.of(now).knownTopology().orElse(started.topology()));
+  public static ClusterSettings asShown(ClusterSettings started, ClusterSnapshot now) {
+    return started
+        .withTopology(ShownSetup.of(now).knownTopology().orElse(started.topology()))
+        .withConsistency(now.consistency());
   }
 
   /// Creates a variant that runs another engine, using only settings that every engine supports.
@@ -116,6 +123,10 @@ public record TwinVariant(
     return new TwinVariant(Aspect.RULE, settings -> settings.withBug(bug));
   }
 
+  public static TwinVariant of(Consistency consistency) {
+    return new TwinVariant(Aspect.CONSISTENCY, settings -> settings.withConsistency(consistency));
+  }
+
   public static TwinVariant of(Topology topology) {
     return new TwinVariant(Aspect.TOPOLOGY, settings -> settings.withTopology(topology));
   }
@@ -135,6 +146,7 @@ public record TwinVariant(
   public static List<TwinVariant> offers(ClusterSettings settings, int nodes) {
     var offers = new ArrayList<TwinVariant>();
     Stream.of(CounterRule.values()).forEach(rule -> offers.add(of(rule)));
+    offers.addAll(List.of(of(Consistency.EVENTUAL), of(Consistency.MAJORITY)));
     EnumSet.complementOf(EnumSet.of(InjectedBug.NONE)).forEach(bug -> offers.add(of(bug)));
     offers.add(new TwinVariant(Aspect.LOG, TwinVariant::withOtherLog));
     offers.addAll(List.of(of(Topology.MESH), of(Topology.RING), of(Topology.STAR)));

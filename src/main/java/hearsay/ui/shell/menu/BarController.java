@@ -1,10 +1,12 @@
 package hearsay.ui.shell.menu;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.format.ConsistencyText;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionList;
 import hearsay.ui.shell.action.ActionMenus;
@@ -36,8 +38,8 @@ public final class BarController {
 
   private static final int MIN_TEXT_PIXELS = 8;
 
-  /// The width reserved for the counter type, so that changing it rarely resizes the toolbar.
-  private static final double COUNTER_TYPE_EM = 11;
+  /// The width reserved for the two drop-downs, so that a new choice rarely resizes the toolbar.
+  private static final double DROP_DOWNS_EM = 15;
 
   private final LabViewModel lab;
   private final ActionList actions;
@@ -68,6 +70,7 @@ public final class BarController {
   @FXML private Button concurrent;
   @FXML private Button addNode;
   @FXML private MenuButton rule;
+  @FXML private MenuButton consistency;
   @FXML private ToggleButton lessons;
 
   public BarController(LabViewModel lab, ActionList actions, ClusterMenus cluster) {
@@ -98,6 +101,7 @@ public final class BarController {
     bind(help, actions.get("help.title"));
     LocalizedBindings.bind(commandsKey.textProperty(), actions.get("palette")::shortcutText);
     bindCounterType();
+    bindConsistency();
     var appearance = lab.appearance();
     appearance.hiddenProperty().subscribe(this::hide);
     Stream.of(
@@ -106,6 +110,7 @@ public final class BarController {
             appearance.scaleProperty(),
             appearance.hiddenProperty(),
             rule.textProperty(),
+            consistency.textProperty(),
             mistake.managedProperty())
         .forEach(input -> input.addListener((property, before, now) -> fitText()));
     LocalizedBindings.onLanguageChange(header, this::fitText);
@@ -129,7 +134,8 @@ public final class BarController {
       return true;
     }
     header.applyCss();
-    var reserve = Math.max(0, COUNTER_TYPE_EM * pixels - rule.prefWidth(-1));
+    var reserve =
+        Math.max(0, DROP_DOWNS_EM * pixels - rule.prefWidth(-1) - consistency.prefWidth(-1));
     return Math.max(header.prefWidth(-1), bar.prefWidth(-1) + reserve) <= header.getWidth();
   }
 
@@ -183,6 +189,20 @@ public final class BarController {
     rule.setOnShowing(event -> rule.getItems().setAll(ActionMenus.items(cluster.counterTypes())));
   }
 
+  private void bindConsistency() {
+    var level = lab.snapshotProperty().map(ClusterSnapshot::consistency);
+    var setup = lab.setupProperty();
+    Runnable update =
+        () -> consistency.setText(ConsistencyText.name(level.getValue(), setup.get().nodes()));
+    level.subscribe((_, _) -> update.run());
+    setup.subscribe((_, _) -> update.run());
+    LocalizedBindings.onLanguageChange(consistency, update);
+    LocalizedBindings.bindAccessibleText(consistency);
+    Tooltips.describe(consistency, () -> TEXTS.get("tip.consistency"));
+    consistency.setOnShowing(
+        event -> consistency.getItems().setAll(ActionMenus.items(cluster.consistencyLevels())));
+  }
+
   private void refresh() {
     buttons.forEach(
         (button, action) -> {
@@ -191,6 +211,7 @@ public final class BarController {
             toggle.setSelected(action.isChecked());
           }
         });
+    consistency.setDisable(!cluster.canChooseConsistency());
     rule.setDisable(!cluster.canChooseCounterType());
     Visibility.set(mistake, cluster.showsBug());
   }
@@ -209,6 +230,7 @@ public final class BarController {
             healAll,
             concurrent,
             rule,
+            consistency,
             lessons)
         .forEach(control -> Visibility.set(control, !hidden.contains(control.getId())));
     Visibility.set(paceBox, !hidden.contains("pace"));

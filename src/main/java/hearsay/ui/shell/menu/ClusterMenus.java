@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 
-/// The actions of the Cluster menu: updates, nodes, counter type and storage.
+/// The actions of the Cluster menu: updates, nodes, counter type, consistency and storage.
 public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
   private static final Texts TEXTS = Texts.of(ClusterMenus.class);
 
@@ -53,6 +53,8 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
                 () -> operations.incrementConcurrently(lab.partitions().leftToRight()))
             .enabledIf(() -> isLive() && !operations.isLocked()),
         queue(),
+        perNode("node.read", NodeSnapshot::isRunning, lab.nodes()::read)
+            .enabledIf(() -> can(Capability.QUORUMS)),
         perNode("node.trace", node -> true, this::traceLatest).enabledIf(() -> true),
         SEPARATOR,
         Action.of("nodes.more", shape::addOne).enabledIf(this::isLive),
@@ -63,6 +65,8 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
         perNode("node.restart", ClusterMenus::isDown, lab.nodes()::restart),
         SEPARATOR,
         ActionGroup.dynamic("name.rule", this::counterTypes).enabledIf(this::canChooseCounterType),
+        ActionGroup.dynamic("name.consistency", this::consistencyLevels)
+            .enabledIf(this::canChooseConsistency),
         ActionGroup.dynamic("name.log", this::storage).enabledIf(this::isLive),
         Action.of("mistake.mend", this::removeBug).enabledIf(() -> isLive() && showsBug()),
         comparison(),
@@ -82,6 +86,14 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
 
   boolean canChooseCounterType() {
     return can(Capability.RULES) && !isSetupHidden();
+  }
+
+  boolean canChooseConsistency() {
+    return can(Capability.QUORUMS) && !isSetupHidden();
+  }
+
+  List<MenuEntry> consistencyLevels() {
+    return new ConsistencyMenu(lab.choice()).entries();
   }
 
   boolean showsBug() {

@@ -1,0 +1,35 @@
+package hearsay.ui.graph.model;
+
+import hearsay.base.text.Texts;
+import hearsay.journal.event.ClientRequest;
+import hearsay.ui.graph.model.CardModel.LineKind;
+import hearsay.ui.graph.style.NumberText;
+
+/// The status line at the bottom of a card.
+record CardLine(String text, LineKind kind) {
+  private static final Texts TEXTS = Texts.of(CardLine.class, "requests");
+
+  /// Describes the progress or outcome of a read or a quorum write.
+  static CardLine of(ClientRequest request) {
+    var isRead = request.isRead();
+    var value = request.value().map(NumberText::of).orElse("");
+    var required = request.required();
+    var answers = Math.min(request.answers(), required);
+    return switch (request.status()) {
+      case WAITING ->
+          new CardLine(
+              TEXTS.get(isRead ? "read.waiting" : "write.waiting", answers, required),
+              LineKind.WAITING);
+      case CONFIRMED ->
+          new CardLine(
+              isRead
+                  ? TEXTS.get("read.confirmed", value)
+                  : TEXTS.get("write.confirmed", answers, required),
+              LineKind.CONFIRMED);
+      case STALE -> new CardLine(TEXTS.get("read.stale", value), LineKind.WARNING);
+      case UNKNOWN -> new CardLine(TEXTS.get("write.unknown"), LineKind.WARNING);
+      case FAILED ->
+          new CardLine(TEXTS.get(isRead ? "read.failed" : "write.failed"), LineKind.WARNING);
+    };
+  }
+}

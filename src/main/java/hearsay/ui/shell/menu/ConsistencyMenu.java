@@ -1,0 +1,83 @@
+package hearsay.ui.shell.menu;
+
+import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.journal.event.Consistency;
+import hearsay.ui.model.format.ConsistencyText;
+import hearsay.ui.model.setup.ClusterChoice;
+import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.shell.action.Action;
+import hearsay.ui.shell.action.ActionGroup;
+import hearsay.ui.shell.action.MenuEntry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/// The actions that choose the consistency level, built for the cluster's current level and size.
+final class ConsistencyMenu {
+  private static final Texts TEXTS = Texts.of(ConsistencyMenu.class);
+
+  /// The largest quorum that is listed as a number, so that the menu fits on screen.
+  private static final int MAX_LISTED = 10;
+
+  private final ClusterChoice choice;
+  private final Consistency current;
+  private final int replicas;
+
+  ConsistencyMenu(ClusterChoice choice) {
+    this.choice = choice;
+    current = choice.consistency().current();
+    replicas = choice.shape().nodesProperty().get();
+  }
+
+  List<MenuEntry> entries() {
+    var other = current.isEventual() ? Consistency.MAJORITY : Consistency.EVENTUAL;
+    return List.of(
+        preset("consistency.eventual", Consistency.EVENTUAL),
+        preset("consistency.majority", Consistency.MAJORITY),
+        SEPARATOR,
+        levels(
+            "consistency.write",
+            level -> new Consistency(level, current.read()),
+            List.of(ConsistencyLevel.MAJORITY, ConsistencyLevel.ALL)),
+        levels(
+            "consistency.read",
+            level -> new Consistency(current.write(), level),
+            List.of(
+                ConsistencyLevel.MAJORITY, ConsistencyLevel.ALL, ConsistencyLevel.LINEARIZABLE)),
+        // A disabled item would be too faint to read. Choosing this one repeats it as a caption.
+        Action.named(
+            ConsistencyText.overlap(current, replicas), () -> choice.consistency().set(current)),
+        SEPARATOR,
+        Action.named(
+                TEXTS.get("consistency.compare", ConsistencyText.name(other, replicas)),
+                () -> choice.askFor(TwinVariant.of(other)))
+            .enabledIf(choice.settings(choice.current())::supportsQuorums));
+  }
+
+  private Action preset(String key, Consistency consistency) {
+    return action(TEXTS.get(key, ConsistencyText.sizes(consistency, replicas)), consistency);
+  }
+
+  private ActionGroup levels(
+      String key, Function<ConsistencyLevel, Consistency> change, List<ConsistencyLevel> named) {
+    var levels = new ArrayList<ConsistencyLevel>();
+    for (var count = 1; count <= Math.min(replicas, MAX_LISTED); count++) {
+      levels.add(ConsistencyLevel.of(count));
+    }
+    levels.addAll(named);
+    return ActionGroup.dynamic(
+        key,
+        () ->
+            levels.stream()
+                .map(level -> action(ConsistencyText.name(level), change.apply(level)))
+                .toList());
+  }
+
+  private Action action(String text, Consistency consistency) {
+    return Action.named(text, () -> choice.consistency().set(consistency))
+        .checkedIf(() -> consistency.equals(current));
+  }
+}

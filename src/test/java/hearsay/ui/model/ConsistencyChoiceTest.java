@@ -1,0 +1,81 @@
+package hearsay.ui.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.journal.event.Consistency;
+import hearsay.ui.model.setup.TwinVariant;
+import java.io.IOException;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class ConsistencyChoiceTest {
+  private static final Texts TEXTS = Texts.of(LabViewModel.class, "consistency");
+  private static final Consistency WRITE_TWO =
+      new Consistency(ConsistencyLevel.of(2), ConsistencyLevel.ONE);
+
+  private final PulsedLab lab = new PulsedLab();
+  private final LabViewModel model = lab.model();
+
+  ConsistencyChoiceTest() throws IOException {}
+
+  @AfterEach
+  void close() {
+    lab.close();
+  }
+
+  @Test
+  void captionSaysWhetherQuorumsOverlap() {
+    choose(WRITE_TWO);
+    assertThat(lab.caption().text()).isEqualTo(TEXTS.get("overlap.none", 1, 2, 3));
+    choose(Consistency.MAJORITY);
+    assertThat(lab.caption().text()).isEqualTo(TEXTS.get("overlap", 2, 2, 3));
+  }
+
+  @Test
+  void startOverKeepsTheLevelUnlessTheCounterTypeHasNoQuorums() {
+    choose(WRITE_TWO);
+    model.choice().startOver();
+    lab.pulse();
+    assertThat(model.cluster().consistency()).isEqualTo(WRITE_TWO);
+
+    model.choice().startOver(CounterRule.PART0);
+    lab.pulse();
+    choose(Consistency.MAJORITY);
+    assertThat(model.cluster().consistency()).isEqualTo(Consistency.EVENTUAL);
+    assertThat(lab.caption().text()).isEqualTo(TEXTS.get("unsupported"));
+  }
+
+  @Test
+  void comparedLevelStaysWhenTheMainLevelChanges() {
+    var other = compareWith(TwinVariant.of(Consistency.MAJORITY));
+    choose(WRITE_TWO);
+    lab.until(() -> !other.isBusy() && lab.now().consistency().equals(WRITE_TWO));
+
+    assertThat(other.cluster().consistency()).isEqualTo(Consistency.MAJORITY);
+    assertThat(model.twin().mainTitle()).isEqualTo(TEXTS.get("sizes", 2, 1));
+  }
+
+  @Test
+  void comparisonWithAVersionedCounterDiffersOnlyInCounterType() {
+    choose(Consistency.MAJORITY);
+    compareWith(TwinVariant.of(CounterRule.PART0));
+
+    assertThat(model.cluster().consistency()).isEqualTo(Consistency.EVENTUAL);
+  }
+
+  private void choose(Consistency consistency) {
+    model.choice().consistency().set(consistency);
+    lab.pulse();
+  }
+
+  private LabViewModel compareWith(TwinVariant variant) {
+    model.choice().askFor(variant);
+    model.gate().confirmation().confirm();
+    lab.until(() -> model.twin().shownProperty().get() != null);
+    return Objects.requireNonNull(model.twin().shownProperty().get());
+  }
+}
