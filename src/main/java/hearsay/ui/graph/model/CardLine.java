@@ -7,7 +7,7 @@ import hearsay.ui.graph.style.NumberText;
 
 /// The status line at the bottom of a card.
 record CardLine(String text, LineKind kind) {
-  private static final Texts TEXTS = Texts.of(CardLine.class, "requests");
+  private static final Texts REQUESTS = Texts.of(CardLine.class, "requests");
 
   /// Describes the progress or outcome of a read or a quorum write.
   static CardLine of(ClientRequest request) {
@@ -18,18 +18,18 @@ record CardLine(String text, LineKind kind) {
     return switch (request.status()) {
       case WAITING ->
           new CardLine(
-              TEXTS.get(isRead ? "read.waiting" : "write.waiting", answers, required),
+              REQUESTS.get(isRead ? "read.waiting" : "write.waiting", answers, required),
               LineKind.WAITING);
       case CONFIRMED ->
           new CardLine(
               isRead
-                  ? TEXTS.get("read.confirmed", value)
-                  : TEXTS.get("write.confirmed", answers, required),
+                  ? REQUESTS.get("read.confirmed", value)
+                  : REQUESTS.get("write.confirmed", answers, required),
               LineKind.CONFIRMED);
-      case STALE -> new CardLine(TEXTS.get("read.stale", value), LineKind.WARNING);
-      case UNKNOWN -> new CardLine(TEXTS.get("write.unknown"), LineKind.WARNING);
+      case STALE -> new CardLine(REQUESTS.get("read.stale", value), LineKind.WARNING);
+      case UNKNOWN -> new CardLine(REQUESTS.get("write.unknown"), LineKind.WARNING);
       case FAILED ->
-          new CardLine(TEXTS.get(isRead ? "read.failed" : "write.failed"), LineKind.WARNING);
+          new CardLine(REQUESTS.get(isRead ? "read.failed" : "write.failed"), LineKind.WARNING);
     };
   }
 }

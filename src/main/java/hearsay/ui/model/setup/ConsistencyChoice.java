@@ -9,7 +9,7 @@ import hearsay.ui.model.message.Captions;
 
 /// The consistency level of the running cluster. Application thread only.
 public final class ConsistencyChoice {
-  private static final Texts TEXTS = Texts.of(ConsistencyChoice.class, "consistency");
+  private static final Texts CONSISTENCY = Texts.of(ConsistencyChoice.class, "consistency");
 
   private final RunningCluster running;
   private final CommandGate gate;
@@ -32,12 +32,12 @@ public final class ConsistencyChoice {
   public void set(Consistency wanted) {
     if (!wanted.isEventual()
         && !running.engines().stream().allMatch(each -> each.settings().supportsQuorums())) {
-      captions.showText(TEXTS.phrase("unsupported"));
+      captions.showText(CONSISTENCY.phrase("unsupported"));
       return;
     }
     var initial = running.settings().consistency();
     gate.command(
-        TEXTS.get("changing"),
+        CONSISTENCY.get("changing"),
         cluster -> {
           if (cluster.settings().consistency().equals(initial)) {
             cluster.setConsistency(wanted);
