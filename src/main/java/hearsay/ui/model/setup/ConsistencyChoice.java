@@ -32,7 +32,7 @@ public final class ConsistencyChoice {
   public void set(Consistency wanted) {
     if (!wanted.isEventual()
         && !running.engines().stream().allMatch(each -> each.settings().supportsQuorums())) {
-      captions.showText(CONSISTENCY.phrase("unsupported"));
+      captions.showText(CONSISTENCY.get("unsupported"));
       return;
     }
     var initial = running.settings().consistency();
