@@ -257,11 +257,13 @@ public final class LessonPlayer {
   private void reveal(Task.Question question) {
     setPhase(Phase.REVEALING);
     updateVisit(visit -> visit.revealing(cluster.snapshot().position()));
-    enqueue(question.reveal().commands());
+    var commands = new ArrayList<>(question.reveal().commands());
     // The reveal needs a running cluster, and the student may have paused to think.
     if (snapshots.now().isPaused()) {
-      enqueue(List.of(new Command.Play()));
+      int firstWait = commands.indexOf(new Command.Wait());
+      commands.add(firstWait < 0 ? commands.size() : firstWait, new Command.Play());
     }
+    enqueue(commands);
   }
 
   /// Shows the next hint for the current task. On the summary page, shows the model answer instead.
