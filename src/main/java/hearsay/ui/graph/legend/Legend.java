@@ -70,10 +70,12 @@ public final class Legend extends GridPane {
     pair.setText(SYMBOLS.get("short.pair"));
     unchanged.setText(SYMBOLS.get("short.unchanged"));
     reply.setText(SYMBOLS.get("short.reply"));
-    Visibility.set(reply, isPn && !cluster.consistency().isEventual());
+    var hasQuorums = isPn && !cluster.consistency().isEventual();
+Visibility.set(reply, hasQuorums);
     Visibility.set(entry, hasBadges && isPn);
     Visibility.set(pair, hasBadges && !isPn);
-    Visibility.set(unchanged, hasBadges || isCounterTypeHidden);
+    // A narrow graph has no room for a sixth symbol.
+Visibility.set(unchanged, (hasBadges && !hasQuorums) || isCounterTypeHidden);
     Visibility.set(pushed, !hasBadges);
     Visibility.set(repair, !hasBadges && isPn);
     Visibility.set(digest, rule != null);

@@ -1,5 +1,6 @@
 package hearsay.ui.model.narration;
 
+import hearsay.journal.snapshot.PnOperations;
 import hearsay.base.text.Texts;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Requests;
@@ -51,7 +52,12 @@ public final class QuorumSummary {
             : REQUESTS.get("unavailable", NodeNames.namesOrCount(sides, REQUESTS.get("sides"))));
   }
 
-  /// Explains missing quorums, unknown outcomes and whether reads can be stale.
+  /// If updates were lost but none of them had been confirmed, says so.
+static Optional<String> confirmedKept(ClusterSnapshot now) {
+return now.requests().unknown() > 0 && !PnOperations.lost(now).isEmpty() && PnOperations.stored(now).covers(PnOperations.of(now.confirmedState())) ? Optional.of(REQUESTS.get("confirmed.kept")) : Optional.empty();
+}
+
+/// Explains missing quorums, unknown outcomes and whether reads can be stale.
   static List<String> explanation(ClusterSnapshot now) {
     var lines = new ArrayList<String>();
     var n = now.replicaCount();
@@ -63,7 +69,7 @@ public final class QuorumSummary {
       outOfReach("why.write", w, now).ifPresent(lines::add);
       outOfReach("why.read", r, now).ifPresent(lines::add);
     }
-    if (now.requests().unknown() > 0) {
+    if (confirmedKept(now).isPresent()) { lines.add(REQUESTS.get("why.kept")); } else if (now.requests().unknown() > 0) {
       lines.add(REQUESTS.get("why.unknown"));
     }
     if (!now.consistency().isEventual() || now.requests().staleReads() > 0) {
