@@ -56,6 +56,7 @@ final class GraphNotes extends Pane {
 
   private final Label hint = Styles.styled(new Label(), "hint");
 
+  private boolean isBannerShown;
   private List<Group> groups = List.of();
 
   private final Legend legend = new Legend();
@@ -167,6 +168,10 @@ final class GraphNotes extends Pane {
     legend.setCounterTypeHidden(isHidden);
   }
 
+  void setBannerShown(boolean isShown) {
+    isBannerShown = isShown;
+  }
+
   void hideHint() {
     hint.setVisible(false);
     hasRoomForHint = true;
@@ -211,6 +216,10 @@ final class GraphNotes extends Pane {
       spot = corner(area, cards, hulls, 2);
     }
     put(legend, spot);
+    if (isBannerShown && legend.getLayoutY() <= area.y() + EDGE) {
+      legend.shortenTo((1 - BANNER_WIDTH) * area.right() - EDGE);
+      legend.setLayoutX(area.right() - EDGE - legend.getWidth());
+    }
   }
 
   /// @param clearance the minimum distance from any card, in pixels
@@ -222,11 +231,9 @@ final class GraphNotes extends Pane {
             new Point(right, bottom),
             new Point(area.x() + EDGE, bottom),
             new Point(right, area.y() + EDGE),
-            new Point(right, area.y() + 2),
-            new Point(right, bottom + EDGE - 2))
+            new Point(right, area.y() + 2))
         .map(at -> new Box(at.x(), at.y(), legend.getWidth(), legend.getHeight()))
         .filter(area::contains)
-        .filter(box -> box.y() > area.y() + EDGE || box.x() >= BANNER_WIDTH * area.right())
         .filter(box -> cards.stream().noneMatch(card -> card.grown(clearance).overlaps(box)))
         .filter(box -> hulls.stream().noneMatch(hull -> hull.touches(box)))
         .findFirst();

@@ -288,6 +288,7 @@ public final class GraphView extends Region {
         // A jump may also change the discovery registrations.
         (showing.isJump() && (server.isVisible() || LayoutChanges.differ(before, next)))
             || wasLive != showing.isLive()
+            || before.isPaused() != next.isPaused()
             || places.areMoving()
             || LayoutChanges.differImplicitly(before, next)
             || fresh.stream().anyMatch(entry -> LayoutChanges.affectsLayout(entry.event()))
@@ -309,8 +310,7 @@ public final class GraphView extends Region {
         || isCounting
         || highlights != Highlights.NONE
         || before.nodes() != next.nodes()
-        || before.requests() != next.requests()
-        || before.isPaused() != next.isPaused()) {
+        || before.requests() != next.requests()) {
       refresh();
     }
     paintMessages();
@@ -378,6 +378,8 @@ public final class GraphView extends Region {
     planLinks();
     var label = GroupText.labelSize(groups, textSize().smallest());
     var isHinting = isFirstRun && now.isLive() && !model.lessons().isPlaying();
+    var isInWindow = getScene() != null && getScene().getWindow() != null;
+    notes.setBannerShown(isInWindow && (snapshot.isPaused() || !now.isLive()));
     notes.setCounterTypeHidden(model.question().isSetupHidden());
     notes.show(groups, level(), isHinting, server.isVisible(), snapshot);
     notes.place(area, plan, viewportPane.taken());

@@ -71,15 +71,25 @@ public final class Legend extends GridPane {
     unchanged.setText(SYMBOLS.get("short.unchanged"));
     reply.setText(SYMBOLS.get("short.reply"));
     var hasQuorums = isPn && !cluster.consistency().isEventual();
-Visibility.set(reply, hasQuorums);
+    Visibility.set(reply, hasQuorums);
     Visibility.set(entry, hasBadges && isPn);
     Visibility.set(pair, hasBadges && !isPn);
     // A narrow graph has no room for a sixth symbol.
-Visibility.set(unchanged, (hasBadges && !hasQuorums) || isCounterTypeHidden);
+    Visibility.set(unchanged, (hasBadges && !hasQuorums) || isCounterTypeHidden);
     Visibility.set(pushed, !hasBadges);
     Visibility.set(repair, !hasBadges && isPn);
+    Visibility.set(redundant, true);
+    Visibility.set(lost, true);
     Visibility.set(digest, rule != null);
     Visibility.set(discovery, showsDiscovery);
+  }
+
+  /// Hides the last symbols until the legend fits `width`. The next [#show] restores them.
+  public void shortenTo(double width) {
+    while (getWidth() > width && getManagedChildren().size() > 1) {
+      Visibility.set(getManagedChildren().getLast(), false);
+      autosize();
+    }
   }
 
   public void arrange(boolean isColumn) {

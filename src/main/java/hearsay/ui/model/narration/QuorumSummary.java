@@ -1,12 +1,12 @@
 package hearsay.ui.model.narration;
 
-import hearsay.journal.snapshot.PnOperations;
 import hearsay.base.text.Texts;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Requests;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.PnOperations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,11 +53,15 @@ public final class QuorumSummary {
   }
 
   /// If updates were lost but none of them had been confirmed, says so.
-static Optional<String> confirmedKept(ClusterSnapshot now) {
-return now.requests().unknown() > 0 && !PnOperations.lost(now).isEmpty() && PnOperations.stored(now).covers(PnOperations.of(now.confirmedState())) ? Optional.of(REQUESTS.get("confirmed.kept")) : Optional.empty();
-}
+  static Optional<String> confirmedKept(ClusterSnapshot now) {
+    return now.requests().unknown() > 0
+            && !PnOperations.lost(now).isEmpty()
+            && PnOperations.stored(now).covers(PnOperations.of(now.confirmedState()))
+        ? Optional.of(REQUESTS.get("confirmed.kept"))
+        : Optional.empty();
+  }
 
-/// Explains missing quorums, unknown outcomes and whether reads can be stale.
+  /// Explains missing quorums, unknown outcomes and whether reads can be stale.
   static List<String> explanation(ClusterSnapshot now) {
     var lines = new ArrayList<String>();
     var n = now.replicaCount();
@@ -69,7 +73,9 @@ return now.requests().unknown() > 0 && !PnOperations.lost(now).isEmpty() && PnOp
       outOfReach("why.write", w, now).ifPresent(lines::add);
       outOfReach("why.read", r, now).ifPresent(lines::add);
     }
-    if (confirmedKept(now).isPresent()) { lines.add(REQUESTS.get("why.kept")); } else if (now.requests().unknown() > 0) {
+    if (confirmedKept(now).isPresent()) {
+      lines.add(REQUESTS.get("why.kept"));
+    } else if (now.requests().unknown() > 0) {
       lines.add(REQUESTS.get("why.unknown"));
     }
     if (!now.consistency().isEventual() || now.requests().staleReads() > 0) {

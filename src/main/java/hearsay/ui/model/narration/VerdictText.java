@@ -200,7 +200,10 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
   /// Adds the outcomes of requests. During a partition, the headline names the sides that cannot
   /// confirm writes.
   VerdictText withQuorums(ClusterSnapshot snapshot, Map<String, Tally> lost) {
-    var counts = joined(QuorumSummary.counts(snapshot.requests()), QuorumSummary.confirmedKept(snapshot).orElse(""));
+    var counts =
+        joined(
+            QuorumSummary.counts(snapshot.requests()),
+            QuorumSummary.confirmedKept(snapshot).orElse(""));
     var unavailable = QuorumSummary.unavailable(snapshot);
     if (unavailable.isPresent() && shape == Shape.SLASHES && snapshot.groups().size() > 1) {
       var headline = TEXTS.get("verdict.partitioned", unavailable.get());

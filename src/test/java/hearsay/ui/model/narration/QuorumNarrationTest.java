@@ -77,15 +77,20 @@ class QuorumNarrationTest {
             TEXTS.get("why.overlap", 2, 2, 3));
   }
 
-  @Test void distinguishesTheLossOfAnUnconfirmedWriteFromThatOfAConfirmedOne() {
-story.happens(QuorumStory.timeout()).crash("n3");
-assertThat(VerdictViewModel.judge(story.snapshot()).detail()).contains(TEXTS.get("confirmed.kept"));
+  @Test
+  void distinguishesTheLossOfAnUnconfirmedWriteFromThatOfAConfirmedOne() {
+    story.happens(QuorumStory.timeout()).crash("n3");
+    assertThat(VerdictViewModel.judge(story.snapshot()).detail())
+        .contains(TEXTS.get("confirmed.kept"));
 
-story.happens(new JournalEvent.ConsistencyChanged(Consistency.EVENTUAL)).click("n2", 1).crash("n2");
-assertThat(QuorumSummary.confirmedKept(story.snapshot())).isEmpty();
-}
+    story
+        .happens(new JournalEvent.ConsistencyChanged(Consistency.EVENTUAL))
+        .click("n2", 1)
+        .crash("n2");
+    assertThat(QuorumSummary.confirmedKept(story.snapshot())).isEmpty();
+  }
 
-@Test
+  @Test
   void screenReaderAnnouncesOutcomesButNotProgress() {
     var progress = new JournalEvent.RequestProgressed(QuorumStory.write(Status.WAITING));
 
