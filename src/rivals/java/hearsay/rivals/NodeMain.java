@@ -95,10 +95,12 @@ final class NodeMain {
     }
   }
 
+  /// Pauses between writes. Otherwise, a node whose writes never block would starve the others.
   private long repeatMajority(long endNanos) throws Exception {
     var count = 0L;
     for (; System.nanoTime() - endNanos < 0; count++) {
       engine.addToMajority();
+      TimeUnit.MICROSECONDS.sleep(500);
     }
     return count;
   }
