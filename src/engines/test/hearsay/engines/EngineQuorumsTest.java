@@ -15,6 +15,8 @@ import hearsay.engine.runtime.Outcome;
 import hearsay.journal.event.ClientRequest.Status;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
+import hearsay.teach.lesson.file.LessonLibrary;
+import hearsay.teach.lesson.play.LessonRun;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -22,6 +24,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The same quorum writes and reads have the same outcomes on both engines.
 @Tag("long")
@@ -35,13 +39,34 @@ class EngineQuorumsTest {
 
   @Test
   void pekkoServesOnlyTheMajorityAndRefusesLinearizableReads() throws IOException {
-    var home = EngineHome.find("pekko", Path.of(System.getProperty("hearsay.engines"), "pekko"));
-    try (var cluster = home.start(ClusterSettings.of(3))) {
+    try (var cluster = pekko().start(ClusterSettings.of(3))) {
       play(cluster);
 
       var linearizable = new Consistency(ConsistencyLevel.MAJORITY, ConsistencyLevel.LINEARIZABLE);
       assertThatIllegalArgumentException().isThrownBy(() -> cluster.setConsistency(linearizable));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cant-have-it-all",
+        "stale-read",
+        "timeout-and-retry",
+        "last-ticket",
+        "crashed-or-cut-off"
+      })
+  void lessonHasTheSameAnswersOnBothEngines(String id) throws IOException {
+    var lesson = LessonLibrary.open().find(id, 1).orElseThrow().lesson().orElseThrow();
+
+    var report = LessonRun.play(lesson, pekko(), 1);
+
+    assertThat(report.isSuccess()).as("%s", report).isTrue();
+    assertThat(report.questions()).isEqualTo(LessonRun.play(lesson, 1).questions());
+  }
+
+  private static EngineHome pekko() throws IOException {
+    return EngineHome.find("pekko", Path.of(System.getProperty("hearsay.engines"), "pekko"));
   }
 
   private static void play(Engine cluster) {

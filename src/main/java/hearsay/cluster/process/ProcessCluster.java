@@ -55,7 +55,10 @@ final class ProcessCluster implements Engine {
   private final ProcessJournaler journaler = new ProcessJournaler(journal);
   private final RequestJournaler requests = new RequestJournaler(journal);
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-  private final HttpCaller caller = new HttpCaller(threads);
+
+  /// Does not use [#threads], because the HTTP client fails if its executor stops during a call.
+  private final HttpCaller caller = new HttpCaller(Thread::startVirtualThread);
+
   private final AtomicLong batches = new AtomicLong();
   private final @Nullable LogDirectory data;
 
