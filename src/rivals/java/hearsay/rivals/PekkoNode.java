@@ -23,7 +23,7 @@ final class PekkoNode implements Engine {
   private static final Key<PNCounter> KEY = PNCounterKey.create("counter");
 
   /// One inbound lane saves a thread switch per message. Artery drops messages when its outbound
-  /// queue (3,072 by default) is full, which makes a burst of `WriteAll` updates time out.
+  /// queue (3,072 by default) is full, which can make a burst of `WriteAll` updates time out.
   private static final String TUNED_TRANSPORT =
       "pekko.remote.artery.advanced { inbound-lanes = 1, outbound-message-queue-size = 32768 }\n";
 
