@@ -162,7 +162,7 @@ class ArchitectureTest {
         Room.of(
             "teach.lesson",
             "base.contract engine.crdt engine.protocol engine.fault base.text base.file"
-                + " base.concurrent journal cluster verify.simulation"),
+                + " base.concurrent journal cluster verify.simulation engine.node.quorum"),
         Room.of("ui.model", LAB),
         Room.of("ui.draw", "base.contract ui.model"),
         Room.of("ui.control", "base.contract base.text ui.model"),
