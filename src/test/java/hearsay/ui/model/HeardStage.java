@@ -93,6 +93,7 @@ final class HeardStage implements LessonCluster, AutoCloseable {
       case JournalEvent.FrameEvent _,
           JournalEvent.GossipEvent _,
           JournalEvent.DiscoveryEvent _,
+          JournalEvent.RequestEnded _,
           JournalEvent.ActorRenewed _ ->
           false;
       case JournalEvent.NodeStarted started -> !started.isExternal(); // comes when it comes
