@@ -4,6 +4,7 @@ import atlantafx.base.theme.PrimerDark;
 import atlantafx.base.theme.PrimerLight;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.file.Session;
+import hearsay.ui.draw.BundledFonts;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.graph.legend.Legend;
 import hearsay.ui.model.LabViewModel;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// JavaFX thread only.
 final class OffscreenGraph {
   private static final List<String> SHEETS =
-      List.of("fonts.css", "hearsay.css", "cards.css", "graph.css", "spacetime.css");
+      List.of("hearsay.css", "cards.css", "graph.css", "spacetime.css");
 
   private static final int PASSES = 3;
 
@@ -85,6 +86,7 @@ final class OffscreenGraph {
 
   /// Creates a scene whose theme is independent of the window's.
   static Scene scene(Parent root, PictureExport.Options options) {
+    BundledFonts.install();
     root.getStyleClass().add("picture");
     var scene = new Scene(root, options.width(), options.height());
     scene.setUserAgentStylesheet(

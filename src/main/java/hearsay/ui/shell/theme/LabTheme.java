@@ -3,6 +3,7 @@ package hearsay.ui.shell.theme;
 import atlantafx.base.theme.PrimerDark;
 import atlantafx.base.theme.PrimerLight;
 import hearsay.ui.draw.Argb;
+import hearsay.ui.draw.BundledFonts;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
@@ -17,7 +18,6 @@ import javafx.scene.Scene;
 public record LabTheme(Appearance appearance, Parent root) {
   private static final List<String> SHEETS =
       List.of(
-          "fonts.css",
           "hearsay.css",
           "cards.css",
           "graph.css",
@@ -43,6 +43,7 @@ public record LabTheme(Appearance appearance, Parent root) {
   }
 
   public static void apply(Scene scene, Appearance appearance) {
+    BundledFonts.install();
     var theme = new LabTheme(appearance, scene.getRoot());
     SHEETS.stream().map(LabTheme::sheet).forEach(scene.getStylesheets()::add);
     Stream.of(
