@@ -385,7 +385,8 @@ public final class GraphView extends Region {
     notes.place(area, plan, viewportPane.taken());
     notes.showCounts(links.frame(), treeDisplay.shown(), flights);
     var around = new HullLayout.Surroundings(plan, links.frame(), area, label, notes.taken());
-    var found = HullLayout.hulls(groups, side -> GroupText.title(snapshot, side), around);
+    var isAsking = model.question().isOpen();
+    var found = HullLayout.hulls(groups, side -> GroupText.title(snapshot, side, isAsking), around);
     groupLabels =
         found.stream().flatMap(hull -> hull.labelBounds(label.width(), label.height())).toList();
     notes.avoid(
