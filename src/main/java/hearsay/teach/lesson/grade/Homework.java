@@ -177,9 +177,11 @@ public final class Homework implements AutoCloseable {
       throws IOException, SessionException {
     var lesson = lesson(seed);
     var report = runs.report(lesson, seed);
-    return file.isRecording()
-        ? SessionReplay.mark(lesson, SessionFile.read(file.item().content(), _ -> {}).journal())
-        : file.answers().mark(lesson, report);
+    if (!file.isRecording()) {
+      return RevisedLessons.reviewAnswers(lesson.id(), file.answers().mark(lesson, report));
+    }
+    var journal = SessionFile.read(file.item().content(), _ -> {}).journal();
+    return RevisedLessons.reviewRecording(lesson.id(), journal, SessionReplay.mark(lesson, journal));
   }
 
   @Override

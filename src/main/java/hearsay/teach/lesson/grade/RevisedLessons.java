@@ -1,0 +1,42 @@
+package hearsay.teach.lesson.grade;
+
+import hearsay.base.text.Texts;
+import hearsay.journal.Journal;
+import hearsay.teach.lesson.grade.Grade.Criterion;
+import hearsay.teach.lesson.grade.Grade.Status;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// Flags failures that an earlier version of a built-in lesson could explain. Submissions do not
+/// state which version the student took.
+final class RevisedLessons {
+  private static final Texts TEXTS = Texts.of(RevisedLessons.class);
+
+  /// The earlier version had no quorums and no question on page 4.
+  private static final String CAP = "cant-have-it-all";
+
+  /// In the earlier version, n2 did not add 1 on page 3.
+  private static final String DECREMENTS = "decrements";
+
+  private RevisedLessons() {}
+
+  static List<Criterion> reviewAnswers(String lessonId, List<Criterion> marks) {
+    return switch (lessonId) {
+      case CAP -> flag(marks, mark -> mark.name().equals("page 4") && mark.status() == Status.UNANSWERED);
+      case DECREMENTS -> flag(marks, mark -> mark.name().equals("page 3") && mark.status() == Status.WRONG);
+      default -> marks;
+    };
+  }
+
+  static List<Criterion> reviewRecording(String lessonId, Journal journal, List<Criterion> marks) {
+    var mayBeOlder =
+        lessonId.equals(DECREMENTS) || (lessonId.equals(CAP) && journal.latest().consistency().isEventual());
+    return mayBeOlder ? flag(marks, mark -> mark.status() == Status.WRONG) : marks;
+  }
+
+  private static List<Criterion> flag(List<Criterion> marks, Predicate<Criterion> isDoubtful) {
+    return marks.stream()
+        .map(mark -> isDoubtful.test(mark) ? Criterion.byHand(mark.name(), TEXTS.get("revised", mark.comment())) : mark)
+        .toList();
+  }
+}
