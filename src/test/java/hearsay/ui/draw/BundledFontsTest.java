@@ -28,6 +28,8 @@ class BundledFontsTest {
     var file = folder.resolve("my fonts #1 100%.otf");
     Files.copy(Path.of("assets/fonts/Inter-Regular.otf"), file);
 
-    assertThat(BundledFonts.load(file.toUri().toURL())).extracting(Font::getFamily).isEqualTo("Inter");
+    assertThat(BundledFonts.load(file.toUri().toURL()))
+        .extracting(Font::getFamily)
+        .isEqualTo("Inter");
   }
 }

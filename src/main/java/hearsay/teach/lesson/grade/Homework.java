@@ -181,7 +181,8 @@ public final class Homework implements AutoCloseable {
       return RevisedLessons.reviewAnswers(lesson.id(), file.answers().mark(lesson, report));
     }
     var journal = SessionFile.read(file.item().content(), _ -> {}).journal();
-    return RevisedLessons.reviewRecording(lesson.id(), journal, SessionReplay.mark(lesson, journal));
+    return RevisedLessons.reviewRecording(
+        lesson.id(), journal, SessionReplay.mark(lesson, journal));
   }
 
   @Override

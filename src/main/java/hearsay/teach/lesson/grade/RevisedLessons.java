@@ -22,21 +22,28 @@ final class RevisedLessons {
 
   static List<Criterion> reviewAnswers(String lessonId, List<Criterion> marks) {
     return switch (lessonId) {
-      case CAP -> flag(marks, mark -> mark.name().equals("page 4") && mark.status() == Status.UNANSWERED);
-      case DECREMENTS -> flag(marks, mark -> mark.name().equals("page 3") && mark.status() == Status.WRONG);
+      case CAP ->
+          flag(marks, mark -> mark.name().equals("page 4") && mark.status() == Status.UNANSWERED);
+      case DECREMENTS ->
+          flag(marks, mark -> mark.name().equals("page 3") && mark.status() == Status.WRONG);
       default -> marks;
     };
   }
 
   static List<Criterion> reviewRecording(String lessonId, Journal journal, List<Criterion> marks) {
     var mayBeOlder =
-        lessonId.equals(DECREMENTS) || (lessonId.equals(CAP) && journal.latest().consistency().isEventual());
+        lessonId.equals(DECREMENTS)
+            || (lessonId.equals(CAP) && journal.latest().consistency().isEventual());
     return mayBeOlder ? flag(marks, mark -> mark.status() == Status.WRONG) : marks;
   }
 
   private static List<Criterion> flag(List<Criterion> marks, Predicate<Criterion> isDoubtful) {
     return marks.stream()
-        .map(mark -> isDoubtful.test(mark) ? Criterion.byHand(mark.name(), TEXTS.get("revised", mark.comment())) : mark)
+        .map(
+            mark ->
+                isDoubtful.test(mark)
+                    ? Criterion.byHand(mark.name(), TEXTS.get("revised", mark.comment()))
+                    : mark)
         .toList();
   }
 }

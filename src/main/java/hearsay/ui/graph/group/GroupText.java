@@ -37,8 +37,8 @@ public final class GroupText {
     return TEXTS.get("side", group.letter());
   }
 
-  /// Names a side. While quorums are in use, the title says whether the side has a majority,
-  /// unless that could give away the answer to an open question.
+  /// Names a side. While quorums are in use, the title says whether the side has a majority, unless
+  /// that could give away the answer to an open question.
   public static String title(ClusterSnapshot snapshot, Group group, boolean isQuestionOpen) {
     return isQuestionOpen || snapshot.consistency().isEventual() || snapshot.groups().size() == 1
         ? title(group)

@@ -25,7 +25,8 @@ class RevisedLessonsTest {
   })
   void flagsOnlyChangedQuestions(String lesson, String page, Status given, Status expected) {
     assertThat(RevisedLessons.reviewAnswers(lesson, List.of(new Criterion(page, "", given))))
-        .map(Criterion::status).containsExactly(expected);
+        .map(Criterion::status)
+        .containsExactly(expected);
   }
 
   @ParameterizedTest
@@ -40,7 +41,10 @@ class RevisedLessonsTest {
     var story = Story.of(CounterRule.PN, "n1").happens(new JournalEvent.ConsistencyChanged(level));
     var journal = Journal.recorded(story.snapshot(), List.of());
 
-    assertThat(RevisedLessons.reviewRecording(lesson, journal, List.of(new Criterion("claim", "unmet"))))
-        .map(Criterion::status).containsExactly(expected);
+    assertThat(
+            RevisedLessons.reviewRecording(
+                lesson, journal, List.of(new Criterion("claim", "unmet"))))
+        .map(Criterion::status)
+        .containsExactly(expected);
   }
 }
