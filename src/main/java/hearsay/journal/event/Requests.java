@@ -5,6 +5,7 @@ import hearsay.engine.crdt.PnCounter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 
@@ -15,6 +16,7 @@ import org.pcollections.PMap;
 /// @param current each node's newest request, until the node restarts or takes a write with W = 1
 /// @param confirmed the number of confirmed quorum writes
 /// @param unknown the number of quorum writes whose outcome is unknown
+/// @param atLevelChange the totals when the consistency level last changed; null if it never has
 public record Requests(
     Consistency consistency,
     CounterState confirmedState,
@@ -25,14 +27,38 @@ public record Requests(
     long confirmed,
     long unknown,
     long staleReads,
-    long failedReads) {
+    long failedReads,
+    @Nullable Outcomes atLevelChange) {
   public static final Requests NONE = startingFrom(PnCounter.empty());
 
   /// Returns a summary without requests, in which the writes in `confirmedState` are confirmed.
   public static Requests startingFrom(CounterState confirmedState) {
     PMap<String, ClientRequest> none = HashTreePMap.empty();
     return new Requests(
-        Consistency.EVENTUAL, confirmedState, HashTreePMap.empty(), none, none, none, 0, 0, 0, 0);
+        Consistency.EVENTUAL,
+        confirmedState,
+        HashTreePMap.empty(),
+        none,
+        none,
+        none,
+        0,
+        0,
+        0,
+        0,
+        null);
+  }
+
+  /// The number of requests that ended in each way.
+  public record Outcomes(long confirmed, long unknown, long staleReads, long failedReads) {}
+
+  /// Counts the requests that have ended since the consistency level last changed.
+  public Outcomes sinceLevelChange() {
+    var earlier = atLevelChange == null ? new Outcomes(0, 0, 0, 0) : atLevelChange;
+    return new Outcomes(
+        confirmed - earlier.confirmed(),
+        unknown - earlier.unknown(),
+        staleReads - earlier.staleReads(),
+        failedReads - earlier.failedReads());
   }
 
   public Optional<ClientRequest> latest(String node) {

@@ -183,7 +183,8 @@ public final class StoredNames {
     members(
         Requests.class,
         "consistency confirmedState open current lastReads lastWrites confirmed unknown "
-            + "staleReads failedReads");
+            + "staleReads failedReads atLevelChange");
+    members(Requests.Outcomes.class, "confirmed unknown staleReads failedReads");
   }
 
   // The base snapshot

@@ -24,6 +24,7 @@ final class RequestFold {
   private long unknown;
   private long staleReads;
   private long failedReads;
+  private Requests.@Nullable Outcomes atLevelChange;
 
   RequestFold(Requests start) {
     consistency = start.consistency();
@@ -36,6 +37,7 @@ final class RequestFold {
     unknown = start.unknown();
     staleReads = start.staleReads();
     failedReads = start.failedReads();
+    atLevelChange = start.atLevelChange();
   }
 
   Requests requests() {
@@ -49,13 +51,19 @@ final class RequestFold {
         confirmed,
         unknown,
         staleReads,
-        failedReads);
+        failedReads,
+        atLevelChange);
   }
 
   /// Applies an event that `nodes` already reflects.
   void accept(JournalEvent event, NodeFold nodes) {
     switch (event) {
-      case JournalEvent.ConsistencyChanged changed -> consistency = changed.consistency();
+      case JournalEvent.ConsistencyChanged changed -> {
+        if (!consistency.equals(changed.consistency())) {
+          atLevelChange = new Requests.Outcomes(confirmed, unknown, staleReads, failedReads);
+        }
+        consistency = changed.consistency();
+      }
       case JournalEvent.RequestStarted(var request) -> {
         open = open.plus(request.id(), request);
         current = current.plus(request.node(), request);

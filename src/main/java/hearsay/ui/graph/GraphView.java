@@ -384,7 +384,9 @@ public final class GraphView extends Region {
     notes.show(groups, level(), isHinting, server.isVisible(), snapshot);
     notes.place(area, plan, viewportPane.taken());
     notes.showCounts(links.frame(), treeDisplay.shown(), flights);
-    var around = new HullLayout.Surroundings(plan, links.frame(), area, label, notes.taken());
+    var around =
+        new HullLayout.Surroundings(plan, links.frame(), area, label, notes.taken())
+            .withRequestLabels(snapshot);
     var isAsking = model.question().isOpen();
     var found = HullLayout.hulls(groups, side -> GroupText.title(snapshot, side, isAsking), around);
     groupLabels =

@@ -15,6 +15,8 @@ import hearsay.ui.shell.menu.ClusterMenus;
 import hearsay.ui.shell.menu.EngineBanner;
 import hearsay.ui.shell.menu.FileMenu;
 import javafx.beans.binding.Bindings;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.css.PseudoClass;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
@@ -39,6 +41,7 @@ final class TwinFrame extends HBox {
   private final FileMenu files;
 
   private final LabViewModel first;
+  private final BooleanProperty areCostsComparable = new SimpleBooleanProperty();
 
   private final Label mainHeading;
   private final Region mainVerdict;
@@ -119,7 +122,13 @@ final class TwinFrame extends HBox {
     getChildren().remove(twinColumn);
     twinColumn = null;
     twinVerdict = null;
+    areCostsComparable.unbind();
     if (model != null) {
+      var here = first.snapshotProperty();
+      var there = model.snapshotProperty();
+      areCostsComparable.bind(
+          Bindings.createBooleanBinding(
+              () -> CostText.areComparable(here.get(), there.get()), here, there));
       LocalizedBindings.bind(
           mainHeading.textProperty(),
           twin::mainTitle,
@@ -160,7 +169,7 @@ final class TwinFrame extends HBox {
   /// The heading of a cluster in a comparison. If there is room, the heading also shows the cost of
   /// spreading the last update, because hop counts alone can make the slower cluster look faster.
   /// JavaFX thread only.
-  private static final class TwinHeading extends Label {
+  private final class TwinHeading extends Label {
     /// An estimate of the average character width, in ems.
     private static final double LETTER = 0.55;
 
@@ -175,7 +184,12 @@ final class TwinFrame extends HBox {
       var cost = new Label();
       cost.setId(id + "Cost");
       cost.getStyleClass().add("twin-cost");
-      cost.textProperty().bind(story.costProperty().map(CostText::brief));
+      cost.textProperty()
+          .bind(
+              Bindings.createStringBinding(
+                  () -> areCostsComparable.get() ? story.costProperty().getValue().brief() : "",
+                  areCostsComparable,
+                  story.costProperty()));
       graphicProperty()
           .bind(
               Bindings.createObjectBinding(

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.group;
 
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.ui.graph.card.CardPane;
 import hearsay.ui.graph.geometry.Box;
@@ -33,6 +34,9 @@ public final class HullLayout {
 
   /// The distance, in pixels, by which outlines may extend beyond the graph area when zoomed in.
   private static final double BEYOND = 20;
+
+  /// How far a request label extends below its card, in ems.
+  private static final double REQUEST_LABEL_EM = 1.3;
 
   private static final double LABEL_STEP = 12;
   private static final double CLEARANCE = 4;
@@ -70,8 +74,23 @@ public final class HullLayout {
   ///
   /// @param label the size of a full label
   /// @param notes the bounds of other labels to avoid
-  public record Surroundings(
-      CardPlan plan, LinkFrame links, Box area, Box label, List<Box> notes) {}
+  public record Surroundings(CardPlan plan, LinkFrame links, Box area, Box label, List<Box> notes) {
+
+    /// Reserves room for a request label below every card once the cluster uses reads or quorums,
+    /// so that side labels do not move with each request.
+    public Surroundings withRequestLabels(ClusterSnapshot snapshot) {
+      if (snapshot.trackedRequests() == null || plan.metrics().size() == CardSize.DOT) {
+        return this;
+      }
+      var taken = new ArrayList<>(notes);
+      var height = REQUEST_LABEL_EM * plan.metrics().em();
+      for (var card : plan.boxes().values()) {
+        var overhang = card.width() / 8; // a label can be a quarter wider than its card
+        taken.add(new Box(card.x() - overhang, card.bottom(), card.width() + 2 * overhang, height));
+      }
+      return new Surroundings(plan, links, area, label, taken);
+    }
+  }
 
   static List<Hull> hulls(List<Group> groups, Surroundings around) {
     return hulls(groups, GroupText::title, around);

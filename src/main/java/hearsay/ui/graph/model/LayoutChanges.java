@@ -30,6 +30,7 @@ public final class LayoutChanges {
     return one.links().size() != other.links().size()
         || !one.sides().equals(other.sides())
         || !one.consistency().equals(other.consistency())
+        || (one.trackedRequests() == null) != (other.trackedRequests() == null)
         || (one.clockRate() != other.clockRate()
             && other.links().values().stream()
                 .map(LinkSnapshot::faults)

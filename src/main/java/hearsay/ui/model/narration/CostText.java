@@ -53,6 +53,12 @@ public record CostText(String text, String brief) {
         TEXTS.get("cost.brief", time, cost.frames()));
   }
 
+  /// Whether two clusters' costs can be compared. A cost covers only the spread of an update and
+  /// omits its confirmation, so the consistency levels must be equal.
+  public static boolean areComparable(ClusterSnapshot one, ClusterSnapshot other) {
+    return one.consistency().equals(other.consistency());
+  }
+
   private static boolean isOver(Spread.Cost cost) {
     return cost.frames() > 0 && cost.inFlight() == 0;
   }

@@ -20,14 +20,15 @@ public final class QuorumSummary {
 
   private QuorumSummary() {}
 
-  /// Lists the counts that are not zero, as in "2 confirmed, 1 waiting".
+  /// Lists the non-zero counts since the level last changed, as in "2 confirmed, 1 waiting".
   public static String counts(Requests requests) {
+    var ended = requests.sinceLevelChange();
     return Stream.of(
-            Map.entry("count.confirmed", requests.confirmed()),
+            Map.entry("count.confirmed", ended.confirmed()),
             Map.entry("count.waiting", requests.pending()),
-            Map.entry("count.unknown", requests.unknown()),
-            Map.entry("count.stale", requests.staleReads()),
-            Map.entry("count.failed", requests.failedReads()))
+            Map.entry("count.unknown", ended.unknown()),
+            Map.entry("count.stale", ended.staleReads()),
+            Map.entry("count.failed", ended.failedReads()))
         .filter(count -> count.getValue() > 0)
         .map(count -> REQUESTS.get(count.getKey(), count.getValue()))
         .collect(Collectors.joining(", "));

@@ -1,0 +1,50 @@
+package hearsay.ui.model.narration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.base.text.Texts;
+import hearsay.journal.Story;
+import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.ClientRequest.Status;
+import hearsay.journal.event.Consistency;
+import hearsay.journal.event.JournalEvent;
+import hearsay.ui.QuorumStory;
+import org.junit.jupiter.api.Test;
+
+class ConsistencyChangeTest {
+  private static final Texts TEXTS = Texts.of(QuorumSummary.class, "requests");
+  private final Story story = QuorumStory.waiting().happens(QuorumStory.timeout());
+
+  @Test
+  void statusCountsRestartWhenTheLevelChangesButTotalsRemain() {
+    choose(Consistency.EVENTUAL);
+    story
+        .happens(
+            new JournalEvent.RequestStarted(
+                new ClientRequest(2, "n1", 0, Status.WAITING, 1, 1, null)))
+        .happens(
+            new JournalEvent.RequestEnded(
+                new ClientRequest(2, "n1", 0, Status.STALE, 1, 1, story.node("n1").state())));
+    choose(Consistency.EVENTUAL);
+    assertThat(QuorumSummary.counts(story.snapshot().requests()))
+        .isEqualTo(TEXTS.get("count.stale", 1));
+
+    choose(Consistency.MAJORITY);
+    var requests = story.snapshot().requests();
+    assertThat(QuorumSummary.counts(requests)).isEmpty();
+    assertThat(requests.staleReads()).isOne();
+    assertThat(requests.unknown()).isOne();
+  }
+
+  @Test
+  void costsAreComparableOnlyAtTheSameLevel() {
+    var majority = QuorumStory.waiting().snapshot();
+    assertThat(CostText.areComparable(majority, story.snapshot())).isTrue();
+    choose(Consistency.EVENTUAL);
+    assertThat(CostText.areComparable(majority, story.snapshot())).isFalse();
+  }
+
+  private void choose(Consistency level) {
+    story.happens(new JournalEvent.ConsistencyChanged(level));
+  }
+}
