@@ -17,6 +17,7 @@ import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -48,6 +49,7 @@ class CrowdOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void allAreArmedByOneKeyStayPaintedAndCountTogether() {
     lab.robot().push(KeyCode.CONTROL, KeyCode.A);
     lab.until(() -> lab.viewModel().operations().armed().size() == NODES);
@@ -59,6 +61,7 @@ class CrowdOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void anOpenCardIsClosedByEscapeAndByAClickThatCutsNoLink() {
     lab.click(lab.center("n1"));
     lab.until(() -> lab.isShown("#plus-n1"));
@@ -143,6 +146,7 @@ class CrowdOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void whyShowsWhereTheOneStandsThatHasNotHeard() {
     lab.run(() -> lab.viewModel().links().isolate("n42"));
     lab.untilSnapshot(now -> now.groups().size() == 2);
@@ -155,6 +159,7 @@ class CrowdOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void theTreeOfAClickIsDrawnThoughNothingElseChangesThePicture() {
     // Or the nodes would take their places along it, for which all is drawn anew.
     lab.run(() -> lab.viewModel().positions().put("n1", new double[] {0.5, 0.5}));
@@ -191,6 +196,7 @@ class CrowdOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void theHalvesAreThoseThatAreSeenWhenTheyAreChosenAndNotWhenTheMenuOpened() {
     var leftmost = lab.onFx(() -> lab.viewModel().partitions().leftToRight().subList(0, 2));
     lab.click("#partition");
@@ -205,6 +211,7 @@ class CrowdOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void enterAfterAWholeNameTakesThatNodeAndNotTheNextThatBeginsSo() {
     lab.run(() -> ((GraphView) lab.node("#graph")).search());
     lab.until(() -> lab.isShown("#nodeSearch"));
