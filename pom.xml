@@ -113,7 +113,8 @@
 
     <pluginManagement>
       <plugins>
-        <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
+        <!-- jpackage makes its Windows launchers read-only, and only "force" deletes such files. -->
+        <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version><configuration><force>true</force></configuration></plugin>
         <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
         <!-- Newer versions use the jar tool of the JDK that runs Maven, which may be too old for module-info. -->
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.0.2</version></plugin>
@@ -216,7 +217,7 @@
           <!-- Print only failures and totals. The details are in target/surefire-reports. -->
           <statelessTestsetInfoReporter><disable>true</disable></statelessTestsetInfoReporter>
           <argLine>@{argLine} -XX:+UseSerialGC -Duser.language=en -Duser.country= -Dglass.platform=${fx.test.platform} -Dprism.order=sw -Djava.awt.headless=true
-            -Dtestfx.robot.move_max_count=20 -Dtestfx.robot.write_sleep=0
+            -Dtestfx.robot.move_max_count=20 -Dtestfx.robot.write_sleep=0 -Dpicocli.ansi=false
             -XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=src/test/compiler-directives.txt
             -XX:-DisplayVMOutput
             --enable-native-access=javafx.graphics ${hearsay.windowClass}
