@@ -278,7 +278,7 @@
         <configuration>
           <mainClass>hearsay/hearsay.cli.Main</mainClass>
           <options>
-            <option>--enable-native-access=javafx.graphics</option>
+            <option>--enable-native-access=javafx.graphics,hearsay</option>
             <option>${hearsay.windowClass}</option>
             <option>-Dpicocli.trimQuotes=true</option>
             <option>${hearsay.java}</option>
@@ -459,6 +459,7 @@
         <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>5.7.0</version><scope>test</scope></dependency>
         <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-distributed-data_2.13</artifactId><version>${pekko.version}</version><scope>test</scope></dependency>
         <dependency><groupId>org.jgroups</groupId><artifactId>jgroups</artifactId><version>5.5.7.Final</version><scope>test</scope></dependency>
+        <dependency><groupId>org.jgroups</groupId><artifactId>jgroups-raft</artifactId><version>1.1.4.Final</version><scope>test</scope></dependency>
       </dependencies>
     </profile>
 
@@ -638,7 +639,7 @@
                     <option>@src/deploy/jpackage/${jpackage.platform}.args</option>
                   </additionalOptions>
                   <javaOptions>
-                    <javaOption>--enable-native-access=javafx.graphics</javaOption>
+                    <javaOption>--enable-native-access=javafx.graphics,hearsay</javaOption>
                     <javaOption>${hearsay.windowClass}</javaOption>
                   </javaOptions>
                 </configuration>

@@ -23,17 +23,23 @@ final class Cluster implements AutoCloseable {
   private final Path directory;
   private final List<Integer> ports;
   private final List<NodeProcess> nodes = new ArrayList<>();
+  private final boolean mayStartInOrder;
   private long total;
 
-  private Cluster(Contestant contestant, Path directory, List<Integer> ports) {
+  private Cluster(
+      Contestant contestant, Path directory, List<Integer> ports, boolean mayStartInOrder) {
     this.contestant = contestant;
     this.directory = directory;
     this.ports = ports;
+    this.mayStartInOrder = mayStartInOrder;
   }
 
   /// Starts all at once, and returns when all are ready.
-  static Cluster start(Contestant contestant, int size, Path directory) throws IOException {
-    var cluster = new Cluster(contestant, directory, Place.freePorts(size));
+  ///
+  /// @param mayStartInOrder see [Place#mayStartInOrder]
+  static Cluster start(Contestant contestant, int size, Path directory, boolean mayStartInOrder)
+      throws IOException {
+    var cluster = new Cluster(contestant, directory, Place.freePorts(size), mayStartInOrder);
     try {
       for (var i = 0; i < size; i++) {
         cluster.nodes.add(cluster.startNode(i));
@@ -49,7 +55,8 @@ final class Cluster implements AutoCloseable {
   }
 
   private NodeProcess startNode(int index) throws IOException {
-    return NodeProcess.start(contestant, new Place(index, ports, directory.resolve("n" + index)));
+    return NodeProcess.start(
+        contestant, new Place(index, ports, directory.resolve("n" + index), mayStartInOrder));
   }
 
   List<NodeProcess> nodes() {
@@ -85,21 +92,37 @@ final class Cluster implements AutoCloseable {
     return nodes.get(writer).number();
   }
 
-  /// Runs a warm-up command of [NodeMain] on all nodes. Then waits until their JIT compilers have
-  /// caught up, for at most half as long again.
-  ///
-  /// @return the number of updates made
-  long warmUp(String command, Duration duration) throws IOException, InterruptedException {
-    var end = System.nanoTime() + duration.toNanos();
-    var updates = sum(command, end, total);
-    total += updates;
-    many(0, 0);
-    long compiled;
-    do {
-      compiled = sum("compiled");
-      TimeUnit.MILLISECONDS.sleep(300);
-    } while (sum("compiled") > compiled && System.nanoTime() - end < duration.toNanos() / 2);
-    return updates;
+  /// Makes one linearizable read and returns its duration in nanoseconds. Fails if it is stale.
+  long linearizable(int reader) throws IOException {
+    nodes.get(reader).tell("linearizable", System.nanoTime() + NOTICE_NANOS, total);
+    return nodes.get(reader).number();
+  }
+
+  /// Makes every node write continuously until [#stopWriting].
+  void startWriting() throws IOException {
+    sum("start-writing");
+  }
+
+  /// Returns the number of writes since [#startWriting].
+  long stopWriting() throws IOException {
+    var writes = sum("stop-writing");
+    total += writes;
+    return writes;
+  }
+
+  /// Runs a warm-up command of [NodeMain] on all nodes.
+  void warmUp(String command, Duration duration) throws IOException {
+    total += sum(command, System.nanoTime() + duration.toNanos(), total);
+  }
+
+  /// Returns the time that the JIT compilers of all nodes have spent so far.
+  long compilationMillis() throws IOException {
+    return sum("compiled");
+  }
+
+  /// Returns the number of updates so far.
+  long total() {
+    return total;
   }
 
   private long sum(String command, long... numbers) throws IOException {

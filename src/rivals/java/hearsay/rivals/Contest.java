@@ -2,7 +2,6 @@ package hearsay.rivals;
 
 import com.hazelcast.core.Hazelcast;
 import hearsay.bench.Machine;
-import hearsay.rivals.Selection.Measurement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,9 +11,9 @@ import org.apache.pekko.actor.ActorSystem;
 import org.jgroups.JChannel;
 
 /// `mvn -Privals verify -Drivals="…"`: every contestant does the same, on clusters of each size.
+/// The contestants alternate over several rounds, each time with new processes.
 final class Contest {
   private static final int SMALL = 3;
-  private static final int LARGE = 10;
   private static final int AT_ONCE = 10_000;
   private static final int STEADY_OPERATIONS = 500;
   private static final long STEADY_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -29,7 +28,7 @@ final class Contest {
 
   private Contest(Selection selection, Path directory) {
     this.selection = selection;
-    this.table = new Table(selection.contestants());
+    this.table = new Table(selection.contestants(), selection.rounds());
     this.directory = directory;
   }
 
@@ -50,8 +49,10 @@ final class Contest {
       System.out.println(about.getName() + " " + about.getImplementationVersion());
     }
     for (var size : selection.sizes()) {
-      for (var contestant : selection.contestants()) {
-        contest.measure(contestant, size);
+      for (var round = 0; round < selection.rounds(); round++) {
+        for (var contestant : selection.order(round)) {
+          contest.measure(contestant, size, round);
+        }
       }
       contest.table.lines().forEach(System.out::println);
     }
@@ -59,13 +60,30 @@ final class Contest {
   }
 
   /// Measures latency on a cluster of its own, so that the other measurements cannot affect it.
-  private void measure(Contestant contestant, int size) throws InterruptedException {
-    System.out.println(size + " nodes: " + contestant.engine() + ", " + contestant.settings());
-    var folder = directory.resolve(Selection.key(contestant) + "-" + size);
+  private void measure(Contestant contestant, int size, int round) throws InterruptedException {
+    var measurements = selection.measurements(contestant, size);
+    if (measurements.isEmpty()) {
+      return;
+    }
+    System.out.printf(
+        "Round %d, %d nodes: %s, %s%n",
+        round + 1, size, contestant.engine(), contestant.settings());
+    var folder =
+        directory.resolve("%s-%d-%d".formatted(Selection.key(contestant), size, round + 1));
+    var latencies = measurements.stream().filter(Measurement::isLatency).toList();
+    var results = table.column(contestant, round);
     try {
-      latency(contestant, size, folder.resolve("latency"));
-      if (size == SMALL && (selection.has(Measurement.COST) || selection.has(Measurement.LOSS))) {
-        costAndLoss(contestant, folder.resolve("cost"));
+      if (!latencies.isEmpty()) {
+        var started = System.nanoTime();
+        try (var cluster = Cluster.start(contestant, size, folder.resolve("latency"), true)) {
+          cluster.many(1, 0);
+          System.out.printf("  ready after %d ms%n", (System.nanoTime() - started) / 1_000_000);
+          new LatencyRun(cluster, latencies, results)
+              .run(selection.warmUpPerNode().multipliedBy(size));
+        }
+      }
+      if (latencies.size() < measurements.size()) {
+        costAndLoss(contestant, measurements, results, folder.resolve("cost"));
       }
     } catch (IOException e) {
       hasFailed = true;
@@ -73,78 +91,47 @@ final class Contest {
     }
   }
 
-  private void latency(Contestant contestant, int size, Path folder)
-      throws IOException, InterruptedException {
-    var hasMajority =
-        selection.has(Measurement.MAJORITY) && size < LARGE && contestant.hasMajorityWrites();
-    if (!hasMajority && !selection.has(Measurement.VISIBLE)) {
-      return;
-    }
-    var warmUp = selection.warmUpPerNode().multipliedBy(size);
-    try (var cluster = Cluster.start(contestant, size, folder)) {
-      cluster.many(1, 0);
-      if (selection.has(Measurement.VISIBLE)) {
-        var updates = cluster.warmUp("warm-visible", warmUp);
-        put(contestant, "update visible on " + size, updates, Latencies.sample(cluster::one, size));
-      }
-      if (hasMajority) {
-        var updates = cluster.warmUp("warm-majority", warmUp);
-        put(
-            contestant,
-            "majority write on " + size,
-            updates,
-            Latencies.sample(cluster::majority, size));
-        cluster.many(0, 0); // fails unless all nodes reach the exact total
-      }
-    }
-  }
-
-  private void put(Contestant contestant, String row, long warmUpUpdates, Latencies latencies) {
-    System.out.printf(
-        "  %d samples after %d warm-up updates%n", latencies.nanos().size(), warmUpUpdates);
-    table.put(contestant, row + " nodes, median", "ms", latencies.medianMillis());
-    table.put(contestant, row + " nodes, 99th percentile", "ms", latencies.p99Millis());
-  }
-
-  private void costAndLoss(Contestant contestant, Path folder)
+  private static void costAndLoss(
+      Contestant contestant, List<Measurement> measurements, Table.Column results, Path folder)
       throws IOException, InterruptedException {
     var started = System.nanoTime();
-    try (var cluster = Cluster.start(contestant, SMALL, folder)) {
+    try (var cluster = Cluster.start(contestant, SMALL, folder, false)) {
       cluster.many(1, 0);
       var start = System.nanoTime() - started;
       var atOnce = cluster.many(AT_ONCE, 0);
-      if (selection.has(Measurement.COST)) {
-        table.put(contestant, "10,000 at once, until the exact total", "ms", atOnce / 1e6);
-        table.put(contestant, "from start to the first operation seen by all", "ms", start / 1e6);
-        usage(contestant, cluster);
+      if (measurements.contains(Measurement.COST)) {
+        results.put("Convergence after 10,000 updates", "ms", atOnce / 1e6);
+        results.put("Start-up until the first update is visible", "ms", start / 1e6);
+        usage(cluster, results);
       }
-      if (selection.has(Measurement.LOSS)) {
-        loss(contestant, cluster);
+      if (measurements.contains(Measurement.LOSS)) {
+        loss(cluster, results);
       }
     }
   }
 
-  private void usage(Contestant contestant, Cluster cluster)
+  private static void usage(Cluster cluster, Table.Column results)
       throws IOException, InterruptedException {
     var nodes = cluster.nodes();
     var bytes = Usage.bytesSent(nodes);
     cluster.many(STEADY_OPERATIONS, STEADY_GAP_NANOS);
     var perOperation = (Usage.bytesSent(nodes) - bytes) / STEADY_OPERATIONS;
-    table.put(contestant, "bytes per operation, at 100 a second", "B", perOperation);
-    table.put(contestant, "memory of a node", "MiB", Usage.residentMebibytes(nodes));
+    results.put("Traffic per update, at 100 updates/s", "B", perOperation);
+    results.put("Memory per node", "MiB", Usage.residentMebibytes(nodes));
     TimeUnit.SECONDS.sleep(IDLE_SECONDS);
     var cpu = Usage.cpuMillis(nodes);
     TimeUnit.SECONDS.sleep(IDLE_SECONDS);
     var perSecond = (Usage.cpuMillis(nodes) - cpu) / IDLE_SECONDS / nodes.size();
-    table.put(contestant, "CPU of a node at rest, a second", "ms", perSecond);
+    results.put("Idle CPU per node", "ms/s", perSecond);
   }
 
   /// The first node is killed, which is more than the others where there is a coordinator.
-  private void loss(Contestant contestant, Cluster cluster)
+  private static void loss(Cluster cluster, Table.Column results)
       throws IOException, InterruptedException {
     var loss = cluster.kill(0, ACKNOWLEDGED, KILL_GAP_NANOS);
     var thousands = loss.acknowledged() / 1e3;
-    table.put(contestant, "lost of 1,000 acknowledged, node killed", "", loss.lost() / thousands);
-    table.put(contestant, "the same, once the node is back", "", loss.lostForGood() / thousands);
+    results.put(
+        "Updates missing after a crash, of 1,000 acknowledged", "", loss.lost() / thousands);
+    results.put("Updates still missing after the restart", "", loss.lostForGood() / thousands);
   }
 }

@@ -25,7 +25,9 @@ enum Contestant {
   JGROUPS_PLATFORM(
       "JGroups COUNTER",
       "for low latency, platform threads",
-      place -> new JGroupsNode(place, true, false));
+      place -> new JGroupsNode(place, true, false)),
+  JGROUPS_RAFT("jgroups-raft", "log in memory", place -> RaftNode.start(place, false)),
+  JGROUPS_RAFT_LOG("jgroups-raft", "log on disk, with fsync", place -> RaftNode.start(place, true));
 
   private final String engine;
   private final String settings;
@@ -47,8 +49,13 @@ enum Contestant {
     return settings;
   }
 
-  boolean hasMajorityWrites() {
-    return this != HAZELCAST && this != HAZELCAST_TUNED;
+  boolean supports(Measurement measurement) {
+    var isRaft = this == JGROUPS_RAFT || this == JGROUPS_RAFT_LOG;
+    return switch (measurement) {
+      case VISIBLE, COST, LOSS -> !isRaft;
+      case MAJORITY -> this != HAZELCAST && this != HAZELCAST_TUNED;
+      case READ, BUSY_READ -> isRaft || this == HEARSAY || this == HEARSAY_LOG;
+    };
   }
 
   Engine start(Place place) throws Exception {

@@ -17,6 +17,11 @@ interface Engine {
     throw new UnsupportedOperationException("this engine has no majority writes");
   }
 
+  /// Returns a value that contains every majority write confirmed, and every value read, before.
+  default long readLinearizably() throws Exception {
+    throw new UnsupportedOperationException("this engine has no linearizable reads");
+  }
+
   /// What the node shows whoever asks it now.
   long read() throws Exception;
 }

@@ -56,10 +56,20 @@ record HearsayNode(StandaloneNode node, boolean isMajority) implements Engine {
 
   @Override
   public void addToMajority() throws IOException {
-    var outcome = node.runner().write(1, 0, ConsistencyLevel.MAJORITY, TIMEOUT_NANOS).join();
-    if (!(outcome instanceof QuorumOutcome.Confirmed)) {
-      throw new IOException("not confirmed: " + outcome);
+    confirmed(node.runner().write(1, 0, ConsistencyLevel.MAJORITY, TIMEOUT_NANOS).join());
+  }
+
+  @Override
+  public long readLinearizably() throws IOException {
+    var outcome = node.runner().read(ConsistencyLevel.LINEARIZABLE, TIMEOUT_NANOS).join();
+    return confirmed(outcome).state().value().longValueExact();
+  }
+
+  private static QuorumOutcome.Confirmed confirmed(QuorumOutcome outcome) throws IOException {
+    if (outcome instanceof QuorumOutcome.Confirmed confirmed) {
+      return confirmed;
     }
+    throw new IOException("not confirmed: " + outcome);
   }
 
   @Override

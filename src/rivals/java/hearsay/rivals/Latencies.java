@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/// The latencies of isolated updates, in ascending order.
+/// The latencies of isolated requests, in ascending order.
 record Latencies(List<Long> nanos) {
   private static final int PILOT_SAMPLES = 7;
-  private static final int SAMPLES = 210;
+  private static final int SAMPLES = 120;
 
   /// A setting whose pilot samples have a higher median gets only [#SLOW_SAMPLES].
   private static final int SLOW_MILLIS = 100;
@@ -25,8 +25,8 @@ record Latencies(List<Long> nanos) {
   private static final int SLOW_JITTER_MILLIS = 1_000;
 
   interface Probe {
-    /// Makes one update on the given node and returns its latency in nanoseconds.
-    long measure(int writer) throws IOException;
+    /// Makes one request on the given node and returns its latency in nanoseconds.
+    long measure(int node) throws IOException;
   }
 
   Latencies {
@@ -55,9 +55,9 @@ record Latencies(List<Long> nanos) {
     return percentileMillis(50);
   }
 
-  /// Returns the 99th percentile, or NaN if there are too few samples to estimate it.
-  double p99Millis() {
-    return nanos.size() < SAMPLES ? Double.NaN : percentileMillis(99);
+  /// Returns the 95th percentile, or NaN if there are too few samples to estimate it.
+  double p95Millis() {
+    return nanos.size() < SAMPLES ? Double.NaN : percentileMillis(95);
   }
 
   /// Uses the nearest-rank method.

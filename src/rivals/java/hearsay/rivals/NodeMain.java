@@ -7,11 +7,13 @@ import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// The process of one node: does what its input says, line by line, and answers each with a line.
 /// Times are of the system's one clock for all processes.
@@ -19,9 +21,12 @@ final class NodeMain {
   /// Delays the answer to a sample, so that reporting it takes no CPU from nodes that still work.
   private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(3);
 
+  private static final int WARM_UP_PAUSE_MICROS = 500;
+
   private final Engine engine;
   private final Place place;
   private final PrintStream answers;
+  private @Nullable BackgroundWriter writer;
 
   private NodeMain(Engine engine, Place place, PrintStream answers) {
     this.place = place;
@@ -60,6 +65,10 @@ final class NodeMain {
       case "majority" -> majority(numbers.get(0));
       case "warm-visible" -> takeTurns(numbers.get(0), numbers.get(1));
       case "warm-majority" -> repeatMajority(numbers.get(0));
+      case "linearizable" -> linearizable(numbers.get(0), numbers.get(1));
+      case "warm-read" -> repeatRead(numbers.get(0));
+      case "start-writing" -> startWriting();
+      case "stop-writing" -> Objects.requireNonNull(writer).stop();
       case "compiled" -> ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
       case "read" -> read();
       default -> throw new IOException("unknown: " + command);
@@ -82,6 +91,25 @@ final class NodeMain {
     return afterPause(System.nanoTime() - started);
   }
 
+  /// Makes one linearizable read and returns its duration.
+  ///
+  /// @throws IOException if the read misses one of the writes that are known to be confirmed
+  private long linearizable(long atNanos, long confirmed) throws Exception {
+    sleepUntil(atNanos);
+    var started = System.nanoTime();
+    var value = engine.readLinearizably();
+    var nanos = System.nanoTime() - started;
+    if (value < confirmed) {
+      throw new IOException("stale read: %d after %d confirmed writes".formatted(value, confirmed));
+    }
+    return afterPause(nanos);
+  }
+
+  private long startWriting() {
+    writer = new BackgroundWriter(engine);
+    return 0;
+  }
+
   /// Makes an update whenever the previous node's update is visible, and returns how many it made.
   /// A burst would be batched, and so would not warm up the code for a single update.
   private long takeTurns(long endNanos, long initialValue) throws Exception {
@@ -100,9 +128,18 @@ final class NodeMain {
     var count = 0L;
     for (; System.nanoTime() - endNanos < 0; count++) {
       engine.addToMajority();
-      TimeUnit.MICROSECONDS.sleep(500);
+      TimeUnit.MICROSECONDS.sleep(WARM_UP_PAUSE_MICROS);
     }
     return count;
+  }
+
+  /// Reads at the pace of [#repeatMajority], and returns 0 because it makes no updates.
+  private long repeatRead(long endNanos) throws Exception {
+    while (System.nanoTime() - endNanos < 0) {
+      engine.readLinearizably();
+      TimeUnit.MICROSECONDS.sleep(WARM_UP_PAUSE_MICROS);
+    }
+    return 0;
   }
 
   private static long afterPause(long answer) throws InterruptedException {

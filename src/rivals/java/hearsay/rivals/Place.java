@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 /// @param index from 0
 /// @param ports of all nodes, in their order
 /// @param directory for what it keeps on disk, its own
-record Place(int index, List<Integer> ports, Path directory) {
+/// @param mayStartInOrder whether it may wait for the first node, because start-up is not measured
+record Place(int index, List<Integer> ports, Path directory, boolean mayStartInOrder) {
   static final String HOST = "127.0.0.1";
 
   Place {
@@ -23,12 +24,17 @@ record Place(int index, List<Integer> ports, Path directory) {
   /// As the arguments of a process.
   List<String> toArguments() {
     var numbers = Stream.concat(Stream.of(index), ports.stream()).map(String::valueOf);
-    return Stream.concat(Stream.of(directory.toString()), numbers).toList();
+    return Stream.concat(Stream.of(directory.toString(), String.valueOf(mayStartInOrder)), numbers)
+        .toList();
   }
 
   static Place of(List<String> arguments) {
-    var ports = arguments.subList(2, arguments.size()).stream().map(Integer::valueOf).toList();
-    return new Place(Integer.parseInt(arguments.get(1)), ports, Path.of(arguments.get(0)));
+    var ports = arguments.subList(3, arguments.size()).stream().map(Integer::valueOf).toList();
+    return new Place(
+        Integer.parseInt(arguments.get(2)),
+        ports,
+        Path.of(arguments.get(0)),
+        Boolean.parseBoolean(arguments.get(1)));
   }
 
   /// So many that nobody listens on now.
