@@ -1,6 +1,6 @@
 // The space–time diagram and the value chart. Uses the nodes of graph.js.
 const colour = name => getComputedStyle(document.documentElement).getPropertyValue('--' + name);
-const SEEN = Math.max(8 * longest, 10000 * pace), RIGHT = 12, TOP = 28;
+const SEEN = Math.max(8 * longest, 10000 * pace), RIGHT = 12, TOP = 28, AXIS = 18, FUNNEL = 18;
 const title = node => stateOf(node, data.end).title;
 const rows = nodes.filter(node => node.box).sort((one, other) => title(one).localeCompare(title(other), 'en', { numeric: true }));
 const LEFT = Math.min(170, Math.max(60, ...rows.map(node => 12 + 8 * title(node).length)));
@@ -55,10 +55,37 @@ function drawOutcomes(pen, x, y) {
   });
 }
 
-function drawDiagram(now) {
-  const gap = rows.length > 12 ? 14 : 24, [pen, width] = canvas('diagram', gap * rows.length + TOP);
+// The diagram follows the cluster clock and shows only the time around `now`. Returns that span, and its ends as
+// player times within the recording.
+const playerClock = swapped(data.clock), realClock = swapped(data.real);
+function span(now) {
   const end = now + SEEN / 4, begin = end - SEEN;
-  const x = time => LEFT + (time - begin) / SEEN * (width - LEFT - RIGHT);
+  const first = begin <= clusterTime(data.begin) ? data.begin : along(playerClock, begin);
+  return { begin, end, first, last: Math.min(data.end, along(playerClock, end)) };
+}
+const diagramX = (begin, width) => at => LEFT + (at - begin) / SEEN * (width - LEFT - RIGHT);
+
+// Marks round times below the diagram. A pause takes no space, so labels that would overlap are left out.
+function drawAxis(pen, x, y, width, first, last) {
+  const from = along(data.real, first), to = along(data.real, last);
+  const least = Math.max(10, (to - from) * 80 / Math.max(80, x(clusterTime(last)) - x(clusterTime(first))));
+  const step = [1, 2, 5, 10].map(factor => factor * 10 ** Math.floor(Math.log10(least))).find(size => size >= least);
+  pen.fillStyle = pen.strokeStyle = colour('muted');
+  let free = 0;
+  for (let real = Math.ceil(from / step) * step; real <= to; real += step) {
+    const at = x(clusterTime(along(realClock, real))), words = told(0, real + 1e-3).slice(0, step < 100 ? undefined : -1);
+    const half = pen.measureText(words).width / 2;
+    if (at - half < free || at + half > width) continue;
+    line(pen, at, y, at, y + 4);
+    pen.fillText(words, at - half, y + 12);
+    free = at + half + 8;
+  }
+}
+
+function drawDiagram(now) {
+  const gap = rows.length > 12 ? 14 : 24, height = gap * (rows.length - 1) + TOP + 10;
+  const [pen, width] = canvas('diagram', height + AXIS + 2), { begin, end, first, last } = span(now), x = diagramX(begin, width);
+  drawAxis(pen, x, height, width, first, last);
   const y = number => TOP + rows.indexOf(nodes[number]) * gap;
   rows.forEach((node, row) => {
     pen.strokeStyle = colour('line');
@@ -68,7 +95,7 @@ function drawDiagram(now) {
   });
   pen.save();
   pen.beginPath();
-  pen.rect(LEFT, 0, width, 1e4);
+  pen.rect(LEFT, 0, width, height);
   pen.clip();
   drawTroubles(pen, x, y);
   pen.lineWidth = 1.6;
@@ -107,10 +134,24 @@ function drawDiagram(now) {
 const NUMBER = 6, numbers = nodes.flatMap(node => node.states.filter((value, at) => at % STATES === NUMBER && value !== null));
 const lowest = numbers.reduce((one, other) => Math.min(one, other), 0), highest = numbers.reduce((one, other) => Math.max(one, other), 1);
 
+// The chart shows the whole recording. A funnel leads from the diagram to the part of the chart that it enlarges.
+function drawFunnel(pen, x, width, bottom) {
+  const { begin, first, last } = span(clusterTime(time)), above = at => diagramX(begin, width)(clusterTime(at));
+  pen.strokeStyle = colour('muted');
+  pen.lineWidth = 1;
+  pen.setLineDash([3, 3]);
+  pen.beginPath();
+  [[above(first), 0], [x(first), FUNNEL], [x(first), bottom], [x(last), bottom], [x(last), FUNNEL], [above(last), 0]]
+    .forEach(point => pen.lineTo(...point));
+  pen.stroke();
+  pen.setLineDash([]);
+}
+
 function drawValues(time) {
-  const height = 96, [pen, width] = canvas('values', height + 14);
+  const height = 96 + FUNNEL, [pen, width] = canvas('values', height + 14);
   const x = at => LEFT + (at - data.begin) / length * (width - LEFT - RIGHT);
-  const y = value => height - 14 - (value - lowest) / (highest - lowest) * (height - 28);
+  const y = value => height - 14 - (value - lowest) / (highest - lowest) * (height - 28 - FUNNEL);
+  drawFunnel(pen, x, width, height - 8);
   pen.fillStyle = colour('muted');
   pen.fillText(brief(highest), 4, y(highest), LEFT - 8);
   pen.fillText(brief(lowest), 4, y(lowest), LEFT - 8);
@@ -133,5 +174,5 @@ function drawValues(time) {
   }
   pen.globalAlpha = 1;
   pen.strokeStyle = colour('ink');
-  line(pen, x(time), 0, x(time), height - 8);
+  line(pen, x(time), FUNNEL, x(time), height - 8);
 }

@@ -79,7 +79,7 @@ document.addEventListener('keydown', event => {
 window.addEventListener('resize', () => show(time));
 // A URL fragment such as #12.5 or #0:12.5 sets the start time.
 const linked = () => Math.round(location.hash.slice(1).split(':').reduce((sum, part) => 60 * sum + Number(part), 0) * 1000);
-const asked = () => linked() ? along(swapped(data.real), linked()) : data.start;
+const asked = () => linked() ? along(realClock, linked()) : data.start;
 window.addEventListener('hashchange', () => jump(asked()));
 if (matchMedia('(prefers-color-scheme: dark)').matches) document.documentElement.classList.add('dark');
 play(false);
