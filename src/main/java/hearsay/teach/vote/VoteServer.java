@@ -142,11 +142,17 @@ public final class VoteServer implements AutoCloseable {
               "/",
               rate.limit(
                   request ->
-                      Response.text("text/html; charset=utf-8", page)
+                      Response.text("text/html; charset=utf-8", pageWith(current))
                           .withHeader("Content-Security-Policy", POLICY)
                           .withHeader("Referrer-Policy", "no-referrer"))),
           Route.get("/round", rate.limit(request -> Response.ok(describe(current)))),
           Route.post("/vote", rate.limit(this::vote)));
+    }
+
+    /// Embeds the round, so that the page shows the question without a second request. Escaping `<`
+    /// keeps a lesson's text from ending the script element.
+    private String pageWith(Round round) {
+      return page.replace("{/* round */}", describe(round).toString().replace("<", "\\u003c"));
     }
 
     private static JsonNode describe(Round round) {

@@ -164,6 +164,12 @@ public final class ClassVotes {
     }
   }
 
+  /// Serves the voting page on the address that the user named, instead of a private address of
+  /// this machine. A loopback address allows a rehearsal without a network.
+  public void useHost(InetAddress host) {
+    phonePage.useHost(host);
+  }
+
   /// Enables phone voting on the local address `at`, or on the default address if `at` is null.
   public void enablePhones(@Nullable InetAddress at) {
     if (vote(page).isOpen()) {

@@ -24,6 +24,12 @@ final class PhonePage {
       new ReadOnlyObjectWrapper<>(PhoneAccess.OFF);
   private @Nullable CompletableFuture<Opened> opening;
   private @Nullable VoteServer server;
+  private @Nullable InetAddress host;
+
+  /// Makes `address` the only address on which later servers may listen.
+  void useHost(InetAddress address) {
+    host = address;
+  }
 
   ReadOnlyObjectProperty<PhoneAccess> accessProperty() {
     return access.getReadOnlyProperty();
@@ -40,18 +46,21 @@ final class PhonePage {
     }
     close();
     access.set(new PhoneAccess.Opening());
-    opening = sockets.submit(() -> start(at, paper));
+    var named = host;
+    opening = sockets.submit(() -> start(named, at, paper));
   }
 
-  private static Opened start(@Nullable InetAddress at, Ballot paper) throws IOException {
-    var choices = LocalAddresses.find();
+  private static Opened start(@Nullable InetAddress host, @Nullable InetAddress at, Ballot paper)
+      throws IOException {
+    var choices = host == null ? LocalAddresses.find() : List.of(host);
     if (choices.isEmpty()) {
       return new Opened(new PhoneAccess.NoNetwork(), Optional.empty());
     }
     var chosen = at != null && choices.contains(at) ? at : choices.getFirst();
     var started = VoteServer.start(chosen, paper);
-    var open =
-        new PhoneAccess.Open(started.url(), chosen, choices, LocalAddresses.omittedRoute(choices));
+    var omitted =
+        host == null ? LocalAddresses.omittedRoute(choices) : Optional.<InetAddress>empty();
+    var open = new PhoneAccess.Open(started.url(), chosen, choices, omitted);
     return new Opened(open, Optional.of(started));
   }
 
