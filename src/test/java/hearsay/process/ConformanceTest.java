@@ -64,8 +64,7 @@ class ConformanceTest {
         children.start(
             "check", List.of("check-node", node.address(), "--case", "It refuses random bytes"));
 
-    check.awaitLine(
-        line -> line.startsWith("✓ hostile: " + CaseTitles.of("It refuses random bytes")));
+    check.awaitLine(line -> line.startsWith("✓ hostile: " + CaseTitles.of("random-bytes")));
     check.awaitLine(line -> line.contains("──▶ not a single valid frame: "));
     check.awaitLine(line -> line.matches("all +1 of +1"));
     assertThat(check.process().waitFor()).isZero();
@@ -82,8 +81,7 @@ class ConformanceTest {
     var check = check("check", member, "framing");
     var refused = check("refused", stranger, "framing");
 
-    check.awaitLine(
-        line -> line.startsWith("✓ framing: " + CaseTitles.of("It counts the news of a frame")));
+    check.awaitLine(line -> line.startsWith("✓ framing: " + CaseTitles.of("applies-update")));
     assertThat(check.process().waitFor()).as("%s", check.lines()).isZero();
     refused.awaitLine(line -> line.contains("untrusted CA"));
     assertThat(refused.process().waitFor()).isEqualTo(1);

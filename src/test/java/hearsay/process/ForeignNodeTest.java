@@ -112,6 +112,8 @@ class ForeignNodeTest {
               judgement ->
                   judgement.outcome() == CaseResult.Outcome.PASSED
                       || judgement.topic() == Topic.OPTIONAL);
+      assertThat(examination.json().path("mark").asString(""))
+          .isEqualTo(language == Language.PYTHON_PART0 ? "" : "excellent");
     }
   }
 

@@ -51,17 +51,17 @@ class PlantedWireBugsTest {
       delimiter = '|',
       textBlock =
           """
-          makefile("rb")          | makefile("rb", 0)       | It reads a frame byte by byte
-          exactly(stream, 12)     | exactly(stream, 13)     | It passes over frames of the other rule
-          << 7 * i                | << 8 * i                | It reads totals of one to nine bytes
-          max(ours[0], theirs[0]) | ours[0] + theirs[0]     | It counts once what it is told twice
-          a > after               | a >= after              | It tells what lies above a lower bound
-          (a[1], *tally)          | tally                   | It tells a newcomer all it knows, and then has the same hash
-          version = sum(plus +    | version = sum(plus -    | It says a version of increments plus decrements
-          PAGE = 2**20, 2**62, 2000 | PAGE = 2**20, 2**62, 9000 | It tells a state of more than 1 MiB in several frames
-          a <= last               | a == last               | It refuses actors that descend
-          or size > MAX_BODY      | or size > 2**32         | It refuses a body of 4 GiB
-          time.sleep(1)           | time.sleep(60)          | It stays on the list
+          makefile("rb")          | makefile("rb", 0)       | byte-by-byte
+          exactly(stream, 12)     | exactly(stream, 13)     | skips-other-counter
+          << 7 * i                | << 8 * i                | varint-lengths
+          max(ours[0], theirs[0]) | ours[0] + theirs[0]     | duplicate-update
+          a > after               | a >= after              | lower-bound
+          (a[1], *tally)          | tally                   | full-state
+          version = sum(plus +    | version = sum(plus -    | summary-version
+          PAGE = 2**20, 2**62, 2000 | PAGE = 2**20, 2**62, 9000 | large-state
+          a <= last               | a == last               | descending-replica-ids
+          or size > MAX_BODY      | or size > 2**32         | body-of-4-gib
+          time.sleep(1)           | time.sleep(60)          | heartbeats
           """)
   void eachIsFoundByACaseThatNamesIt(String right, String wrong, String found) throws Exception {
     var source = Files.readString(EXAMPLE);
@@ -75,6 +75,29 @@ class PlantedWireBugsTest {
         .matches(judgement -> !judgement.message().isEmpty());
   }
 
+  @Test
+  void aReplyMayBeSplitAndMayStartWithAnEmptyState() throws Exception {
+    var source = Files.readString(EXAMPLE);
+    var whole = "return told(lacking) if";
+    var split = "return [(STATE, listed(p)) for p in [[], *([e] for e in lacking.items())]] if";
+    assertThat(source).contains(whole);
+
+    assertThat(judge(source.replace(whole, split), "both-bounds"))
+        .extracting(CaseResult::outcome)
+        .containsExactly(CaseResult.Outcome.PASSED);
+  }
+
+  @Test
+  void aNodeWithoutUpdatesOfItsOwnCannotPassTheRestartTopic() throws Exception {
+    var source = Files.readString(EXAMPLE);
+    var update = "merge({actor: (1, 0)})";
+    assertThat(source).contains(update);
+
+    assertThat(judge(source.replace(update, ""), "new-incarnation"))
+        .extracting(CaseResult::outcome)
+        .containsExactly(CaseResult.Outcome.SKIPPED);
+  }
+
   private List<CaseResult> judge(String source, String wanted) throws Exception {
     assumeTrue(ForeignNodeTest.isTherePython(), "there is no python3 here to run the example");
     var node = Files.writeString(directory.resolve("node.py"), source);
@@ -86,7 +109,12 @@ class PlantedWireBugsTest {
       var address = PeerAddress.parse(Api.listed(discovery.url()).getFirst());
       var subject =
           new NodeUnderTest(
-              address, CounterRule.PN, discovery.url(), null, null, NodeUnderTest.DEFAULT_TIMEOUT);
+              address,
+              CounterRule.PN,
+              discovery.url(),
+              () -> {},
+              null,
+              NodeUnderTest.DEFAULT_TIMEOUT);
       return ConformanceSuite.run(subject, wanted::equals).results();
     }
   }

@@ -4,9 +4,9 @@ import java.io.IOException;
 
 /// One conformance test case.
 ///
-/// @param name the stable identifier used in reports
+/// @param id the stable identifier, which [CaseTitles] maps to a title
 /// @param rule the protocol requirement being tested
-record Case(Topic topic, String name, String rule, Check check) {
+record Case(Topic topic, String id, Rule rule, Check check) {
   @FunctionalInterface
   interface Check {
     /// Runs the case against the node under test.

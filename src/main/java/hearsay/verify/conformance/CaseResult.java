@@ -10,7 +10,7 @@ import java.util.List;
 /// @param millis the duration of the case
 public record CaseResult(
     Topic topic,
-    String name,
+    String id,
     String rule,
     Outcome outcome,
     String message,
@@ -23,7 +23,7 @@ public record CaseResult(
   public enum Outcome {
     PASSED,
     FAILED,
-    /// The case was skipped and does not affect the score.
+    /// The case could not run. It does not fail the run, but it earns no [Mark].
     SKIPPED
   }
 }

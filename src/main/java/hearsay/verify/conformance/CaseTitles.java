@@ -3,34 +3,39 @@ package hearsay.verify.conformance;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/// Maps the stable name of a case to the title shown in reports.
+/// Maps the ID of a case to its title and its other names. An unknown ID stands for itself.
 public final class CaseTitles {
-  private static final Map<String, String> TITLES = load();
+  private static final Map<String, List<String>> ROWS = load();
 
   private CaseTitles() {}
 
-  /// Returns the title, or the name itself if the case has no separate title.
-  public static String of(String name) {
-    return TITLES.getOrDefault(key(name), name);
+  /// Returns the title shown in reports.
+  public static String of(String id) {
+    return aliases(id).get(1);
   }
 
-  /// Strips spaces and punctuation from a case name. This makes the key independent of the locale,
-  /// which determines the digit separators of any numbers in the name.
-  private static String key(String name) {
-    return name.replaceAll("\\W", "");
+  /// Returns the value of the JSON field `name`, which grading scripts may rely on.
+  static String jsonName(String id) {
+    return aliases(id).get(2);
   }
 
-  private static Map<String, String> load() {
+  /// Returns every text that selects the case, starting with its ID, title and JSON name.
+  static List<String> aliases(String id) {
+    return ROWS.getOrDefault(id, List.of(id, id, id));
+  }
+
+  private static Map<String, List<String>> load() {
     try (var in = Objects.requireNonNull(CaseTitles.class.getResourceAsStream("titles.txt"))) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8)
           .lines()
-          .filter(connection -> !connection.startsWith("#"))
-          .map(connection -> connection.split(" \\| ", 2))
-          .collect(Collectors.toMap(row -> key(row[0]), row -> row[1]));
+          .filter(line -> !line.startsWith("#"))
+          .map(line -> List.of(line.split(" \\| ")))
+          .collect(Collectors.toMap(List::getFirst, row -> row));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

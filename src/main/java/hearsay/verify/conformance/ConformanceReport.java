@@ -1,10 +1,12 @@
 package hearsay.verify.conformance;
 
+import hearsay.base.text.Texts;
 import hearsay.engine.net.http.Json;
 import hearsay.verify.conformance.CaseResult.Outcome;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +18,13 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param stopReason the message given to every case that was not run, or null if all ran
 public record ConformanceReport(
     String node, List<CaseResult> results, @Nullable String stopReason) {
+  private static final Texts TEXTS = Texts.of(ConformanceReport.class);
+
   public ConformanceReport {
     results = List.copyOf(results);
   }
 
+  /// Returns whether no case failed and at least one passed. Skipped cases affect only the mark.
   public boolean isPassed() {
     return count(results, Outcome.FAILED) == 0 && count(results, Outcome.PASSED) > 0;
   }
@@ -37,18 +42,34 @@ public record ConformanceReport(
     }
     byTopic().forEach((topic, some) -> lines.add(scoreLine(topic.title(), some)));
     lines.add(scoreLine("all", results));
+    Mark.of(results).ifPresent(mark -> lines.addAll(lines(mark)));
     if (stopReason != null) {
       lines.addAll(List.of("", stopReason));
     }
     return lines;
   }
 
+  private List<String> lines(Mark mark) {
+    var lines = new ArrayList<>(List.of("", TEXTS.get("mark", title(mark))));
+    mark.next()
+        .ifPresent(next -> lines.add(TEXTS.get("next_mark", title(next), missingTopics(next))));
+    return lines;
+  }
+
+  private String missingTopics(Mark mark) {
+    return mark.missingTopics(results).stream().map(Topic::title).collect(Collectors.joining(", "));
+  }
+
+  private static String title(Mark mark) {
+    return TEXTS.get("mark." + mark.code());
+  }
+
   private static List<String> lines(CaseResult result) {
     var lines = new ArrayList<String>();
     lines.add(
         "%s %s: %s"
-            .formatted(
-                sign(result.outcome()), result.topic().title(), CaseTitles.of(result.name())));
+            .formatted(sign(result.outcome()), result.topic().title(), CaseTitles.of(result.id())));
+    lines.add("  ID: " + result.id());
     lines.add("  Rule: " + result.rule());
     if (!result.message().isEmpty()) {
       lines.add("  " + result.message());
@@ -76,15 +97,15 @@ public record ConformanceReport(
 
   private static String scoreLine(String title, List<CaseResult> some) {
     long passed = count(some, Outcome.PASSED);
-    long failed = count(some, Outcome.FAILED);
+
     var reasons =
         some.stream()
             .filter(result -> result.outcome() == Outcome.SKIPPED)
             .collect(Collectors.groupingBy(CaseResult::message, Collectors.counting()));
-    long skipped = some.size() - passed - failed;
+    long skipped = count(some, Outcome.SKIPPED);
     var text = reasons.size() == 1 ? " skipped: " + reasons.keySet().iterator().next() : " skipped";
     return "%-10s %3d of %3d%s"
-        .formatted(title, passed, passed + failed, skipped == 0 ? "" : ", " + skipped + text);
+        .formatted(title, passed, some.size(), skipped == 0 ? "" : ", " + skipped + text);
   }
 
   public ObjectNode json() {
@@ -92,6 +113,7 @@ public record ConformanceReport(
     if (stopReason != null) {
       root.put("stopReason", stopReason);
     }
+    Mark.of(results).ifPresent(mark -> root.put("mark", mark.code()));
     var topics = root.putObject("topics");
     byTopic()
         .forEach(
@@ -100,6 +122,7 @@ public record ConformanceReport(
                     .putObject(topic.title())
                     .put("passed", count(some, Outcome.PASSED))
                     .put("failed", count(some, Outcome.FAILED))
+                    .put("skipped", count(some, Outcome.SKIPPED))
                     .put("leftOut", count(some, Outcome.SKIPPED)));
     var cases = root.putArray("cases");
     for (var result : results) {
@@ -107,9 +130,12 @@ public record ConformanceReport(
           cases
               .addObject()
               .put("topic", result.topic().title())
-              .put("name", result.name())
-              .put("title", CaseTitles.of(result.name()))
+              .put("id", result.id())
+              .put("name", CaseTitles.jsonName(result.id()))
+              .put("title", CaseTitles.of(result.id()))
               .put("rule", result.rule())
+              .put("status", result.outcome().name().toLowerCase(Locale.ROOT))
+              .put("message", result.message())
               .put("outcome", name(result.outcome()))
               .put("words", result.message())
               .put("millis", result.millis());

@@ -8,6 +8,7 @@ import hearsay.verify.conformance.CaseResult.Outcome;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -71,7 +72,7 @@ public final class ConformanceSuite {
         .toList();
   }
 
-  /// Runs the cases whose topic, name or title matches the filter.
+  /// Runs the cases whose topic, ID or any alias matches the filter.
   ///
   /// @throws IOException if the node cannot be reached
   public static ConformanceReport run(NodeUnderTest target, Predicate<String> isWanted)
@@ -80,8 +81,8 @@ public final class ConformanceSuite {
         cases(target.rule()).stream()
             .filter(
                 each ->
-                    Stream.of(each.topic().title(), each.name(), CaseTitles.of(each.name()))
-                        .anyMatch(isWanted))
+                    isWanted.test(each.topic().title())
+                        || CaseTitles.aliases(each.id()).stream().anyMatch(isWanted))
             .toList();
     return new ConformanceSuite(target, ownAddress(target)).run(wanted);
   }
@@ -92,6 +93,8 @@ public final class ConformanceSuite {
       return connection.ownAddress();
     } catch (TestConnection.HandshakeTimeoutException e) {
       throw new IOException(TEXTS.get("silent.handshake", node), e);
+    } catch (SocketTimeoutException e) {
+      throw new IOException("Cannot connect to " + node + " in time. " + TEXTS.get("timeout"), e);
     } catch (SSLException e) {
       throw new IOException(node + " cannot be checked: " + TlsRejection.of(e).detail(), e);
     } catch (IOException e) {
@@ -148,7 +151,7 @@ public final class ConformanceSuite {
   private CaseResult runCase(Case each, int number) throws InterruptedException {
     if (needsAnswer(each.topic()) && silence.confirmSilence()) {
       return new CaseResult(
-          each.topic(), each.name(), each.rule(), Outcome.FAILED, stopReason(), List.of(), 0);
+          each.topic(), each.id(), each.rule().text(), Outcome.FAILED, stopReason(), List.of(), 0);
     }
     long startNanos = System.nanoTime();
     var transcript = new Transcript(silence::recordAnswer);
@@ -163,6 +166,9 @@ public final class ConformanceSuite {
     } catch (CaseFailedException e) {
       outcome = Outcome.FAILED;
       text = String.valueOf(e.getMessage());
+    } catch (SocketTimeoutException | TestConnection.HandshakeTimeoutException e) {
+      outcome = Outcome.FAILED;
+      text = "The node did not accept a connection in time. " + TEXTS.get("timeout");
     } catch (ConnectException e) {
       outcome = Outcome.FAILED;
       text = "The node no longer accepts connections and may have crashed: " + e.getMessage();
@@ -172,8 +178,8 @@ public final class ConformanceSuite {
     }
     return new CaseResult(
         each.topic(),
-        each.name(),
-        each.rule(),
+        each.id(),
+        each.rule().text(),
         outcome,
         text,
         transcript.entries(),

@@ -14,10 +14,6 @@ import java.util.function.Function;
 
 /// Conformance cases for digest exchange. The node must receive no other updates while they run.
 final class DigestCases {
-  private static final String SUMMARY =
-      "A digest contains the sender's replica ID (actor), value, version and state hash.";
-  private static final String REPAIR =
-      "When digests differ, each node sends the entries that the other is missing.";
 
   private DigestCases() {}
 
@@ -25,45 +21,25 @@ final class DigestCases {
     return List.of(
         new Case(
             DIGESTS,
-            "It tells a newcomer all it knows, and then has the same hash",
-            "Nodes with equal states must compute equal hashes.",
+            "full-state",
+            Rule.DIGEST_DIFFERS,
             context -> context.pn().synchronize(PnCounter.empty())),
         new Case(
-            DIGESTS,
-            "It takes what a peer knows that it was never pushed",
-            REPAIR,
-            DigestCases::fetchesMissingEntries),
+            DIGESTS, "missed-updates", Rule.DIGEST_DIFFERS, DigestCases::fetchesMissingEntries),
         new Case(
             DIGESTS,
-            "It says a value of increments minus decrements",
-            SUMMARY,
+            "summary-value",
+            Rule.SUMMARY,
             context -> expectReported(context, PnCounter::value, StateDigest::value)),
         new Case(
             DIGESTS,
-            "It says a version of increments plus decrements",
-            SUMMARY,
+            "summary-version",
+            Rule.SUMMARY,
             context -> expectReported(context, PnCounter::version, StateDigest::version)),
-        new Case(
-            DIGESTS,
-            "It says a value below zero",
-            "The value is a signed 128-bit integer.",
-            DigestCases::reportsNegativeValue),
-        new Case(
-            DIGESTS,
-            "It answers an equal digest by a DIGEST_ACK",
-            "A node answers a matching DIGEST with a DIGEST_ACK, which shows the peer that it is"
-                + " alive.",
-            DigestCases::acknowledges),
-        new Case(
-            DIGESTS,
-            "It answers with its own hash, and not with the one it was sent",
-            SUMMARY,
-            DigestCases::repliesWithOwnHash),
-        new Case(
-            DIGESTS,
-            "It calls itself by one actor",
-            "Every digest carries the sender's current replica ID (actor).",
-            DigestCases::keepsItsActor));
+        new Case(DIGESTS, "negative-value", Rule.SUMMARY, DigestCases::reportsNegativeValue),
+        new Case(DIGESTS, "digest-ack", Rule.DIGEST_MATCHES, DigestCases::acknowledges),
+        new Case(DIGESTS, "own-fingerprint", Rule.SUMMARY, DigestCases::repliesWithOwnFingerprint),
+        new Case(DIGESTS, "same-replica-id", Rule.SAME_REPLICA_ID, DigestCases::keepsItsActor));
   }
 
   private static void fetchesMissingEntries(CaseContext context)
@@ -123,10 +99,11 @@ final class DigestCases {
         }
       }
     }
-    throw new CaseFailedException("The node never sent a DIGEST_ACK with the matching hash.");
+    throw CaseFailedException.timeout(
+        "The node never sent a DIGEST_ACK with the matching fingerprint.");
   }
 
-  private static void repliesWithOwnHash(CaseContext context)
+  private static void repliesWithOwnFingerprint(CaseContext context)
       throws IOException, InterruptedException {
     var pn = context.pn();
     var all = pn.synchronize(PnCounter.empty());
@@ -137,7 +114,7 @@ final class DigestCases {
         pn.receiveUntil(() -> pn.digest().hash().equals(wrong), CaseContext.RETRY_NANOS);
     if (isEcho) {
       throw new CaseFailedException(
-          "The node echoed the hash it received, although its own state is different.");
+          "The node echoed the fingerprint it received, although its own state is different.");
     }
     pn.synchronize(all);
   }

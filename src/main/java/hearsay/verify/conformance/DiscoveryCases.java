@@ -29,32 +29,18 @@ final class DiscoveryCases {
 
   private static final int MAX_ANSWER_BYTES = 1 << 20;
 
-  private static final String LIST =
-      "A node gossips with the peers that the discovery server lists.";
-
   private DiscoveryCases() {}
 
   static List<Case> common() {
     return List.of(
+        new Case(DISCOVERY, "registers", Rule.REGISTRATION, DiscoveryCases::awaitListed),
+        new Case(DISCOVERY, "heartbeats", Rule.REGISTRATION, DiscoveryCases::staysOnTheList),
+        new Case(
+            DISCOVERY, "contacts-listed-peer", Rule.GOSSIP, DiscoveryCases::contactsListedPeer),
         new Case(
             DISCOVERY,
-            "It is on the list, under its own address",
-            "A node registers its listening address with the discovery server.",
-            DiscoveryCases::awaitListed),
-        new Case(
-            DISCOVERY,
-            "It stays on the list",
-            "A registration expires unless the node sends heartbeats.",
-            DiscoveryCases::staysOnTheList),
-        new Case(
-            DISCOVERY,
-            "It speaks first to a peer that only the list names",
-            LIST,
-            DiscoveryCases::contactsListedPeer),
-        new Case(
-            DISCOVERY,
-            "It counts on beside listed peers that are gone",
-            "A node must keep working when the peer list includes unreachable nodes.",
+            "unreachable-listed-peers",
+            Rule.FAULTY_PEERS,
             DiscoveryCases::toleratesDeadPeers));
   }
 
@@ -62,8 +48,8 @@ final class DiscoveryCases {
     return List.of(
         new Case(
             DISCOVERY,
-            "It asks a listed peer what that knows",
-            LIST,
+            "fetches-from-listed-peer",
+            Rule.GOSSIP,
             context -> {
               register(context, context.peer().address());
               var pn = context.pn();
@@ -80,7 +66,7 @@ final class DiscoveryCases {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ttl) + timeoutNanos(context);
     while (lastSeen(context).isBefore(first.plus(TOLERANCE))) {
       if (System.nanoTime() > end) {
-        throw new CaseFailedException("The node sent no heartbeat for %d ms.".formatted(ttl));
+        throw CaseFailedException.timeout("The node sent no heartbeat for %d ms.".formatted(ttl));
       }
       Thread.sleep(TimeUnit.NANOSECONDS.toMillis(CaseContext.RETRY_NANOS));
     }
@@ -93,7 +79,7 @@ final class DiscoveryCases {
     var isHeard = false; // other listed nodes may also send messages
     while (!isHeard) {
       if (System.nanoTime() > end) {
-        throw new CaseFailedException(
+        throw CaseFailedException.timeout(
             "The listed peer never received a message with the node's registered address as its"
                 + " sender.");
       }
@@ -123,7 +109,7 @@ final class DiscoveryCases {
         return lastSeen(context);
       } catch (CaseFailedException e) {
         if (System.nanoTime() > end) {
-          throw e;
+          throw CaseFailedException.timeout(String.valueOf(e.getMessage()));
         }
       }
       Thread.sleep(TimeUnit.NANOSECONDS.toMillis(CaseContext.RETRY_NANOS));

@@ -15,8 +15,6 @@ import java.util.List;
 
 /// Conformance cases for frame boundaries and sender addresses.
 final class FramingCases {
-  private static final String SENDER = "A frame starts with the sender's listening address.";
-  private static final String STREAM = "A stream is a sequence of frames without separators.";
   private static final Duration SILENCE = Duration.ofMillis(200);
   private static final int CONNECTIONS = 20;
 
@@ -24,51 +22,35 @@ final class FramingCases {
 
   static List<Case> all() {
     return List.of(
-        new Case(
-            FRAMING, "It counts the news of a frame", STREAM, CaseContext::expectNewUpdateApplied),
-        new Case(
-            FRAMING,
-            "It answers to the address in the frame, not on the connection",
-            SENDER + " Replies go to that address, never back over the incoming connection.",
-            FramingCases::answersToTheAddress),
+        new Case(FRAMING, "applies-update", Rule.STREAM, CaseContext::expectNewUpdateApplied),
+        new Case(FRAMING, "replies-to-sender", Rule.SENDER, FramingCases::answersToTheAddress),
+        new Case(FRAMING, "two-senders", Rule.SENDER, FramingCases::tellsSendersApart),
         new Case(
             FRAMING,
-            "It tells two senders on one connection apart",
-            SENDER,
-            FramingCases::tellsSendersApart),
-        new Case(
-            FRAMING,
-            "It takes a sender with a name",
-            "An address has the form host:port, where the host may be a hostname.",
+            "hostname-sender",
+            Rule.HOSTS,
             context ->
                 acceptsSender(
                     context, new PeerAddress("localhost", context.newPeer().address().port()))),
         new Case(
             FRAMING,
-            "It takes a sender with an IPv6 address",
-            "An address has the form host:port or [IPv6]:port.",
+            "ipv6-sender",
+            Rule.HOSTS,
             context ->
                 acceptsSender(context, new PeerAddress("::1", context.peer().address().port()))),
+        new Case(FRAMING, "advertised-address", Rule.SENDER, FramingCases::listensOnSenderAddress),
         new Case(
             FRAMING,
-            "It listens where its own frames say",
-            SENDER,
-            FramingCases::listensOnSenderAddress),
-        new Case(
-            FRAMING,
-            "It passes over frames of the other rule",
-            "A node skips frames for the other counter type and continues with the next frame.",
+            "skips-other-counter",
+            Rule.OTHER_COUNTER,
             FramingCases::skipsOtherCounterType),
         new Case(
             FRAMING,
-            "It takes a connection for each frame",
-            "A peer may close its connection after any frame.",
+            "connection-per-frame",
+            Rule.CONNECTIONS,
             FramingCases::takesAConnectionForEachFrame),
         new Case(
-            FRAMING,
-            "It reads %d connections at once".formatted(CONNECTIONS),
-            "A node reads from all its connections concurrently.",
-            FramingCases::readsManyConnections));
+            FRAMING, "many-connections", Rule.CONNECTIONS, FramingCases::readsManyConnections));
   }
 
   private static void answersToTheAddress(CaseContext context)

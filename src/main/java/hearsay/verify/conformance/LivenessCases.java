@@ -16,8 +16,6 @@ import java.util.List;
 
 /// Conformance cases that check that slow, silent or unreachable peers do not block a node.
 final class LivenessCases {
-  private static final String RULE =
-      "A node must keep applying updates when peers are slow, silent, unreachable or faulty.";
   private static final int SILENT = 50;
   private static final int QUERIES = 30;
   private static final int BURST_FRAMES = 2_000;
@@ -26,51 +24,41 @@ final class LivenessCases {
 
   static List<Case> all() {
     return List.of(
+        survives("empty-connection", context -> context.dial().close()),
         survives(
-            "It takes a connection that says nothing and closes",
-            context -> context.dial().close()),
-        survives(
-            "It counts on beside %d silent connections".formatted(SILENT),
+            "idle-connections",
             context -> {
               for (int i = 0; i < SILENT; i++) {
                 context.dial();
               }
             }),
         survives(
-            "It counts on while a frame is half there",
+            "stalled-frame",
             context -> context.dial().send(Arrays.copyOf(context.nextUpdate().frame(), 9))),
         survives(
-            "It counts on when a connection breaks within a frame",
+            "connection-reset",
             context -> {
               var connection = context.dial();
               connection.send(Arrays.copyOf(context.nextUpdate().frame(), 9));
               connection.reset();
             }),
         survives(
-            "It counts on while it answers who is not there",
+            "unreachable-sender",
             context -> {
               var gone = context.newPeer();
               gone.close();
               sendQueries(context, gone.address());
             }),
-        survives(
-            "It counts on while it answers who does not read", LivenessCases::queryWithoutReading),
-        survives(
-            "It counts on when it is told something in its own name",
-            context -> sendQueries(context, context.target().address())),
-        new Case(
-            LIVENESS,
-            "It reads %,d frames in a row to the last".formatted(BURST_FRAMES),
-            "Messages may arrive faster than a node can answer. It may drop some if later ones"
-                + " repair the loss.",
-            LivenessCases::handlesBurst));
+        survives("peer-does-not-read", LivenessCases::queryWithoutReading),
+        survives("own-address", context -> sendQueries(context, context.target().address())),
+        new Case(LIVENESS, "burst", Rule.BURST, LivenessCases::handlesBurst));
   }
 
-  private static Case survives(String name, Case.Check trouble) {
+  private static Case survives(String id, Case.Check trouble) {
     return new Case(
         LIVENESS,
-        name,
-        RULE,
+        id,
+        Rule.FAULTY_PEERS,
         context -> {
           trouble.on(context);
           context.expectNewUpdateApplied();

@@ -19,109 +19,81 @@ import java.util.SplittableRandom;
 final class MalformedInputCases {
   private static final int DELTA = MessageKind.DELTA.code();
   private static final int REQUEST = MessageKind.REQUEST.code();
-  private static final String ORDER = "Replica IDs (actors) must be in strictly ascending order.";
-  private static final String TOTALS =
-      "An entry's two totals must not exceed 2^62 and must not both be 0.";
-  private static final String NAMES = "A name is 1 to 255 bytes of valid UTF-8.";
-  private static final String NUMBERS =
-      "A varint is 1 to 9 bytes long and must use the shortest encoding.";
-  private static final String ENDS = "A message body must end exactly where its last field ends.";
-  private static final String PAGES =
-      "Entries must be between the page's lower bound (exclusive) and upper bound (inclusive).";
-  private static final String KINDS =
-      "A node closes the connection when it receives a malformed frame.";
-  private static final String ADDRESS = "A frame must start with a valid host:port address.";
 
   private MalformedInputCases() {}
 
   static List<Case> common() {
     return List.of(
-        badAddress("It refuses a frame without an address", ADDRESS, ""),
-        badAddress("It refuses an address without a port", ADDRESS, "127.0.0.1"),
-        badAddress("It refuses an address with port 0", ADDRESS, "127.0.0.1:0"),
-        badAddress("It refuses an address with port 65536", ADDRESS, "127.0.0.1:65536"),
-        badAddress("It refuses an address of other characters", ADDRESS, "127.0.0.1\n:7001"),
+        badAddress("missing-address", Rule.ADDRESS, ""),
+        badAddress("missing-port", Rule.ADDRESS, "127.0.0.1"),
+        badAddress("port-zero", Rule.ADDRESS, "127.0.0.1:0"),
+        badAddress("port-too-large", Rule.ADDRESS, "127.0.0.1:65536"),
+        badAddress("invalid-address-characters", Rule.ADDRESS, "127.0.0.1\n:7001"),
         refuses(
-            "It refuses a kind that is no message",
-            KINDS,
+            "unknown-kind",
+            Rule.KIND,
             context -> new RawFrame().of(context.peer().address(), 0x03)),
         refuses(
-            "It refuses a web browser",
-            KINDS,
+            "http-request",
+            Rule.KIND,
             _ ->
                 "GET / HTTP/1.1\r\nHost: node\r\n\r\n"
                     .repeat(9)
                     .getBytes(StandardCharsets.US_ASCII)),
-        refuses("It refuses random bytes", KINDS, _ -> random()),
+        refuses("random-bytes", Rule.KIND, _ -> random()),
         refuses(
-            "It refuses who belongs to another cluster",
-            "A node with no cluster name rejects peers that announce one.",
+            "other-cluster",
+            Rule.CLUSTER_NAME,
             context -> Codec.encode(new Introduction(context.peer().address(), "another"))),
         new Case(
             HOSTILE,
-            "It drops half a frame with its connection",
-            "A node applies a frame only after receiving all of it.",
+            "incomplete-frame",
+            Rule.COMPLETE_FRAME,
             MalformedInputCases::dropsHalfAFrame));
   }
 
   static List<Case> entries() {
     return List.of(
         refuses(
-            "It refuses a body of more than 1 MiB",
-            "A message body is at most 1,048,576 bytes long.",
+            "body-too-large",
+            Rule.BODY_LENGTH,
             context ->
                 new RawFrame().of(context.peer().address(), DELTA, Codec.MAX_BODY_BYTES + 1)),
         refuses(
-            "It refuses a body of 4 GiB",
-            "The body length is an unsigned integer.",
+            "body-of-4-gib",
+            Rule.BODY_LENGTH,
             context -> new RawFrame().of(context.peer().address(), DELTA, -1)),
+        delta("truncated-body", Rule.BODY_END, (body, a, _) -> body.u8(1).actor(a).u8(1)),
+        delta("trailing-byte", Rule.BODY_END, (body, a, _) -> body.u8(1).entry(a, 1, 0).u8(0)),
         delta(
-            "It refuses a body that ends within a field",
-            ENDS,
-            (body, a, _) -> body.u8(1).actor(a).u8(1)),
+            "count-too-large", Rule.BODY_END, (body, a, _) -> body.varint(1L << 40).entry(a, 1, 0)),
         delta(
-            "It refuses a byte behind the last field",
-            ENDS,
-            (body, a, _) -> body.u8(1).entry(a, 1, 0).u8(0)),
-        delta(
-            "It refuses a list that is longer than its body",
-            ENDS,
-            (body, a, _) -> body.varint(1L << 40).entry(a, 1, 0)),
-        delta(
-            "It refuses a number with a byte too many",
-            NUMBERS,
+            "overlong-varint",
+            Rule.VARINT,
             (body, a, _) -> body.u8(1).actor(a).u8(0x81).u8(0).u8(0)),
         delta(
-            "It refuses a number without an end",
-            NUMBERS,
+            "unterminated-varint",
+            Rule.VARINT,
             (body, a, _) -> body.u8(1).actor(a).bytes(filled(12, 0x81)).u8(1)),
         delta(
-            "It refuses a total above 2^62",
-            TOTALS,
-            (body, a, _) -> body.u8(1).entry(a, Tally.MAX + 1, 0)),
+            "total-too-large", Rule.TOTALS, (body, a, _) -> body.u8(1).entry(a, Tally.MAX + 1, 0)),
+        delta("zero-totals", Rule.TOTALS, (body, a, b) -> body.u8(2).entry(a, 1, 0).entry(b, 0, 0)),
         delta(
-            "It refuses an entry that says nothing",
-            TOTALS,
-            (body, a, b) -> body.u8(2).entry(a, 1, 0).entry(b, 0, 0)),
-        delta(
-            "It refuses actors that descend",
-            ORDER,
+            "descending-replica-ids",
+            Rule.ORDER,
             (body, a, b) -> body.u8(2).entry(b, 1, 0).entry(a, 1, 0)),
         delta(
-            "It refuses an actor that comes twice",
-            ORDER,
+            "duplicate-replica-id",
+            Rule.ORDER,
             (body, a, _) -> body.u8(2).entry(a, 1, 0).entry(a, 2, 0)),
+        delta("empty-name", Rule.NAME, (body, _, _) -> body.u8(1).u8(0).u64(1).u8(1).u8(0)),
         delta(
-            "It refuses an actor without a name",
-            NAMES,
-            (body, _, _) -> body.u8(1).u8(0).u64(1).u8(1).u8(0)),
-        delta(
-            "It refuses a name that is not UTF-8",
-            NAMES,
+            "invalid-utf-8",
+            Rule.NAME,
             (body, a, _) -> body.u8(2).entry(a, 1, 0).name(filled(4, 0xff)).u64(1).u8(1).u8(0)),
         delta(
-            "It refuses half a character in a name",
-            NAMES,
+            "surrogate-in-name",
+            Rule.NAME,
             (body, _, _) ->
                 body.u8(1).name((byte) 0xed, (byte) 0xa0, (byte) 0x80).u64(1).u8(1).u8(0)));
   }
@@ -129,30 +101,28 @@ final class MalformedInputCases {
   static List<Case> queries() {
     return List.of(
         request(
-            "It refuses a page with unknown flags",
-            "The flags byte of a REQUEST must be between 0 and 3.",
-            (body, a, _) -> body.u8(4).u8(1).entry(a, 1, 0)),
+            "unknown-flags", Rule.REQUEST_RANGE, (body, a, _) -> body.u8(4).u8(1).entry(a, 1, 0)),
         request(
-            "It refuses a page whose bounds descend",
-            "A page's lower bound must be less than its upper bound.",
+            "reversed-bounds",
+            Rule.REQUEST_RANGE,
             (body, a, b) -> body.u8(3).actor(b).actor(a).u8(0)),
         request(
-            "It refuses an entry at a page's lower bound",
-            PAGES,
+            "entry-at-lower-bound",
+            Rule.REQUEST_RANGE,
             (body, a, _) -> body.u8(1).actor(a).u8(1).entry(a, 1, 0)),
         request(
-            "It refuses an entry above a page",
-            PAGES,
+            "entry-above-upper-bound",
+            Rule.REQUEST_RANGE,
             (body, a, b) -> body.u8(2).actor(a).u8(1).entry(b, 1, 0)),
         malformed(
-            "It refuses a digest with a negative version",
-            "A version must not be negative.",
+            "negative-version",
+            Rule.SUMMARY_VERSION,
             MessageKind.DIGEST.code(),
             (body, a, _) ->
                 body.actor(a).bytes(new byte[16]).bytes(filled(16, 0xff)).bytes(new byte[16])),
         malformed(
-            "It refuses a digest without its hash",
-            ENDS,
+            "missing-fingerprint",
+            Rule.BODY_END,
             MessageKind.DIGEST.code(),
             (body, a, _) -> body.actor(a).bytes(new byte[32])));
   }
@@ -168,9 +138,9 @@ final class MalformedInputCases {
     RawFrame of(RawFrame body, ActorId a, ActorId b);
   }
 
-  private static Case badAddress(String name, String rule, String sender) {
+  private static Case badAddress(String id, Rule rule, String sender) {
     return refuses(
-        name,
+        id,
         rule,
         context -> {
           var frame = context.nextUpdate().frame();
@@ -180,17 +150,17 @@ final class MalformedInputCases {
         });
   }
 
-  private static Case delta(String name, String rule, Body body) {
-    return malformed(name, rule, DELTA, body);
+  private static Case delta(String id, Rule rule, Body body) {
+    return malformed(id, rule, DELTA, body);
   }
 
-  private static Case request(String name, String rule, Body body) {
-    return malformed(name, rule, REQUEST, body);
+  private static Case request(String id, Rule rule, Body body) {
+    return malformed(id, rule, REQUEST, body);
   }
 
-  private static Case malformed(String name, String rule, int kind, Body body) {
+  private static Case malformed(String id, Rule rule, int kind, Body body) {
     return refuses(
-        name,
+        id,
         rule,
         context ->
             body.of(new RawFrame(), context.pn().actor(), context.pn().actor())
@@ -198,10 +168,10 @@ final class MalformedInputCases {
   }
 
   /// Creates a case in which the node must reject `bytes` and ignore the valid frame that follows.
-  private static Case refuses(String name, String rule, Bytes bytes) {
+  private static Case refuses(String id, Rule rule, Bytes bytes) {
     return new Case(
         HOSTILE,
-        name,
+        id,
         rule,
         context -> {
           var malformed = bytes.of(context);

@@ -17,12 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Conformance cases for range requests and for states that span several frames.
 final class PagingCases {
-  private static final String RANGE =
-      "A REQUEST covers the replica IDs between its lower bound (exclusive) and upper bound"
-          + " (inclusive).";
-  private static final String LACKING =
-      "A node answers a REQUEST with a STATE containing only the entries that the sender is missing"
-          + " in that range.";
 
   /// The number of entries, each with a 255-byte name, needed to almost fill a 1 MiB frame body.
   private static final int LARGEST = 3_800;
@@ -37,35 +31,22 @@ final class PagingCases {
 
   static List<Case> all() {
     return List.of(
-        page("It tells what lies above a lower bound", RANGE, 1, OPEN, NONE, 2, 5),
-        page("It tells what lies up to an upper bound", RANGE, OPEN, 2, NONE, 0, 3),
-        page("It tells what lies between two bounds", RANGE, 0, 3, NONE, 1, 4),
-        page("It does not repeat what a request shows", LACKING, OPEN, OPEN, 3, 3, 5),
+        page("lower-bound", Rule.REQUEST_REPLY, 1, OPEN, NONE, 2, 5),
+        page("upper-bound", Rule.REQUEST_REPLY, OPEN, 2, NONE, 0, 3),
+        page("both-bounds", Rule.REQUEST_REPLY, 0, 3, NONE, 1, 4),
+        page("omits-known-entries", Rule.REQUEST_REPLY, OPEN, OPEN, 3, 3, 5),
+        new Case(PAGING, "unsigned-incarnations", Rule.ORDER, PagingCases::ordersIncarnations),
+        new Case(PAGING, "outdated-entry", Rule.REQUEST_REPLY, PagingCases::sendsLargerTotals),
         new Case(
             PAGING,
-            "It orders incarnations without a sign",
-            "Replica IDs are sorted by the bytes of the name, then by the incarnation as an"
-                + " unsigned integer.",
-            PagingCases::ordersIncarnations),
-        new Case(
-            PAGING,
-            "It tells a total again of which a request shows a smaller one",
-            LACKING,
-            PagingCases::sendsLargerTotals),
-        new Case(
-            PAGING,
-            "It reads a body of almost 1 MiB",
-            "A message body is at most 1,048,576 bytes long.",
+            "large-body",
+            Rule.BODY_LENGTH,
             context -> {
               var many = many(0, LARGEST);
               context.pn().sendDelta(many);
               context.pn().synchronize(many);
             }),
-        new Case(
-            PAGING,
-            "It tells a state of more than 1 MiB in several frames",
-            "A message body is at most 1 MiB, so a larger state must be split into pages.",
-            PagingCases::splitsLargeState));
+        new Case(PAGING, "large-state", Rule.PAGES, PagingCases::splitsLargeState));
   }
 
   /// Creates a case that sends five entries and then requests a range of them.
@@ -75,11 +56,10 @@ final class PagingCases {
   /// @param shown how many of the five entries the request already contains
   /// @param from index of the first expected entry
   /// @param to index after the last expected entry
-  private static Case page(
-      String name, String rule, int after, int upTo, int shown, int from, int to) {
+  private static Case page(String id, Rule rule, int after, int upTo, int shown, int from, int to) {
     return new Case(
         PAGING,
-        name,
+        id,
         rule,
         context -> {
           var five = new PnCounterBuilder(5);
@@ -112,6 +92,7 @@ final class PagingCases {
     var others = context.pn().synchronize(entries).deltaSince(entries);
     var request = new Message.Request(after, upTo, others.merge(shown).between(after, upTo));
     var newcomer = context.newPeer();
+    var received = PnCounter.empty();
     long end = System.nanoTime() + context.target().timeout().toNanos();
     for (int i = 0; System.nanoTime() < end; i++) {
       for (var page : MessageSplitter.of(request)) {
@@ -120,21 +101,23 @@ final class PagingCases {
       for (var frame = newcomer.next(CaseContext.backoffNanos(i));
           frame != null;
           frame = newcomer.next(CaseContext.RETRY_NANOS)) {
-        if (frame.message() instanceof Message.State(var received)) {
-          check(received, expected);
-          return;
+        if (frame.message() instanceof Message.State(var page)) {
+          received = received.merge(page); // the node may split its reply, or send an empty one
+          if (!expected.covers(received)) {
+            throw new CaseFailedException(mismatch(expected, received));
+          }
+          if (received.equals(expected)) {
+            return;
+          }
         }
       }
     }
-    throw new CaseFailedException("The node never answered a REQUEST with a STATE.");
+    throw CaseFailedException.timeout(mismatch(expected, received));
   }
 
-  private static void check(PnCounter received, PnCounter expected) {
-    if (!received.equals(expected)) {
-      throw new CaseFailedException(
-          "Expected %s, but the node sent %s."
-              .formatted(PnOracle.text(expected), PnOracle.text(received)));
-    }
+  private static String mismatch(PnCounter expected, PnCounter received) {
+    return "Expected a STATE with %s, but the node sent %s."
+        .formatted(PnOracle.text(expected), PnOracle.text(received));
   }
 
   private static void ordersIncarnations(CaseContext context)

@@ -24,36 +24,26 @@ final class PnFrameCases {
     return List.of(
         new Case(
             FRAMING,
-            "It takes a frame without entries",
-            "An empty list of entries is valid.",
+            "empty-delta",
+            Rule.EMPTY_LIST,
             context -> continuesAfter(context, new Message.Delta(PnCounter.empty()))),
         new Case(
             FRAMING,
-            "It reads on after a PRUNE",
-            "A node may ignore a PRUNE, but must read it and continue with the next frame.",
+            "reads-prune",
+            Rule.TREE,
             context -> continuesAfter(context, new Message.Prune(List.of(context.pn().actor())))),
         new Case(
             FRAMING,
-            "It reads on after a GRAFT",
-            "A node may ignore a GRAFT and rely on digests, but must read it and continue with the"
-                + " next frame.",
+            "reads-graft",
+            Rule.TREE,
             context -> continuesAfter(context, new Message.Graft(List.of(context.pn().actor())))),
+        new Case(PACKING, "mixed-frames", Rule.STREAM, PnFrameCases::differentKinds),
         new Case(
-            PACKING,
-            "It reads different frames of one write",
-            "Frames follow each other without separators.",
-            PnFrameCases::differentKinds),
+            OPTIONAL, "omitted-address", Rule.OMITTED_ADDRESS, PnFrameCases::allowsOmittedAddress),
         new Case(
             OPTIONAL,
-            "It says that it remembers who speaks, and needs no more addresses",
-            "After two frames, the receiver may write a zero byte to let the sender omit its"
-                + " address.",
-            PnFrameCases::allowsOmittedAddress),
-        new Case(
-            OPTIONAL,
-            "It answers another cluster's introduction by its own",
-            "If a peer announces a different cluster name, the node replies with its own and closes"
-                + " the connection.",
+            "introduction-reply",
+            Rule.INTRODUCTION_REPLY,
             PnFrameCases::introducesItself));
   }
 

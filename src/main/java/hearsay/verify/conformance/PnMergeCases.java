@@ -14,56 +14,42 @@ import java.util.function.Function;
 /// Conformance cases for the PN-counter merge, which keeps the larger of the two values of each
 /// total.
 final class PnMergeCases {
-  private static final String MERGE =
-      "For each replica ID, merge takes the maximum of the increment totals and the maximum of the"
-          + " decrement totals.";
-  private static final String ACTOR = "A replica ID (actor) consists of a name and an incarnation.";
-  private static final String VARINT =
-      "Totals are encoded as varints: seven bits per byte, least significant group first.";
 
   private PnMergeCases() {}
 
   static List<Case> all() {
     return List.of(
-        merge("It takes a larger total", new long[][] {{3, 0}, {5, 0}}, 5, 0),
-        merge("It keeps its total when a smaller one comes", new long[][] {{5, 0}, {3, 0}}, 5, 0),
-        merge("It counts once what it is told twice", new long[][] {{4, 1}, {4, 1}}, 4, 1),
-        merge("It merges both totals apart", new long[][] {{7, 1}, {2, 6}}, 7, 6),
-        merge("It takes decrements alone", new long[][] {{0, 9}}, 0, 9),
-        merge(
-            "It takes a total of 2^62",
-            new long[][] {{Tally.MAX, Tally.MAX}},
-            Tally.MAX,
-            Tally.MAX),
+        merge("larger-total", new long[][] {{3, 0}, {5, 0}}, 5, 0),
+        merge("smaller-total", new long[][] {{5, 0}, {3, 0}}, 5, 0),
+        merge("duplicate-update", new long[][] {{4, 1}, {4, 1}}, 4, 1),
+        merge("separate-totals", new long[][] {{7, 1}, {2, 6}}, 7, 6),
+        merge("only-decrements", new long[][] {{0, 9}}, 0, 9),
+        merge("largest-total", new long[][] {{Tally.MAX, Tally.MAX}}, Tally.MAX, Tally.MAX),
+        new Case(COUNTING, "varint-lengths", Rule.VARINT, PnMergeCases::readsAllLengths),
         new Case(
             COUNTING,
-            "It reads totals of one to nine bytes",
-            VARINT,
-            PnMergeCases::readsAllLengths),
-        new Case(
-            COUNTING,
-            "It keeps incarnations of one name apart",
-            ACTOR,
+            "separate-incarnations",
+            Rule.INCARNATIONS,
             PnMergeCases::keepsIncarnationsApart),
-        name("It takes a name in UTF-8", "/a-Zoë-λ-木-🐟"),
-        name("It takes a name of 255 bytes", "/" + "x".repeat(ActorId.MAX_NAME_BYTES - 19)),
+        name("non-ascii-name", "/a-Zoë-λ-木-🐟"),
+        name("longest-name", "/" + "x".repeat(ActorId.MAX_NAME_BYTES - 19)),
         new Case(
             COUNTING,
-            "It counts what a STATE tells",
-            "A STATE carries entries that the receiver is missing and must merge.",
+            "merges-state",
+            Rule.MERGE,
             context -> mergesFrom(context, Message.State::new)),
         new Case(
             COUNTING,
-            "It counts what a REQUEST shows",
-            "A REQUEST carries the sender's entries, which the receiver must merge.",
+            "merges-request",
+            Rule.MERGE,
             context -> mergesFrom(context, entries -> new Message.Request(null, null, entries))));
   }
 
-  private static Case merge(String name, long[][] sent, long increments, long decrements) {
+  private static Case merge(String id, long[][] sent, long increments, long decrements) {
     return new Case(
         COUNTING,
-        name,
-        MERGE,
+        id,
+        Rule.MERGE,
         context -> {
           var actor = context.pn().actor();
           for (var totals : sent) {
@@ -73,11 +59,11 @@ final class PnMergeCases {
         });
   }
 
-  private static Case name(String name, String rest) {
+  private static Case name(String id, String rest) {
     return new Case(
         COUNTING,
-        name,
-        "A name is 1 to 255 bytes of valid UTF-8.",
+        id,
+        Rule.NAME,
         context -> {
           var actor = context.pn().actor(rest);
           context.pn().sendDelta(actor, 1, 0);

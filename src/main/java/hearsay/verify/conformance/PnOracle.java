@@ -85,7 +85,7 @@ final class PnOracle implements Oracle {
 
   void expectKnown(PnCounter expected) throws IOException, InterruptedException {
     if (!requestUntil(() -> replica.covers(expected))) {
-      throw new CaseFailedException(
+      throw CaseFailedException.timeout(
           "The node was sent %s but never reported it. It reported %s."
               .formatted(text(expected.deltaSince(replica)), text(known())));
     }
@@ -103,7 +103,7 @@ final class PnOracle implements Oracle {
     var proof = PnCounter.of(witness, new Tally(1, 0));
     sendDelta(proof);
     if (!requestUntil(() -> replica.covers(proof))) {
-      throw new CaseFailedException(
+      throw CaseFailedException.timeout(
           "The node stopped applying updates: a later update never appeared in its state.");
     }
     if (!known().equals(expected)) {
@@ -168,12 +168,13 @@ final class PnOracle implements Oracle {
             () -> digest != null && digest.hash().equals(replica.hash()),
             () -> send(new Message.Digest(digestOf(replica))));
     if (!isAgreed) {
-      throw new CaseFailedException(
-          "The node's digest never matched the entries it had sent and received (%d entries, value %s, hash %s)."
+      throw CaseFailedException.timeout(
+          "The node's digest never matched the entries it had sent and received (%d entries, value %s, fingerprint %s)."
                   .formatted(replica.size(), replica.value(), replica.hash())
               + (digest == null
                   ? " It sent no digest."
-                  : " It reported value %s, hash %s.".formatted(digest.value(), digest.hash())));
+                  : " It reported value %s, fingerprint %s."
+                      .formatted(digest.value(), digest.hash())));
     }
     return replica;
   }
@@ -196,7 +197,7 @@ final class PnOracle implements Oracle {
               other.requestOnce(() -> other.replica.covers(more), CaseContext.RETRY_NANOS);
             });
     if (!isKnown) {
-      throw new CaseFailedException(
+      throw CaseFailedException.timeout(
           "The node never fetched %s from a responsive peer.".formatted(text(more)));
     }
   }

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Conformance cases for restarts with or without durable state.
 final class RestartCases {
-  /// How long to wait for a restarted node to listen. The value allows time for a virtual machine
+  /// The shortest wait for a restarted node to listen. The value allows time for a virtual machine
   /// to start.
   private static final long START_SECONDS = 20;
 
@@ -21,8 +21,8 @@ final class RestartCases {
     return List.of(
         new Case(
             RESTART,
-            "It counts again at its old address",
-            "A restarted node must accept updates at its previous address.",
+            "same-address",
+            Rule.RESTART,
             context -> {
               restart(context);
               context.expectNewUpdateApplied();
@@ -32,14 +32,11 @@ final class RestartCases {
   static List<Case> pn() {
     return List.of(
         new Case(
-            RESTART,
-            "It never counts again as an actor whose totals it forgot",
-            "A node that restarts without its state must use a new incarnation.",
-            RestartCases::doesNotForgetItself),
+            RESTART, "new-incarnation", Rule.NEW_INCARNATION, RestartCases::doesNotForgetItself),
         new Case(
             RESTART,
-            "It gets back from a peer what it knew",
-            "When digests differ, each node sends the entries that the other is missing.",
+            "recovers-state",
+            Rule.DIGEST_DIFFERS,
             context -> {
               needsRestart(context);
               var known = known(context);
@@ -69,7 +66,8 @@ final class RestartCases {
       } while (total.equals(Tally.ZERO) && System.nanoTime() < end);
     }
     if (total.equals(Tally.ZERO)) {
-      throw new CaseSkippedException("the node has made no updates of its own");
+      throw new CaseSkippedException(
+          "the node made no update of its own; let it make one at each start, or raise --timeout");
     }
     restart(context);
     var remembered = context.pn().synchronize(PnCounter.empty()).tally(actor);
@@ -99,15 +97,16 @@ final class RestartCases {
     } catch (IOException e) {
       throw new CaseFailedException("The node could not be restarted: " + e.getMessage());
     }
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS);
+    long seconds = Math.max(START_SECONDS, context.target().timeout().toSeconds());
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     while (true) {
       try {
         context.dial().close();
         return;
       } catch (IOException e) {
         if (System.nanoTime() > end) {
-          throw new CaseFailedException(
-              "The node was still not accepting connections after " + START_SECONDS + " s.");
+          throw CaseFailedException.timeout(
+              "The node was still not accepting connections after " + seconds + " s.");
         }
         Thread.sleep(TimeUnit.NANOSECONDS.toMillis(CaseContext.RETRY_NANOS));
       }

@@ -11,8 +11,6 @@ import java.util.stream.IntStream;
 
 /// Conformance cases for frames that TCP splits across reads or combines in one read.
 final class StreamCases {
-  private static final String PACKED = "Frames follow each other without separators.";
-  private static final String CUT = "TCP may deliver a frame in any number of pieces.";
   private static final int MANY = 200;
   private static final long LONG_PAUSE_MILLIS = 700;
 
@@ -20,41 +18,24 @@ final class StreamCases {
 
   static List<Case> all() {
     return List.of(
-        new Case(
-            PACKING, "It reads two frames of one write", PACKED, context -> packed(context, 2)),
-        new Case(
-            PACKING,
-            "It reads %d frames of one write".formatted(MANY),
-            PACKED,
-            context -> packed(context, MANY)),
-        new Case(
-            PACKING,
-            "It reads a frame whose beginning came with the one before",
-            PACKED,
-            StreamCases::oneAndAHalf),
-        cut("the length of its address", frame -> 1),
-        cut("the middle of its address", frame -> 1 + frame[0] / 2),
-        cut("its address", frame -> 1 + frame[0]),
-        cut("its kind", frame -> 2 + frame[0]),
-        cut("half of a number", frame -> 4 + frame[0]),
-        new Case(TRICKLING, "It reads a frame byte by byte", CUT, StreamCases::byteByByte),
-        new Case(
-            TRICKLING,
-            "It waits for the rest of a frame",
-            "The rest of a partly received frame may take several seconds to arrive.",
-            StreamCases::waitsForTheRest),
-        new Case(
-            TRICKLING,
-            "It reads two frames that come by turns on two connections",
-            "Each connection is a separate byte stream.",
-            StreamCases::interleaved));
+        new Case(PACKING, "two-frames", Rule.STREAM, context -> packed(context, 2)),
+        new Case(PACKING, "many-frames", Rule.STREAM, context -> packed(context, MANY)),
+        new Case(PACKING, "frame-and-a-half", Rule.STREAM, StreamCases::oneAndAHalf),
+        cut("split-after-address-length", frame -> 1),
+        cut("split-in-address", frame -> 1 + frame[0] / 2),
+        cut("split-after-address", frame -> 1 + frame[0]),
+        cut("split-after-kind", frame -> 2 + frame[0]),
+        cut("split-in-integer", frame -> 4 + frame[0]),
+        new Case(TRICKLING, "byte-by-byte", Rule.STREAM, StreamCases::byteByByte),
+        new Case(TRICKLING, "delayed-rest", Rule.STREAM, StreamCases::waitsForTheRest),
+        new Case(TRICKLING, "interleaved-connections", Rule.CONNECTIONS, StreamCases::interleaved));
   }
 
-  private static Case cut(String after, ToIntFunction<byte[]> at) {
+  private static Case cut(String id, ToIntFunction<byte[]> at) {
     return new Case(
         TRICKLING,
-        "It reads a frame that is cut after " + after,
-        CUT,
+        id,
+        Rule.STREAM,
         context -> {
           var update = context.nextUpdate();
           var frame = update.frame();

@@ -101,7 +101,7 @@ final class TestConnection implements Closeable {
 
   void expectClosed() throws IOException {
     if (!isClosedWithin(timeout)) {
-      throw new CaseFailedException(
+      throw CaseFailedException.timeout(
           "The node should have closed the connection, but it was still open after %d ms."
               .formatted(timeout.toMillis()));
     }

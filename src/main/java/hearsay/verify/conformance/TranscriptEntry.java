@@ -37,10 +37,15 @@ public record TranscriptEntry(boolean isSent, byte[] bytes, int times, long mill
       return Printable.shortened(
           FrameFieldMap.of(bytes).stream()
               .filter(field -> !field.name().endsWith("length"))
-              .map(field -> field.name() + " " + field.value())
+              .map(field -> protocolTerm(field.name()) + " " + field.value())
               .collect(Collectors.joining(", ")));
     } catch (MalformedFrameException e) {
       return "not a single valid frame: " + e.getMessage();
     }
+  }
+
+  /// Replaces the code's terms in a field name with those of `docs/protocol.md`.
+  private static String protocolTerm(String field) {
+    return field.replace("actor", "replica ID").replace("hash", "fingerprint");
   }
 }

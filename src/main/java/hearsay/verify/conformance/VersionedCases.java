@@ -11,44 +11,25 @@ import java.util.List;
 
 /// Conformance cases for the versioned counter. Each case raises the node's version.
 final class VersionedCases {
-  private static final String HIGHER =
-      "A node adopts a state whose version is higher than its own.";
-  private static final String UNSIGNED = "The version and the counter are unsigned integers.";
 
   private VersionedCases() {}
 
   static List<Case> all() {
     return List.of(
-        adopts("It takes a state whose version is higher by one", HIGHER, 1),
-        adopts("It takes a state whose version is higher by a thousand", HIGHER, 1_000),
-        refuses("It refuses a state whose version is lower", -1),
-        refuses("It refuses another counter at the same version", 0),
-        new Case(
-            COUNTING,
-            "It takes a lower counter at a higher version",
-            HIGHER,
-            context -> adoptsValue(context, 0)),
-        new Case(
-            COUNTING,
-            "It takes the highest counter",
-            UNSIGNED,
-            context -> adoptsValue(context, -1)),
-        new Case(
-            COUNTING,
-            "It takes the state that a PULL shows",
-            "A PULL carries the sender's state and requests the receiver's state.",
-            VersionedCases::adoptsPullState),
-        new Case(
-            COUNTING,
-            "It compares versions without a sign",
-            UNSIGNED,
-            VersionedCases::comparesUnsigned));
+        adopts("next-version", Rule.HIGHER_VERSION, 1),
+        adopts("much-higher-version", Rule.HIGHER_VERSION, 1_000),
+        refuses("lower-version", -1),
+        refuses("same-version", 0),
+        new Case(COUNTING, "lower-value", Rule.HIGHER_VERSION, context -> adoptsValue(context, 0)),
+        new Case(COUNTING, "largest-value", Rule.UNSIGNED, context -> adoptsValue(context, -1)),
+        new Case(COUNTING, "adopts-pull", Rule.HIGHER_VERSION, VersionedCases::adoptsPullState),
+        new Case(COUNTING, "unsigned-version", Rule.UNSIGNED, VersionedCases::comparesUnsigned));
   }
 
-  private static Case adopts(String name, String rule, int versions) {
+  private static Case adopts(String id, Rule rule, int versions) {
     return new Case(
         COUNTING,
-        name,
+        id,
         rule,
         context ->
             expectAdopted(context, VersionedOracle.after(context.versioned().state(), versions)));
@@ -66,11 +47,11 @@ final class VersionedCases {
     context.sendAndExpectApplied(VersionedOracle.push(context.peer().address(), state));
   }
 
-  private static Case refuses(String name, int versions) {
+  private static Case refuses(String id, int versions) {
     return new Case(
         COUNTING,
-        name,
-        "A node keeps its state unless it receives a higher version.",
+        id,
+        Rule.HIGHER_VERSION,
         context -> {
           var before = VersionedOracle.after(context.versioned().state(), 2);
           expectAdopted(context, before);

@@ -33,7 +33,7 @@ final class VersionedOracle implements Oracle {
   VersionedCounter state() throws IOException, InterruptedException {
     var state = pullUntil(null);
     if (state == null) {
-      throw new CaseFailedException(
+      throw CaseFailedException.timeout(
           "The node never answered a PULL with a PUSH to the sender's address.");
     }
     lastReported = state;
@@ -62,7 +62,7 @@ final class VersionedOracle implements Oracle {
     var expected = stateOf(updates[updates.length - 1]);
     var reported = pullUntil(expected);
     if (!expected.equals(reported)) {
-      throw new CaseFailedException(
+      throw CaseFailedException.timeout(
           "Expected %s, but the node reported %s."
               .formatted(expected, reported == null ? "nothing" : reported));
     }

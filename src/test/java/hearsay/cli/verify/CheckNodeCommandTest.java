@@ -56,10 +56,7 @@ class CheckNodeCommandTest {
 
       assertThat(code).isEqualTo(1);
       assertThat(out.toString())
-          .contains(
-              "✗ framing: " + CaseTitles.of("It counts the news of a frame"),
-              "but never reported it",
-              "──▶")
+          .contains("✗ framing: " + CaseTitles.of("applies-update"), "but never reported it", "──▶")
           .containsPattern("all +0 of +1");
     }
   }

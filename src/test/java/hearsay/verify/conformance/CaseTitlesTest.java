@@ -14,7 +14,7 @@ class CaseTitlesTest {
   @Test
   void everyCaseHasAUniqueTitle() {
     for (var rule : CounterRule.values()) {
-      var names = ConformanceSuite.cases(rule).stream().map(Case::name).toList();
+      var names = ConformanceSuite.cases(rule).stream().map(Case::id).toList();
 
       assertThat(names.stream().map(CaseTitles::of))
           .doesNotHaveDuplicates()
@@ -25,16 +25,17 @@ class CaseTitlesTest {
   @Test
   void selectsByNameOrTitleAndKeepsTheNameInJson() throws Exception {
     var name = "It stays on the list";
-    var title = CaseTitles.of(name);
+    var title = CaseTitles.of("heartbeats");
     try (var node = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       var address = new PeerAddress("127.0.0.1", node.getLocalPort());
       var subject =
           new NodeUnderTest(address, CounterRule.PN, null, null, null, Duration.ofSeconds(15));
-      for (var wanted : List.of(name, title)) {
+      for (var wanted : List.of("heartbeats", name, title)) {
         var report = ConformanceSuite.run(subject, wanted::equals);
 
         assertThat(report.results()).hasSize(1);
         assertThat(report.lines(true).getFirst()).endsWith(title);
+        assertThat(report.json().at("/cases/0/id").asString()).isEqualTo("heartbeats");
         assertThat(report.json().at("/cases/0/name").asString()).isEqualTo(name);
         assertThat(report.json().at("/cases/0/title").asString()).isEqualTo(title);
       }

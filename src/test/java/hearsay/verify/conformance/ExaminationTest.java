@@ -27,14 +27,15 @@ class ExaminationTest {
     assertThat(examination.lines(false))
         .containsExactly(
             "✗ framing: It reads on",
+            "  ID: It reads on",
             "  Rule: A rule.",
             "  It did not.",
             "      7 ms ──▶ 2 times address 127.0.0.1:7001, kind 0x13 DELTA, entries 0",
             "               0e 31 32 37 2e 30 2e 30 2e 31 3a 37 30 30 31 13 00 00 00 01 00",
             "",
             "framing      1 of   2",
-            "restart      0 of   0, 1 skipped: nobody can",
-            "all          1 of   2, 1 skipped: nobody can");
+            "restart      0 of   1, 1 skipped: nobody can",
+            "all          1 of   3, 1 skipped: nobody can");
   }
 
   @Test
@@ -56,7 +57,7 @@ class ExaminationTest {
   @Test
   void noTwoCasesHaveOneName() {
     for (var rule : CounterRule.values()) {
-      assertThat(ConformanceSuite.cases(rule).stream().map(Case::name)).doesNotHaveDuplicates();
+      assertThat(ConformanceSuite.cases(rule).stream().map(Case::id)).doesNotHaveDuplicates();
     }
   }
 
