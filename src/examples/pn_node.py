@@ -147,8 +147,10 @@ def heard(peer, kind, body):
     with lock:
         if merge(entries):
             print("%d, received from %s" % (value(), peer), flush=True)
+        if kind != REQUEST:
+            return []
         lacking = {a: t for a, t in totals.items() if inside(a) and entries.get(a) != t}
-    return told(lacking) if kind == REQUEST else []
+    return told(lacking)
 
 # --- Sockets
 

@@ -78,8 +78,8 @@ class PlantedWireBugsTest {
   @Test
   void aReplyMayBeSplitAndMayStartWithAnEmptyState() throws Exception {
     var source = Files.readString(EXAMPLE);
-    var whole = "return told(lacking) if";
-    var split = "return [(STATE, listed(p)) for p in [[], *([e] for e in lacking.items())]] if";
+    var whole = "return told(lacking)";
+    var split = "return [(STATE, listed(p)) for p in [[], *([e] for e in lacking.items())]]";
     assertThat(source).contains(whole);
 
     assertThat(judge(source.replace(whole, split), "both-bounds"))
