@@ -1,5 +1,7 @@
 package hearsay.cli;
 
+import java.nio.file.Path;
+import hearsay.cli.option.PathConverter;
 import hearsay.cli.lesson.LessonCommand;
 import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.NumberConverters;
@@ -85,6 +87,7 @@ public final class RootCommand implements Callable<Integer> {
                 command ->
                     args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0]))
             .toList();
+    try {
     return (named.isEmpty() ? commandLine() : commandLine(new BareRoot(), named))
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setOut(out)
@@ -92,6 +95,9 @@ public final class RootCommand implements Callable<Integer> {
         .setParameterExceptionHandler(Failures::badUsage)
         .setExecutionExceptionHandler(Failures::failed)
         .execute(args);
+    } catch (OutOfMemoryError e) { // picocli handles only exceptions
+ return Failures.failed("hearsay", e, err);
+}
   }
 
   /// Returns the full command tree, from which the build generates the manual.
@@ -110,6 +116,7 @@ public final class RootCommand implements Callable<Integer> {
     var root = new CommandLine(rootCommand);
     commands.forEach(root::addSubcommand);
     EnumConverters.register(root);
+    root.registerConverter(Path.class, new PathConverter());
     return NumberConverters.register(root).setHelpFactory(RootCommand::help);
   }
 

@@ -92,10 +92,11 @@ public final class StoredTextTranslator {
     return templates;
   }
 
+  /// Compiles a template. [#matchTemplate] turns every plain quote into ’, so ‘ matches that too.
   private static Pattern pattern(String english) {
     return Pattern.compile(
         Stream.of(PLACEHOLDER.split(english, -1))
-            .map(Pattern::quote)
+            .map(text -> Pattern.quote(text).replace("‘", "\\E[‘’]\\Q"))
             .collect(Collectors.joining("(.+)")),
         Pattern.DOTALL);
   }

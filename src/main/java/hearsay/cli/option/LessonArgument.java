@@ -11,7 +11,6 @@ import hearsay.teach.lesson.grade.StudentSeed;
 import hearsay.ui.model.LabOptions;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -42,7 +41,7 @@ public final class LessonArgument {
     var isBuiltIn = LessonLibrary.open().ids().contains(lesson);
     return new LabOptions.FirstLesson(
         read(spec, lesson, seed),
-        isBuiltIn ? null : Path.of(lesson),
+        isBuiltIn ? null : PathConverter.of(spec, lesson),
         seed,
         typedSeed == null ? "" : typedSeed);
   }
@@ -59,7 +58,7 @@ public final class LessonArgument {
 
   private static LessonFile.Result result(CommandSpec spec, String lesson, long seed) {
     var library = LessonLibrary.open();
-    var file = Path.of(lesson);
+    var file = PathConverter.of(spec, lesson);
     return library
         .find(lesson, seed)
         .or(() -> Files.exists(file) ? Optional.of(LessonFile.read(file, seed)) : Optional.empty())

@@ -27,6 +27,6 @@ public final class CommandTexts {
   }
 
   public static String withAsciiQuotes(String text) {
-    return text.replace('’', '\'');
+    return text.replace('‘', '\'').replace('’', '\'');
   }
 }

@@ -1,5 +1,8 @@
 package hearsay.cli.support;
 
+import hearsay.base.file.AtomicFile;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import hearsay.base.text.NearestWord;
 import hearsay.base.text.Printable;
 import java.io.PrintWriter;
@@ -73,10 +76,32 @@ public final class Failures {
     return failed(nameOf(command), failure, command.getErr());
   }
 
-  public static int failed(String name, Exception failure, PrintWriter err) {
+  public static int failed(String name, Throwable failure, PrintWriter err) {
     LOG.debug("{} failed", name, failure);
-    printError(name, CommandTexts.translated(firstLine(failure)), err);
+    printError(name, describe(failure), err);
     return ExitCode.SOFTWARE;
+  }
+
+  /// Describes a failure and its cause. The message of a checked exception is written for users and
+  /// is complete, whereas an unchecked wrapper often says only what failed.
+  private static String describe(Throwable failure) {
+    if (failure instanceof OutOfMemoryError) {
+      // The JVM throws this error for threads too, which a larger heap would not cure.
+      return firstLine(failure).contains("thread") ? firstLine(failure) : CommandTexts.get("memory");
+    }
+    if (failure instanceof FileSystemException file && file.getReason() == null) {
+      return firstLine(file) + ": " + AtomicFile.reason(file); // the message is only a path
+    }
+    var message = CommandTexts.translated(firstLine(failure));
+    var cause = failure.getCause();
+    if (cause == null
+        || !(failure instanceof IllegalStateException || failure instanceof UncheckedIOException)) {
+      return message;
+    }
+    if (cause.toString().equals(failure.getMessage())) {
+      return describe(cause);
+    }
+    return firstLine(failure).contains(firstLine(cause)) ? message : message + ": " + describe(cause);
   }
 
   private static void printError(String name, String line, PrintWriter err) {
@@ -87,7 +112,7 @@ public final class Failures {
     return command.getCommandSpec().qualifiedName();
   }
 
-  private static String firstLine(Exception failure) {
+  private static String firstLine(Throwable failure) {
     return Objects.requireNonNullElse(failure.getMessage(), failure.toString())
         .lines()
         .findFirst()

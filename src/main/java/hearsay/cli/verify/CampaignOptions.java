@@ -1,5 +1,6 @@
 package hearsay.cli.verify;
 
+import hearsay.cli.option.OutputExtension;
 import static java.util.Objects.requireNonNullElse;
 
 import hearsay.base.file.AtomicFile;
@@ -227,6 +228,7 @@ final class CampaignOptions {
     }
     if (save != null) {
       AtomicFile.checkDestination(save);
+      OutputExtension.check(spec, save, SessionFile.EXTENSION);
     }
   }
 

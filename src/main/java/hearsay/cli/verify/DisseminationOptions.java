@@ -1,5 +1,6 @@
 package hearsay.cli.verify;
 
+import hearsay.cli.option.OutputExtension;
 import hearsay.base.file.AtomicFile;
 import hearsay.cli.option.NumberRange;
 import hearsay.cli.support.CommandTexts;
@@ -88,6 +89,7 @@ final class DisseminationOptions {
     }
     if (csv != null) {
       AtomicFile.checkDestination(csv);
+      OutputExtension.check(spec, csv, ".csv");
     }
   }
 

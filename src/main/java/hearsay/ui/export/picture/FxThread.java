@@ -98,9 +98,12 @@ public final class FxThread {
       future.cancel(false);
       throw new Failure(timeoutMessage.get());
     } catch (ExecutionException e) {
-      throw e.getCause() instanceof Failure failure
-          ? failure
-          : new IllegalStateException("failed on the application thread", e.getCause());
+      throw switch (e.getCause()) {
+        case Failure failure -> failure;
+        case OutOfMemoryError _ -> new Failure(TEXTS.get("memory"));
+        case null, default ->
+            new IllegalStateException("failed on the JavaFX thread: " + e.getCause(), e.getCause());
+      };
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Failure(TEXTS.get("interrupted"));
