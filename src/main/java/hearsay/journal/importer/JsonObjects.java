@@ -1,10 +1,12 @@
 package hearsay.journal.importer;
 
 import hearsay.journal.file.SessionJson;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectReader;
@@ -17,6 +19,7 @@ final class JsonObjects {
       SessionJson.MAPPER
           .reader()
           .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .without(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .withFeatures(
               JsonReadFeature.ALLOW_SINGLE_QUOTES,
               JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES,
@@ -24,6 +27,9 @@ final class JsonObjects {
               JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS,
               JsonReadFeature.ALLOW_LEADING_PLUS_SIGN_FOR_NUMBERS,
               JsonReadFeature.ALLOW_LEADING_DECIMAL_POINT_FOR_NUMBERS);
+
+  private static final ObjectReader NO_REPEATS =
+      LENIENT.with(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY);
 
   private static final Pattern START = Pattern.compile("\\{\\s*+(?:[\"']|\\w++\\s*+:)");
 
@@ -36,6 +42,7 @@ final class JsonObjects {
 
   private final String text;
   private final char[] chars;
+  private final List<Long> repeats = new ArrayList<>();
   private int position;
   private long line = 1;
 
@@ -64,13 +71,33 @@ final class JsonObjects {
     return null;
   }
 
+  /// Returns the lines of the objects so far that repeat a field. The last value of a field is
+  /// used.
+  List<Long> linesWithRepeatedFields() {
+    return repeats;
+  }
+
   private @Nullable ObjectNode parse() {
-    try (var parser = LENIENT.createParser(chars, position, chars.length - position)) {
-      var object = (ObjectNode) LENIENT.readTree(parser);
+    long first = line;
+    var object = parse(NO_REPEATS);
+    if (object != null) {
+      return object;
+    }
+    object = parse(LENIENT);
+    if (object == null) {
+      advanceTo(text.indexOf('\n', position));
+    } else {
+      repeats.add(first);
+    }
+    return object;
+  }
+
+  private @Nullable ObjectNode parse(ObjectReader reader) {
+    try (var parser = reader.createParser(chars, position, chars.length - position)) {
+      var object = (ObjectNode) reader.readTree(parser);
       advanceTo(position + (int) parser.currentLocation().getCharOffset());
       return object;
     } catch (JacksonException e) {
-      advanceTo(text.indexOf('\n', position));
       return null;
     }
   }

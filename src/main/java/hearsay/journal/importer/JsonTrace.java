@@ -2,16 +2,21 @@ package hearsay.journal.importer;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.export.JsonLinesExport;
+import hearsay.journal.file.MalformedValueException;
 import hearsay.journal.file.SessionException;
 import java.math.BigInteger;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -21,20 +26,41 @@ import tools.jackson.databind.node.ObjectNode;
 /// `{"time":0.2,"node":"a","event":"send","to":"b","id":"m1","text":"prepare"}`
 ///
 /// `event` is `send`, `receive`, `lose`, `crash`, `start` or the label of a local event. Only
-/// `node`, `event` and a send's `to` are required, and unknown fields are ignored. Maelstrom
-/// messages (`src`, `dest`, `body`) are read as sends with an unknown outcome. The output of
-/// [JsonLinesExport] is also accepted.
+/// `node`, `event` and a send's `to` are required. An unreadable optional field costs only itself.
+/// Maelstrom messages (`src`, `dest`, `body`) are read as sends with an unknown outcome. The output
+/// of [JsonLinesExport] is also accepted.
 final class JsonTrace {
   private static final Texts TEXTS = Texts.of(JsonTrace.class);
 
-  private static final List<String> TIME_ALIASES = List.of("timestamp", "@timestamp", "ts");
+  private static final List<String> TIME_FIELDS = List.of("time", "timestamp", "@timestamp", "ts");
+  private static final List<String> ID_FIELDS =
+      List.of("id", "msg_id", "msgid", "message_id", "messageid");
+  private static final Set<String> KNOWN_FIELDS =
+      Stream.of(
+              List.of("node", "event", "to", "from", "text", "value", "carries"),
+              TIME_FIELDS,
+              ID_FIELDS)
+          .flatMap(List::stream)
+          .collect(Collectors.toUnmodifiableSet());
 
   /// Matches a whole number. "1.000" and "1,000" do not match, because each may mean 1 or 1000.
   private static final Pattern WHOLE_NUMBER =
       Pattern.compile(
           "([-+]?\\d{1,20})(?:[.,]00?)?|([-+]?\\d{1,3}(?:(?:[\\h_']\\d{3}){1,6}|(?:,\\d{3}){2,6}|(?:\\.\\d{3}){2,6}))");
 
-  private JsonTrace() {}
+  private final TraceCollector found;
+  private final Set<TraceTime.Form> timeForms = new HashSet<>();
+  private final Set<String> nearMisses = new LinkedHashSet<>();
+  private final UnknownFields possibleIds = new UnknownFields();
+  private final UnknownFields possibleTimes = new UnknownFields();
+  private int count;
+
+  /// The line on which the current object starts.
+  private long line;
+
+  private JsonTrace(TraceCollector found) {
+    this.found = found;
+  }
 
   static boolean isEvent(JsonObjects.Item item) {
     var object = item.object() == null ? null : withLowerCaseKeys(item.object());
@@ -46,9 +72,13 @@ final class JsonTrace {
 
   private static ObjectNode withLowerCaseKeys(ObjectNode object) {
     for (var key : List.copyOf(object.propertyNames())) {
-      object.putIfAbsent(key.strip().toLowerCase(Locale.ROOT), object.get(key));
+      object.putIfAbsent(normalKey(key), object.get(key));
     }
     return object;
+  }
+
+  private static String normalKey(String key) {
+    return key.strip().toLowerCase(Locale.ROOT);
   }
 
   private static boolean isMessage(JsonNode object) {
@@ -56,49 +86,89 @@ final class JsonTrace {
   }
 
   static void read(List<String> lines, TraceCollector found) throws SessionException {
-    var timeForms = new HashSet<TraceTime.Form>();
-    var nearMisses = new LinkedHashSet<String>();
-    var objects = new JsonObjects(lines);
-    int count = 0;
+    new JsonTrace(found).read(new JsonObjects(lines));
+  }
+
+  private void read(JsonObjects objects) throws SessionException {
     for (var item = objects.next(); item != null; item = objects.next()) {
+      line = item.line();
       try {
         if (item.object() == null) {
           throw new BadLineException("trace.json");
         }
-        var object = withLowerCaseKeys(item.object());
-        var time = time(object);
-        var events = anyEvents(object);
-        count += events.isEmpty() ? 0 : 1;
-        TraceCollector.checkSize(count, 0);
-        for (var event : events) {
-          found.add(item.line(), time == null ? null : time.nanos(), event);
-          if (event.kind() == TraceEvent.Kind.OWN && looksLikeMessage(object)) {
-            nearMisses.add(text(object.path("event")));
-          }
-        }
-        if (time != null) {
-          timeForms.add(time.form());
-        }
+        add(withLowerCaseKeys(item.object()));
       } catch (BadLineException e) {
-        found.skipLine(item.line(), String.valueOf(e.getMessage()));
+        found.skipLine(line, String.valueOf(e.getMessage()));
       }
     }
     found.warnAbout("trace.near_miss", List.copyOf(nearMisses));
-    if (timeForms.size() > 1) {
+    found.warnAbout("trace.repeated_field", objects.linesWithRepeatedFields());
+    found.warnAbout("trace.maybe_id", possibleIds.varying());
+    if (timeForms.isEmpty()) {
+      found.warnAbout("trace.maybe_time", possibleTimes.varying());
+    } else if (timeForms.size() > 1) {
       found.warn(TEXTS.get("trace.mixed_times"));
     }
   }
 
-  private static @Nullable TraceTime time(ObjectNode object) throws BadLineException {
-    if (object.has("time")) {
-      return TraceTime.parse(text(object.path("time")));
+  private void add(ObjectNode object) throws BadLineException, SessionException {
+    var events = anyEvents(object);
+    if (events.isEmpty()) {
+      return;
     }
-    try {
-      var alias = TIME_ALIASES.stream().filter(object::has).findFirst().orElse("time");
-      return TraceTime.parse(text(object.path(alias)));
-    } catch (BadLineException e) {
-      return null; // These fields may hold something else, such as a vector timestamp.
+    TraceCollector.checkSize(++count, 0);
+    var time = time(object);
+    for (var event : events) {
+      found.add(line, time == null ? null : time.nanos(), event);
     }
+    if (time != null) {
+      timeForms.add(time.form());
+    } else {
+      collectUnknown(object, possibleTimes);
+    }
+    var first = events.getFirst();
+    if (first.endsMessage() && first.messageId().isEmpty()) {
+      collectUnknown(object, possibleIds);
+    }
+    if (first.kind() == TraceEvent.Kind.OWN && looksLikeMessage(object)) {
+      nearMisses.add(text(object.path("event")));
+    }
+  }
+
+  private static void collectUnknown(ObjectNode object, UnknownFields unknown) {
+    if (isMessage(object)) {
+      return;
+    }
+    for (var field : object.properties()) {
+      if (!KNOWN_FIELDS.contains(normalKey(field.getKey()))) {
+        unknown.add(normalKey(field.getKey()), field.getValue());
+      }
+    }
+  }
+
+  /// Returns the first readable time. Another time field may hold a vector timestamp, for example.
+  private @Nullable TraceTime time(ObjectNode object) {
+    var problems = new LinkedHashMap<String, BadLineException>();
+    for (var field : TIME_FIELDS) {
+      try {
+        var time = TraceTime.parse(text(object.path(field)));
+        if (time != null) {
+          return time;
+        }
+      } catch (BadLineException e) {
+        problems.put(field, e);
+      }
+    }
+    problems.forEach((field, problem) -> found.skipField(line, field, problem));
+    return null;
+  }
+
+  private static String messageId(ObjectNode object) {
+    return ID_FIELDS.stream()
+        .map(field -> identifier(object.path(field)))
+        .filter(id -> !id.isEmpty())
+        .findFirst()
+        .orElse("");
   }
 
   private static boolean looksLikeMessage(ObjectNode object) {
@@ -130,13 +200,15 @@ final class JsonTrace {
         switch (kind) {
           case SEND, LOSE -> has(object, "to") || word.equals("send") || word.equals("lose");
           case RECEIVE ->
-              has(object, "from") || has(object, "id") || word.equalsIgnoreCase("receive");
+              has(object, "from")
+                  || !messageId(object).isEmpty()
+                  || word.equalsIgnoreCase("receive");
           case OWN, CRASH, START, CUT, HEAL -> true;
         };
     return fits ? kind : TraceEvent.Kind.OWN;
   }
 
-  private static List<TraceEvent> anyEvents(ObjectNode object) throws BadLineException {
+  private List<TraceEvent> anyEvents(ObjectNode object) throws BadLineException {
     if (JsonLinesExport.isExportedEvent(object)) {
       var traced = JsonLinesExport.toTraceEvent(object);
       return traced.isPresent() ? events(traced.get()) : List.of();
@@ -154,7 +226,7 @@ final class JsonTrace {
         name(object, "dest", "\"dest\":\"n2\""));
   }
 
-  private static List<TraceEvent> events(ObjectNode object) throws BadLineException {
+  private List<TraceEvent> events(ObjectNode object) throws BadLineException {
     var node = name(object, "node", "\"node\":\"a\"");
     var eventName = identifier(object.path("event"));
     if (eventName.isBlank()) {
@@ -166,11 +238,12 @@ final class JsonTrace {
         kind == TraceEvent.Kind.OWN
             || (kind == TraceEvent.Kind.START && !eventName.equalsIgnoreCase("start"));
     var label = isLabel && text.isEmpty() ? eventName : text;
-    var id = identifier(object.path("id"));
+    var id = messageId(object);
+    var peers = peers(object, kind);
     var value = value(object);
     var carried = names(object.path("carries"));
     var events = new ArrayList<TraceEvent>();
-    for (var peer : peers(object, kind)) {
+    for (var peer : peers) {
       // Attach the node's value only to the first send of a multicast.
       events.add(
           new TraceEvent(0, node, kind, label, id, peer, events.isEmpty() ? value : null, carried));
@@ -178,22 +251,41 @@ final class JsonTrace {
     return events;
   }
 
-  private static List<String> peers(ObjectNode object, TraceEvent.Kind kind)
-      throws BadLineException {
+  private List<String> peers(ObjectNode object, TraceEvent.Kind kind) throws BadLineException {
     return switch (kind) {
       case OWN, CRASH, START -> List.of("");
-      case RECEIVE -> {
-        var from = text(object.path("from"));
-        yield List.of(from.isEmpty() ? from : name(object, "from", "\"from\":\"a\""));
-      }
-      case SEND, LOSE, CUT, HEAL -> {
-        var to = names(object.path("to"));
-        for (var name : to.isEmpty() ? List.of("") : to) {
-          TraceEvent.checkName(name, "to", "\"to\":\"b\"");
-        }
-        yield to;
-      }
+      case RECEIVE -> List.of(sender(object));
+      case SEND, LOSE, CUT, HEAL -> receivers(object);
     };
+  }
+
+  /// Returns the sender of a received message, or an empty string if it is unknown.
+  private String sender(ObjectNode object) {
+    try {
+      return has(object, "from") ? name(object, "from", "\"from\":\"a\"") : "";
+    } catch (BadLineException e) {
+      found.skipField(line, "from", e);
+      return "";
+    }
+  }
+
+  /// Returns the valid receivers, of which there must be at least one.
+  private List<String> receivers(ObjectNode object) throws BadLineException {
+    var written = names(object.path("to"));
+    var valid = new ArrayList<String>();
+    var problems = new ArrayList<BadLineException>();
+    for (var name : written.isEmpty() ? List.of("") : written) {
+      try {
+        valid.add(TraceEvent.checkName(name, "to", "\"to\":\"b\""));
+      } catch (BadLineException e) {
+        problems.add(e);
+      }
+    }
+    if (valid.isEmpty()) {
+      throw problems.getFirst();
+    }
+    problems.forEach(problem -> found.skipField(line, "to", problem));
+    return valid;
   }
 
   private static String name(ObjectNode object, String field, String example)
@@ -221,7 +313,7 @@ final class JsonTrace {
         : value.isString() ? value.stringValue() : value.toString();
   }
 
-  private static @Nullable BigInteger value(ObjectNode object) throws BadLineException {
+  private @Nullable BigInteger value(ObjectNode object) {
     var text = identifier(object.path("value")).replace('−', '-');
     if (text.isEmpty()) {
       return null;
@@ -234,6 +326,8 @@ final class JsonTrace {
         return value;
       }
     }
-    throw new BadLineException("trace.field", "value", "\"value\":5");
+    found.skipField(
+        line, "value", new BadLineException("trace.value", MalformedValueException.excerpt(text)));
+    return null;
   }
 }

@@ -31,7 +31,7 @@ final class MaelstromLayout {
         .flatMap(event -> Stream.of(event.node(), event.peer()))
         .distinct()
         .sorted(NodeNames.ORDER)
-        .forEach(node -> (node.matches("c\\d+") ? clients : servers).add(node));
+        .forEach(node -> (MaelstromLog.isClient(node) ? clients : servers).add(node));
     events.forEach(event -> serverOfClient.putIfAbsent(event.node(), event.peer()));
   }
 

@@ -24,6 +24,7 @@ final class MaelstromLog {
 
   private static final Pattern MESSAGE =
       Pattern.compile(":(send|recv) (?:#maelstrom\\S*|\\{(?=:))");
+  private static final Pattern CLIENT = Pattern.compile("c\\d+");
   private static final Pattern TIME =
       Pattern.compile("[^{\\d]*+(\\d{4}-\\d\\d-\\d\\d)[ T](\\d\\d:\\d\\d:\\d\\d)[,.](\\d+)");
   private static final Pattern PARTITION = Pattern.compile(":start\\S*+\\s++\\[:isolated ");
@@ -36,6 +37,7 @@ final class MaelstromLog {
 
   private record Logged(long line, @Nullable Long nanos, TraceEvent event) {}
 
+  private final TraceCollector found;
   private final List<Logged> events = new ArrayList<>();
   private final Set<Link> cuts = new LinkedHashSet<>();
   private final Map<String, Long> sentNanos = new HashMap<>();
@@ -44,13 +46,20 @@ final class MaelstromLog {
   private long graceNanos = MIN_GRACE_NANOS;
   private long endNanos;
 
-  /// Whether the workload is a key-value store. If so, the result of a read is not a counter value.
+  /// Whether clients use keys. If so, the result of a read is not a counter value. Servers may keep
+  /// a counter in a key-value service, so their requests do not count.
   private boolean hasKeys;
 
-  private MaelstromLog() {}
+  private MaelstromLog(TraceCollector found) {
+    this.found = found;
+  }
 
   static boolean isEvent(String line) {
     return MESSAGE.matcher(line).find();
+  }
+
+  static boolean isClient(String node) {
+    return CLIENT.matcher(node).matches();
   }
 
   static boolean isJepsenLine(String line) {
@@ -58,7 +67,7 @@ final class MaelstromLog {
   }
 
   static void read(List<String> lines, TraceCollector found) throws SessionException {
-    var log = new MaelstromLog();
+    var log = new MaelstromLog(found);
     for (int i = 0; i < lines.size(); i++) {
       try {
         log.readLine(i + 1L, lines.get(i));
@@ -67,7 +76,7 @@ final class MaelstromLog {
       }
       TraceCollector.checkSize(log.events.size(), 0);
     }
-    log.addTo(found);
+    log.finish();
   }
 
   private void readLine(long number, String line) throws BadLineException {
@@ -75,20 +84,22 @@ final class MaelstromLog {
     var partition = PARTITION.matcher(line);
     if (message.find()) {
       var fields = map(line.substring(Math.max(0, line.indexOf('{', message.start()))));
-      addMessage(new Logged(number, nanos(line), message(message.group(1).equals("send"), fields)));
+      addMessage(
+          new Logged(
+              number, nanos(number, line), message(message.group(1).equals("send"), fields)));
     } else if (partition.find()) {
       // Each key is a receiver, and its set holds the senders that it drops.
       for (var receiver : map(line.substring(partition.end())).entrySet()) {
         for (var sender : elements(receiver.getValue())) {
           var link = new Link(name(sender, ":src"), name(receiver.getKey(), ":dest"));
           if (!link.from().equals(link.to()) && cuts.add(link)) {
-            events.add(new Logged(number, nanos(line), change(link, TraceEvent.Kind.CUT)));
+            events.add(new Logged(number, nanos(number, line), change(link, TraceEvent.Kind.CUT)));
           }
         }
       }
     } else if (HEALED.matcher(line).find()) {
       for (var link : cuts) {
-        events.add(new Logged(number, nanos(line), change(link, TraceEvent.Kind.HEAL)));
+        events.add(new Logged(number, nanos(number, line), change(link, TraceEvent.Kind.HEAL)));
       }
       cuts.clear();
     }
@@ -98,16 +109,22 @@ final class MaelstromLog {
     return TraceEvent.of(link.from(), kind, "", "", link.to());
   }
 
-  private @Nullable Long nanos(String line) throws BadLineException {
+  private @Nullable Long nanos(long number, String line) {
     var stamp = TIME.matcher(line);
-    var time =
-        TraceTime.parse(
-            stamp.lookingAt() ? stamp.group(1) + "T" + stamp.group(2) + "." + stamp.group(3) : "");
-    if (time == null) {
-      return null;
+    try {
+      var time =
+          TraceTime.parse(
+              stamp.lookingAt()
+                  ? stamp.group(1) + "T" + stamp.group(2) + "." + stamp.group(3)
+                  : "");
+      if (time != null) {
+        endNanos = Math.max(endNanos, time.nanos());
+        return time.nanos();
+      }
+    } catch (BadLineException e) {
+      found.skipField(number, "time", e);
     }
-    endNanos = Math.max(endNanos, time.nanos());
-    return time.nanos();
+    return null;
   }
 
   private static String name(String name, String field) throws BadLineException {
@@ -119,7 +136,7 @@ final class MaelstromLog {
     var to = name(fields.getOrDefault(":dest", ""), ":dest");
     var id = fields.getOrDefault(":id", "");
     var body = map(fields.getOrDefault(":body", ""));
-    hasKeys |= body.containsKey(":key");
+    hasKeys |= isClient(from) && body.containsKey(":key");
     var type = body.getOrDefault(":type", "").replaceFirst("^:", "");
     var result =
         type.equals("read_ok")
@@ -127,7 +144,8 @@ final class MaelstromLog {
             : "";
     var detail = type.equals("add") ? body.getOrDefault(":delta", "") : result;
     var text = (type + " " + MalformedValueException.excerpt(detail)).strip();
-    var value = !hasKeys && result.matches("-?\\d{1,18}") ? new BigInteger(result) : null;
+    var value =
+        !hasKeys && isClient(to) && result.matches("-?\\d{1,18}") ? new BigInteger(result) : null;
     return isSend
         ? new TraceEvent(0, from, TraceEvent.Kind.SEND, text, id, to, value, List.of())
         : TraceEvent.of(to, TraceEvent.Kind.RECEIVE, text, id, from);
@@ -148,7 +166,7 @@ final class MaelstromLog {
     }
   }
 
-  private void addTo(TraceCollector found) throws SessionException {
+  private void finish() throws SessionException {
     if (sentNanos.isEmpty() && received.isEmpty() && !found.hasProblems()) {
       throw new SessionException(TEXTS.get("trace.maelstrom.no_messages"));
     }

@@ -6,7 +6,9 @@ import hearsay.journal.file.MalformedValueException;
 import hearsay.journal.file.SessionException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +30,15 @@ final class TraceCollector {
 
   private static final long SECOND = 1_000_000_000L;
 
+  private record SkippedField(int count, String firstProblem) {}
+
   private final List<TraceEvent> events = new ArrayList<>();
   private final List<@Nullable Long> times = new ArrayList<>();
   private final Set<String> nodes = new HashSet<>();
   private final List<Long> lines = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
   private int skipped;
+  private final Map<String, SkippedField> skippedFields = new LinkedHashMap<>();
   private final List<String> warnings = new ArrayList<>();
 
   /// Rejects a trace with too many events or nodes. `events` excludes inferred events.
@@ -67,6 +72,19 @@ final class TraceCollector {
     }
   }
 
+  /// Reports an unreadable field of an event that is shown without it.
+  void skipField(long line, String field, BadLineException problem) {
+    skippedFields.compute(
+        field,
+        (_, known) ->
+            known == null
+                ? new SkippedField(
+                    1,
+                    TEXTS.get(
+                        "trace.place", Long.toString(line), String.valueOf(problem.getMessage())))
+                : new SkippedField(known.count() + 1, known.firstProblem()));
+  }
+
   boolean hasProblems() {
     return skipped > 0;
   }
@@ -94,10 +112,15 @@ final class TraceCollector {
   }
 
   String warnings() {
+    var all = new ArrayList<String>();
     if (!problems.isEmpty()) {
-      warnings.addFirst(TEXTS.get("trace.left_out", skipped, String.join("; ", problems)));
+      all.add(TEXTS.get("trace.left_out", skipped, String.join("; ", problems)));
     }
-    return String.join(" ", warnings);
+    skippedFields.forEach(
+        (field, skips) ->
+            all.add(TEXTS.get("trace.field_left_out", skips.count(), field, skips.firstProblem())));
+    all.addAll(warnings);
+    return String.join(" ", all);
   }
 
   /// Returns the events, each with a timestamp. A missing timestamp is copied from the previous

@@ -143,6 +143,9 @@ final class TraceJournal {
         }
       }
       case LOSE -> {
+        if (event.value() != null) {
+          addLocalEvent(event, "");
+        }
         var frame = sent.remove(order.sendOf(number));
         if (frame != null) {
           add(
@@ -156,6 +159,9 @@ final class TraceJournal {
                   new Link(event.node(), event.peer()),
                   LinkFaults.NONE.withSevered(event.kind() == TraceEvent.Kind.CUT)));
       case CRASH -> {
+        if (changesNode(event) || !event.text().isEmpty()) {
+          addLocalEvent(event, event.text());
+        }
         if (down.add(event.node())) {
           add(new JournalEvent.NodeCrashed(event.node()));
         }

@@ -199,12 +199,7 @@ class TraceReaderTest {
           {'event':'x'}                                | trace.field | node   | 'node':'a'
           {'node':'a'}                                 | trace.field | event  | 'event':'send'
           {'node':'a','event':'send'}                  | trace.field | to     | 'to':'b'
-          {'node':'a','event':'x','value':'five'}      | trace.field | value  | 'value':5
           {'node':'\\ud800','event':'x'}                | trace.field | node   | 'node':'a'
-          {'node':'a','event':'send','to':['b','']}    | trace.field | to     | 'to':'b'
-          {'node':'a','event':'receive','from':' '}    | trace.field | from   | 'from':'a'
-          {'node':'a','event':'x','time':9e9}          | trace.time  | 9.0E9  |
-          {'node':'a','event':'x','time':'noon'}       | trace.time  | noon   |
           """)
   void oneBadLineIsNamedWithARemedyAndTheRestIsShown(
       String line, String key, String subject, String example) throws Exception {
