@@ -1,10 +1,9 @@
 package hearsay.cli;
 
-import java.nio.file.Path;
-import hearsay.cli.option.PathConverter;
 import hearsay.cli.lesson.LessonCommand;
 import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.NumberConverters;
+import hearsay.cli.option.PathConverter;
 import hearsay.cli.server.DiscoveryCommand;
 import hearsay.cli.server.NodeCommand;
 import hearsay.cli.server.TlsCommand;
@@ -25,6 +24,7 @@ import hearsay.cli.window.LabCommand;
 import hearsay.cli.window.TourCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -88,16 +88,16 @@ public final class RootCommand implements Callable<Integer> {
                     args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0]))
             .toList();
     try {
-    return (named.isEmpty() ? commandLine() : commandLine(new BareRoot(), named))
-        .setCaseInsensitiveEnumValuesAllowed(true)
-        .setOut(out)
-        .setErr(err)
-        .setParameterExceptionHandler(Failures::badUsage)
-        .setExecutionExceptionHandler(Failures::failed)
-        .execute(args);
+      return (named.isEmpty() ? commandLine() : commandLine(new BareRoot(), named))
+          .setCaseInsensitiveEnumValuesAllowed(true)
+          .setOut(out)
+          .setErr(err)
+          .setParameterExceptionHandler(Failures::badUsage)
+          .setExecutionExceptionHandler(Failures::failed)
+          .execute(args);
     } catch (OutOfMemoryError e) { // picocli handles only exceptions
- return Failures.failed("hearsay", e, err);
-}
+      return Failures.failed("hearsay", e, err);
+    }
   }
 
   /// Returns the full command tree, from which the build generates the manual.

@@ -11,7 +11,10 @@ import hearsay.teach.lesson.grade.StudentSeed;
 import hearsay.ui.model.LabOptions;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -26,12 +29,15 @@ public final class LessonArgument {
   @Parameters(index = "0", paramLabel = "NAME|FILE", descriptionKey = "known-lesson")
   private String lesson;
 
-  /// Reads the lesson variant that the seed selects.
+  /// The warnings that have been printed, which other variants of the lesson would repeat.
+  private final Set<Problem> reported = ConcurrentHashMap.newKeySet();
+
+  /// Reads the lesson variant that the seed selects, and prints its warnings.
   ///
   /// @throws ParameterException if there is no such lesson
   /// @throws IOException if the lesson is invalid; the message describes the first fatal problem
   public Lesson read(long seed) throws IOException {
-    return read(spec, lesson, seed);
+    return read(spec, lesson, seed, reported);
   }
 
   /// Reads the lesson to show at start-up. If `typedSeed` is null, a random variant is chosen.
@@ -40,19 +46,21 @@ public final class LessonArgument {
     long seed = typedSeed == null ? System.nanoTime() : StudentSeed.of(typedSeed);
     var isBuiltIn = LessonLibrary.open().ids().contains(lesson);
     return new LabOptions.FirstLesson(
-        read(spec, lesson, seed),
+        read(spec, lesson, seed, new HashSet<>()),
         isBuiltIn ? null : PathConverter.of(spec, lesson),
         seed,
         typedSeed == null ? "" : typedSeed);
   }
 
-  private static Lesson read(CommandSpec spec, String lesson, long seed) throws IOException {
+  private static Lesson read(CommandSpec spec, String lesson, long seed, Set<Problem> reported)
+      throws IOException {
     var result = result(spec, lesson, seed);
     if (result.lesson().isEmpty()) {
       var first = result.problems().stream().filter(Problem::isFatal).findFirst();
       throw new IOException(
           first.map(Problem::toString).orElse(CommandTexts.get("lesson.unplayable", lesson)));
     }
+    result.problems().stream().filter(reported::add).forEach(spec.commandLine().getErr()::println);
     return result.lesson().get();
   }
 

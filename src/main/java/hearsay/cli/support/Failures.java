@@ -1,11 +1,11 @@
 package hearsay.cli.support;
 
 import hearsay.base.file.AtomicFile;
-import java.io.UncheckedIOException;
-import java.nio.file.FileSystemException;
 import hearsay.base.text.NearestWord;
 import hearsay.base.text.Printable;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -87,7 +87,9 @@ public final class Failures {
   private static String describe(Throwable failure) {
     if (failure instanceof OutOfMemoryError) {
       // The JVM throws this error for threads too, which a larger heap would not cure.
-      return firstLine(failure).contains("thread") ? firstLine(failure) : CommandTexts.get("memory");
+      return firstLine(failure).contains("thread")
+          ? firstLine(failure)
+          : CommandTexts.get("memory");
     }
     if (failure instanceof FileSystemException file && file.getReason() == null) {
       return firstLine(file) + ": " + AtomicFile.reason(file); // the message is only a path
@@ -101,7 +103,9 @@ public final class Failures {
     if (cause.toString().equals(failure.getMessage())) {
       return describe(cause);
     }
-    return firstLine(failure).contains(firstLine(cause)) ? message : message + ": " + describe(cause);
+    return firstLine(failure).contains(firstLine(cause))
+        ? message
+        : message + ": " + describe(cause);
   }
 
   private static void printError(String name, String line, PrintWriter err) {

@@ -1,11 +1,11 @@
 package hearsay.cli.verify;
 
-import hearsay.cli.option.OutputExtension;
 import static java.util.Objects.requireNonNullElse;
 
 import hearsay.base.file.AtomicFile;
 import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.NumberRange;
+import hearsay.cli.option.OutputExtension;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.ConsoleWriter;
 import hearsay.cli.support.LogConfiguration;

@@ -1,8 +1,8 @@
 package hearsay.cli.verify;
 
-import hearsay.cli.option.OutputExtension;
 import hearsay.base.file.AtomicFile;
 import hearsay.cli.option.NumberRange;
+import hearsay.cli.option.OutputExtension;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.ProgressLine;
 import hearsay.cli.support.Usage;

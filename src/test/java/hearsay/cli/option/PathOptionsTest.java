@@ -24,7 +24,9 @@ class PathOptionsTest {
 
   @Test
   void subcommandsExpandTheTilde() {
-    var parsed = RootCommand.commandLine().parseArgs("node", "--name=a", "--listen=127.0.0.1:0", "--data-dir=~/counter");
+    var parsed =
+        RootCommand.commandLine()
+            .parseArgs("node", "--name=a", "--listen=127.0.0.1:0", "--data-dir=~/counter");
 
     assertThat(parsed.subcommand().matchedOptionValue("--data-dir", HOME))
         .isEqualTo(Path.of(System.getProperty("user.home"), "counter"));

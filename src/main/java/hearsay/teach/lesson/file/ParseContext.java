@@ -66,7 +66,9 @@ final class ParseContext {
   }
 
   private void add(Problem problem) {
-    if (problems.size() < MAX_PROBLEMS && !problems.contains(problem)) {
+    // The first error is kept even beyond the limit, or an invalid lesson would run.
+    boolean hasRoom = problems.size() < MAX_PROBLEMS || (problem.isFatal() && !hasFailed());
+    if (hasRoom && !problems.contains(problem)) {
       problems.add(problem);
     }
   }

@@ -8,6 +8,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.composer.Composer;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
@@ -19,7 +20,8 @@ import org.snakeyaml.engine.v2.parser.Parser;
 import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 
-/// A YAML parser with size and depth limits. It rejects aliases, which can expand exponentially.
+/// A YAML parser with size and depth limits. It rejects aliases, which can expand exponentially,
+/// and tags, which would swallow the first word of a text.
 final class YamlParser {
   /// The maximum length of a lesson file, about fifty times the length of a typical lesson.
   static final int MAX_CHARACTERS = 200_000;
@@ -28,6 +30,10 @@ final class YamlParser {
 
   /// Matches pasted Markdown fences and no-break spaces, which cause misleading parser errors.
   private static final Pattern PASTED = Pattern.compile("(?m)^```|^[ -]*+([a-z-]++:)?\\xA0");
+
+  /// Matches the standard tags, such as `!!str`, that do not change how a lesson is read.
+  private static final Pattern HARMLESS_TAG =
+      Pattern.compile("tag:yaml\\.org,2002:(str|int|float|bool|seq|map)");
 
   private static final LoadSettings SETTINGS =
       LoadSettings.builder().setCodePointLimit(MAX_CHARACTERS).build();
@@ -104,7 +110,7 @@ final class YamlParser {
 
   private static boolean checkStructure(String text, ParseContext context) {
     int depth = 0;
-    var comments = new YamlCommentCheck(text, context);
+    var unquoted = new UnquotedTextCheck(text, context);
     var events = parser(text);
     while (events.hasNext()) {
       var event = events.next();
@@ -114,9 +120,7 @@ final class YamlParser {
             "the YAML is nested too deeply: check the brackets and indentation");
         return false;
       }
-      if (event instanceof ScalarEvent scalar) {
-        comments.check(scalar);
-      }
+      unquoted.check(event);
       if (event instanceof CollectionEndEvent) {
         depth--;
       }
@@ -127,8 +131,23 @@ final class YamlParser {
                 + " it if it is text");
         return false;
       }
+      if (tag(event).filter(tag -> !HARMLESS_TAG.matcher(tag).matches()).isPresent()) {
+        context.fail(
+            place(event.getStartMark()),
+            "YAML tags (!) are not supported: put text that starts with ! in quotes, and negate a"
+                + " condition with 'not'");
+        return false;
+      }
     }
     return true;
+  }
+
+  private static Optional<String> tag(Event event) {
+    return switch (event) {
+      case ScalarEvent scalar -> scalar.getTag();
+      case CollectionStartEvent collection -> collection.getTag();
+      default -> Optional.empty();
+    };
   }
 
   private static Parser parser(String text) {
@@ -152,58 +171,5 @@ final class YamlParser {
 
   static Place place(Optional<Mark> mark) {
     return mark.map(at -> new Place(at.getLine() + 1, at.getColumn() + 1)).orElse(Place.START);
-  }
-
-  /// A check for unquoted text that YAML truncates at a `#`, as in `say: Node #1 adds 2`. The check
-  /// uses parser events, so it works even if the `#` hides a closing bracket and parsing fails.
-  private static final class YamlCommentCheck {
-    /// Matches the keys whose values are prose, including two-letter language codes.
-    private static final Pattern PROSE_KEY =
-        Pattern.compile(
-            "title|idea|misconception|teacher|says?|text|because|hints|(?!id|do|by)[a-z]{2}");
-
-    private static final Pattern SENTENCE_END = Pattern.compile("[.!?…]$");
-
-    private final int[] codePoints;
-    private final ParseContext context;
-    private String key = "";
-
-    YamlCommentCheck(String text, ParseContext context) {
-      this.codePoints = text.codePoints().toArray();
-      this.context = context;
-    }
-
-    /// Warns if a `#` truncates the scalar. Callers must pass every key and value in file order.
-    void check(ScalarEvent scalar) {
-      var end = scalar.getEndMark().orElseThrow();
-      int next = end.getIndex();
-      while (at(next) == ' ' || at(next) == '\t') {
-        next++;
-      }
-      int gap = next - end.getIndex();
-      if (at(next) == ':') {
-        key = scalar.getValue();
-      } else if (at(next) == '#'
-          && scalar.isPlain()
-          && isCut(scalar.getValue(), gap, at(next + 1))) {
-        context.warn(
-            new Place(end.getLine() + 1, end.getColumn() + gap + 1),
-            "# starts a comment, so the rest of this line is ignored: put the text in quotes");
-      }
-    }
-
-    /// Whether a `#` seems to be meant as text rather than as a YAML comment. A `#` counts as a
-    /// comment if a space follows it, and a full sentence or several spaces precede it.
-    private boolean isCut(String value, int gap, int afterHash) {
-      if (!PROSE_KEY.matcher(key).matches()) {
-        return Character.isDigit(afterHash);
-      }
-      return !Character.isWhitespace(afterHash)
-          || (gap == 1 && !value.isEmpty() && !SENTENCE_END.matcher(value).find());
-    }
-
-    private int at(int index) {
-      return index < codePoints.length ? codePoints[index] : '\n';
-    }
   }
 }
