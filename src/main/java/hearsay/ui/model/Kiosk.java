@@ -38,6 +38,7 @@ public final class Kiosk {
   /// Starts the demo, which then advances on every frame.
   public Kiosk(LabViewModel lab) {
     this.lab = lab;
+    lab.start().stopSaving(); // visitors must not change the owner's settings
     nodes = lab.start().current(LabSettings.DEFAULT.start().size()).cluster();
     steps =
         List.of(

@@ -452,7 +452,7 @@ public final class LabViewModel implements AutoCloseable {
     return new LabSettings(
         start.chosenProperty().get(),
         appearance.looks(),
-        panes.toSettings(),
+        panes.saved(),
         panes.knownProperty().get(),
         lessons.knownProperty().get(),
         notes.placeProperty().get(),

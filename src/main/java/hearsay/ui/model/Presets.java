@@ -137,7 +137,7 @@ public final class Presets {
     var start = preset.start();
     var isSame = lab.start().current(start.size()).cluster().equals(start.cluster());
     lab.appearance().show(preset);
-    lab.panes().load(preset.panes());
+    lab.panes().temporarily(() -> lab.panes().load(preset.panes()));
     lab.captions().showText(TEXTS.phrase("preset.shown", name));
     if (lesson.isPresent()) {
       lab.lessons().start(lesson.get());

@@ -15,6 +15,7 @@ public final class StartChoice {
   private final LabViewModel lab;
   private final ObjectProperty<LabSettings.Start> chosen;
   private final Presets presets;
+  private boolean isSaving = true;
 
   StartChoice(LabViewModel lab, LabSettings.Start chosen) {
     this.lab = lab;
@@ -24,6 +25,15 @@ public final class StartChoice {
 
   public Presets presets() {
     return presets;
+  }
+
+  /// Whether this window saves changes to the settings.
+  public boolean isSaving() {
+    return isSaving;
+  }
+
+  void stopSaving() {
+    isSaving = false;
   }
 
   public ObjectProperty<LabSettings.Start> chosenProperty() {

@@ -8,6 +8,7 @@ import hearsay.base.platform.OperatingSystem;
 import hearsay.base.text.Texts;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.message.Notice;
+import hearsay.ui.model.settings.SettingsFile;
 import hearsay.ui.shell.theme.SystemAppearance;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -62,7 +63,7 @@ public final class LabApplication extends Application {
             && System.getProperty("jpackage.app-path") != null
             && options.equals(LabOptions.NONE);
     ON_SHOWN.set(isFromFinder ? onShown.andThen(LabWindow::acceptFinderFiles) : onShown);
-    var starting = new FutureTask<>(() -> StartedLab.start(options));
+    var starting = new FutureTask<>(() -> StartedLab.start(options, SettingsFile.ofPlatform()));
     if (isEnvironmentStable(System.getenv(), System.getProperty("os.name"))) {
       startInBackground(starting); // in parallel with JavaFX startup
     }
@@ -143,7 +144,7 @@ public final class LabApplication extends Application {
     SystemAppearance.follow(model.appearance());
     var window = new LabWindow(stage, model);
     window.enableCoachMarks();
-    settingsSaver = new SettingsSaver(lab.file(), loaded.settings(), model, stage);
+    settingsSaver = new SettingsSaver(lab.file(), lab.initial(), model, stage);
     // The settings may come from a larger screen.
     var screen = Screen.getPrimary().getVisualBounds();
     var size = loaded.settings().start().size();

@@ -13,8 +13,8 @@ import javafx.util.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A debounced writer that saves the settings shortly after each change, so that they are not lost
-/// if the process is killed. Create instances on the JavaFX thread.
+/// A debounced writer that merges each change into the settings file shortly afterwards, so that it
+/// is not lost if the process is killed. Create instances on the JavaFX thread.
 final class SettingsSaver {
   private static final Logger LOG = LoggerFactory.getLogger(SettingsSaver.class);
   private static final Duration DELAY = Duration.seconds(1);
@@ -24,12 +24,15 @@ final class SettingsSaver {
   private final SerialExecutor disk = new SerialExecutor("hearsay-settings");
   private final PauseTransition debounce = new PauseTransition(DELAY);
 
+  /// The window's settings at the last successful save. Used only by the `disk` thread.
   private LabSettings written;
 
-  SettingsSaver(SettingsFile file, LabSettings loaded, LabViewModel lab, Stage stage) {
+  private volatile boolean isClosed;
+
+  SettingsSaver(SettingsFile file, LabSettings initial, LabViewModel lab, Stage stage) {
     this.file = file;
     this.lab = lab;
-    written = loaded;
+    written = initial;
     debounce.setOnFinished(event -> write());
     InvalidationListener changed = property -> debounce.playFromStart();
     Stream.of(
@@ -46,16 +49,16 @@ final class SettingsSaver {
   }
 
   private void write() {
-    var now = lab.settings();
-    if (!now.equals(written)) {
-      written = now;
+    if (!isClosed && lab.start().isSaving()) {
+      var now = lab.settings();
       var _ = disk.submit(() -> save(now)); // save() logs write failures
     }
   }
 
   private LabSettings save(LabSettings settings) {
     try {
-      file.save(settings);
+      file.update(written, settings);
+      written = settings;
     } catch (IOException e) {
       LOG.warn("The settings could not be written to {}: {}", file.path(), e.getMessage());
     }
@@ -66,6 +69,7 @@ final class SettingsSaver {
   /// longer in use.
   void close() {
     write();
+    isClosed = true;
     disk.submit(() -> written).join();
     disk.close();
   }

@@ -15,22 +15,29 @@ import hearsay.ui.model.setup.TwinVariant;
 import java.io.IOException;
 
 /// The result of the startup work that does not need the JavaFX toolkit.
-record StartedLab(LabViewModel viewModel, SettingsFile file, SettingsFile.Loaded loaded) {
+///
+/// @param loaded the saved settings as overridden by the options
+/// @param initial the view model's settings before the user could change any
+record StartedLab(
+    LabViewModel viewModel, SettingsFile file, SettingsFile.Loaded loaded, LabSettings initial) {
   private static final Texts TEXTS = Texts.of(StartedLab.class);
 
   /// Loads the settings, then starts the cluster or opens the recording.
   ///
   /// @throws IOException if the nodes cannot open their ports
-  static StartedLab start(LabOptions options) throws IOException {
-    var file = SettingsFile.ofPlatform();
-    var loaded = options.isFresh() ? new SettingsFile.Loaded(LabSettings.DEFAULT, "") : file.load();
-    var viewModel = viewModel(options, options.look().override(loaded.settings()));
-    options.look().applyTo(viewModel, loaded.settings());
+  static StartedLab start(LabOptions options, SettingsFile file) throws IOException {
+    var loaded = file.load();
+    var saved = loaded.settings();
+    var shown = options.look().override(options.isFresh() ? saved.withDefaultLayout() : saved);
+    var viewModel = viewModel(options, shown);
+    options.look().applyTo(viewModel, saved);
+    viewModel.panes().remember(saved.panes());
+    viewModel.appearance().rememberScale(saved.looks().scale());
     viewModel.start().presets().setDirectory(file.presets());
     if (!Language.isOverridden()) {
-      viewModel.appearance().setLanguage(loaded.settings().looks().language());
+      viewModel.appearance().setLanguage(saved.looks().language());
     }
-    viewModel.appearance().setKeys(loaded.settings().looks().keys());
+    viewModel.appearance().setKeys(saved.looks().keys());
     viewModel
         .twin()
         .setOtherEngines(
@@ -40,7 +47,8 @@ record StartedLab(LabViewModel viewModel, SettingsFile file, SettingsFile.Loaded
     if (options.level() != null) {
       viewModel.appearance().levelProperty().set(options.level());
     }
-    return new StartedLab(viewModel, file, loaded);
+    return new StartedLab(
+        viewModel, file, new SettingsFile.Loaded(shown, loaded.error()), viewModel.settings());
   }
 
   /// Creates the window's view model. If the recording named in `options` cannot be read, the view

@@ -38,6 +38,7 @@ public final class Appearance {
   private final BooleanProperty keysShown = new SimpleBooleanProperty();
   private final ObjectProperty<Set<String>> hidden = new SimpleObjectProperty<>(Set.of());
   private final DoubleProperty scale = new SimpleDoubleProperty();
+  private final DoubleProperty savedScale = new SimpleDoubleProperty();
   private final ObjectProperty<GraphViewport> viewport =
       new SimpleObjectProperty<>(GraphViewport.ALL);
   private final StringProperty accent = new SimpleStringProperty("");
@@ -50,6 +51,12 @@ public final class Appearance {
 
   public Appearance(LabSettings settings) {
     load(settings);
+    scale.subscribe(chosen -> savedScale.set(chosen.doubleValue()));
+  }
+
+  /// Sets the text size to save, without showing it. It holds until the user chooses another.
+  public void rememberScale(double saved) {
+    savedScale.set(saved);
   }
 
   private void load(LabSettings settings) {
@@ -59,17 +66,18 @@ public final class Appearance {
     viewport.set(settings.start().sight());
     reducedMotion.chosen.set(settings.looks().isMotionReduced());
     scale.set(settings.looks().scale());
+    savedScale.set(scale.get());
     language.set(settings.looks().language());
     keys.set(settings.looks().keys());
   }
 
   public LabSettings.Looks looks() {
     return new LabSettings.Looks(
-        reducedMotion.chosen.get(), scale.get(), language.get(), keys.get());
+        reducedMotion.chosen.get(), savedScale.get(), language.get(), keys.get());
   }
 
   public Stream<Observable> savedProperties() {
-    return Stream.of(reducedMotion.chosen, scale, language, keys);
+    return Stream.of(reducedMotion.chosen, savedScale, language, keys);
   }
 
   public void reset() {

@@ -198,6 +198,18 @@ public record LabSettings(
     check(panes != null && start != null && looks != null, "panes, start and looks are required");
   }
 
+  /// Returns these settings with the default start-up setup, text size and panes.
+  public LabSettings withDefaultLayout() {
+    return new LabSettings(
+        DEFAULT.start,
+        new Looks(looks.isMotionReduced, DEFAULT.looks.scale, looks.language, looks.keys),
+        Panes.DEFAULT.withFilters(panes.filters),
+        arePanesKnown,
+        areLessonsKnown,
+        notes,
+        activity);
+  }
+
   private static void check(boolean holds, String rule) {
     if (!holds) {
       throw new IllegalArgumentException(rule);

@@ -8,11 +8,13 @@ import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.IntegerProperty;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleDoubleProperty;
 import javafx.beans.property.SimpleIntegerProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableMap;
 
@@ -40,6 +42,11 @@ public final class PaneChoice {
   private final BooleanExpression rightVisible =
       right.and(cramped.not().or(maximized.isEqualTo(Maximized.RIGHT)));
 
+  /// The layout to save: the user's own choices, without those of presets and lessons.
+  private final ObjectProperty<LabSettings.Panes> saved;
+
+  private boolean isTemporary;
+
   public enum Maximized {
     NONE,
     GRAPH,
@@ -53,9 +60,47 @@ public final class PaneChoice {
     known.set(settings.arePanesKnown());
     load(settings.panes());
     filters.putAll(settings.panes().filters());
+    saved = new SimpleObjectProperty<>(toSettings());
+    Stream.of(right, bottom, rightWidth, bottomHeight, bottomTab)
+        .forEach(property -> property.subscribe((_, _) -> onChange(property)));
     Stream.of(level, right, bottom).forEach(any -> any.addListener(changed -> restoreLayout()));
     cramped.subscribe(
         () -> maximized.set(maximized.get() == Maximized.RIGHT ? Maximized.NONE : maximized.get()));
+  }
+
+  private void onChange(Observable changed) {
+    if (!isTemporary) {
+      var now = toSettings();
+      var old = saved.get();
+      saved.set(
+          new LabSettings.Panes(
+              (changed.equals(right) ? now : old).isRightShown(),
+              (changed.equals(bottom) ? now : old).isBottomShown(),
+              (changed.equals(rightWidth) ? now : old).rightWidth(),
+              (changed.equals(bottomHeight) ? now : old).bottomHeight(),
+              (changed.equals(bottomTab) ? now : old).bottomTab()));
+    }
+  }
+
+  /// Makes changes that the user did not choose, such as a lesson's. They are shown but not saved.
+  public void temporarily(Runnable changes) {
+    var was = isTemporary;
+    isTemporary = true;
+    try {
+      changes.run();
+    } finally {
+      isTemporary = was;
+    }
+  }
+
+  /// Sets the layout to save, without showing it. Each value holds until the user changes it.
+  public void remember(LabSettings.Panes layout) {
+    saved.set(layout);
+  }
+
+  /// Returns the layout and filters to save for the next launch.
+  public LabSettings.Panes saved() {
+    return saved.get().withFilters(filters);
   }
 
   public void load(LabSettings.Panes remembered) {
@@ -70,12 +115,13 @@ public final class PaneChoice {
   }
 
   public Stream<Observable> savedProperties() {
-    return Stream.of(known, right, bottom, rightWidth, bottomHeight, bottomTab, filters);
+    return Stream.of(known, saved, filters);
   }
 
   /// Restores the default pane layout but keeps the saved event list filters.
   public void reset() {
     load(LabSettings.Panes.DEFAULT);
+    remember(LabSettings.Panes.DEFAULT);
     rightTab.set(0);
   }
 
@@ -192,6 +238,7 @@ public final class PaneChoice {
     return was;
   }
 
+  /// Returns the layout that is shown.
   public LabSettings.Panes toSettings() {
     return new LabSettings.Panes(
         right.get(),

@@ -5,9 +5,11 @@ import hearsay.base.file.TextFile;
 import hearsay.base.platform.OperatingSystem;
 import hearsay.base.text.Texts;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Objects;
 
@@ -52,23 +54,59 @@ public record SettingsFile(Path path) {
   /// Loads the settings, using defaults for missing ones. If the file is invalid, `.bad` is
   /// appended to its name.
   public Loaded load() {
-    if (!Files.exists(path)) {
-      return new Loaded(LabSettings.DEFAULT, "");
-    }
     try {
-      return new Loaded(SettingsJson.read(TextFile.read(path, MAX_BYTES).unambiguousText()), "");
+      return new Loaded(read(), "");
     } catch (IOException | IllegalArgumentException e) {
       var cause = e instanceof IOException io ? AtomicFile.reason(io) : e.getMessage();
       return new Loaded(LabSettings.DEFAULT, setAside() + " (" + cause + ")");
     }
   }
 
-  /// Replaces the file atomically. On failure the old file is unchanged.
+  private LabSettings read() throws IOException {
+    return Files.exists(path)
+        ? SettingsJson.read(TextFile.read(path, MAX_BYTES).unambiguousText())
+        : LabSettings.DEFAULT;
+  }
+
+  /// Saves the changes from `before` to `after`. Every other setting keeps the value that the file
+  /// has at this moment. Threads and processes take turns.
+  ///
+  /// @throws IOException if the file is invalid or cannot be written; it is then unchanged
+  public void update(LabSettings before, LabSettings after) throws IOException {
+    if (before.equals(after)) {
+      return;
+    }
+    createDirectory();
+    var lock = path.resolveSibling(path.getFileName() + ".lock");
+    synchronized (SettingsFile.class) { // a file lock excludes only other processes
+      try (var channel =
+          FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        lockIfSupported(channel);
+        save(SettingsJson.merge(before, after, read()));
+      } catch (IllegalArgumentException invalid) {
+        throw new IOException(invalid.getMessage(), invalid);
+      }
+    }
+  }
+
+  private static void lockIfSupported(FileChannel channel) {
+    try {
+      channel.lock();
+    } catch (IOException unsupported) {
+      // Some network drives have no locks. The save is still atomic.
+    }
+  }
+
+  /// Replaces the whole file atomically. A window must use [#update] instead.
   public void save(LabSettings settings) throws IOException {
+    createDirectory();
+    AtomicFile.write(path, out -> out.write(SettingsJson.write(settings)));
+  }
+
+  private void createDirectory() throws IOException {
     var directory =
         Objects.requireNonNull(path.toAbsolutePath().getParent(), "the path has no parent");
     Files.createDirectories(directory);
-    AtomicFile.write(path, out -> out.write(SettingsJson.write(settings)));
   }
 
   private String setAside() {

@@ -52,6 +52,13 @@ final class SettingsJson {
     return MAPPER.writeValueAsBytes(settings);
   }
 
+  /// Returns `stored` with the changes that lead from `before` to `after`.
+  static LabSettings merge(LabSettings before, LabSettings after, LabSettings stored) {
+    ObjectNode merged = MAPPER.valueToTree(stored);
+    SettingsMerge.apply(MAPPER.valueToTree(before), MAPPER.valueToTree(after), merged);
+    return MAPPER.treeToValue(merged, LabSettings.class);
+  }
+
   /// Parses the settings, or throws [IllegalArgumentException] with a user-facing message.
   static LabSettings read(String text) {
     var file = parse(text);
