@@ -31,6 +31,12 @@ public interface Disk {
 
   FileStat stat(Path file) throws IOException;
 
+  /// Whether the file's change time may be older than its last write. Windows does not keep the
+  /// time up to date while the file is open.
+  default boolean mayChangeTimeLag(Path file) {
+    return false;
+  }
+
   /// Returns the machine's boot time in epoch milliseconds, or 0 if it is unknown.
   long bootMillis();
 

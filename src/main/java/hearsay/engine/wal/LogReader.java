@@ -118,7 +118,11 @@ record LogReader(WalSettings settings, SegmentFiles files) {
   /// write. Deployments often change the ctime by running chown or chmod before starting a node.
   private boolean isCopy(Path file, LastWrite last) throws IOException {
     var stat = files.disk().stat(file);
-    return !last.isLastIn(stat.inode(), stat.createdNanos(), stat.changedMillis());
+    boolean mayLag =
+        files.disk().mayChangeTimeLag(file) && stat.createdNanos() == last.createdNanos();
+    long changedMillis =
+        mayLag ? Math.max(stat.changedMillis(), last.millis()) : stat.changedMillis();
+    return !last.isLastIn(stat.inode(), stat.createdNanos(), changedMillis);
   }
 
   /// Whether the machine went down while the log was open. A power failure is indistinguishable

@@ -109,6 +109,11 @@ final class RealDisk implements Disk {
         Math.max(basic.creationTime().toMillis(), basic.lastModifiedTime().toMillis()));
   }
 
+  @Override
+  public boolean mayChangeTimeLag(Path file) {
+    return !supports(file, "unix");
+  }
+
   /// Returns a substitute for the inode number: a hash of the computer's name and the file's
   /// directory. Timestamps alone cannot identify a copy on Windows, because robocopy preserves
   /// them. The file name is left out, so that the value survives a rename as an inode number does.
