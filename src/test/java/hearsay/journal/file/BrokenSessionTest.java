@@ -66,14 +66,23 @@ class BrokenSessionTest {
   @Tag("long")
   void flippedBytesOfThePackedFileAreNoticed(CounterRule rule, long seed) throws Exception {
     var file = SessionFixtures.packed(session(rule, seed));
+    var lines = SessionFixtures.lines(SessionFixtures.read(file));
     var random = new Random(seed);
+    int harmless = 0;
 
     for (int round = 0; round < 80; round++) {
       var broken = file.clone();
       int at = random.nextInt(broken.length);
       broken[at] ^= (byte) (1 << random.nextInt(8));
-      isRefused(broken, "seed %d, round %d, byte %d".formatted(seed, round, at));
+      var what = "seed %d, round %d, byte %d".formatted(seed, round, at);
+      // Some bits, such as those of gzip's timestamp, do not affect the content.
+      if (!isRefused(broken, what)) {
+        assertThat(SessionFixtures.lines(SessionFixtures.read(broken))).as(what).isEqualTo(lines);
+        harmless++;
+      }
     }
+
+    assertThat(harmless).as("seed %d", seed).isLessThan(4);
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")
