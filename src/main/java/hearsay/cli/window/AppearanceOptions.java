@@ -1,6 +1,7 @@
 package hearsay.cli.window;
 
 import hearsay.base.text.NearestWord;
+import hearsay.cli.option.PathConverter;
 import hearsay.cli.support.Usage;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.Presets;
@@ -33,8 +34,9 @@ final class AppearanceOptions {
   /// Finds a preset file, trying `wanted` first as a path and then as the name of a saved preset.
   private static Path find(CommandSpec spec, String wanted) {
     for (var here : List.of(wanted, wanted + WindowPreset.EXTENSION)) {
-      if (Files.isRegularFile(Path.of(here))) {
-        return Path.of(here);
+      var file = PathConverter.of(spec, here);
+      if (Files.isRegularFile(file)) {
+        return file;
       }
     }
     var known = Presets.list(SettingsFile.ofPlatform().presets());

@@ -1,6 +1,7 @@
 package hearsay.cli.window;
 
 import hearsay.base.file.AtomicFile;
+import hearsay.cli.option.OutputExtension;
 import hearsay.cli.option.PointInTimeConverter;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.ConsoleWriter;
@@ -150,6 +151,7 @@ public final class ExportCommand implements Callable<Integer> {
     if (Files.exists(target) && Files.exists(file) && Files.isSameFile(target, file)) {
       throw Usage.error(spec, "out.session");
     }
+    OutputExtension.check(spec, target, format.extension());
   }
 
   /// Returns the first journal position to export. The `--from` time is inclusive.

@@ -111,12 +111,15 @@ public final class LabArguments {
   /// Minimum number of nodes that the kiosk demo needs to show divergence during a partition.
   private static final int MIN_KIOSK_NODES = 3;
 
-  private Consumer<LabWindow> speechSetup(CommandSpec spec) {
+  private Consumer<LabWindow> windowSetup(CommandSpec spec) {
+    var named = host;
+    Consumer<LabWindow> setup =
+        named == null ? _ -> {} : window -> window.viewModel().lessons().votes().useHost(named);
     if (voice == null) {
-      return window -> {};
+      return setup;
     }
     var lines = SpeechOutput.of(spec.commandLine(), voice);
-    return window -> SpokenFeedback.install(window, lines);
+    return setup.andThen(window -> SpokenFeedback.install(window, lines));
   }
 
   /// Validates the options, runs the window and returns the exit code.
@@ -157,7 +160,7 @@ public final class LabArguments {
       spec.commandLine().getOut().println(CommandTexts.get("kiosk.leave"));
     }
     return launcher(spec, listen, discoveryPort, home)
-        .run(speechSetup(spec).andThen(isKiosk ? LabWindow::enterKioskMode : window -> {}));
+        .run(windowSetup(spec).andThen(isKiosk ? LabWindow::enterKioskMode : window -> {}));
   }
 
   private void checkConsistency(CommandSpec spec) {
@@ -208,7 +211,7 @@ public final class LabArguments {
     if (!Display.isConfigured()) {
       throw new IOException(CommandTexts.get("class.display"));
     }
-    var speaking = speechSetup(spec);
+    var setup = windowSetup(spec);
     var addresses = host == null ? LocalAddresses.find() : List.of(host);
     if (addresses.isEmpty()) {
       throw new IOException(CommandTexts.get("class.network"));
@@ -226,8 +229,7 @@ public final class LabArguments {
               new ListenConfig(address, classroom.identity()),
               classroom.discoveryPort(),
               null)
-          .run(
-              speaking.andThen(window -> window.viewModel().discovery().network().host(classroom)));
+          .run(setup.andThen(window -> window.viewModel().discovery().network().host(classroom)));
     }
   }
 }

@@ -1,8 +1,10 @@
 package hearsay.cli.window;
 
+import hearsay.cli.option.OutputExtension;
 import hearsay.cli.support.Display;
 import hearsay.cli.support.Usage;
 import hearsay.engine.crdt.CounterRule;
+import hearsay.journal.file.SessionFile;
 import hearsay.ui.tour.LessonTour;
 import hearsay.ui.tour.Tour;
 import java.io.IOException;
@@ -42,6 +44,7 @@ public final class TourCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Usage.checkRange(spec, "--nodes", Tour.MIN_NODES, Tour.MAX_NODES, nodes);
+    OutputExtension.check(spec, save, SessionFile.EXTENSION);
     if (out.toString().isEmpty()) {
       throw Usage.error(spec, "out.directory");
     }
