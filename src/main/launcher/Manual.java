@@ -42,7 +42,7 @@ void write(Path file, String text) throws IOException {
 String help(CommandLine command) {
   var page = new StringBuilder(".SH " + command.getCommandSpec().qualifiedName() + "\n.EX\n");
   command
-      .getUsageMessage()
+      .getUsageMessage(CommandLine.Help.Ansi.OFF)
       .lines()
       .map(line -> "\\&" + line.replace("\\", "\\e").replace("-", "\\-") + "\n")
       .forEach(page::append);

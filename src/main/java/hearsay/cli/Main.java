@@ -1,15 +1,18 @@
 package hearsay.cli;
 
 import hearsay.base.concurrent.SerialExecutor;
+import hearsay.base.platform.OperatingSystem;
 import hearsay.base.text.Language;
 import hearsay.cli.support.Console;
 import hearsay.cli.support.ConsoleWriter;
 import hearsay.cli.support.Encoding;
 import hearsay.cli.support.Failures;
 import hearsay.cli.support.LanguageArgument;
+import hearsay.cli.support.WindowsArguments;
 import hearsay.cli.window.LabLauncher;
 import hearsay.engine.net.http.Json;
 import hearsay.ui.model.LabOptions;
+import java.io.IOException;
 import java.io.PrintWriter;
 
 /// The entry point. It opens the window if there are no arguments, and otherwise runs
@@ -33,11 +36,18 @@ public final class Main {
     System.exit(exitCode);
   }
 
-  private static int run(String... args) {
+  private static int run(String... received) {
     var err = new ConsoleWriter(System.err);
     var problem = Encoding.problem();
     if (problem.isPresent()) {
       err.println("hearsay: " + problem.get());
+      return BAD_USAGE;
+    }
+    String[] args;
+    try {
+      args = OperatingSystem.WINDOWS.isCurrent() ? WindowsArguments.restore(received) : received;
+    } catch (IOException lost) {
+      err.println("hearsay: " + lost.getMessage());
       return BAD_USAGE;
     }
     var out = new ConsoleWriter(System.out);

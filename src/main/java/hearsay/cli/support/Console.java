@@ -1,9 +1,13 @@
 package hearsay.cli.support;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import hearsay.base.platform.OperatingSystem;
 import hearsay.engine.server.NonBlockingOutput;
 import hearsay.engine.server.ShutdownHooks;
 import java.io.FilterOutputStream;
 import java.io.PrintStream;
+import java.nio.charset.Charset;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -16,10 +20,39 @@ public final class Console {
 
   /// Installs the non-blocking streams. Must be called before anything is printed or logged.
   public static void install(String... args) {
-    System.setErr(nonBlocking(System.err));
+    var system = Charset.forName(System.getProperty("native.encoding", ""), UTF_8);
+    System.setOut(lossless(System.out, system, () -> isTerminal(WindowsProcess.STANDARD_OUTPUT)));
+    System.setErr(
+        nonBlocking(lossless(System.err, system, () -> isTerminal(WindowsProcess.STANDARD_ERROR))));
+    if (OperatingSystem.WINDOWS.isCurrent() && isColouredByMistake()) {
+      System.getProperties().putIfAbsent("picocli.ansi", "false");
+    }
     if (isServer(args)) {
       System.setOut(nonBlocking(System.out));
     }
+  }
+
+  /// Switches a file or pipe from the system's charset, which may lack the letters of a name, to
+  /// UTF-8. A terminal keeps its charset, and so does a stream for which the user chose another.
+  static PrintStream lossless(PrintStream stream, Charset system, BooleanSupplier isTerminal) {
+    return stream.charset().equals(UTF_8)
+            || !stream.charset().equals(system)
+            || isTerminal.getAsBoolean()
+        ? stream
+        : new PrintStream(stream, true, UTF_8);
+  }
+
+  @SuppressWarnings("SystemConsoleNull") // since JDK 25 it is null again without a terminal
+  private static boolean isTerminal(int windowsStream) {
+    return OperatingSystem.WINDOWS.isCurrent()
+        ? WindowsProcess.isConsole(windowsStream)
+        : System.console() != null;
+  }
+
+  /// In Git Bash, picocli takes these variables for a terminal even if the output is a file.
+  private static boolean isColouredByMistake() {
+    return (System.getenv("TERM") != null || System.getenv("OSTYPE") != null)
+        && !isTerminal(WindowsProcess.STANDARD_OUTPUT);
   }
 
   static boolean isServer(String... args) {

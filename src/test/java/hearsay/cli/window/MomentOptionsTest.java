@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -122,7 +123,9 @@ class MomentOptionsTest {
         RootCommand.execute(
             new PrintWriter(new StringWriter()),
             new PrintWriter(err, true),
-            line.replace("x.hearsay", "'" + file + "'").split(" "));
+            Stream.of(line.split(" "))
+                .map(word -> word.replace("x.hearsay", file.toString()))
+                .toArray(String[]::new));
 
     assertThat(exitCode).isEqualTo(2);
     assertThat(err.toString()).containsPattern(ExpectedText.pattern(complaint));

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,12 +29,18 @@ class TourCommandTest {
   void everythingThatHasToHappenDoesAndIsInThePictures() throws Exception {
     var command = SelfLauncher.with(List.of("tour", "--rule", "pn", "--out", directory.toString()));
     command.command().add(1, "@src/main/launcher/window.options");
+    var home = Files.createDirectory(directory.resolve("home"));
+    command.command().add(1, "-Duser.home=" + home);
+    command
+        .environment()
+        .putAll(Map.of("XDG_CONFIG_HOME", home.toString(), "APPDATA", home.toString()));
     var tour = command.redirectErrorStream(true).start();
 
     var said = new String(tour.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
     assertThat(tour.waitFor()).as(said).isZero();
     assertThat(said).doesNotContain("NOT AS EXPECTED");
+    assertThat(home).isDirectoryNotContaining("glob:**/{hearsay,Library}");
     var pictures = pictures();
     assertThat(pictures)
         .extracting(picture -> picture.getFileName().toString())
@@ -45,7 +52,7 @@ class TourCommandTest {
 
   private List<Path> pictures() throws IOException {
     try (var files = Files.list(directory)) {
-      return files.sorted().toList();
+      return files.filter(Files::isRegularFile).sorted().toList();
     }
   }
 }
