@@ -9,11 +9,13 @@ import hearsay.teach.lesson.file.LessonCheck;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.file.LessonTemplate;
 import hearsay.teach.lesson.record.LessonRecorder;
+import hearsay.ui.model.lesson.Course;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -44,7 +46,8 @@ public final class LessonCommand {
     public Integer call() {
       var library = LessonLibrary.open();
       var lessons =
-          library.ids().stream()
+          Stream.concat(Course.LESSONS.stream(), library.ids().stream())
+              .distinct()
               .flatMap(id -> library.find(id, ANY_SEED).stream())
               .flatMap(result -> result.lesson().stream())
               .toList();

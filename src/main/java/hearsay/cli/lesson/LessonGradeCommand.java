@@ -9,6 +9,7 @@ import hearsay.teach.lesson.grade.Homework;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -34,6 +36,10 @@ final class LessonGradeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    var refusal = Optional.ofNullable(excel).flatMap(Grade::excelNameProblem);
+    if (refusal.isPresent()) {
+      throw new ParameterException(spec.commandLine(), refusal.get());
+    }
     var homework = new Homework(lesson::read);
     try (homework) {
       var grades = homework.mark(directory);

@@ -58,6 +58,14 @@ public record Lesson(
         summary);
   }
 
+  /// Whether the student's own actions can change the answer on `page`, counted from 0, because
+  /// controls are unlocked by then. A hunt's fault stays the same however it is probed.
+  public boolean dependsOnStudent(int page) {
+    return pages.get(page).task() instanceof Page.Task.Question question
+        && (kind != Kind.HUNT || question.form() == Page.Form.NUMBER)
+        && pages.stream().limit(page + 1L).anyMatch(each -> !each.unlocks().isEmpty());
+  }
+
   public boolean hasExternalNodes() {
     return pages.stream()
         .flatMap(Page::commands)

@@ -48,8 +48,7 @@ public final class LessonPane extends BorderPane {
   private static final int TEXT_STEP = 5;
 
   private final Lessons lessons;
-  private final Runnable openFile;
-  private final Runnable saveVotes;
+  private final FileActions files;
   private final Label title = label("", "lesson-title");
   private final Label pageNumber = new Label();
   private final Button restart;
@@ -57,10 +56,12 @@ public final class LessonPane extends BorderPane {
   private final ScrollPane scrollPane = new PageScroller();
   private final VBox content = new VBox(scrollPane);
 
-  public LessonPane(Lessons lessons, Runnable openFile, Runnable saveVotes) {
+  /// The pane's commands that need a file dialog.
+  public record FileActions(Runnable open, Runnable saveVotes, Runnable saveAnswers) {}
+
+  public LessonPane(Lessons lessons, FileActions files) {
     this.lessons = lessons;
-    this.openFile = openFile;
-    this.saveVotes = saveVotes;
+    this.files = files;
     setId("lessonPane");
     getStyleClass().add("lesson-pane");
     getStylesheets().add(stylesheet());
@@ -121,7 +122,7 @@ public final class LessonPane extends BorderPane {
       case View.Closed _ -> scrollPane.setContent(null);
       case View.Choice choice -> {
         title.setText(TEXTS.get("choice.title"));
-        scrollPane.setContent(new LessonList(lessons, openFile).of(choice.lessons()));
+        scrollPane.setContent(new LessonList(lessons, files.open()).of(choice.lessons()));
       }
       case View.Starting(var lesson) -> {
         title.setText(lessons.text(lesson.title()));
@@ -129,7 +130,7 @@ public final class LessonPane extends BorderPane {
       }
       case View.Playing playing -> {
         title.setText(lessons.text(playing.lesson().title()));
-        var page = new PageView(lessons, playing, saveVotes);
+        var page = new PageView(lessons, playing, files);
         scrollPane.setContent(
             whatIf == null ? page.body() : new WhatIfView(lessons, whatIf).body());
         content.getChildren().add(page.footer());

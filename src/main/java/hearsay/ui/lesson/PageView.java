@@ -34,7 +34,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// The view of one lesson page, with its text, task and outcome.
-record PageView(Lessons lessons, View.Playing playing, Runnable saveVotes) {
+record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions files) {
   private static final Texts TEXTS = Texts.of(PageView.class);
 
   /// The number of characters that fit on the Next button in the narrowest pane.
@@ -175,7 +175,7 @@ record PageView(Lessons lessons, View.Playing playing, Runnable saveVotes) {
   }
 
   private Node saveLink() {
-    return link("voteSave", TEXTS.get("vote.save"), saveVotes);
+    return link("voteSave", TEXTS.get("vote.save"), files.saveVotes());
   }
 
   private Node compared(String key, String value, String more, String style) {
@@ -239,6 +239,8 @@ record PageView(Lessons lessons, View.Playing playing, Runnable saveVotes) {
       var commit = wide("lessonCommit", TEXTS.get("commit"), lessons::commit);
       commit.disableProperty().bind(lessons.answer().draftProperty().isNull());
       footer.getChildren().addFirst(commit);
+    } else if (isSummary()) {
+      footer.getChildren().addFirst(new HandInView(lessons.handIn(), files.saveAnswers()));
     }
     footer.setMinHeight(Region.USE_PREF_SIZE);
     return footer;

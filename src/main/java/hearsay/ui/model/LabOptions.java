@@ -142,6 +142,7 @@ public record LabOptions(
     }
     if (lesson != null) {
       lab.sessions().labelWith(lesson.typedSeed());
+      lab.lessons().handIn().assign(lesson.lesson(), lesson.seed(), lesson.typedSeed());
       lesson.begin(lab.lessons());
     }
   }

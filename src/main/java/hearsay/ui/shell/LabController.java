@@ -3,6 +3,7 @@ package hearsay.ui.shell;
 import hearsay.base.text.Texts;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.lesson.LessonFigures;
+import hearsay.ui.lesson.LessonPane;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.shell.help.Overlays;
@@ -111,8 +112,10 @@ public final class LabController {
     new LessonPaneHost(
         room,
         viewModel.lessons(),
-        () -> files.open(room.getScene().getWindow()),
-        () -> files.saveVotes(room.getScene().getWindow()));
+        new LessonPane.FileActions(
+            () -> files.open(room.getScene().getWindow()),
+            () -> files.saveVotes(room.getScene().getWindow()),
+            () -> files.saveAnswers(room.getScene().getWindow())));
     viewModel.sessions().recordingProperty().subscribe(this::onRecordingChanged);
     bindAnnouncements();
   }

@@ -14,6 +14,7 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionFile;
 import hearsay.teach.lesson.file.LessonLibrary;
+import hearsay.ui.model.lesson.Course;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -71,7 +72,8 @@ class LessonCommandTest {
 
     assertThat(exitCode).isZero();
     assertThat(out.toString().lines().map(line -> line.split(" ")[0]))
-        .containsExactlyElementsOf(LessonLibrary.open().ids());
+        .containsExactlyElementsOf(Course.LESSONS)
+        .containsExactlyInAnyOrderElementsOf(LessonLibrary.open().ids());
   }
 
   @Test

@@ -88,6 +88,17 @@ class LessonGradeCommandTest {
   }
 
   @Test
+  void workbookNameIsRefusedBeforeAnythingIsWritten() throws IOException {
+    Files.writeString(directory.resolve("5.txt"), "1: 6");
+    var marks = directory.resolve("marks.xlsx");
+
+    assertThat(run("lesson", "grade", lesson, directory.toString(), "--excel=" + marks))
+        .isEqualTo(2);
+    assertThat(err.toString()).contains(".csv");
+    assertThat(marks).doesNotExist();
+  }
+
+  @Test
   void tablesKeepNamesAndNumbersIntactForExcel() throws IOException {
     Files.writeString(directory.resolve("a.txt"), "Student: Müller\nSeed: 0\n1: 1");
     Files.writeString(directory.resolve("b.txt"), "Student: =1+1\nSeed: 0\n1: 1");

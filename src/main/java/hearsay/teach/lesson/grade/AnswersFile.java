@@ -65,18 +65,49 @@ final class AnswersFile {
             line.group("ordinal") != null));
   }
 
-  /// Returns the value of the first matching field, such as `anna` in `Seed: anna`, or an empty
-  /// string.
-  ///
-  /// @param names a regular expression for the word before the colon
-  String field(String names) {
-    var field = Pattern.compile("(?iu)[# ]*(?:" + names + ")\\s*[:=][\\s\"'“„]*(.*?)[\"'”“]*");
+  /// Returns the name in the `Student:` line, or an empty string.
+  String student() {
+    return fields("student(?:in)?|name|öğrenci|isim|adı?(?: soyadı?)?").stream()
+        .findFirst()
+        .orElse("");
+  }
+
+  /// Returns the distinct values of the `Seed:` lines.
+  List<String> seeds() {
+    return fields("seed|startwert|tohum");
+  }
+
+  /// Returns the values of the lines that start with a word that matches `names` and a colon.
+  private List<String> fields(String names) {
+    var field =
+        Pattern.compile("(?iu)[-#*• ]*(?:" + names + ")[*\\s]*[:=][*\\s\"'“„]*+(.*?)[*\"'”“]*");
     return lines.stream()
         .map(field::matcher)
         .filter(line -> line.matches())
         .map(line -> line.group(1))
-        .findFirst()
-        .orElse("");
+        .filter(value -> !value.isEmpty())
+        .distinct()
+        .toList();
+  }
+
+  /// Whether any line is an attempt to answer the lesson, unlike a receipt or a blank form.
+  boolean hasAnswers(Lesson lesson) {
+    var parsers =
+        lesson.pages().stream()
+            .map(Page::task)
+            .filter(Task.Question.class::isInstance)
+            .map(task -> TypedAnswer.to((Task.Question) task))
+            .toList();
+    var hasSeed = !seeds().isEmpty();
+    return numbered.stream()
+        .filter(line -> line.page() >= 1 && line.page() <= lesson.pages().size())
+        .anyMatch(
+            line ->
+                line.text().isEmpty()
+                    ? line.isExplicit() && mentions(line.page())
+                    : line.isExplicit()
+                        || hasSeed
+                        || parsers.stream().anyMatch(each -> each.parse(line.text()).isPresent()));
   }
 
   /// Grades the answers against the report's answer keys and returns one result per question.
@@ -105,9 +136,7 @@ final class AnswersFile {
   private Criterion mark(Lesson lesson, int page, AnswerKey key) {
     var question = (Task.Question) lesson.pages().get(page - 1).task();
     var name = "page " + page;
-    var parser =
-        new TypedAnswer(
-            question.form(), question.options().stream().map(Page.Option::text).toList());
+    var parser = TypedAnswer.to(question);
     var written =
         numbered.stream().filter(line -> line.page() == page && !line.text().isEmpty()).toList();
     if (written.isEmpty()) {
@@ -127,8 +156,10 @@ final class AnswersFile {
       return Criterion.byHand(name, TEXTS.get("unclear", quoted, right));
     }
     var answer = readings.getFirst().orElseThrow();
-    return new Criterion(
-        name, key.accepts(answer) ? "" : TEXTS.get("wrong", right, shown(question, answer)));
+    var comment = key.accepts(answer) ? "" : TEXTS.get("wrong", right, shown(question, answer));
+    return !comment.isEmpty() && lesson.dependsOnStudent(page - 1)
+        ? Criterion.byHand(name, TEXTS.get("own_actions", shown(question, answer), right))
+        : new Criterion(name, comment);
   }
 
   /// Whether the file may contain the answer for `page` in a nonstandard form, such as in prose.
@@ -147,7 +178,8 @@ final class AnswersFile {
     return false;
   }
 
-  private static String shown(Task.Question question, Value value) {
+  /// Formats a value as a student would type it.
+  static String shown(Task.Question question, Value value) {
     return switch (value) {
       case Value.Count(var number) when question.form() == Page.Form.CHOICE ->
           letter(number.intValue());

@@ -2,145 +2,119 @@ package hearsay.teach.lesson.grade;
 
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
 
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Groups submitted files by student and determines the seed that each student used.
+/// Groups submitted files by student. Content outranks the path, and the names in a path are
+/// compared but never taken apart. Doubt leads to two rows for one student rather than to one row
+/// for two students.
 final class ClassList {
-  /// Matches seeds of up to three digits, which are too short to be student numbers.
-  private static final String SHORT_NUMBER = "-?\\d{1,3}";
+  /// Smaller seeds are too short to be student numbers, and may have been given to a whole class.
+  private static final long SMALLEST_PERSONAL_SEED = 1000;
 
   private ClassList() {}
 
-  /// The `--seed` value with which a submitted file is graded.
-  ///
-  /// @param isGuessed whether the student may have used a different seed
-  record SeedChoice(String text, boolean isGuessed) {}
-
   record Member(String name, List<Submission> files) {
-    SeedChoice seed(Submission file) {
-      var stated = first(file.seed(), any(files, Submission::seed));
-      if (!stated.isEmpty()) {
-        return new SeedChoice(stated, files.stream().anyMatch(Submission::isSeedGuessed));
-      }
-      var stem = file.name().stem();
-      var student = any(files, Submission::student);
-      var author = first(student, file.name().owner());
-      var fits = author.isEmpty() || stem.matches("\\d{4,}") || key(author).contains(key(stem));
-      if (file.name().isPlain() && fits) {
-        return new SeedChoice(stem, file.item().isNameGuessed());
-      }
-      return new SeedChoice(first(student, stem, author, name), true);
+    /// Returns the seed that `file` states, or else the one that the student's other files state.
+    /// Failing that, the student's name and each name in the path are guesses.
+    SeedReadings seed(Submission file) {
+      var names = Stream.concat(file.names().reversed().stream(), Stream.of(student(files)));
+      return Stream.concat(Stream.of(file), files.stream())
+          .map(Submission::seed)
+          .filter(SeedReadings::isStated)
+          .findFirst()
+          .orElseGet(() -> SeedReadings.guessed(names));
     }
   }
 
   /// Groups the files by student and returns the students sorted by name.
   static List<Member> of(List<Submission> files) {
-    var groups = new ArrayList<List<Submission>>();
-    for (var group : group(files, ClassList::identity)) {
-      groups.addAll(group.getFirst().name().ownerId().isEmpty() ? split(group) : List.of(group));
-    }
-    var students = joinBySeed(groups);
-    var namesakes = students.stream().collect(groupingBy(each -> key(rowName(each)), counting()));
+    var students = group(files, ClassList::identity);
+    students = pair(students, file -> Optional.of(TypedText.fold(String.join("/", file.names()))));
+    students = pair(students, ClassList::personalSeed);
+    var hasFolders = files.stream().map(Submission::folder).distinct().count() > 1;
+    students = pair(students, file -> Optional.of(file.folder()).filter(_ -> hasFolders));
+    var shared = sharedNames(students);
+    Function<List<Submission>, String> name =
+        each -> student(each).isEmpty() ? origin(each, shared) : student(each);
+    var namesakes =
+        students.stream().collect(groupingBy(name.andThen(TypedText::fold), counting()));
     return students.stream()
         .map(
             each -> {
-              var name = rowName(each);
-              var origin = first(each.getFirst().name().ownerId(), each.getFirst().item().name());
-              var isShared = namesakes.getOrDefault(key(name), 0L) > 1;
-              return new Member(isShared ? name + " (" + origin + ")" : name, each);
+              var own = name.apply(each);
+              var isShared = namesakes.getOrDefault(TypedText.fold(own), 0L) > 1;
+              return new Member(isShared ? own + " (" + each.getFirst().path() + ")" : own, each);
             })
         .sorted(Comparator.comparing(Member::name))
         .toList();
   }
 
-  private static String identity(Submission file) {
-    var id = file.name().ownerId();
-    var name = key(name(List.of(file)));
-    // Only the seed tells that anna-2 is a resubmission while student-2 is not.
-    var unnumbered = name.replaceFirst("(?<=.)[ -]\\d{1,2}$", "");
-    return id + "/" + (id.isEmpty() && unnumbered.equals(key(file.seed())) ? unnumbered : name);
+  /// Two files are versions of one submission if they state the same name and seed in one folder.
+  private static Object identity(Submission file) {
+    return file.student().isEmpty()
+        ? file.path()
+        : List.of(TypedText.fold(file.student()), file.seed().likely(), file.folder());
   }
 
-  /// Returns the student's name for the grades table. If a file contains both a name and a seed,
-  /// that name is used instead of the file name.
-  private static String rowName(List<Submission> files) {
-    return first(
-        any(files, file -> file.name().owner()),
-        any(files, file -> file.seed().isEmpty() ? "" : file.student()),
-        name(files));
+  private static Optional<Long> personalSeed(Submission file) {
+    var seeds = file.seed().isStated() ? file.seed() : SeedReadings.exactly(file.names().getLast());
+    return Optional.of(seeds.likely().getFirst()).filter(seed -> seed >= SMALLEST_PERSONAL_SEED);
   }
 
-  private static String name(List<Submission> files) {
-    return first(
-        any(files, file -> file.name().owner()),
-        any(files, file -> file.name().stem()),
-        any(files, Submission::student),
-        any(files, ClassList::personalSeed),
-        files.getFirst().item().name());
-  }
-
-  /// Splits a group of submissions if two files of the same type differ in author, seed or folder.
-  private static Collection<List<Submission>> split(List<Submission> files) {
-    for (var detail :
-        List.<Function<Submission, String>>of(
-            file -> key(file.student()),
-            file -> key(file.seed()),
-            file -> file.name().folder() + "/")) {
-      for (var sameType : group(files, Submission::isRecording)) {
-        if (sameType.stream().map(detail).filter(text -> !text.isEmpty()).distinct().count() > 1) {
-          var byFolder = group(files, file -> file.name().folder());
-          return byFolder.size() == 1
-              ? group(files, detail)
-              : byFolder.stream().flatMap(each -> split(each).stream()).toList();
-        }
-      }
-    }
-    return List.of(files);
-  }
-
-  /// Groups an answers file with a recording if both have the same seed and no other submission
-  /// uses that seed.
-  private static List<List<Submission>> joinBySeed(List<List<Submission>> groups) {
-    var joined = new ArrayList<List<Submission>>();
-    for (var same :
-        group(groups, each -> key(first(any(each, ClassList::personalSeed), name(each))))) {
+  /// Joins answers and a recording if they alone share a clue and state no different seeds.
+  private static Collection<List<Submission>> pair(
+      Collection<List<Submission>> students, Function<Submission, Optional<?>> clue) {
+    var paired = new ArrayList<List<Submission>>();
+    for (var same : group(students, each -> clue.apply(each.getFirst()))) {
       var files =
           same.stream()
               .flatMap(List::stream)
               .sorted(Comparator.comparing(Submission::isRecording))
               .toList();
+      var seeds = files.stream().flatMap(file -> file.seed().likely().stream().limit(1));
       var isPair =
           same.size() == 2
-              && any(files, file -> file.name().ownerId()).isEmpty()
-              && group(files, Submission::isRecording).containsAll(same);
-      joined.addAll(isPair ? List.of(files) : same);
+              && clue.apply(same.getFirst().getFirst()).isPresent()
+              && group(files, Submission::isRecording).containsAll(same)
+              && seeds.distinct().count() <= 1;
+      paired.addAll(isPair ? List.of(files) : same);
     }
-    return joined;
+    return paired;
   }
 
-  private static String personalSeed(Submission file) {
-    return file.seed().matches(SHORT_NUMBER) ? "" : file.seed();
+  /// Returns the folder and file names that are in every student's path and so identify nobody.
+  private static Set<String> sharedNames(Collection<List<Submission>> students) {
+    var shared = new HashSet<String>();
+    if (students.size() > 1) {
+      students.forEach(each -> shared.addAll(each.getFirst().names()));
+      students.forEach(each -> shared.retainAll(each.getFirst().names()));
+    }
+    return shared;
   }
 
-  private static <T, K> Collection<List<T>> group(List<T> all, Function<T, K> key) {
-    return all.stream().collect(groupingBy(key)).values();
+  private static String origin(List<Submission> files, Set<String> shared) {
+    var names = files.getFirst().names();
+    var own = names.stream().filter(name -> !shared.contains(name)).collect(joining("/"));
+    return own.isEmpty() ? String.join("/", names) : own;
   }
 
-  private static String key(String name) {
-    return TypedText.fold(name).replaceAll("[_+]", " ").replaceFirst("^0+(?=\\d+$)", "");
+  private static String student(List<Submission> files) {
+    return files.getFirst().student();
   }
 
-  private static String any(List<Submission> files, Function<Submission, String> value) {
-    return first(files.stream().map(value).toArray(String[]::new));
-  }
-
-  private static String first(String... texts) {
-    return Stream.of(texts).filter(text -> !text.isEmpty()).findFirst().orElse("");
+  private static <T> Collection<List<T>> group(Collection<T> all, Function<T, Object> key) {
+    return all.stream().collect(groupingBy(key, LinkedHashMap::new, toList())).values();
   }
 }

@@ -5,7 +5,9 @@ import static java.util.stream.Collectors.joining;
 import hearsay.base.text.CsvLine;
 import hearsay.base.text.Texts;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -76,6 +78,13 @@ public record Grade(String student, List<Criterion> criteria) {
         .map(row -> row.stream().map(Grade::excelCell).collect(joining("\t")))
         .collect(joining("\r\n", "\uFEFF", "\r\n"))
         .getBytes(StandardCharsets.UTF_16LE);
+  }
+
+  /// Says why [#forExcel] cannot be saved under this name, unless it has a text extension or none.
+  public static Optional<String> excelNameProblem(Path file) {
+    return String.valueOf(file.getFileName()).matches("(?i).*\\.(?:csv|tsv|txt)|[^.]*")
+        ? Optional.empty()
+        : Optional.of(TEXTS.get("excel.extension", file));
   }
 
   /// Quotes a cell. A number is marked as text if Excel would round it or drop its leading zeros.

@@ -7,9 +7,14 @@ import hearsay.journal.file.SessionException;
 import hearsay.journal.file.SessionFile;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.grade.Grade.Criterion;
+import hearsay.teach.lesson.grade.Grade.Status;
+import hearsay.teach.lesson.grade.Submission.Content;
+import hearsay.teach.lesson.play.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,8 +27,11 @@ import java.util.stream.LongStream;
 public final class Homework implements AutoCloseable {
   private static final Texts TEXTS = Texts.of(Homework.class);
 
-  /// The number of seeds sampled to detect whether the lesson has several variants.
-  private static final int SAMPLED_SEEDS = 12;
+  /// The number of consecutive seeds that are read to find a lesson's variants.
+  private static final int SAMPLED_SEEDS = 48;
+
+  /// The maximum number of variants that are run to prove an answer wrong in all of them.
+  private static final int MAX_VARIANTS = 24;
 
   public interface Variants {
     Lesson of(long seed) throws IOException;
@@ -34,7 +42,6 @@ public final class Homework implements AutoCloseable {
   private final VariantRuns runs = new VariantRuns();
   private final List<String> warnings = new ArrayList<>();
   private final List<String> failures = new ArrayList<>();
-  private boolean isVaried;
 
   public Homework(Variants variants) {
     this.variants = variants;
@@ -45,12 +52,11 @@ public final class Homework implements AutoCloseable {
   /// @throws IOException if the source is unreadable or contains no homework, or if the lesson
   ///   fails to run for every submitted file
   public List<Grade> mark(Path source) throws IOException {
-    var samples = LongStream.range(0, SAMPLED_SEEDS).mapToObj(this::find).distinct().toList();
-    var readable = samples.stream().flatMap(Optional::stream).toList();
-    var lesson = readable.isEmpty() ? variants.of(0) : readable.getFirst();
-    isVaried = samples.size() > 1 || VariantRuns.dependsOnSeed(lesson);
+    var readable = LongStream.range(0, SAMPLED_SEEDS).boxed().flatMap(seed -> find(seed).stream());
+    var first = readable.findFirst();
+    var lesson = first.isPresent() ? first.get() : variants.of(0);
     try (var folder = new SubmissionFolder()) {
-      var files = read(folder.list(source), lesson.id());
+      var files = read(folder.list(source), lesson);
       if (files.isEmpty()) {
         throw new IOException(TEXTS.get("nothing", source));
       }
@@ -75,15 +81,13 @@ public final class Homework implements AutoCloseable {
     return !failures.isEmpty();
   }
 
-  private List<Submission> read(List<SubmissionFolder.Item> items, String lessonId) {
+  private List<Submission> read(List<SubmissionFolder.Item> items, Lesson lesson) {
     var files = new ArrayList<Submission>();
     for (var item : items) {
-      var file = Submission.read(item, lessonId);
-      if (!file.problem().isEmpty()) {
-        warnings.add(TEXTS.get("skipped", item.name(), file.problem()));
-      }
-      if (!item.isHidden()
-          && (Submission.isGradable(item.name()) || !file.name().ownerId().isEmpty())) {
+      var file = Submission.read(item, lesson);
+      if (file.content() instanceof Content.Unrelated(var reason)) {
+        warnings.add(TEXTS.get("skipped", item.name(), reason));
+      } else {
         files.add(file);
       }
     }
@@ -108,26 +112,25 @@ public final class Homework implements AutoCloseable {
   }
 
   private void startRuns(ClassList.Member student) {
-    for (var file : student.files()) {
-      if (file.problem().isEmpty()) {
-        long seed = StudentSeed.of(student.seed(file).text());
-        var _ = find(seed).map(lesson -> runs.start(lesson, seed));
-      }
-    }
+    student.files().stream()
+        .filter(file -> !(file.content() instanceof Content.Unreadable))
+        .forEach(file -> student.seed(file).likely().forEach(this::startRun));
+  }
+
+  private void startRun(long seed) {
+    var _ = find(seed).map(lesson -> runs.start(lesson, seed));
   }
 
   private Grade grade(ClassList.Member student) {
-    var files =
-        student.files().stream().filter(file -> Submission.isGradable(file.item().name())).toList();
     var criteria = new LinkedHashMap<String, Criterion>();
-    for (var file : files.isEmpty() ? student.files() : files) {
+    for (var file : student.files()) {
       for (var each : gradeFile(file, student.seed(file))) {
         criteria.merge(each.name(), each, Criterion::merge);
       }
     }
-    if (files.stream().map(Submission::isRecording).distinct().count() < files.size()) {
-      var names = files.stream().map(file -> file.item().name()).collect(joining(", "));
-      warnings.add(TEXTS.get("files.combined", student.name(), names));
+    if (student.files().stream().map(Submission::names).distinct().count() > 1) {
+      var paths = student.files().stream().map(Submission::path).collect(joining(", "));
+      warnings.add(TEXTS.get("files.combined", student.name(), paths));
     }
     criteria.values().stream()
         .filter(Criterion::needsCheck)
@@ -135,54 +138,109 @@ public final class Homework implements AutoCloseable {
     return new Grade(student.name(), List.copyOf(criteria.values()));
   }
 
-  private List<Criterion> gradeFile(Submission file, ClassList.SeedChoice seed) {
-    if (!file.problem().isEmpty()) {
-      return List.of(Criterion.byHand("file", file.problem()));
+  /// Marks one file as if it had been written for a given variant.
+  private interface Marker {
+    List<Criterion> mark(Lesson lesson, RunReport model);
+  }
+
+  private List<Criterion> gradeFile(Submission file, SeedReadings seeds) {
+    if (file.content() instanceof Content.Unreadable(var reason)) {
+      return List.of(Criterion.byHand("file", file.path() + ": " + reason));
     }
     try {
-      var criteria = criteria(file, StudentSeed.of(seed.text()));
-      var isDoubtful = isVaried && (seed.isGuessed() || fitsLegacySeed(file, seed, criteria));
-      return criteria.stream()
-          .map(
-              each ->
-                  isDoubtful && each.status() == Grade.Status.WRONG
-                      ? Criterion.byHand(
-                          each.name(), TEXTS.get("variant.guessed", seed.text(), each.comment()))
-                      : each)
-          .toList();
+      var marker = marker(file.content());
+      var marks = best(marker, seeds.likely());
+      if (marks.stream().noneMatch(each -> each.status() == Status.WRONG)) {
+        return marks;
+      }
+      var others = inEachVariant(marker, seeds.possible());
+      return marks.stream().map(each -> confirmed(each, others)).toList();
     } catch (IOException | SessionException e) {
       failures.add(String.valueOf(e.getMessage()));
       return List.of(Criterion.byHand("lesson", failures.getLast()));
     }
   }
 
-  /// Whether the submission scores higher with the seed that older Hearsay releases derived from
-  /// the student's name.
-  private boolean fitsLegacySeed(
-      Submission file, ClassList.SeedChoice seed, List<Criterion> current) {
-    long legacy = StudentSeed.legacy(seed.text());
-    try {
-      return legacy != StudentSeed.of(seed.text())
-          && score(criteria(file, legacy)) > score(current);
-    } catch (IOException | SessionException _) {
-      return true; // it cannot be ruled out
-    }
+  private static Marker marker(Content content) throws IOException, SessionException {
+    return switch (content) {
+      case Content.Saved(var saved) -> (lesson, model) -> SavedMarks.of(saved, lesson, model);
+      case Content.Typed(var typed) ->
+          (lesson, model) -> RevisedLessons.reviewAnswers(lesson.id(), typed.mark(lesson, model));
+      case Content.Recording(var file) -> {
+        var journal = SessionFile.read(file, _ -> {}).journal();
+        yield (lesson, _) ->
+            RevisedLessons.reviewRecording(
+                lesson.id(), journal, SessionReplay.mark(lesson, journal));
+      }
+      case Content.Unreadable _, Content.Unrelated _ ->
+          throw new IllegalArgumentException("the file has no answers to mark");
+    };
   }
 
-  private static long score(List<Criterion> criteria) {
-    return criteria.stream().filter(Criterion::isMet).count();
-  }
-
-  private List<Criterion> criteria(Submission file, long seed)
-      throws IOException, SessionException {
+  private List<Criterion> mark(Marker marker, long seed) throws IOException {
     var lesson = lesson(seed);
-    var report = runs.report(lesson, seed);
-    if (!file.isRecording()) {
-      return RevisedLessons.reviewAnswers(lesson.id(), file.answers().mark(lesson, report));
+    return marker.mark(lesson, runs.report(lesson, seed));
+  }
+
+  /// Returns the marks for the seed that fits the file best.
+  ///
+  /// @throws IOException if none of the seeds' variants can be run
+  private List<Criterion> best(Marker marker, List<Long> seeds) throws IOException {
+    var results = new ArrayList<List<Criterion>>();
+    var failure = new IOException();
+    for (long seed : seeds) {
+      try {
+        results.add(mark(marker, seed));
+      } catch (IOException e) {
+        failure = e;
+      }
     }
-    var journal = SessionFile.read(file.item().content(), _ -> {}).journal();
-    return RevisedLessons.reviewRecording(
-        lesson.id(), journal, SessionReplay.mark(lesson, journal));
+    if (results.isEmpty()) {
+      throw failure;
+    }
+    return Collections.max(
+        results,
+        Comparator.comparingLong(marks -> marks.stream().filter(Criterion::isMet).count()));
+  }
+
+  /// Returns the marks for all the given seeds, or for all variants if none is given. Returns empty
+  /// if a variant fails or there are too many to try.
+  private Optional<List<Criterion>> inEachVariant(Marker marker, List<Long> possible) {
+    try {
+      var seeds = possible.isEmpty() ? seedOfEachVariant() : possible;
+      seeds.forEach(this::startRun);
+      var marks = new ArrayList<Criterion>();
+      for (long seed : seeds) {
+        marks.addAll(mark(marker, seed));
+      }
+      return seeds.isEmpty() ? Optional.empty() : Optional.of(marks);
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
+  /// Returns one seed for each variant, or none if the variants cannot all be tried.
+  private List<Long> seedOfEachVariant() throws IOException {
+    var seeds = new LinkedHashMap<Lesson, Long>();
+    for (long seed = 0; seed < SAMPLED_SEEDS; seed++) {
+      seeds.putIfAbsent(lesson(seed), seed);
+    }
+    return seeds.size() > MAX_VARIANTS
+            || seeds.keySet().stream().anyMatch(VariantRuns::dependsOnSeed)
+        ? List.of()
+        : List.copyOf(seeds.values());
+  }
+
+  /// Keeps a mark of "wrong" only if it is the same in every variant that the student may have had.
+  private static Criterion confirmed(Criterion mark, Optional<List<Criterion>> others) {
+    var isAlwaysWrong =
+        others.isPresent()
+            && others.get().stream()
+                .filter(other -> other.name().equals(mark.name()))
+                .allMatch(other -> other.status() == Status.WRONG);
+    return mark.status() != Status.WRONG || isAlwaysWrong
+        ? mark
+        : Criterion.byHand(mark.name(), TEXTS.get("variant.guessed", mark.comment()));
   }
 
   @Override

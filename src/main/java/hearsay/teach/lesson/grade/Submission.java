@@ -2,67 +2,103 @@ package hearsay.teach.lesson.grade;
 
 import hearsay.base.file.AtomicFile;
 import hearsay.base.file.TextFile;
+import hearsay.base.text.Texts;
 import hearsay.journal.file.SessionException;
 import hearsay.journal.file.SessionFile;
+import hearsay.teach.lesson.Lesson;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 
-/// A submitted homework file with details about its author. Missing details are empty strings.
+/// A submitted file and what its content says about its author.
 ///
-/// @param student the author's name, if stated in the file
-/// @param seed the value of `--seed`, if stated in the file
-/// @param isSeedGuessed whether the seed was read using a guessed character encoding
-/// @param problem why the file cannot be graded
-record Submission(
-    SubmissionFolder.Item item,
-    SubmissionName name,
-    String student,
-    String seed,
-    boolean isSeedGuessed,
-    String problem) {
+/// @param path the path within the submissions folder, separated by slashes
+/// @param student the author's name, or an empty string if the file states none
+record Submission(String path, String student, SeedReadings seed, Content content) {
+  private static final Texts TEXTS = Texts.of(Submission.class);
 
-  private Submission(SubmissionFolder.Item item, SubmissionName name, String problem) {
-    this(item, name, "", "", false, problem);
+  sealed interface Content {
+    record Saved(SavedAnswers answers) implements Content {}
+
+    record Typed(AnswersFile answers) implements Content {}
+
+    /// A recording. To save memory, it is read again when it is graded.
+    record Recording(Path file) implements Content {}
+
+    /// A file that may hold answers, but cannot be read.
+    record Unreadable(String reason) implements Content {}
+
+    /// A file that holds no answers to the lesson.
+    record Unrelated(String reason) implements Content {}
   }
 
+  /// Whether the name is that of typed answers or a recording. Saved answers can have any name.
   static boolean isGradable(String name) {
-    return isRecording(name) || name.toLowerCase(Locale.ROOT).endsWith(AnswersFile.EXTENSION);
+    return hasExtension(name, SessionFile.EXTENSION) || hasExtension(name, AnswersFile.EXTENSION);
   }
 
-  private static boolean isRecording(String name) {
-    return name.toLowerCase(Locale.ROOT).endsWith(SessionFile.EXTENSION);
+  private static boolean hasExtension(String name, String extension) {
+    return name.toLowerCase(Locale.ROOT).endsWith(extension);
   }
 
   boolean isRecording() {
-    return isRecording(item.name());
+    return content instanceof Content.Recording
+        || (content instanceof Content.Unreadable && hasExtension(path, SessionFile.EXTENSION));
   }
 
-  /// Reads a submitted file's author and seed. To save memory, the file's content is not kept.
-  static Submission read(SubmissionFolder.Item item, String lessonId) {
-    var name = SubmissionName.parse(item.name(), lessonId);
-    var anonymous = new Submission(item, name, item.problem());
-    if (!item.problem().isEmpty()) {
-      return anonymous;
-    }
+  String folder() {
+    return path.substring(0, path.lastIndexOf('/') + 1);
+  }
+
+  /// Returns the names of the enclosing folders, followed by the file name without its extension.
+  List<String> names() {
+    return List.of(path.replaceFirst("(?i)(?<=[^/])(?:\\.txt|\\.hearsay)+$", "").split("/", -1));
+  }
+
+  static Submission read(SubmissionFolder.Item item, Lesson lesson) {
     try {
-      if (anonymous.isRecording()) {
-        var seed = StudentSeed.labelOf(SessionFile.read(item.content(), _ -> {}));
-        return new Submission(item, name, "", seed, false, "");
+      if (!item.problem().isEmpty()) {
+        return anonymous(
+            item,
+            isGradable(item.name()) && !item.isHidden()
+                ? new Content.Unreadable(item.problem())
+                : new Content.Unrelated(item.problem()));
       }
-      var text = TextFile.read(item.content(), AnswersFile.MAX_BYTES);
-      var answers = new AnswersFile(text.text());
-      var student = answers.field("student(?:in)?|name|öğrenci|isim|adı?(?: soyadı?)?");
-      var seed = answers.field("seed|startwert|tohum");
-      var isGuessed = !text.guessedLines().isEmpty() && seed.chars().anyMatch(c -> c > 127);
-      return new Submission(item, name, student, seed, isGuessed, "");
+      if (hasExtension(item.name(), SessionFile.EXTENSION) && !item.holdsSavedAnswers()) {
+        var label = StudentSeed.labelOf(SessionFile.read(item.content(), _ -> {}));
+        var seed = label.isEmpty() ? SeedReadings.NONE : SeedReadings.exactly(label);
+        return new Submission(item.name(), "", seed, new Content.Recording(item.content()));
+      }
+      var file = TextFile.read(item.content(), AnswersFile.MAX_BYTES);
+      return SavedAnswers.isIn(file.text())
+          ? saved(item, SavedAnswers.parse(file.text()), lesson)
+          : typed(item, file, lesson);
     } catch (IOException e) {
-      return new Submission(item, name, AtomicFile.reason(e));
+      return anonymous(item, new Content.Unreadable(AtomicFile.reason(e)));
     } catch (SessionException e) {
-      return new Submission(item, name, String.valueOf(e.getMessage()));
+      return anonymous(item, new Content.Unreadable(String.valueOf(e.getMessage())));
     }
   }
 
-  AnswersFile answers() throws IOException {
-    return new AnswersFile(TextFile.read(item.content(), AnswersFile.MAX_BYTES).text());
+  private static Submission saved(SubmissionFolder.Item item, SavedAnswers saved, Lesson lesson) {
+    if (!saved.lesson().equalsIgnoreCase(lesson.id())) {
+      return anonymous(item, new Content.Unrelated(TEXTS.get("saved.other", saved.lesson())));
+    }
+    var seed = new SeedReadings(List.of(saved.seed()), List.of(saved.seed()));
+    return new Submission(item.name(), saved.student(), seed, new Content.Saved(saved));
+  }
+
+  private static Submission typed(SubmissionFolder.Item item, TextFile file, Lesson lesson) {
+    var answers = new AnswersFile(file.text());
+    if (!answers.hasAnswers(lesson)) {
+      return anonymous(item, new Content.Unrelated(TEXTS.get("no_answers")));
+    }
+    var seed = SeedReadings.typed(answers.seeds(), !file.guessedLines().isEmpty());
+    return new Submission(item.name(), answers.student(), seed, new Content.Typed(answers));
+  }
+
+  private static Submission anonymous(SubmissionFolder.Item item, Content content) {
+    return new Submission(item.name(), "", SeedReadings.NONE, content);
   }
 }

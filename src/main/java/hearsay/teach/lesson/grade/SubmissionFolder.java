@@ -2,6 +2,7 @@ package hearsay.teach.lesson.grade;
 
 import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Texts;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -31,8 +32,18 @@ final class SubmissionFolder implements AutoCloseable {
   ///
   /// @param name the path within the submissions folder, separated by slashes
   /// @param problem why the file cannot be graded; empty if `content` can be read
-  /// @param isNameGuessed whether the file's zip entry name was decoded with a guessed charset
-  record Item(String name, Path content, String problem, boolean isNameGuessed) {
+  record Item(String name, Path content, String problem) {
+    boolean holdsSavedAnswers() {
+      if (!problem.isEmpty() || !Files.isRegularFile(content)) {
+        return false;
+      }
+      try (var in = Files.newInputStream(content)) {
+        return SavedAnswers.isIn(in.readNBytes(SavedAnswers.HEAD_BYTES));
+      } catch (IOException _) {
+        return false; // reported when the file is read
+      }
+    }
+
     boolean isHidden() {
       return HIDDEN.matcher(name).find();
     }
@@ -50,11 +61,12 @@ final class SubmissionFolder implements AutoCloseable {
     if (!Files.exists(root)) {
       throw new IOException(TEXTS.get("missing", root));
     }
+    var single = new Item(String.valueOf(root.getFileName()), root, "");
     try {
-      if (Files.isDirectory(root) || isZip(root.toString())) {
+      if (Files.isDirectory(root) || (isZip(single.name()) && !single.holdsSavedAnswers())) {
         open("", root, 0);
       } else {
-        add(new Item(String.valueOf(root.getFileName()), root, "", false), 0);
+        add(single, 0);
       }
     } catch (IOException e) {
       throw new IOException(root + ": " + reason(e), e);
@@ -77,7 +89,7 @@ final class SubmissionFolder implements AutoCloseable {
       try (var files = Files.list(container)) {
         files
             .takeWhile(_ -> !isOverLimit())
-            .forEach(file -> add(new Item(prefix + file.getFileName(), file, "", false), depth));
+            .forEach(file -> add(new Item(prefix + file.getFileName(), file, ""), depth));
       }
       return;
     }
@@ -87,7 +99,7 @@ final class SubmissionFolder implements AutoCloseable {
         zip.stream()
             .takeWhile(_ -> !isOverLimit())
             .filter(entry -> !entry.isDirectory())
-            .forEach(entry -> add(unpack(prefix, zip, entry, !charset.equals("UTF-8")), depth));
+            .forEach(entry -> add(unpack(prefix, zip, entry), depth));
         return;
       } catch (ZipException _) {
         // Try the next encoding.
@@ -96,16 +108,18 @@ final class SubmissionFolder implements AutoCloseable {
     throw new IOException(TEXTS.get("zip.broken"));
   }
 
-  private Item unpack(String prefix, ZipFile zip, ZipEntry entry, boolean isDos) {
+  private Item unpack(String prefix, ZipFile zip, ZipEntry entry) {
     var name = prefix + entry.getName().replace('\\', '/');
     var archive = Path.of(zip.getName());
-    if (!isZip(name) && !Submission.isGradable(name)) {
-      return new Item(name, archive, TEXTS.get("type"), false);
-    }
-    try (var in = zip.getInputStream(entry)) {
-      return new Item(name, copy(in), "", isDos && name.chars().anyMatch(c -> c > 127));
+    try (var in = new BufferedInputStream(zip.getInputStream(entry))) {
+      in.mark(SavedAnswers.HEAD_BYTES);
+      var isSaved = SavedAnswers.isIn(in.readNBytes(SavedAnswers.HEAD_BYTES));
+      in.reset();
+      return isSaved || isZip(name) || Submission.isGradable(name)
+          ? new Item(name, copy(in), "")
+          : new Item(name, archive, TEXTS.get("type"));
     } catch (IOException e) {
-      return new Item(name, archive, reason(e), false);
+      return new Item(name, archive, reason(e));
     }
   }
 
@@ -121,6 +135,10 @@ final class SubmissionFolder implements AutoCloseable {
 
   private void add(Item item, int depth) {
     visited++;
+    if (item.holdsSavedAnswers()) {
+      items.add(item);
+      return;
+    }
     var problem = item.isHidden() ? TEXTS.get("hidden") : item.problem();
     var isFile = Files.isRegularFile(item.content());
     if (problem.isEmpty() && (isFile ? isZip(item.name()) : Files.isDirectory(item.content()))) {
@@ -137,7 +155,7 @@ final class SubmissionFolder implements AutoCloseable {
     } else if (problem.isEmpty() && !(isFile && Submission.isGradable(item.name()))) {
       problem = TEXTS.get("type");
     }
-    items.add(new Item(item.name(), item.content(), problem, item.isNameGuessed()));
+    items.add(new Item(item.name(), item.content(), problem));
   }
 
   private static String reason(IOException e) {

@@ -2,6 +2,7 @@ package hearsay.teach.lesson.grade;
 
 import hearsay.journal.event.Link;
 import hearsay.teach.lesson.LocalizedText;
+import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Form;
 import hearsay.teach.lesson.expression.Value;
 import java.math.BigInteger;
@@ -45,6 +46,11 @@ record TypedAnswer(Form form, List<LocalizedText> options) {
       Pattern.compile(
           "none|nobody|no (?:nodes?|links?)|niemand|kein(?:er?)?(?: knoten| verbindung)?"
               + "|hiçbiri|(?:düğüm |bağlanti )?yok");
+
+  static TypedAnswer to(Page.Task.Question question) {
+    return new TypedAnswer(
+        question.form(), question.options().stream().map(Page.Option::text).toList());
+  }
 
   /// Parses an answer, ignoring a trailing remark. Returns empty for invalid or ambiguous input.
   Optional<Value> parse(String typed) {

@@ -381,6 +381,7 @@ public final class LessonPlayer {
       }
     } else {
       isSkipping = true;
+      updateVisit(PageVisit::skipped);
       resume();
       continueSkipping();
     }

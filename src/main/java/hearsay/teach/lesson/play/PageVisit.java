@@ -10,18 +10,20 @@ import org.jspecify.annotations.Nullable;
 /// @param hints the number of hints shown
 /// @param isSolutionShown whether the lesson ran the solution for the student
 /// @param revealedAt the journal position when the lesson began to reveal the answer; 0 until then
+/// @param isSkipped whether the student skipped the page before it was complete
 public record PageVisit(
     long leftAt,
     int hints,
     boolean isSolutionShown,
     @Nullable Answer answer,
     @Nullable Outcome outcome,
-    long revealedAt) {
+    long revealedAt,
+    boolean isSkipped) {
   static final PageVisit BEGUN = new PageVisit(0, 0, false, null, null);
 
   public PageVisit(
       long leftAt, int hints, boolean isShown, @Nullable Answer answer, @Nullable Outcome outcome) {
-    this(leftAt, hints, isShown, answer, outcome, 0);
+    this(leftAt, hints, isShown, answer, outcome, 0, false);
   }
 
   /// A student's submitted prediction and reasoning. Multiple-choice options are numbered from 1.
@@ -32,26 +34,31 @@ public record PageVisit(
   public record Outcome(AnswerKey key, boolean isRight, LocalizedText feedback) {}
 
   PageVisit left(long position) {
-    return new PageVisit(position, hints, isSolutionShown, answer, outcome, revealedAt);
+    return new PageVisit(position, hints, isSolutionShown, answer, outcome, revealedAt, isSkipped);
   }
 
   PageVisit hinted() {
-    return new PageVisit(leftAt, hints + 1, isSolutionShown, answer, outcome, revealedAt);
+    return new PageVisit(
+        leftAt, hints + 1, isSolutionShown, answer, outcome, revealedAt, isSkipped);
   }
 
   PageVisit withSolutionShown() {
-    return new PageVisit(leftAt, hints, true, answer, outcome, revealedAt);
+    return new PageVisit(leftAt, hints, true, answer, outcome, revealedAt, isSkipped);
+  }
+
+  PageVisit skipped() {
+    return new PageVisit(leftAt, hints, isSolutionShown, answer, outcome, revealedAt, true);
   }
 
   PageVisit answered(Answer given) {
-    return new PageVisit(leftAt, hints, isSolutionShown, given, outcome, revealedAt);
+    return new PageVisit(leftAt, hints, isSolutionShown, given, outcome, revealedAt, isSkipped);
   }
 
   PageVisit revealing(long position) {
-    return new PageVisit(leftAt, hints, isSolutionShown, answer, outcome, position);
+    return new PageVisit(leftAt, hints, isSolutionShown, answer, outcome, position, isSkipped);
   }
 
   PageVisit revealed(Outcome came) {
-    return new PageVisit(leftAt, hints, isSolutionShown, answer, came, revealedAt);
+    return new PageVisit(leftAt, hints, isSolutionShown, answer, came, revealedAt, isSkipped);
   }
 }

@@ -8,7 +8,9 @@ import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.task.BackgroundWork;
 import hearsay.ui.model.task.PendingCommand;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -22,6 +24,9 @@ final class LessonLoader {
   private final Consumer<Notice> onError;
   private volatile LongSupplier seeds = System::nanoTime;
 
+  /// The seed with which each lesson was last loaded, by lesson ID.
+  private final Map<String, Long> usedSeeds = new HashMap<>();
+
   LessonLoader(Consumer<Notice> onError) {
     this.onError = onError;
   }
@@ -30,28 +35,43 @@ final class LessonLoader {
     seeds = () -> seed;
   }
 
+  /// Returns the seed that selected this variant. A lesson that was loaded elsewhere must have been
+  /// loaded with the seed given to [#useSeed] or [#remember].
+  long seedOf(Lesson lesson) {
+    return usedSeeds.getOrDefault(lesson.id(), seeds.getAsLong());
+  }
+
+  void remember(Lesson lesson, long seed) {
+    usedSeeds.put(lesson.id(), seed);
+  }
+
   /// Loads the built-in lessons with the given IDs, and passes them to `found` on a later frame.
   void loadBuiltIn(List<String> ids, Consumer<List<Lesson>> found) {
+    long seed = seeds.getAsLong();
     reading.add(
         TEXTS.get("lessons.reading"),
         progress -> {
-          var lessons = read(ids);
-          return () -> found.accept(lessons);
+          var lessons = read(ids, seed);
+          return () -> {
+            lessons.forEach(lesson -> remember(lesson, seed));
+            found.accept(lessons);
+          };
         },
         this::failed);
   }
 
-  private List<Lesson> read(List<String> ids) {
+  private static List<Lesson> read(List<String> ids, long seed) {
     var library = LessonLibrary.open();
     return ids.stream()
-        .flatMap(id -> library.find(id, seeds.getAsLong()).stream())
+        .flatMap(id -> library.find(id, seed).stream())
         .flatMap(read -> read.lesson().stream())
         .toList();
   }
 
   /// Loads a lesson file and, if it is valid, passes it to `found` on a later frame.
   void load(Path file, BiConsumer<Lesson, LessonWatch> found) {
-    var watch = new LessonWatch(file, seeds.getAsLong());
+    long seed = seeds.getAsLong();
+    var watch = new LessonWatch(file, seed);
     reading.add(
         TEXTS.get("lessons.reading.file", file.getFileName()),
         progress -> {
@@ -59,7 +79,11 @@ final class LessonLoader {
           return () ->
               read.lesson()
                   .ifPresentOrElse(
-                      lesson -> found.accept(lesson, watch), () -> refuse(read.problems()));
+                      lesson -> {
+                        remember(lesson, seed);
+                        found.accept(lesson, watch);
+                      },
+                      () -> refuse(read.problems()));
         },
         this::failed);
   }

@@ -62,6 +62,7 @@ public final class Lessons {
   private final LessonComparison comparison;
   private final Captions captions;
   private final LessonLoader loader;
+  private final HandIn handIn;
   private final LessonStage stage;
   private final PreviousSetup previous;
   private final ReadOnlyObjectWrapper<View> view = new ReadOnlyObjectWrapper<>(new View.Closed());
@@ -92,6 +93,7 @@ public final class Lessons {
     this.comparison = comparison;
     this.captions = captions;
     loader = new LessonLoader(notices::add);
+    handIn = new HandIn(loader);
     stage = new LessonStage(running, choice, captions);
     previous = new PreviousSetup(running, choice, notices);
     known.set(areKnown);
@@ -160,6 +162,10 @@ public final class Lessons {
 
   public LessonComparison comparison() {
     return comparison;
+  }
+
+  public HandIn handIn() {
+    return handIn;
   }
 
   public LessonAnswer answer() {

@@ -294,6 +294,23 @@ public final class FileMenu {
     }
   }
 
+  public void saveAnswers(@Nullable Window owner) {
+    if (lessons.viewProperty().get() instanceof Lessons.View.Playing playing) {
+      var answers = lessons.handIn().answers(playing);
+      var typedSeed = lessons.handIn().typedSeed();
+      chooseExportFile(
+          owner,
+          answers.lesson() + "-answers.txt",
+          file ->
+              sessions.export(
+                  file,
+                  progress -> {
+                    answers.save(file, typedSeed);
+                    return "";
+                  }));
+    }
+  }
+
   /// Asks for an export path and passes it to `write`. The suggested `name` determines the
   /// extension.
   void chooseExportFile(@Nullable Window owner, String name, Consumer<Path> write) {

@@ -12,21 +12,19 @@ public final class LessonPaneHost {
 
   private final BorderPane root;
   private final Lessons lessons;
-  private final Runnable openFile;
-  private final Runnable saveVotes;
+  private final LessonPane.FileActions files;
   private @Nullable LessonPane pane;
 
-  public LessonPaneHost(BorderPane root, Lessons lessons, Runnable openFile, Runnable saveVotes) {
+  public LessonPaneHost(BorderPane root, Lessons lessons, LessonPane.FileActions files) {
     this.root = root;
     this.lessons = lessons;
-    this.openFile = openFile;
-    this.saveVotes = saveVotes;
+    this.files = files;
     lessons.viewProperty().subscribe(view -> show(!(view instanceof Lessons.View.Closed)));
   }
 
   private void show(boolean isOpen) {
     if (isOpen && pane == null) {
-      pane = new LessonPane(lessons, openFile, saveVotes);
+      pane = new LessonPane(lessons, files);
       pane.maxWidthProperty().bind(root.widthProperty().multiply(MAX_WIDTH_FRACTION));
     }
     root.setLeft(isOpen ? pane : null);

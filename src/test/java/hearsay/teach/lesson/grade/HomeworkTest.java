@@ -67,7 +67,7 @@ class HomeworkTest {
     story.entries().forEach(entry -> journal.append(entry.event()));
     SessionFile.write(
         directory.resolve(student + ".hearsay"),
-        new Session(journal, List.of(), Map.of(), 0),
+        StudentSeed.label(new Session(journal, List.of(), Map.of(), 0), student),
         part -> {});
   }
 
@@ -76,7 +76,7 @@ class HomeworkTest {
     assertThat(many("anna")).isNotEqualTo(many("bob"));
     var answers = "My answers\n1: %d\npage 2: n1\n".formatted(many("anna"));
     Files.writeString(directory.resolve("anna.txt"), answers);
-    Files.writeString(directory.resolve("bob.txt"), answers);
+    Files.writeString(directory.resolve("bob.txt"), "Seed: bob\n" + answers);
     Files.writeString(directory.resolve("cleo.txt"), "2: n2");
     Files.writeString(directory.resolve("notes.md"), "1: 5");
 

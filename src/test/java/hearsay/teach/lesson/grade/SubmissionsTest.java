@@ -77,9 +77,8 @@ class SubmissionsTest {
           """
           MET @ 2. 7;2) 7;2\u00a0: 7;Seite 2: 7;2. sayfa: 7;- 2 = 7;2：7;2 - 7;Page 2 of 2: 7
           MET @ 2: 7|2: seven;2: 7|2:30 pm;2.1.2026|2. Semester|2: 7;2: 7|# 2: 5;2: 7|2:
-          WRONG @ 2: 5;2 -7
-          UNANSWERED @ 2:
-          CHECK_BY_HAND @ 2: 5|2: 7;2: many;1: 7;Question 1: 7;2:|7;It is 7;2:07;2. 7 were cut
+          WRONG @ Seed: anna|2: 5;2: 6;2 -7
+          CHECK_BY_HAND @ 2: 5|2: 7;2: many;1: 7;Question 1: 7;2:|7;Seed: anna|2. 7 were cut
           """)
   void onlyClearAnswerLinesCount(Grade.Status expected, String texts) throws IOException {
     for (var text : texts.split(";", -1)) {
@@ -94,20 +93,20 @@ class SubmissionsTest {
       textBlock =
           """
           20240117.txt>2: 7;0042.txt>2: 5 @ 0042=MET;20240117=MET
-          anna (1).txt>2: 7;ANNA.TXT.txt>2: 7;._anna.txt>x;__MACOSX/b.txt>x @ ANNA=MET
-          anna.txt>2: 7;anna - Kopie.txt>2: 5 @ anna=CHECK_BY_HAND
-          anna.txt>2: 7;anna-2.txt>Seed: anna|Name: anna|2: 7 @ anna=MET
-          leeanna_12_5678_anna.txt>2: 7;leeanna_LATE_12_5679_anna-1.txt>2: 7 @ leeanna=MET
-          _12_5678_answers.txt>Seed: anna|2: 5 @ 12=WRONG
-          Anna Lee_1_assignsubmission_file_/anna.txt>2: 5 @ Anna Lee=WRONG
-          Bob_1_assignsubmission_file/answers.txt>2: 7 @ Bob=CHECK_BY_HAND
-          Bob_1_assignsubmission_file_bob.txt>2: 5;Bob_2_assignsubmission_file_bob.pdf>x \
-            @ Bob (1)=MET;Bob (2)=CHECK_BY_HAND
-          anna/answers.txt>2: 7;bob/answers.txt>2: 5 @ anna=MET;bob=MET
-          a/bob.txt>2: 5;b/bob.txt>2: 7 @ bob (a/bob.txt)=MET;bob (b/bob.txt)=WRONG
+          ANNA.TXT.txt>2: 7;._anna.txt>x;__MACOSX/b.txt>2: 7 @ ANNA=MET
+          anna.txt>2: 7;anna - Kopie.txt>2: 6 @ anna=MET;anna - Kopie=WRONG
+          a.txt>Name: Bo|Seed: 1|2: 7;a (1).txt>Name: Bo|Seed: 1|2: 5 @ Bo=CHECK_BY_HAND
+          _12_5678_answers.txt>Seed: anna|2: 5 @ _12_5678_answers=WRONG
+          anna.txt>2: 5;bob.txt>2: 6 @ anna=CHECK_BY_HAND;bob=WRONG
+          Bob_1/bob.txt>2: 5;Bob_2/bob.pdf>x @ Bob_1/bob=MET
+          all/anna/answers.txt>2: 7;all/bob/answers.txt>2: 5 @ anna=MET;bob=MET
+          anna/lab.txt>2: 7;bob/exercise1.txt>2: 5 @ anna/lab=MET;bob/exercise1=MET
+          a/x.txt>Name: Bo|Seed: 1|2: 7;b/x.txt>Name: Bo|Seed: 1|2: 5 \
+            @ Bo (a/x.txt)=MET;Bo (b/x.txt)=WRONG
           x.txt>Student: 李明|Seed: 1|2: 7;x (1).txt>Student: Cem|Seed: 2|2: 7 @ Cem=WRONG;李明=MET
           anna.txt>Seed: bob|2: 5;bob.txt>Seed: bob|2: 5 @ anna=MET;bob=MET
-          anna_sums.txt>2: 7;bob_hw1.txt>2: 7 @ anna=MET;bob=CHECK_BY_HAND
+          anna.txt>2: 7;form.txt>Seed:|2:;log.txt>Name: anna|2:07;r.txt>1. Open it @ anna=MET
+          a.txt>Seed: `anna`.|2: 7;b.txt>**Seed:** --seed bob  (mine)|2: 5 @ a=MET;b=MET
           """)
   void eachStudentGetsOneRowAndTheirOwnVariant(String files, String expected) throws IOException {
     for (var file : files.split(";", -1)) {
@@ -153,7 +152,8 @@ class SubmissionsTest {
     var inner = zip(names, Map.of("..\\" + student + ".txt", text));
     var outer = zip(StandardCharsets.UTF_8, Map.of("a.zip", inner, "b.zip", text, "c.rtf", text));
 
-    assertThat(rows(Files.write(directory.resolve("all.zip"), outer))).isEqualTo(student + "=MET");
+    assertThat(rows(Files.write(directory.resolve("all.zip"), outer)))
+        .isEqualTo("a.zip/../" + student + "=MET");
     assertThat(homework.warnings())
         .map(line -> line.substring(0, 5))
         .containsExactly("b.zip", "c.rtf");

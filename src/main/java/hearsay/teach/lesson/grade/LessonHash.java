@@ -1,0 +1,41 @@
+package hearsay.teach.lesson.grade;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.LocalizedText;
+import hearsay.teach.lesson.Page.Task;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.zip.CRC32;
+
+/// A hash of what a lesson variant asks and does. It detects an accidental change, not a forgery.
+/// Translations, hints, explanations and the layout of the YAML file do not affect it.
+///
+/// Saved answers store the hash, so its definition is part of their format.
+final class LessonHash {
+  private LessonHash() {}
+
+  static String of(Lesson lesson) {
+    var setup = lesson.setup();
+    var parts = new ArrayList<String>();
+    parts.add(setup.rule().keyword() + " " + setup.topology().text());
+    parts.add(setup.nodes() + " " + setup.isLogged());
+    for (var page : lesson.pages()) {
+      parts.add(page.text().in(LocalizedText.ENGLISH));
+      page.commands().forEach(command -> parts.add(command.toString()));
+      switch (page.task()) {
+        case Task.Read _ -> {}
+        case Task.Turn turn -> parts.add(turn.goal().text());
+        case Task.Question question -> {
+          parts.add(question.text().in(LocalizedText.ENGLISH));
+          parts.add(question.answer().text());
+          question.options().forEach(option -> parts.add(option.text().in(LocalizedText.ENGLISH)));
+        }
+      }
+    }
+    var sum = new CRC32();
+    sum.update(TypedText.plain(String.join("\n", parts)).getBytes(UTF_8));
+    return HexFormat.of().toHexDigits((int) sum.getValue());
+  }
+}

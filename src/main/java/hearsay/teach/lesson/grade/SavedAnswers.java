@@ -1,0 +1,246 @@
+package hearsay.teach.lesson.grade;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import hearsay.base.file.AtomicFile;
+import hearsay.base.text.Printable;
+import hearsay.base.text.Texts;
+import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.Page.Task;
+import hearsay.teach.lesson.play.PageVisit;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The file that *Save my answers* writes, as described in `docs/grading.md`. Its keywords are
+/// never translated. Everything that decides a mark is ASCII, so no editor's encoding can change
+/// it.
+///
+/// @param hash the [LessonHash] of the variant that the student took
+/// @param pages the student's work by page number, counted from 1
+public record SavedAnswers(
+    String student, String lesson, String hash, long seed, Map<Integer, Work> pages) {
+  /// The number of leading bytes that [#isIn] needs.
+  static final int HEAD_BYTES = 4096;
+
+  private static final Texts TEXTS = Texts.of(SavedAnswers.class);
+  private static final int FORMAT = 1;
+  private static final String TITLE = "Hearsay answers, format ";
+  private static final Pattern HEADER =
+      Pattern.compile("(?i)hearsay\\W{1,3}answers\\W{1,3}format\\W{1,3}(\\d{1,9})");
+  private static final Pattern PAGE = Pattern.compile("(?i)page\\s+(\\d{1,4})");
+  private static final Pattern SEED = Pattern.compile("-?\\d{1,19}");
+  private static final String SHOW_ME = "Show me";
+  private static final String SKIP = "Skip";
+
+  public SavedAnswers {
+    pages = Map.copyOf(pages);
+  }
+
+  /// What the window told the student about a page.
+  public enum Result {
+    READ,
+    DONE,
+    NOT_DONE,
+    CORRECT,
+    WRONG,
+    UNANSWERED,
+    /// The student answered, but left the page before the outcome appeared.
+    NOT_REVEALED;
+
+    String text() {
+      return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+  }
+
+  /// A student's work on one page. The answer, its reason and the outcome are free text, which is
+  /// empty if there was none.
+  public record Work(
+      String answer,
+      String reason,
+      String outcome,
+      Result result,
+      boolean isSolutionShown,
+      boolean isSkipped) {
+
+    static Work of(Task task, PageVisit visit) {
+      var isShown = visit.isSolutionShown();
+      if (!(task instanceof Task.Question question)) {
+        var done = isShown || visit.isSkipped() ? Result.NOT_DONE : Result.DONE;
+        var result = task instanceof Task.Read ? Result.READ : done;
+        return new Work("", "", "", result, isShown, visit.isSkipped());
+      }
+      var given = visit.answer();
+      var seen = visit.outcome();
+      var answer = given == null ? "" : AnswersFile.shown(question, given.prediction());
+      var outcome = "";
+      var result = Result.NOT_REVEALED;
+      if (seen != null) {
+        outcome = seen.isRight() ? answer : AnswersFile.shown(question, seen.key().right());
+        result = seen.isRight() ? Result.CORRECT : Result.WRONG;
+      }
+      return new Work(
+          TypedText.plain(answer),
+          given == null ? "" : given.reason(),
+          TypedText.plain(outcome),
+          given == null ? Result.UNANSWERED : result,
+          isShown,
+          visit.isSkipped());
+    }
+
+    /// Names the buttons with which the student had the page completed, or returns `none`.
+    String help() {
+      var used = (isSolutionShown ? SHOW_ME : "") + ", " + (isSkipped ? SKIP : "");
+      return isSolutionShown || isSkipped ? used.replaceAll("^, |, $", "") : "none";
+    }
+  }
+
+  /// Collects a student's work on the variant of a lesson that `seed` selected.
+  public static SavedAnswers of(String student, Lesson lesson, long seed, List<PageVisit> visits) {
+    var pages = new HashMap<Integer, Work>();
+    for (int page = 0; page < visits.size(); page++) {
+      pages.put(page + 1, Work.of(lesson.pages().get(page).task(), visits.get(page)));
+    }
+    return new SavedAnswers(student.strip(), lesson.id(), LessonHash.of(lesson), seed, pages);
+  }
+
+  /// Writes the file in UTF-8. `typedSeed` is the value of `--seed`, or empty if there was none.
+  public void save(Path file, String typedSeed) throws IOException {
+    AtomicFile.write(file, out -> out.write(text(typedSeed).getBytes(UTF_8)));
+  }
+
+  String text(String typedSeed) {
+    var text = new StringBuilder(TITLE + FORMAT + "\n");
+    text.append(line("Student", student))
+        .append(line("Lesson", lesson))
+        .append(line("Lesson hash", hash))
+        .append(line("Seed", seed + (typedSeed.isEmpty() ? "" : " (--seed " + typedSeed + ")")));
+    new TreeMap<>(pages)
+        .forEach(
+            (page, work) ->
+                text.append("\nPage " + page + "\n")
+                    .append(line("Answer", work.answer()))
+                    .append(line("Reason", work.reason()))
+                    .append(line("Outcome", work.outcome()))
+                    .append(line("Result", work.result().text()))
+                    .append(line("Help", work.help())));
+    return text.toString();
+  }
+
+  private static String line(String key, String value) {
+    return value.isBlank() ? "" : key + ": " + Printable.line(value) + "\n";
+  }
+
+  /// Whether a file that starts with these bytes holds saved answers, in whatever encoding.
+  static boolean isIn(byte[] head) {
+    var start = new String(head, 0, Math.min(head.length, HEAD_BYTES), ISO_8859_1);
+    // An uncompressed zip file shows the text of its entries.
+    return !start.startsWith("PK\3\4") && isIn(start.replace("\0", ""));
+  }
+
+  static boolean isIn(String text) {
+    return HEADER.matcher(text).find();
+  }
+
+  /// Reads saved answers. Text around them, such as a greeting, is ignored.
+  ///
+  /// @throws IOException if the format is unknown, or if a line is missing, repeated or invalid
+  static SavedAnswers parse(String text) throws IOException {
+    var header = HEADER.matcher(text);
+    if (header.find() && Integer.parseInt(header.group(1)) != FORMAT) {
+      throw new IOException(TEXTS.get("saved.format", header.group(1)));
+    }
+    var head = new Fields();
+    var sections = new TreeMap<Integer, Fields>();
+    var current = head;
+    for (var line : text.lines().map(TypedText::plain).toList()) {
+      var page = PAGE.matcher(line);
+      if (page.matches()) {
+        current = sections.computeIfAbsent(Integer.valueOf(page.group(1)), _ -> new Fields());
+      } else {
+        current.add(line);
+      }
+    }
+    var pages = new HashMap<Integer, Work>();
+    for (var section : sections.entrySet()) {
+      pages.put(section.getKey(), work(section.getValue()));
+    }
+    return new SavedAnswers(
+        head.optional("Student"),
+        head.required("Lesson"),
+        head.required("Lesson hash"),
+        seed(head.required("Seed")),
+        pages);
+  }
+
+  private static long seed(String text) throws IOException {
+    var number = SEED.matcher(text);
+    try {
+      return Long.parseLong(number.lookingAt() ? number.group() : text);
+    } catch (NumberFormatException e) {
+      throw new IOException(TEXTS.get("saved.damaged", "Seed"), e);
+    }
+  }
+
+  private static Work work(Fields fields) throws IOException {
+    var result = fields.required("Result");
+    var help = fields.required("Help");
+    var work =
+        new Work(
+            fields.optional("Answer"),
+            fields.optional("Reason"),
+            fields.optional("Outcome"),
+            Stream.of(Result.values())
+                .filter(each -> each.text().equalsIgnoreCase(result))
+                .findFirst()
+                .orElseThrow(() -> damaged("Result")),
+            help.contains(SHOW_ME),
+            help.contains(SKIP));
+    if (!work.help().equalsIgnoreCase(help)) {
+      throw damaged("Help");
+    }
+    return work;
+  }
+
+  private static IOException damaged(String key) {
+    return new IOException(TEXTS.get("saved.damaged", key));
+  }
+
+  /// The `Key: value` lines of the file's head or of one page.
+  private static final class Fields {
+    private final Map<String, List<String>> values = new HashMap<>();
+
+    void add(String line) {
+      int colon = line.indexOf(':');
+      if (colon > 0) {
+        values
+            .computeIfAbsent(TypedText.fold(line.substring(0, colon)), _ -> new ArrayList<>())
+            .add(line.substring(colon + 1).strip());
+      }
+    }
+
+    String optional(String key) throws IOException {
+      var found = values.getOrDefault(TypedText.fold(key), List.of());
+      if (found.stream().distinct().count() > 1) {
+        throw damaged(key);
+      }
+      return found.isEmpty() ? "" : found.getFirst();
+    }
+
+    String required(String key) throws IOException {
+      var value = optional(key);
+      if (value.isEmpty()) {
+        throw damaged(key);
+      }
+      return value;
+    }
+  }
+}
