@@ -8,12 +8,12 @@ import hearsay.ui.inspector.view.InspectorPane;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.spacetime.SpaceTimeView;
 import hearsay.ui.timeline.TimelinePane;
+import java.util.Collection;
 import javafx.scene.input.KeyCode;
 
 /// The tour chapter on the inspector, the charts, the timeline and causality.
 final class HistoryChapter {
   private final TourDriver driver;
-  private long before;
 
   HistoryChapter(TourDriver driver) {
     this.driver = driver;
@@ -28,25 +28,43 @@ final class HistoryChapter {
     tryFaults();
   }
 
-  /// Creates events to inspect by partitioning the network and incrementing the counter on each
-  /// side.
+  /// Creates a short history in a partitioned cluster: one update on the right, and a chain of
+  /// three on the left. The middle one has a causal past, a causal future and a concurrent update.
   private void diverge() {
     driver.robot().type(KeyCode.A);
+    driver.startOver();
     driver.useShortDelay();
-    before = driver.acknowledged();
-    driver.robot().click("plus-n1");
-    driver.until(
-        "all nodes have the update from n1", now -> TourDriver.isConverged(now, before + 1));
     driver.robot().click("partition");
     driver.robot().click("halves");
-    driver.robot().click("plus-" + driver.leftmost());
-    driver.robot().click("plus-" + driver.rightmost());
-    driver.robot().click("node-" + driver.rightmost());
+    driver.until("the network is partitioned", now -> now.groups().size() == 2);
+    var left = driver.leftmost();
+    var right = driver.rightmost();
+    increment(right, 1);
+    increment(left, 1);
+    increment(driver.secondFromLeft(), 2);
+    increment(left, 3);
+    driver.robot().click("node-" + right);
     driver.checkAndCapture(
         "15-live",
-        "incremented on both sides, selected " + driver.rightmost(),
-        now -> driver.isLive() && Verdict.of(now) instanceof Verdict.Partitioned);
+        "incremented on both sides, selected " + right,
+        now ->
+            driver.isLive()
+                && Verdict.of(now) instanceof Verdict.Partitioned
+                && TourDriver.value(now, left) == 3
+                && TourDriver.value(now, right) == 1);
     driver.captureDark("15-live");
+  }
+
+  private void increment(String node, long expected) {
+    driver.robot().click("plus-" + node);
+    driver.until(
+        "the side of %s shows %d".formatted(node, expected),
+        now ->
+            now.groups().stream()
+                .map(side -> side.members())
+                .filter(side -> side.contains(node))
+                .flatMap(Collection::stream)
+                .allMatch(member -> TourDriver.value(now, member) == expected));
   }
 
   private void showTabs() {
@@ -65,7 +83,7 @@ final class HistoryChapter {
     driver.checkAndCapture(
         "20-timeline-past",
         "stepped back two updates with Page Up",
-        now -> !driver.isLive() && acknowledged(now) == before + 2);
+        now -> !driver.isLive() && acknowledged(now) == 3);
     driver.captureDark("20-timeline-past");
     driver.robot().clickAt("scrubber", 0.5);
     driver.checkAndCapture(
@@ -76,7 +94,8 @@ final class HistoryChapter {
     driver.robot().type(KeyCode.END);
     driver.until("the live cluster is shown", now -> driver.isLive());
     driver.robot().type(KeyCode.PAGE_UP);
-    driver.until("the previous update is shown", now -> !driver.isLive());
+    driver.robot().type(KeyCode.PAGE_UP);
+    driver.until("the middle update is shown", now -> !driver.isLive() && acknowledged(now) == 3);
     driver.robot().clickSelectedRow();
     driver.robot().click("tab-spaceTime");
     driver.capture("22-space-time");
@@ -85,10 +104,11 @@ final class HistoryChapter {
     driver.until(
         "the causal past and future are highlighted",
         now -> driver.highlight() instanceof SelectionState.Highlight.Cone);
+    driver.robot().type(KeyCode.END);
+    driver.until("the causal future has happened", now -> driver.isLive());
     driver.capture("23-causality");
     driver.captureDark("23-causality");
     driver.robot().type(KeyCode.ESCAPE);
-    driver.robot().type(KeyCode.END);
     driver.robot().chooseFromCard(driver.rightmost(), Texts.of(GraphView.class).get("menu.trace"));
     driver.until(
         "the path of the update is highlighted",
@@ -114,8 +134,7 @@ final class HistoryChapter {
     driver.robot().click("tab-inspector");
     driver.robot().type(KeyCode.E);
     driver.robot().click("healAll");
-    driver.checkAndCapture(
-        "27-reunited", "Heal all", now -> TourDriver.isConverged(now, before + 3));
+    driver.checkAndCapture("27-reunited", "Heal all", now -> TourDriver.isConverged(now, 4));
   }
 
   private static long acknowledged(ClusterSnapshot now) {

@@ -164,6 +164,17 @@ final class TourDriver {
         () -> !viewModel().captions().currentProperty().get().isShown());
   }
 
+  /// Removes a caption that would distract from the next pictures.
+  void clearCaption() {
+    FxThread.run(() -> viewModel().captions().clear());
+  }
+
+  void startOver() {
+    FxThread.run(() -> viewModel().choice().startOver());
+    until("the cluster has started over", now -> isConverged(now, 0));
+    clearCaption();
+  }
+
   void useShortDelay() {
     robot.slide("pace", PaceScale.position(PaceScale.LIVELY_NANOS));
   }
@@ -177,6 +188,10 @@ final class TourDriver {
 
   String leftmost() {
     return FxThread.get(() -> viewModel().partitions().leftToRight().getFirst());
+  }
+
+  String secondFromLeft() {
+    return FxThread.get(() -> viewModel().partitions().leftToRight().get(1));
   }
 
   String rightmost() {

@@ -28,6 +28,7 @@ record VersionedChapter(TourDriver driver) {
         "the new cluster uses the versioned counter",
         now -> now.rule() == CounterRule.PART0 && TourDriver.isConverged(now, 0));
     driver.robot().type(KeyCode.L);
+    driver.clearCaption();
   }
 
   private void loseUpdate() {
