@@ -31,6 +31,9 @@ public sealed interface Event {
   /// A request to read from `level` replicas. It is answered like a [ConfirmWrite].
   record Read(long id, ConsistencyLevel level, long timeoutNanos) implements Event {}
 
+  /// The client of a quorum request has gone, so the request ends as aborted.
+  record Cancel(long id) implements Event {}
+
   /// The replicas, including this node, were configured. A change aborts pending quorum requests.
   ///
   /// @param isPeersOnly whether links exist only to peers. Other replicas then count towards N but

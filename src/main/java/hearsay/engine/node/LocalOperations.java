@@ -25,6 +25,9 @@ final class LocalOperations {
   /// Maximum log writes per batch, so that incoming messages cannot force rewrites forever.
   static final int MAX_TRIES = 8;
 
+  /// A writer's next operation is expected within this fraction of the last log write's duration.
+  private static final int FOLLOW_UP_DIVISOR = 8;
+
   private final Replication replication;
   private final Outbox outbox;
   private final boolean isLogged;
@@ -32,6 +35,8 @@ final class LocalOperations {
   private boolean isSyncing;
   private Event.@Nullable Operate deferred;
   private ActorId lastWriter;
+  private long writeStartNanos;
+  private long nextOperationNanos = Long.MIN_VALUE;
 
   /// The state when the latest log write began.
   private CounterState submitted;
@@ -76,6 +81,12 @@ final class LocalOperations {
     return state.only(List.of(lastWriter)).merge(state.only(List.of(replication.actor())));
   }
 
+  /// Returns until when a writer is likely to follow up its last operation. A [#sync] before then
+  /// would make that operation wait for a whole log write, instead of sharing one with it.
+  long nextOperationNanos() {
+    return nextOperationNanos;
+  }
+
   /// Starts writing the current PN-counter to the log, unless a write is already pending.
   void sync() {
     if (!isPersisting()) {
@@ -92,6 +103,7 @@ final class LocalOperations {
     }
     try {
       if (isLogged && !operation.isEmpty()) {
+        writeStartNanos = nowNanos;
         startWrite(operation, replication.outcome(operation), 1);
       } else {
         apply(operation, nowNanos);
@@ -113,6 +125,7 @@ final class LocalOperations {
       var outcome = replication.outcome(operation);
       if (outcome.equals(write.result())) {
         durableCommit = outcome;
+        nextOperationNanos = nowNanos + (nowNanos - writeStartNanos) / FOLLOW_UP_DIVISOR;
         apply(operation, nowNanos);
       } else if (write.tries() < MAX_TRIES) {
         startWrite(operation, outcome, write.tries() + 1);

@@ -70,6 +70,7 @@ public final class NodeCore {
           quorums.start(new QuorumRequest(id, true, level, timeoutNanos), nowNanos);
       case Event.Read(var id, var level, var timeoutNanos) ->
           quorums.start(new QuorumRequest(id, false, level, timeoutNanos), nowNanos);
+      case Event.Cancel(var id) -> quorums.cancel(id);
       case Event.ReplicasChanged change -> quorums.onReplicasChanged(change);
       case Event.FrameReceived frame -> receive(frame, nowNanos);
       case Event.PeersLearned(var learned) -> learn(learned, Provenance.CONFIGURED, nowNanos);
@@ -179,6 +180,7 @@ public final class NodeCore {
     if (kind.rule() != settings.rule()) {
       return ReceiveResult.otherRule(kind, settings.rule());
     }
+    quorums.onMessageFrom(frame.sender());
     var peer = peers.find(frame.sender());
     if (peer != null) {
       onMessageFrom(peer, nowNanos);

@@ -9,6 +9,7 @@ import hearsay.engine.node.peer.Provenance;
 import hearsay.engine.node.peer.ReceiveResult;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.node.quorum.Coordinator;
+import hearsay.engine.node.quorum.ListMismatch;
 import hearsay.engine.node.quorum.LocalReplica;
 import hearsay.engine.node.quorum.QuorumRequest;
 import hearsay.engine.node.quorum.QuorumStatus;
@@ -40,6 +41,7 @@ final class Quorums implements LocalReplica {
   private @Nullable Coordinator coordinator;
 
   private boolean hasNewInput;
+  private long syncNanos = Long.MAX_VALUE;
 
   Quorums(
       NodeSettings settings,
@@ -65,7 +67,8 @@ final class Quorums implements LocalReplica {
   }
 
   long nextWakeNanos() {
-    return coordinator == null ? Long.MAX_VALUE : coordinator.nextWakeNanos();
+    long ownNanos = Math.min(syncNanos, responder.nextWakeNanos());
+    return coordinator == null ? ownNanos : Math.min(ownNanos, coordinator.nextWakeNanos());
   }
 
   @Nullable Detail refusal(ConsistencyLevel level, boolean isWrite) {
@@ -102,6 +105,13 @@ final class Quorums implements LocalReplica {
     hasNewInput = true;
   }
 
+  void cancel(long id) {
+    if (coordinator != null) {
+      coordinator.cancel(id);
+      hasNewInput = true;
+    }
+  }
+
   private Coordinator coordinator(long nowNanos) {
     if (coordinator == null) {
       // The time makes the offset differ even if a restarted node gets the same random seed.
@@ -120,7 +130,13 @@ final class Quorums implements LocalReplica {
   }
 
   void onAliasFound(PeerAddress alias, PeerAddress name) {
-    setReplicas(replicas.renamed(alias, name));
+    setReplicas(replicas.withName(alias, name));
+  }
+
+  void onMessageFrom(PeerAddress sender) {
+    if (!replicas.destination(sender).equals(sender)) {
+      setReplicas(replicas.heardFrom(sender));
+    }
   }
 
   private void setReplicas(ReplicaSet next) {
@@ -154,23 +170,30 @@ final class Quorums implements LocalReplica {
   /// @param peer the sender's entry in the peer table, or null if this node does not gossip with it
   ReceiveResult receive(
       PeerAddress from, @Nullable Peer peer, Message.Quorum message, long nowNanos) {
+    var notice = peer == null ? null : ListMismatch.notice(from, message, replicas);
+    if (notice != null) {
+      outbox.send(from, notice);
+    }
     if (!replicas.contains(from) || isSelf(from)) {
       return ReceiveResult.ignored(Detail.of("quorum.not_replica"));
     }
     var sender = peer != null ? peer : new Peer(from, Provenance.CONFIGURED);
     var result = replication.receive(sender, message, nowNanos);
     if (replication instanceof PnReplication) {
-      dispatch(from, message);
+      dispatch(from, message, nowNanos);
     }
-    return result;
+    var mismatch = ListMismatch.describe(from, message, settings.address(), replicas);
+    if (mismatch.isEmpty()) {
+      return result;
+    }
+    if (coordinator != null) {
+      coordinator.onMismatch(from, mismatch, nowNanos);
+    }
+    return result.reason().isEmpty() ? new ReceiveResult(result.reception(), mismatch) : result;
   }
 
-  private void dispatch(PeerAddress from, Message.Quorum message) {
-    if (message instanceof Message.Write write) {
-      responder.onWrite(from, write);
-    } else if (message instanceof Message.Read read) {
-      responder.onRead(from, read);
-    }
+  private void dispatch(PeerAddress from, Message.Quorum message, long nowNanos) {
+    responder.receive(from, message, nowNanos);
     if (coordinator != null) {
       coordinator.receive(from, message);
       hasNewInput = true;
@@ -179,22 +202,35 @@ final class Quorums implements LocalReplica {
 
   /// Sends what has become due in this step, and starts a log write if an answer needs one.
   void finishStep(long nowNanos) {
-    if (responder.isWaitingForDisk()) {
-      responder.answer();
-    }
-    if (coordinator != null && (hasNewInput || !toSelf.isEmpty() || nowNanos >= nextWakeNanos())) {
+    responder.answer(nowNanos);
+    if (coordinator != null
+        && (hasNewInput || !toSelf.isEmpty() || nowNanos >= coordinator.nextWakeNanos())) {
       do {
         while (!toSelf.isEmpty()) {
-          dispatch(settings.address(), toSelf.remove());
-          responder.answer();
+          dispatch(settings.address(), toSelf.remove(), nowNanos);
+          responder.answer(nowNanos);
         }
         coordinator.sendDue(nowNanos);
-      } while (!toSelf.isEmpty());
-      coordinator.reportProgress(nowNanos);
+      } while (!toSelf.isEmpty() || coordinator.reportProgress(nowNanos));
       hasNewInput = false;
     }
-    if (responder.isWaitingForDisk()) {
+    syncIfNeeded(nowNanos);
+  }
+
+  /// A read lets the next local operation go first, because that log write serves the read too.
+  private void syncIfNeeded(long nowNanos) {
+    syncNanos = Long.MAX_VALUE;
+    if (operations.isPersisting()) {
+      return;
+    }
+    if (responder.isWaitingForDisk(true)) {
       operations.sync();
+    } else if (responder.isWaitingForDisk(false)) {
+      if (nowNanos >= operations.nextOperationNanos()) {
+        operations.sync();
+      } else {
+        syncNanos = operations.nextOperationNanos();
+      }
     }
   }
 
@@ -215,10 +251,12 @@ final class Quorums implements LocalReplica {
   @Override
   public void send(PeerAddress to, Message.Quorum message) {
     if (!isSelf(to)) {
-      if (!isPeersOnly || peers.find(to) != null) {
-        outbox.send(to, message);
+      var destination = replicas.destination(to);
+      if (!isPeersOnly || peers.find(destination) != null) {
+        outbox.send(destination, message);
       }
-    } else if (!(message instanceof Message.ReadRepair)) { // this node merged every reply
+    } else if (!(message instanceof Message.ReadRepair(var entries)) || entries.isEmpty()) {
+      // This node has merged every reply, so it needs only the empty repair that ends a hold.
       toSelf.add(message);
     }
   }

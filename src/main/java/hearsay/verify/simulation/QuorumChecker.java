@@ -99,12 +99,13 @@ final class QuorumChecker {
     return withWrites(reads);
   }
 
-  /// Adds the writes to a history. A write that a majority can miss may take effect at any time.
+  /// Adds the writes to a history. A write that a majority can miss may take effect at any time,
+  /// and so may one with W = 1, whose confirmation no hold can delay.
   private List<Call> withWrites(List<Call> chosenReads) {
     var history = new ArrayList<>(chosenReads);
     for (var write : writesByAmount.values()) {
       var call = write.call;
-      boolean overlapsMajority = 2 * write.quorum >= replicas;
+      boolean overlapsMajority = write.quorum >= Math.min(2, replicas) && 2 * write.quorum >= replicas;
       history.add(
           overlapsMajority ? call : new Call.Write(call.start(), Call.NEVER, call.amount()));
     }

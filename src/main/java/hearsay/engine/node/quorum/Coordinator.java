@@ -3,12 +3,15 @@ package hearsay.engine.node.quorum;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.node.quorum.QuorumStatus.Phase;
+import hearsay.engine.node.quorum.RequestId.Role;
+import hearsay.engine.node.quorum.RequestStream.Kind;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The requesting side of the quorum protocol (DeCandia et al., Dynamo, 2007, section 4.5). It asks
@@ -39,6 +42,9 @@ public final class Coordinator {
 
   private @Nullable PendingRequest lastConfirmedRead;
 
+  /// The one agreement in progress. Linearizable reads that began after it wait for the next one.
+  private @Nullable Agreement agreement;
+
   /// Creates a coordinator with no pending requests.
   ///
   /// @param idOffset a random number that is added to sequence numbers on the wire, so that answers
@@ -51,8 +57,7 @@ public final class Coordinator {
     setReplicas(replicas);
   }
 
-  /// Replaces the replica set. Pending requests continue, so unless the change only resolves an
-  /// alias, call [#abortAll] first.
+  /// Replaces the replica set. If the listed addresses change, call [#abortAll] first.
   public void setReplicas(ReplicaSet next) {
     replicas = next;
     progress.keySet().removeIf(address -> !address.equals(next.find(address)));
@@ -93,28 +98,60 @@ public final class Coordinator {
       return;
     }
     replica.onQuorumMessage();
-    if (message instanceof Message.WriteAck(var id) && replica.writes.expects(id - idOffset)) {
-      replica.writes.onAnswer(id - idOffset);
+    if (message instanceof Message.WriteAck ack) {
+      var id = RequestId.decode(ack.id());
+      if (id != null && id.role() == Role.PLAIN && replica.writes.expects(id.sequence(idOffset))) {
+        replica.writes.onAnswer(id.sequence(idOffset));
+      }
     } else if (message instanceof Message.ReadReply reply) {
-      onReadReply(replica, reply);
+      var id = RequestId.decode(reply.id());
+      if (id != null && id.role() == Role.PLAIN) {
+        onReadReply(replica, id.sequence(idOffset), reply);
+      } else if (id != null) {
+        onRoundReply(replica, id, reply);
+      }
     }
   }
 
-  private void onReadReply(ReplicaProgress replica, Message.ReadReply reply) {
-    long sequence = reply.id() - idOffset;
+  private void onReadReply(ReplicaProgress replica, long sequence, Message.ReadReply reply) {
     var state = replica.reads.expects(sequence) ? replica.assemble(reply, local.state()) : null;
     if (state == null) {
       return;
     }
     replica.reads.onAnswer(sequence);
-    replica.reported = state;
     replica.repaired = state;
     for (var each : pending) {
-      if (!each.request.isWrite() && each.firstSequence <= sequence) {
-        each.onReport(replica.address, state, replicas.size());
+      if (each.kind() == Kind.READ && each.sequence <= sequence) {
+        each.result = each.result.merge(state);
       }
     }
     repair(replica);
+  }
+
+  private void onRoundReply(ReplicaProgress replica, RequestId id, Message.ReadReply reply) {
+    long sequence = id.sequence(idOffset);
+    var state = replica.assemble(reply, local.state());
+    if (state == null) {
+      return;
+    }
+    if (replica.rounds.expects(sequence)) {
+      replica.rounds.onAnswer(sequence);
+      replica.reported = state;
+    }
+    if (agreement != null
+        && agreement.firstSequence <= sequence
+        && sequence <= agreement.sequence) {
+      agreement.onReport(replica.address, state, id.role() != Role.PREVIEW, replicas.size());
+    }
+  }
+
+  /// Remembers a replica's different list, to explain the requests that fail.
+  public void onMismatch(PeerAddress from, Detail mismatch, long nowNanos) {
+    var replica = progressOf(from);
+    if (replica != null) {
+      replica.mismatch = mismatch;
+      replica.mismatchNanos = nowNanos;
+    }
   }
 
   public void onLinkOpened(PeerAddress address) {
@@ -122,6 +159,7 @@ public final class Coordinator {
     if (replica != null) {
       replica.writes.onLinkOpened();
       replica.reads.onLinkOpened();
+      replica.rounds.onLinkOpened();
     }
   }
 
@@ -140,57 +178,104 @@ public final class Coordinator {
   /// Ends all pending requests because the replica set is about to change.
   public void abortAll() {
     var reason = Detail.of("quorum.replicas_changed");
-    for (var each : pending) {
-      local.report(
-          each.status(Phase.ABORTED, each.answers(progress.values()), required(each), reason));
-    }
+    pending.forEach(each -> local.report(status(each, Phase.ABORTED, reason)));
     pending.clear();
+    endAgreement();
+  }
+
+  /// Ends a request whose client has gone. Does nothing if the request has already ended.
+  public void cancel(long id) {
+    for (var each : List.copyOf(pending)) {
+      if (each.request.id() == id) {
+        local.report(status(each, Phase.ABORTED, Detail.NONE));
+        pending.remove(each);
+      }
+    }
   }
 
   /// Sends the messages that are due, starting new rounds where replicas disagreed.
   public void sendDue(long nowNanos) {
     nextWakeNanos = Long.MAX_VALUE;
-    for (var each : pending) {
-      if (each.request.level().isLinearizable()
-          && each.answers(progress.values()) < required(each)
-          && each.answersInRound(progress.values()) >= required(each)) {
-        each.round++;
-        each.sequence = ++lastSequence;
-      }
-      nextWakeNanos = Math.min(nextWakeNanos, each.deadlineNanos);
+    for (var kind : Kind.values()) {
+      sendDue(kind, nowNanos);
     }
-    sendDue(true, nowNanos);
-    sendDue(false, nowNanos);
   }
 
-  private void sendDue(boolean isWrite, long nowNanos) {
+  private void sendDue(Kind kind, long nowNanos) {
     long sequence = 0;
     long retryNanos = MAX_RETRY_INTERVALS * syncIntervalNanos;
-    boolean isWriteBack = false;
     for (var each : pending) {
-      if (each.request.isWrite() == isWrite && nowNanos < each.deadlineNanos) {
+      if (each.kind() == kind && nowNanos < each.deadlineNanos) {
         sequence = Math.max(sequence, each.sequence);
         retryNanos =
             Math.clamp(
                 each.request.timeoutNanos() / TRIES_PER_TIMEOUT, MIN_RETRY_NANOS, retryNanos);
-        isWriteBack |= each.round > 1;
+        nextWakeNanos = Math.min(nextWakeNanos, each.deadlineNanos);
       }
     }
-    long id = idOffset + sequence;
+    if (kind == Kind.LINEARIZABLE && sequence > 0) {
+      sequence = advanceAgreement(retryNanos, nowNanos);
+    }
     for (var replica : progress.values()) {
-      if (replica.dueNanos(isWrite, sequence, retryNanos) <= nowNanos) {
-        var missing = isWriteBack ? local.state().deltaSince(replica.reported) : PnCounter.empty();
-        local.send(
-            replica.address,
-            isWrite ? new Message.Write(id, written) : new Message.Read(id, missing));
-        replica.stream(isWrite).onSent(sequence, nowNanos);
+      if (replica.dueNanos(kind, sequence, retryNanos) <= nowNanos) {
+        local.send(replica.address, request(kind, sequence, replica));
+        replica.stream(kind).onSent(sequence, nowNanos);
       }
-      nextWakeNanos = Math.min(nextWakeNanos, replica.dueNanos(isWrite, sequence, retryNanos));
+      nextWakeNanos = Math.min(nextWakeNanos, replica.dueNanos(kind, sequence, retryNanos));
+    }
+  }
+
+  /// Starts an agreement or its next round if one is due. Returns the sequence number to send, or 0
+  /// if a majority agrees and only the disks are awaited.
+  private long advanceAgreement(long retryNanos, long nowNanos) {
+    if (agreement == null) {
+      agreement = new Agreement(++lastSequence, nowNanos);
+    }
+    int majority = ConsistencyLevel.MAJORITY.required(replicas.size());
+    if (agreement.matchingReports >= majority) {
+      release(agreement);
+      long retryAtNanos = agreement.roundStartNanos + retryNanos;
+      if (agreement.durableReports >= majority || nowNanos < retryAtNanos) {
+        nextWakeNanos = Math.min(nextWakeNanos, retryAtNanos);
+        return 0;
+      }
+      agreement.startRound(++lastSequence, nowNanos); // a durable report may have been lost
+    } else if (answers(Kind.LINEARIZABLE, agreement.sequence) >= majority) {
+      agreement.startRound(++lastSequence, nowNanos);
+    }
+    return agreement.sequence;
+  }
+
+  private Message.Quorum request(Kind kind, long sequence, ReplicaProgress replica) {
+    var id = new RequestId(Role.PLAIN, replicas.size(), idOffset + sequence);
+    return switch (kind) {
+      case WRITE -> new Message.Write(id.encode(), written);
+      case READ -> new Message.Read(id.encode(), PnCounter.empty());
+      case LINEARIZABLE ->
+          agreement == null || agreement.round == 1
+              ? new Message.Read(id.with(Role.OPEN).encode(), PnCounter.empty())
+              : new Message.Read(
+                  id.with(Role.PROPOSE).encode(), agreement.proposal.deltaSince(replica.reported));
+    };
+  }
+
+  private void release(Agreement holder) {
+    if (holder.isHolding) {
+      holder.isHolding = false;
+      progress.keySet().forEach(to -> local.send(to, new Message.ReadRepair(PnCounter.empty())));
+    }
+  }
+
+  private void endAgreement() {
+    if (agreement != null) {
+      release(agreement);
+      agreement = null;
     }
   }
 
   /// Reports the progress of each request, and ends those that have a quorum or have timed out.
-  public void reportProgress(long nowNanos) {
+  /// Returns whether an agreement ended, in which case [#sendDue] must be called again.
+  public boolean reportProgress(long nowNanos) {
     var previousRead = lastConfirmedRead;
     pending.removeIf(each -> report(each, nowNanos).isFinal());
     if (lastConfirmedRead != previousRead) {
@@ -199,26 +284,87 @@ public final class Coordinator {
     if (pending.isEmpty()) {
       nextWakeNanos = Long.MAX_VALUE;
     }
+    if (agreement == null || pending.stream().anyMatch(this::isInAgreement)) {
+      return false;
+    }
+    endAgreement();
+    return true;
+  }
+
+  private boolean isInAgreement(PendingRequest each) {
+    return each.kind() == Kind.LINEARIZABLE
+        && agreement != null
+        && each.sequence < agreement.firstSequence;
   }
 
   private QuorumStatus report(PendingRequest each, long nowNanos) {
-    int answers = each.answers(progress.values());
-    int required = required(each);
     QuorumStatus status;
-    if (answers >= required) {
-      status = each.status(Phase.CONFIRMED, answers, required, Detail.NONE);
-      lastConfirmedRead = each.request.isWrite() ? lastConfirmedRead : each;
+    if (answers(each) >= required(each)) {
+      status = status(each, Phase.CONFIRMED, Detail.NONE);
+      lastConfirmedRead = each.kind() == Kind.READ ? each : lastConfirmedRead;
     } else if (nowNanos >= each.deadlineNanos) {
-      var key = each.round > 1 ? "quorum.no_agreement" : "quorum.timed_out";
-      status = each.status(Phase.TIMED_OUT, answers, required, Detail.of(key, answers, required));
+      status = status(each, Phase.TIMED_OUT, explainTimeout(each));
     } else {
-      status = each.status(Phase.WAITING, answers, required, Detail.NONE);
+      status = status(each, Phase.WAITING, Detail.NONE);
     }
     if (!status.equals(each.lastStatus)) {
       each.lastStatus = status;
       local.report(status);
     }
     return status;
+  }
+
+  private QuorumStatus status(PendingRequest each, Phase phase, Detail reason) {
+    var request = each.request;
+    var joined = isInAgreement(each) ? agreement : null;
+    var result = joined == null ? each.result : joined.result;
+    return new QuorumStatus(
+        request.id(),
+        request.isWrite(),
+        phase,
+        answers(each),
+        required(each),
+        joined == null ? 1 : joined.round,
+        phase == Phase.CONFIRMED && !request.isWrite() ? result : null,
+        reason);
+  }
+
+  /// Returns how many replicas count towards the quorum. A read that waits for the next agreement
+  /// shows the progress of the current one, but cannot be completed by it.
+  private int answers(PendingRequest each) {
+    if (each.kind() != Kind.LINEARIZABLE) {
+      return answers(each.kind(), each.sequence);
+    }
+    int reports = agreement == null ? 0 : agreement.durableReports;
+    return isInAgreement(each) ? reports : Math.min(reports, required(each) - 1);
+  }
+
+  private int answers(Kind kind, long sequence) {
+    int answers = 0;
+    for (var replica : progress.values()) {
+      answers += replica.stream(kind).answered() >= sequence ? 1 : 0;
+    }
+    return answers;
+  }
+
+  /// Names the replicas that have another list, and those that did not answer.
+  private Detail explainTimeout(PendingRequest each) {
+    var current = each.kind() == Kind.LINEARIZABLE ? agreement : null;
+    var key = current != null && current.round > 1 ? "quorum.no_agreement" : "quorum.timed_out";
+    long sequence = current == null ? each.sequence : current.firstSequence;
+    Detail reason = Detail.of(key, answers(each), required(each));
+    var silent = new ArrayList<PeerAddress>();
+    for (var replica : progress.values()) {
+      if (replica.mismatchNanos >= each.startNanos) {
+        reason = Detail.of("quorum.explained", reason, replica.mismatch);
+      } else if (replica.stream(each.kind()).answered() < sequence) {
+        silent.add(replica.address);
+      }
+    }
+    var names = silent.stream().map(PeerAddress::toString).collect(Collectors.joining(", "));
+    return silent.isEmpty()
+        ? reason
+        : Detail.of("quorum.explained", reason, Detail.of("quorum.silent", names));
   }
 
   /// Read repair: sends a replica the part of the last result that its answer lacked.

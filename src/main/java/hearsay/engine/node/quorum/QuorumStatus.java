@@ -25,7 +25,7 @@ public record QuorumStatus(
     WAITING,
     CONFIRMED,
     TIMED_OUT,
-    /// The replica set changed while the request was waiting.
+    /// The replica set changed while the request was waiting, or the client has gone.
     ABORTED,
     /// No replica was asked, because the level is impossible or too many requests are waiting.
     REFUSED

@@ -1,5 +1,6 @@
 package hearsay.engine.node.quorum;
 
+import hearsay.base.text.Detail;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.protocol.Message;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaProgress {
   /// A node without quorum support closes the connection on every request, which also drops the
   /// gossip behind that request. From the second such close in a row, requests pause for this many
-  /// more sync intervals each time.
+  /// more sync intervals each time. A replica that has sent a quorum message is never paused.
   private static final int PAUSE_STEP_INTERVALS = 5;
 
   private static final int MAX_PAUSE_INTERVALS = 25;
@@ -18,6 +19,12 @@ final class ReplicaProgress {
   final PeerAddress address;
   final RequestStream writes = new RequestStream();
   final RequestStream reads = new RequestStream();
+  final RequestStream rounds = new RequestStream();
+
+  /// The replica's latest complaint about the lists of replicas, and when it arrived.
+  Detail mismatch = Detail.NONE;
+
+  long mismatchNanos = Long.MIN_VALUE;
 
   /// The state that the replica reported last.
   PnCounter reported = PnCounter.empty();
@@ -27,6 +34,7 @@ final class ReplicaProgress {
 
   private PnCounter pages = PnCounter.empty();
   private StateHash pagesHash = StateHash.ZERO;
+  private boolean supportsQuorums;
   private int nextPauseIntervals;
   private long pausedUntilNanos = Long.MIN_VALUE;
 
@@ -34,12 +42,16 @@ final class ReplicaProgress {
     this.address = address;
   }
 
-  RequestStream stream(boolean isWrite) {
-    return isWrite ? writes : reads;
+  RequestStream stream(RequestStream.Kind kind) {
+    return switch (kind) {
+      case WRITE -> writes;
+      case READ -> reads;
+      case LINEARIZABLE -> rounds;
+    };
   }
 
-  long dueNanos(boolean isWrite, long sequence, long retryNanos) {
-    return Math.max(pausedUntilNanos, stream(isWrite).dueNanos(sequence, retryNanos));
+  long dueNanos(RequestStream.Kind kind, long sequence, long retryNanos) {
+    return Math.max(pausedUntilNanos, stream(kind).dueNanos(sequence, retryNanos));
   }
 
   /// Adds one page of a reply. Returns the whole state, or null while pages are missing.
@@ -53,12 +65,13 @@ final class ReplicaProgress {
   }
 
   void onQuorumMessage() {
-    nextPauseIntervals = 0;
+    supportsQuorums = true;
     pausedUntilNanos = Long.MIN_VALUE;
   }
 
   void onConnectionLost(long syncIntervalNanos, long nowNanos) {
-    if ((writes.isUnanswered() || reads.isUnanswered()) && nowNanos >= pausedUntilNanos) {
+    boolean isUnanswered = writes.isUnanswered() || reads.isUnanswered() || rounds.isUnanswered();
+    if (!supportsQuorums && isUnanswered && nowNanos >= pausedUntilNanos) {
       pausedUntilNanos = nowNanos + nextPauseIntervals * syncIntervalNanos;
       nextPauseIntervals = Math.min(nextPauseIntervals + PAUSE_STEP_INTERVALS, MAX_PAUSE_INTERVALS);
     }

@@ -1,10 +1,16 @@
 package hearsay.engine.node.quorum;
 
-/// Flow control and retransmission for the writes, or the reads, that go to one replica. Answers
+/// Flow control and retransmission for the requests of one kind that go to one replica. Answers
 /// are cumulative: an answer to a sequence number also answers all lower numbers.
 final class RequestStream {
   /// After this many unanswered messages, new requests are batched until the next answer or retry.
   static final int MAX_IN_FLIGHT = 8;
+
+  enum Kind {
+    WRITE,
+    READ,
+    LINEARIZABLE
+  }
 
   private long sent;
   private long answered;

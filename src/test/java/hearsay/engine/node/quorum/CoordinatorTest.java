@@ -120,8 +120,9 @@ class CoordinatorTest {
     cluster.exchange(a, b);
     assertEquals(Phase.WAITING, cluster.phase(write));
     a.step(new Event.PeerRenamed(alias, b.address));
-    assertEquals(2, a.core.replicas().size());
-    assertEquals(Phase.CONFIRMED, cluster.phase(write));
+    assertEquals(3, a.core.replicas().size());
+    assertEquals(2, cluster.status(write).answers());
+    assertEquals(Phase.WAITING, cluster.phase(write));
   }
 
   @Test
