@@ -4,13 +4,12 @@ import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.member.Member;
 import hearsay.cluster.member.Members;
 import hearsay.cluster.observe.RequestJournaler;
-import hearsay.engine.crdt.CounterState;
 import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.engine.runtime.ClientCall;
 import hearsay.engine.runtime.Outcome;
 import hearsay.engine.runtime.QuorumOutcome;
 import hearsay.journal.event.ClientRequest;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /// Submits writes and reads at the cluster's consistency levels and journals their outcomes.
 /// Thread-safe, and never waits for a quorum.
@@ -19,54 +18,64 @@ record QuorumClient(Members members, ClusterClock clock, RequestJournaler reques
   CompletableFuture<Outcome> write(Member member, int amount) {
     var runner = member.runner();
     var consistency = requests.consistency();
-    long increments = Math.max(amount, 0);
-    long decrements = increments - amount;
+    var write = ClientCall.Write.of(amount);
     if (!consistency.waitsForWrites()) {
-      return runner.operate(increments, decrements);
+      return runner.operate(write.increments(), write.decrements());
     }
     int required = consistency.writeQuorum(members.size());
     var level = capped(consistency.write(), required);
-    var pending = requests.start(member.name(), amount, required);
-    return runner
-        .operate(increments, decrements)
-        .whenComplete(
-            (local, _) -> {
-              if (local instanceof Outcome.Acknowledged(var written)) {
-                var _ =
-                    runner
-                        .confirm(
-                            level,
-                            timeoutNanos(level),
-                            answers -> pending.progress(answers, required))
-                        .thenAccept(outcome -> end(pending, outcome, written));
-              } else if (local instanceof Outcome.Refused) {
-                pending.refuse();
-              } else {
-                pending.timeOut();
-              }
-            });
+    var call = new Call(requests.start(member.name(), amount, required), required);
+    var _ = runner.call(write, level, timeoutNanos(level), call).thenAccept(call::end);
+    // As with `operate`, the caller's callbacks may block, so they must not run on the node's loop.
+    return call.local().isDone()
+        ? call.local()
+        : call.local().whenCompleteAsync((_, _) -> {}, Thread::startVirtualThread);
   }
 
   CompletableFuture<ClientRequest> read(Member member) {
     var consistency = requests.consistency();
     int required = consistency.readQuorum(members.size());
     var level = capped(consistency.read(), required);
-    var pending = requests.start(member.name(), 0, required);
+    var call = new Call(requests.start(member.name(), 0, required), required);
     return member
         .runner()
-        .read(level, timeoutNanos(level), answers -> pending.progress(answers, required))
-        .thenApply(outcome -> end(pending, outcome, null));
+        .call(new ClientCall.Read(), level, timeoutNanos(level), call)
+        .thenApply(call::end);
   }
 
-  /// Ends a request. `written` is the state after an applied write, or null for a read.
-  private static ClientRequest end(
-      RequestJournaler.Pending pending, QuorumOutcome outcome, @Nullable CounterState written) {
-    return switch (outcome) {
-      case QuorumOutcome.Confirmed(var state) -> pending.succeed(written == null ? state : written);
-      case QuorumOutcome.Unconfirmed _ -> pending.timeOut();
-      case QuorumOutcome.Impossible _, QuorumOutcome.Failed _ ->
-          written == null ? pending.refuse() : pending.timeOut();
-    };
+  /// Journals one call. `local` completes with a write's outcome on its own node.
+  private record Call(
+      RequestJournaler.Pending pending, int required, CompletableFuture<Outcome> local)
+      implements ClientCall.Listener {
+    Call(RequestJournaler.Pending pending, int required) {
+      this(pending, required, new CompletableFuture<>());
+    }
+
+    @Override
+    public void applied(Outcome.Acknowledged outcome) {
+      local.complete(outcome);
+    }
+
+    @Override
+    public void progressed(int answers, int round) {
+      pending.progress(answers, required);
+    }
+
+    ClientRequest end(QuorumOutcome outcome) {
+      return switch (outcome) {
+        case QuorumOutcome.Confirmed(var state) -> pending.succeed(state);
+        case QuorumOutcome.Unconfirmed _ -> pending.timeOut();
+        case QuorumOutcome.Impossible(var reason) ->
+            fail(new Outcome.Refused(Outcome.Cause.COUNTER, reason));
+        case QuorumOutcome.Failed(var failure) -> fail(failure);
+      };
+    }
+
+    private ClientRequest fail(Outcome failure) {
+      var request = failure instanceof Outcome.Refused ? pending.refuse() : pending.timeOut();
+      local.complete(failure);
+      return request;
+    }
   }
 
   private static ConsistencyLevel capped(ConsistencyLevel level, int required) {

@@ -26,7 +26,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +52,7 @@ public final class NodeRunner implements AutoCloseable {
   private final PeerQueries peers = new PeerQueries();
   private volatile boolean isWakeDue;
   private volatile boolean isLogDue;
+  private volatile int replicaCount;
 
   /// The result of the pending commit, held until the node's event loop handles it.
   private volatile @Nullable Event logAnswer;
@@ -85,7 +85,7 @@ public final class NodeRunner implements AutoCloseable {
             Thread::startVirtualThread);
     this.executor = new EffectExecutor(core, transport, clock, observer, this.log);
     this.operations = new OperationQueue(settings.rule(), executor);
-    this.quorums = new QuorumRequests(executor, operations, clock);
+    this.quorums = new QuorumRequests(new QuorumHost(executor, operations, clock, loop));
     this.timer = new WakeTimer(clock, this::wake);
   }
 
@@ -157,44 +157,32 @@ public final class NodeRunner implements AutoCloseable {
 
   /// Changes the replicas for all requests that are submitted after this call.
   public void setReplicas(Event.ReplicasChanged change) {
+    replicaCount = change.replicas().size();
     quorums.setReplicas(change);
-    loop.run();
   }
 
-  /// Applies operations like [#operate], then waits until `level` replicas have them. The future's
-  /// callbacks run on the node's event loop and must not block.
-  ///
-  /// @param timeoutNanos measured on the node's clock; it does not interrupt the local log write
+  /// Returns N, or 0 if the node has no list of replicas.
+  public int replicaCount() {
+    return replicaCount;
+  }
+
+  /// Starts a quorum write or read, as [QuorumRequests#submit] describes. The future's callbacks
+  /// run on the node's event loop and must not block.
+  public CompletableFuture<QuorumOutcome> call(
+      ClientCall call, ConsistencyLevel level, long timeoutNanos, ClientCall.Listener listener) {
+    return quorums.submit(call, level, timeoutNanos, listener);
+  }
+
+  /// Applies operations like [#operate], then waits until `level` replicas have them. See [#call].
   public CompletableFuture<QuorumOutcome> write(
       long increments, long decrements, ConsistencyLevel level, long timeoutNanos) {
-    require(increments >= 0 && decrements >= 0, "operation counts must not be negative");
-    var answer = quorums.write(increments, decrements, level, timeoutNanos);
-    loop.run();
-    return answer;
+    var write = new ClientCall.Write(increments, decrements);
+    return call(write, level, timeoutNanos, ClientCall.Listener.NONE);
   }
 
-  /// Waits until `level` replicas have all operations that this node has acknowledged so far. This
-  /// is the second half of [#write], so the outcome is either confirmed or unconfirmed.
-  ///
-  /// @param onAnswers receives the number of answers so far, including this node's; must not block
-  public CompletableFuture<QuorumOutcome> confirm(
-      ConsistencyLevel level, long timeoutNanos, IntConsumer onAnswers) {
-    var answer = quorums.confirm(level, timeoutNanos, onAnswers);
-    loop.run();
-    return answer;
-  }
-
-  /// Reads the merged state of `level` replicas. Callbacks and the timeout work as in [#write].
+  /// Reads from `level` replicas. See [#call].
   public CompletableFuture<QuorumOutcome> read(ConsistencyLevel level, long timeoutNanos) {
-    return read(level, timeoutNanos, _ -> {});
-  }
-
-  /// Reads and reports progress like [#confirm].
-  public CompletableFuture<QuorumOutcome> read(
-      ConsistencyLevel level, long timeoutNanos, IntConsumer onAnswers) {
-    var answer = quorums.read(level, timeoutNanos, onAnswers);
-    loop.run();
-    return answer;
+    return call(new ClientCall.Read(), level, timeoutNanos, ClientCall.Listener.NONE);
   }
 
   /// Returns the number of quorum requests that have not completed.
@@ -209,6 +197,7 @@ public final class NodeRunner implements AutoCloseable {
         !(event instanceof Event.Operate
             || event instanceof Event.ConfirmWrite
             || event instanceof Event.Read
+            || event instanceof Event.Cancel
             || event instanceof Event.Persisted
             || event instanceof Event.PersistFailed),
         "requests have their own methods, and log results are internal");

@@ -2,35 +2,57 @@ package hearsay.engine.runtime;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.CounterState;
-import hearsay.engine.net.transport.Clock;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.node.quorum.Coordinator;
 import hearsay.engine.node.quorum.QuorumStatus;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
-import java.util.function.IntConsumer;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Passes quorum writes and reads to the node core and completes their futures. Requests may be
-/// submitted from any thread. [#serve] and [#discard] run on the node's event loop.
+/// Takes a client's call through a node: it validates the call, applies a write, and then waits for
+/// the replicas. The window, the HTTP API and the simulator all use this sequence.
 ///
-/// A write is validated, applied through the [OperationQueue] and then confirmed. It counts towards
-/// [Coordinator#MAX_PENDING] from the start, so an overloaded node refuses it before applying it.
-final class QuorumRequests {
-  private static final Detail BUSY = Detail.of("quorum.busy", Coordinator.MAX_PENDING);
+/// Calls may be submitted from any thread. [#serve] and [#discard] run on the node's event loop. A
+/// write counts towards [Coordinator#MAX_PENDING] from the start, so an overloaded node refuses it
+/// before applying it.
+public final class QuorumRequests {
   private static final QuorumOutcome OVERLOADED =
-      new QuorumOutcome.Failed(new Outcome.Refused(Outcome.Cause.QUEUE_FULL, BUSY));
+      new QuorumOutcome.Failed(
+          new Outcome.Refused(
+              Outcome.Cause.QUEUE_FULL, Detail.of("quorum.busy", Coordinator.MAX_PENDING)));
+
+  /// The node, whether real or simulated.
+  public interface Host {
+    /// Returns the time on the node's clock. Any thread may call this.
+    long nowNanos();
+
+    @Nullable Detail refusal(ConsistencyLevel level, boolean isWrite);
+
+    /// Queues a local operation, and reports its outcome exactly once.
+    void apply(ClientCall.Write write, Consumer<Outcome> onOutcome);
+
+    void step(Event event);
+
+    /// Removes and returns the oldest status change of a request, or null if there is none.
+    @Nullable QuorumStatus pollStatus();
+
+    /// Asks for a call of [QuorumRequests#serve]. Any thread may call this.
+    void wake();
+  }
 
   private record Request(
+      long id,
       ConsistencyLevel level,
       long deadlineNanos,
-      IntConsumer onAnswers,
+      ClientCall.Listener listener,
       CompletableFuture<QuorumOutcome> answer) {}
 
   /// A request that waits for replicas. `written` is null for a read.
@@ -38,57 +60,60 @@ final class QuorumRequests {
 
   private sealed interface Task {}
 
-  private record SetReplicas(Event.ReplicasChanged change) implements Task {}
+  private record Pass(Event event) implements Task {}
 
-  private record Apply(Request request, long increments, long decrements) implements Task {}
+  private record Begin(Request request, ClientCall call) implements Task {}
 
   private record Confirm(Request request, CounterState written) implements Task {}
 
-  private record Read(Request request) implements Task {}
-
-  private final EffectExecutor executor;
-  private final OperationQueue operations;
-  private final Clock clock;
+  private final Host host;
   private final Queue<Task> tasks = new ConcurrentLinkedQueue<>();
   private final Semaphore permits = new Semaphore(Coordinator.MAX_PENDING);
-  private final Map<Long, Waiting> waiting = new HashMap<>();
-  private long lastId;
+  private final Map<Long, Waiting> waiting = new LinkedHashMap<>();
+  private final AtomicLong lastId = new AtomicLong();
 
-  QuorumRequests(EffectExecutor executor, OperationQueue operations, Clock clock) {
-    this.executor = executor;
-    this.operations = operations;
-    this.clock = clock;
+  public QuorumRequests(Host host) {
+    this.host = host;
   }
 
   void setReplicas(Event.ReplicasChanged change) {
-    tasks.add(new SetReplicas(change));
+    pass(change);
   }
 
-  CompletableFuture<QuorumOutcome> write(
-      long increments, long decrements, ConsistencyLevel level, long timeoutNanos) {
-    var request = request(level, timeoutNanos, _ -> {});
-    return submit(request, new Apply(request, increments, decrements), OVERLOADED);
+  private void pass(Event event) {
+    tasks.add(new Pass(event));
+    host.wake();
   }
 
-  CompletableFuture<QuorumOutcome> confirm(
-      ConsistencyLevel level, long timeoutNanos, IntConsumer onAnswers) {
-    var request = request(level, timeoutNanos, onAnswers);
-    var task = new Confirm(request, executor.published().state());
-    return submit(request, task, new QuorumOutcome.Unconfirmed(BUSY));
+  /// Starts a call. Cancelling the future frees the call's place, but does not roll back a write.
+  ///
+  /// @param timeoutNanos measured on the node's clock; it does not interrupt the local log write
+  public CompletableFuture<QuorumOutcome> submit(
+      ClientCall call, ConsistencyLevel level, long timeoutNanos, ClientCall.Listener listener) {
+    if (!permits.tryAcquire()) {
+      return CompletableFuture.completedFuture(OVERLOADED);
+    }
+    long id = lastId.incrementAndGet();
+    var answer = new CompletableFuture<QuorumOutcome>();
+    var _ =
+        answer.whenComplete(
+            (_, cancellation) -> {
+              if (cancellation != null) {
+                pass(new Event.Cancel(id));
+              }
+            });
+    var request = new Request(id, level, host.nowNanos() + timeoutNanos, listener, answer);
+    tasks.add(new Begin(request, call));
+    host.wake();
+    return answer;
   }
 
-  CompletableFuture<QuorumOutcome> read(
-      ConsistencyLevel level, long timeoutNanos, IntConsumer onAnswers) {
-    var request = request(level, timeoutNanos, onAnswers);
-    return submit(request, new Read(request), OVERLOADED);
-  }
-
-  int pending() {
+  public int pending() {
     return Coordinator.MAX_PENDING - permits.availablePermits();
   }
 
   /// Reports the progress of requests and runs one queued task. Returns whether there was a task.
-  boolean serve() {
+  public boolean serve() {
     deliverStatuses();
     // The task stays queued while it runs, so that `discard` answers it if the step throws.
     var task = tasks.peek();
@@ -96,25 +121,16 @@ final class QuorumRequests {
       return false;
     }
     switch (task) {
-      case SetReplicas(var change) -> executor.step(change, null);
-      case Apply(var request, var increments, var decrements) -> {
-        if (validate(request, true)) {
-          apply(request, increments, decrements);
-        }
-      }
-      case Confirm(var request, var written) -> start(request, written);
-      case Read(var request) -> {
-        if (validate(request, false)) {
-          start(request, null);
-        }
-      }
+      case Pass(var event) -> host.step(event);
+      case Begin(var request, var call) -> begin(request, call);
+      case Confirm(var request, var written) -> askReplicas(request, written);
     }
     tasks.remove();
     return true;
   }
 
-  /// Answers every request after the node has stopped.
-  void discard(Detail reason) {
+  /// Answers every request after the node has stopped and has reported its local operations.
+  public void discard(Detail reason) {
     deliverStatuses();
     var unconfirmed = new QuorumOutcome.Unconfirmed(reason);
     waiting.values().forEach(entry -> complete(entry.request(), unconfirmed));
@@ -122,75 +138,58 @@ final class QuorumRequests {
     var refused = new QuorumOutcome.Failed(new Outcome.Refused(Outcome.Cause.STOP, reason));
     for (var task = tasks.poll(); task != null; task = tasks.poll()) {
       switch (task) {
-        case SetReplicas _ -> {}
-        case Apply(var request, _, _) -> complete(request, refused);
+        case Pass _ -> {}
+        case Begin(var request, _) -> complete(request, refused);
         case Confirm(var request, _) -> complete(request, unconfirmed);
-        case Read(var request) -> complete(request, refused);
       }
     }
   }
 
-  private Request request(ConsistencyLevel level, long timeoutNanos, IntConsumer onAnswers) {
-    return new Request(
-        level, clock.nowNanos() + timeoutNanos, onAnswers, new CompletableFuture<>());
-  }
-
-  private CompletableFuture<QuorumOutcome> submit(
-      Request request, Task task, QuorumOutcome ifFull) {
-    if (permits.tryAcquire()) {
-      tasks.add(task);
-    } else {
-      request.answer().complete(ifFull);
-    }
-    return request.answer();
-  }
-
-  /// Returns whether the request can run, and answers it if it cannot.
-  private boolean validate(Request request, boolean isWrite) {
-    var refusal = executor.quorumRefusal(request.level(), isWrite);
+  private void begin(Request request, ClientCall call) {
+    var refusal = host.refusal(request.level(), call instanceof ClientCall.Write);
     if (refusal != null) {
       complete(request, new QuorumOutcome.Impossible(refusal));
+      return;
     }
-    return refusal == null;
-  }
-
-  private void apply(Request request, long increments, long decrements) {
-    var local = new CompletableFuture<Outcome>();
-    var _ =
-        local
-            .exceptionally(failure -> new Outcome.Unknown(Detail.messageOf(failure)))
-            .thenAccept(outcome -> applied(request, outcome));
-    operations.put(new Operation(increments, decrements, local));
+    switch (call) {
+      case ClientCall.Write write -> host.apply(write, outcome -> applied(request, outcome));
+      case ClientCall.Read _ -> askReplicas(request, null);
+    }
   }
 
   private void applied(Request request, Outcome outcome) {
-    if (!(outcome instanceof Outcome.Acknowledged(var state))) {
+    if (!(outcome instanceof Outcome.Acknowledged local)) {
       complete(request, new QuorumOutcome.Failed(outcome));
-    } else if (request.level().isLocal()) {
-      complete(request, new QuorumOutcome.Confirmed(state));
-    } else {
-      tasks.add(new Confirm(request, state));
+      return;
     }
+    if (request.level().isLocal()) {
+      complete(request, new QuorumOutcome.Confirmed(local.state()));
+    } else {
+      tasks.add(new Confirm(request, local.state()));
+    }
+    request.listener().applied(local);
   }
 
-  private void start(Request request, @Nullable CounterState written) {
-    long id = ++lastId;
-    long remainingNanos = Math.max(1, request.deadlineNanos() - clock.nowNanos());
-    executor.step(
+  private void askReplicas(Request request, @Nullable CounterState written) {
+    if (request.answer().isCancelled()) {
+      permits.release();
+      return;
+    }
+    long remainingNanos = Math.max(1, request.deadlineNanos() - host.nowNanos());
+    host.step(
         written == null
-            ? new Event.Read(id, request.level(), remainingNanos)
-            : new Event.ConfirmWrite(id, request.level(), remainingNanos),
-        null);
-    waiting.put(id, new Waiting(request, written));
+            ? new Event.Read(request.id(), request.level(), remainingNanos)
+            : new Event.ConfirmWrite(request.id(), request.level(), remainingNanos));
+    waiting.put(request.id(), new Waiting(request, written));
   }
 
   private void deliverStatuses() {
-    for (var status = executor.pollStatus(); status != null; status = executor.pollStatus()) {
+    for (var status = host.pollStatus(); status != null; status = host.pollStatus()) {
       var entry = waiting.get(status.id());
       if (entry == null) {
         continue; // the step that started the request threw
       }
-      entry.request().onAnswers().accept(status.answers());
+      entry.request().listener().progressed(status.answers(), status.round());
       if (status.isFinal()) {
         waiting.remove(status.id());
         var state = status.isWrite() ? entry.written() : status.state();

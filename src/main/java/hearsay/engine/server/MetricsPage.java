@@ -141,7 +141,8 @@ record MetricsPage(
   }
 
   private void addQuorums(PrometheusText text) {
-    text.gauge(
+    text.gauge("hearsay_quorum_replicas", "N, the number of listed replicas.", node.replicaCount())
+        .gauge(
             "hearsay_quorum_pending", "Quorum writes and reads in progress.", node.pendingQuorums())
         .counters(
             "hearsay_quorum_writes_total",

@@ -51,6 +51,11 @@ final class OperationRoutes {
   /// available during a network partition.
   static final int MAX_WAITING_FOR_QUORUM = HttpSettings.DEFAULT_CONNECTIONS / 2;
 
+  /// With more pending requests than this, those whose clients have gone are ended.
+  static final int CROWDED = 64;
+
+  private static final long CLIENT_CHECK_NANOS = 250_000_000L;
+
   private final NodeRunner node;
   private final BooleanSupplier isServing;
   private final Semaphore permits = new Semaphore(MAX_WAITING);
@@ -77,7 +82,7 @@ final class OperationRoutes {
       return NodeApi.counter(node, node.state());
     }
     try {
-      return response(awaitQuorum(() -> node.read(level, timeout.toNanos()), timeout), false);
+      return response(awaitQuorum(request, () -> node.read(level, timeout.toNanos()), timeout), false);
     } catch (TimeoutException e) {
       throw HttpStatusException.of(504, "no quorum within %d ms".formatted(timeout.toMillis()));
     } catch (ExecutionException e) {
@@ -100,10 +105,10 @@ final class OperationRoutes {
     var timeout = QueryParameters.timeout(request, level.isLocal() ? LOG_TIMEOUT : QUORUM_TIMEOUT);
     try {
       if (level.isLocal()) {
-        return response(await(() -> node.operate(increments, decrements), timeout));
+        return response(await(request, () -> node.operate(increments, decrements), timeout));
       }
       var outcome =
-          awaitQuorum(() -> node.write(increments, decrements, level, timeout.toNanos()), timeout);
+          awaitQuorum(request, () -> node.write(increments, decrements, level, timeout.toNanos()), timeout);
       return response(outcome, true);
     } catch (TimeoutException e) {
       return unknown(504, "no acknowledgement within %d ms".formatted(timeout.toMillis()));
@@ -113,19 +118,19 @@ final class OperationRoutes {
   }
 
   private QuorumOutcome awaitQuorum(
-      Supplier<CompletableFuture<QuorumOutcome>> request, Duration timeout)
+      Request request, Supplier<CompletableFuture<QuorumOutcome>> call, Duration timeout)
       throws InterruptedException, ExecutionException, TimeoutException {
     if (!quorumPermits.tryAcquire()) {
       throw overloaded(MAX_WAITING_FOR_QUORUM);
     }
     try {
-      return await(request, timeout.plus(GRACE_PERIOD));
+      return await(request, call, timeout.plus(GRACE_PERIOD));
     } finally {
       quorumPermits.release();
     }
   }
 
-  private <T> T await(Supplier<CompletableFuture<T>> request, Duration timeout)
+  private <T> T await(Request request, Supplier<CompletableFuture<T>> call, Duration timeout)
       throws InterruptedException, ExecutionException, TimeoutException {
     if (!isServing.getAsBoolean()) {
       throw HttpStatusException.of(503, "the node is shutting down");
@@ -134,9 +139,29 @@ final class OperationRoutes {
       throw overloaded(MAX_WAITING);
     }
     try {
-      return request.get().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      return awaitWhileConnected(request, call.get(), timeout);
     } finally {
       permits.release();
+    }
+  }
+
+  /// Gives up on a client that has gone, but only while places are scarce, because a client that
+  /// has merely finished sending looks the same.
+  private <T> T awaitWhileConnected(Request request, CompletableFuture<T> answer, Duration timeout)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
+    while (true) {
+      long remainingNanos = deadlineNanos - System.nanoTime();
+      try {
+        return answer.get(Math.min(remainingNanos, CLIENT_CHECK_NANOS), TimeUnit.NANOSECONDS);
+      } catch (TimeoutException e) {
+        if (remainingNanos <= CLIENT_CHECK_NANOS) {
+          throw e;
+        } else if (MAX_WAITING - permits.availablePermits() > CROWDED && request.isClientGone()) {
+          answer.cancel(false);
+          throw e;
+        }
+      }
     }
   }
 

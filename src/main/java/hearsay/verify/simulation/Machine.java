@@ -15,10 +15,14 @@ import hearsay.engine.node.NodeObservation;
 import hearsay.engine.node.NodeSettings;
 import hearsay.engine.node.RecoveredState;
 import hearsay.engine.node.peer.PeerState;
+import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.engine.node.quorum.QuorumStatus;
 import hearsay.engine.node.quorum.ReplicaSet;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.engine.protocol.PeerAddress;
-import hearsay.journal.event.ClientRequest.Status;
+import hearsay.engine.runtime.ClientCall;
+import hearsay.engine.runtime.Outcome;
+import hearsay.engine.runtime.QuorumRequests;
 import hearsay.journal.event.JournalEvent;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -42,6 +46,8 @@ final class Machine {
   private final SplittableRandom random;
   private final double clockRate;
   private final MachineLog log;
+  private final QuorumRequests requests = new QuorumRequests(new Host());
+  private final ArrayDeque<QuorumStatus> statuses = new ArrayDeque<>();
   private final QuorumClient client;
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
@@ -59,7 +65,7 @@ final class Machine {
 
   private record Waiting(Event event, @Nullable VirtualFrame cause) {}
 
-  private record Operation(Tally tally, Consumer<Status> onReply) {}
+  private record Operation(Tally tally, Consumer<Outcome> onReply) {}
 
   /// Creates the host of the node with the given number. Node numbers start at 1.
   Machine(VirtualWorld world, int number) {
@@ -71,7 +77,7 @@ final class Machine {
     this.random = new SplittableRandom(settings.seed() * 31 + number).split();
     this.clockRate = 1 + settings.maxDrift() * (2 * random.nextDouble() - 1);
     this.log = new MachineLog(world, this, random.nextLong());
-    this.client = new QuorumClient(world, this);
+    this.client = new QuorumClient(world, name, requests);
   }
 
   String name() {
@@ -96,7 +102,7 @@ final class Machine {
   }
 
   boolean isIdle() {
-    return core == null || (pendingOperations.isEmpty() && !core.isPersisting() && client.isIdle());
+    return core == null || (pendingOperations.isEmpty() && !core.isPersisting() && requests.pending() == 0);
   }
 
   boolean hasLeft() {
@@ -113,6 +119,10 @@ final class Machine {
 
   MachineLog log() {
     return log;
+  }
+
+  QuorumRequests requests() {
+    return requests;
   }
 
   QuorumClient client() {
@@ -202,9 +212,16 @@ final class Machine {
     core = null;
     waiting.forEach(item -> lose(item.cause, Detail.of("down")));
     waiting.clear();
-    pendingOperations.clear();
+    var down = Detail.of("down");
+    if (currentOperation != null) {
+      currentOperation.onReply.accept(new Outcome.Unknown(down));
+    }
     currentOperation = null;
-    client.disconnected();
+    var refused = new Outcome.Refused(Outcome.Cause.STOP, down);
+    pendingOperations.forEach(operation -> operation.onReply.accept(refused));
+    pendingOperations.clear();
+    requests.discard(down);
+    client.checkOutcomes();
     world.network().down(this);
   }
 
@@ -222,7 +239,7 @@ final class Machine {
   /// Queues operations. A versioned counter handles them one at a time.
   ///
   /// @param onReply receives the local outcome, which does not involve other replicas
-  void submit(long increments, long decrements, Consumer<Status> onReply) {
+  private void submit(long increments, long decrements, Consumer<Outcome> onReply) {
     if (world.settings().rule() == CounterRule.PN) {
       pendingOperations.add(new Operation(new Tally(increments, decrements), onReply));
     } else {
@@ -290,15 +307,25 @@ final class Machine {
   }
 
   private void handleWaiting() {
+    serveRequests();
     for (var next = waiting.poll(); next != null; next = waiting.poll()) {
       step(next.event, next.cause);
+      serveRequests();
     }
   }
 
-  private void reply(Status outcome) {
+  private void serveRequests() {
+    boolean hasMore;
+    do {
+      hasMore = requests.serve();
+      client.checkOutcomes();
+    } while (hasMore);
+  }
+
+  private void reply(Outcome outcome) {
     var operation = requireNonNull(currentOperation, "a node replied without an operation");
     currentOperation = null;
-    if (outcome == Status.CONFIRMED) {
+    if (outcome instanceof Outcome.Acknowledged) {
       world.invariants().acknowledged(actor(), operation.tally, persistsBeforeAck());
     }
     operation.onReply.accept(outcome);
@@ -325,9 +352,9 @@ final class Machine {
               .recorder()
               .observation(name, cause, observation, nowNanos - world.eventQueue().nowNanos());
         }
-        case Effect.Acknowledge _ -> reply(Status.CONFIRMED);
-        case Effect.Refuse _ -> reply(Status.FAILED);
-        case Effect.ReportUnknown _ -> reply(Status.UNKNOWN);
+        case Effect.Acknowledge _ -> reply(new Outcome.Acknowledged(core.state()));
+        case Effect.Refuse(var reason) -> reply(new Outcome.Refused(Outcome.Cause.COUNTER, reason));
+        case Effect.ReportUnknown(var reason) -> reply(new Outcome.Unknown(reason));
         case Effect.Send _, Effect.Disconnect _ -> {}
       }
     }
@@ -359,7 +386,7 @@ final class Machine {
         coverage.hit(CoveragePoint.ACTOR_RENEWED);
         world.invariants().renewed(before, after, running().state());
       }
-      case NodeObservation.QuorumChanged(var status) -> client.changed(status);
+      case NodeObservation.QuorumChanged(var status) -> statuses.add(status);
       case NodeObservation.OperationsInDoubt _ -> coverage.hit(CoveragePoint.OPERATION_IN_DOUBT);
       case NodeObservation.TreeChanged(_, _, var isEager) when !isEager ->
           coverage.hit(CoveragePoint.TREE_PRUNED);
@@ -384,6 +411,38 @@ final class Machine {
           NodeObservation.RoundRescheduled _,
           NodeObservation.TreeChanged _,
           NodeObservation.StateFilled _ -> {}
+    }
+  }
+
+  private final class Host implements QuorumRequests.Host {
+    @Override
+    public long nowNanos() {
+      return Machine.this.nowNanos();
+    }
+
+    @Override
+    public @Nullable Detail refusal(ConsistencyLevel level, boolean isWrite) {
+      return running().quorumRefusal(level, isWrite);
+    }
+
+    @Override
+    public void apply(ClientCall.Write write, Consumer<Outcome> onOutcome) {
+      submit(write.increments(), write.decrements(), onOutcome);
+    }
+
+    @Override
+    public void step(Event event) {
+      Machine.this.step(event, null);
+    }
+
+    @Override
+    public @Nullable QuorumStatus pollStatus() {
+      return statuses.poll();
+    }
+
+    @Override
+    public void wake() {
+      drain();
     }
   }
 

@@ -1,58 +1,57 @@
 package hearsay.verify.simulation;
 
-import static java.util.Objects.requireNonNull;
-
 import hearsay.engine.crdt.CounterState;
-import hearsay.engine.node.Event;
 import hearsay.engine.node.quorum.ConsistencyLevel;
-import hearsay.engine.node.quorum.QuorumStatus;
+import hearsay.engine.runtime.ClientCall;
+import hearsay.engine.runtime.Outcome;
+import hearsay.engine.runtime.QuorumOutcome;
+import hearsay.engine.runtime.QuorumRequests;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.ClientRequest.Status;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /// Sends quorum requests to one machine, and reports their outcomes to the checker and the journal.
 final class QuorumClient {
   static final long TIMEOUT_NANOS = 2_000_000_000L;
 
-  /// A request. Its ID is the logical time of the call, and its amount is 0 for a read.
-  private record Request(long id, int amount, ConsistencyLevel level, int required) {}
-
   private final VirtualWorld world;
-  private final Machine machine;
-  private final Map<Long, Request> pending = new LinkedHashMap<>();
-  private final Map<Long, CounterState> statesAfterWrite = new LinkedHashMap<>();
+  private final String node;
+  private final QuorumRequests requests;
 
-  QuorumClient(VirtualWorld world, Machine machine) {
+  /// Outcomes are checked outside the futures' callbacks, which would swallow a violation.
+  private final Queue<Runnable> unchecked = new ArrayDeque<>();
+
+  QuorumClient(VirtualWorld world, String node, QuorumRequests requests) {
     this.world = world;
-    this.machine = machine;
-  }
-
-  boolean isIdle() {
-    return pending.isEmpty();
+    this.node = node;
+    this.requests = requests;
   }
 
   void write(int amount, ConsistencyLevel level) {
-    if (!isPossible(level)) {
-      return;
+    if (isPossible(level)) {
+      var write = ClientCall.Write.of(amount);
+      world.recorder().changeConsistency(old -> new Consistency(level, old.read()));
+      world.recorder().clicked(node, write.increments(), write.decrements());
+      var request = new Request(write, level);
+      world.quorums().writeStarted(request.id, amount);
+      request.submit();
     }
-    world.recorder().changeConsistency(old -> new Consistency(level, old.read()));
-    int increments = Math.max(amount, 0);
-    int decrements = Math.max(-amount, 0);
-    world.recorder().clicked(machine.name(), increments, decrements);
-    var request = start(amount, level);
-    world.quorums().writeStarted(request.id, amount);
-    machine.submit(increments, decrements, outcome -> applied(request, outcome));
   }
 
   void read(ConsistencyLevel level) {
     if (isPossible(level)) {
       world.recorder().changeConsistency(old -> new Consistency(old.write(), level));
-      machine.receive(new Event.Read(start(0, level).id, level, TIMEOUT_NANOS), null);
+      new Request(new ClientCall.Read(), level).submit();
+    }
+  }
+
+  void checkOutcomes() {
+    while (!unchecked.isEmpty()) {
+      unchecked.remove().run();
     }
   }
 
@@ -61,80 +60,88 @@ final class QuorumClient {
     return level.required(world.settings().nodes()) <= world.settings().nodes();
   }
 
-  private Request start(int amount, ConsistencyLevel level) {
-    int required = level.required(world.settings().nodes());
-    var request = new Request(world.quorums().tick(), amount, level, required);
-    pending.put(request.id, request);
-    world
-        .recorder()
-        .add(() -> new JournalEvent.RequestStarted(describe(request, Status.WAITING, 0, null)));
-    return request;
-  }
+  private final class Request implements ClientCall.Listener {
+    /// The logical time of the call.
+    final long id = world.quorums().tick();
 
-  private void applied(Request request, Status local) {
-    if (local != Status.CONFIRMED) {
-      end(request, local, 0, null);
-    } else if (request.level.isLocal()) {
-      end(request, local, 1, machine.state());
-    } else {
-      statesAfterWrite.put(request.id, machine.state());
-      machine.receive(new Event.ConfirmWrite(request.id, request.level, TIMEOUT_NANOS), null);
+    private final ClientCall call;
+    private final ConsistencyLevel level;
+    private final int required;
+    private int answers;
+
+    Request(ClientCall call, ConsistencyLevel level) {
+      this.call = call;
+      this.level = level;
+      this.required = level.required(world.settings().nodes());
     }
-  }
 
-  void changed(QuorumStatus status) {
-    var request = requireNonNull(pending.get(status.id()), "a request changed after it ended");
-    if (!status.isFinal()) {
-      var waiting = describe(request, Status.WAITING, status.answers(), null);
-      world.recorder().add(() -> new JournalEvent.RequestProgressed(waiting));
-    } else if (status.phase() != QuorumStatus.Phase.CONFIRMED) {
-      abandon(request, status.answers());
-    } else if (status.isWrite()) {
-      end(request, Status.CONFIRMED, status.answers(), statesAfterWrite.get(request.id));
-    } else {
-      var state = requireNonNull(status.state());
-      long value = state.value().longValueExact();
-      boolean isLinearizable = request.level.isLinearizable();
-      boolean isStale =
-          world.quorums().checkRead(request.id, value, request.required, isLinearizable);
-      if (isLinearizable && status.round() > 1) {
+    void submit() {
+      world.recorder().add(() -> new JournalEvent.RequestStarted(describe(Status.WAITING, null)));
+      var _ =
+          requests
+              .submit(call, level, TIMEOUT_NANOS, this)
+              .thenAccept(outcome -> unchecked.add(() -> end(outcome)));
+      checkOutcomes();
+    }
+
+    @Override
+    public void progressed(int count, int round) {
+      answers = count;
+      if (count < required) {
+        var waiting = describe(Status.WAITING, null);
+        world.recorder().add(() -> new JournalEvent.RequestProgressed(waiting));
+      } else if (round > 1) {
         world.coverage().hit(CoveragePoint.READ_REPEATED);
       }
-      end(request, isStale ? Status.STALE : Status.CONFIRMED, status.answers(), state);
     }
-  }
 
-  void disconnected() {
-    List.copyOf(pending.values()).forEach(request -> abandon(request, 0));
-  }
+    private void end(QuorumOutcome outcome) {
+      var state = outcome instanceof QuorumOutcome.Confirmed(var result) ? result : null;
+      answers = state == null ? answers : Math.max(answers, required);
+      var status =
+          switch (call) {
+            case ClientCall.Write write -> endWrite(write, outcome);
+            case ClientCall.Read _ -> state == null ? Status.FAILED : checkRead(state);
+          };
+      world.recorder().add(() -> new JournalEvent.RequestEnded(describe(status, state)));
+    }
 
-  private void abandon(Request request, int answers) {
-    end(request, request.amount == 0 ? Status.FAILED : Status.UNKNOWN, answers, null);
-  }
+    private Status endWrite(ClientCall.Write write, QuorumOutcome outcome) {
+      return switch (outcome) {
+        case QuorumOutcome.Confirmed _ -> {
+          world.quorums().writeConfirmed(id, amount(write), required);
+          if (required > 1) {
+            world.coverage().hit(CoveragePoint.WRITE_CONFIRMED);
+          }
+          yield Status.CONFIRMED;
+        }
+        case QuorumOutcome.Failed(Outcome.Refused _), QuorumOutcome.Impossible _ -> {
+          world.quorums().writeRefused(amount(write));
+          yield Status.FAILED;
+        }
+        case QuorumOutcome.Failed _, QuorumOutcome.Unconfirmed _ -> {
+          world.coverage().hit(CoveragePoint.WRITE_UNKNOWN);
+          yield Status.UNKNOWN;
+        }
+      };
+    }
 
-  private void end(Request request, Status status, int answers, @Nullable CounterState state) {
-    pending.remove(request.id);
-    statesAfterWrite.remove(request.id);
-    if (status == Status.STALE) {
-      world.coverage().hit(CoveragePoint.READ_STALE);
-    } else if (status == Status.UNKNOWN) {
-      world.coverage().hit(CoveragePoint.WRITE_UNKNOWN);
-    } else if (request.amount != 0 && status == Status.FAILED) {
-      world.quorums().writeRefused(request.amount);
-    } else if (request.amount != 0) {
-      world.quorums().writeConfirmed(request.id, request.amount, request.required);
-      if (request.required > 1) {
-        world.coverage().hit(CoveragePoint.WRITE_CONFIRMED);
+    private Status checkRead(CounterState state) {
+      long value = state.value().longValueExact();
+      if (!world.quorums().checkRead(id, value, required, level.isLinearizable())) {
+        return Status.CONFIRMED;
       }
+      world.coverage().hit(CoveragePoint.READ_STALE);
+      return Status.STALE;
     }
-    world
-        .recorder()
-        .add(() -> new JournalEvent.RequestEnded(describe(request, status, answers, state)));
+
+    private ClientRequest describe(Status status, @Nullable CounterState state) {
+      int amount = call instanceof ClientCall.Write write ? amount(write) : 0;
+      return new ClientRequest(id, node, amount, status, answers, required, state);
+    }
   }
 
-  private ClientRequest describe(
-      Request request, Status status, int answers, @Nullable CounterState state) {
-    return new ClientRequest(
-        request.id, machine.name(), request.amount, status, answers, request.required, state);
+  private static int amount(ClientCall.Write write) {
+    return Math.toIntExact(write.increments() - write.decrements());
   }
 }

@@ -100,6 +100,13 @@ public final class Simulation {
     return simulation.world.recorder().entries();
   }
 
+  /// Starts a cluster without a schedule, for a caller that drives it.
+  static VirtualWorld open(SimulationSettings settings) {
+    var simulation = new Simulation(new Schedule(settings, List.of()), false, true);
+    simulation.start();
+    return simulation.world;
+  }
+
   private void runActions() {
     start();
     for (var planned : schedule.actions()) {

@@ -52,9 +52,15 @@ class QuorumRequestsTest {
   @Test
   void reportsProgressAndTimesOutOnTheNodesClock() {
     var answers = new CopyOnWriteArrayList<Integer>();
-    node.operate(1, 0).join();
-    var write = node.confirm(ALL, TIMEOUT_NANOS, answers::add);
-    await().until(node::isIdle);
+    var listener =
+        new ClientCall.Listener() {
+          @Override
+          public void progressed(int count, int round) {
+            answers.add(count);
+          }
+        };
+    var write = node.call(ClientCall.Write.of(1), ALL, TIMEOUT_NANOS, listener);
+    await().until(() -> !answers.isEmpty() && node.isIdle());
     assertThat(write).isNotDone();
     assertThat(answers).containsOnly(1);
 

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import tools.jackson.databind.JsonNode;
 
 /// An incoming HTTP request that has passed the size and access checks.
@@ -12,12 +13,15 @@ public final class Request {
   private final Map<String, String> headers;
   private final byte[] body;
   private final InetAddress remoteAddress;
+  private final BooleanSupplier isClientGone;
 
   Request(
       Map<String, String> query,
       Map<String, String> headers,
       byte[] body,
-      InetAddress remoteAddress) {
+      InetAddress remoteAddress,
+      BooleanSupplier isClientGone) {
+    this.isClientGone = isClientGone;
     this.query = Map.copyOf(query);
     this.headers = Map.copyOf(headers);
     this.body = body;
@@ -28,6 +32,12 @@ public final class Request {
   /// that proxy or tunnel instead.
   public InetAddress remoteAddress() {
     return remoteAddress;
+  }
+
+  /// Checks, without blocking, whether the client has closed its side of the connection. Only the
+  /// handler's thread may call this.
+  public boolean isClientGone() {
+    return isClientGone.getAsBoolean();
   }
 
   public Optional<String> parameter(String name) {

@@ -18,6 +18,7 @@ import org.eclipse.jetty.io.ssl.SslConnection;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.handler.ErrorHandler;
+import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,9 @@ import org.slf4j.LoggerFactory;
 final class RouteDispatcher extends Handler.Abstract {
   private static final Logger LOG = LoggerFactory.getLogger(RouteDispatcher.class);
   private static final int MAX_HEADERS = 100;
+
+  private static final int PROBE_BYTES = 4_096;
+  private static final String INPUT_DISCARDED = "hearsay.inputDiscarded";
 
   private final RouteTable routes;
   private final AllowList allowList;
@@ -95,7 +99,22 @@ final class RouteDispatcher extends Handler.Abstract {
       throw HttpStatusException.of(503, "the connection limit was reached");
     }
     return handler.handle(
-        new hearsay.engine.net.http.Request(query, headers, body, socket.getInetAddress()));
+        new hearsay.engine.net.http.Request(query, headers, body, socket.getInetAddress(), () -> isClientGone(request)));
+  }
+
+  /// Jetty does not watch a socket while its handler runs, so this method reads from it. If that
+  /// consumes part of a pipelined request, the connection must close after the response.
+  private static boolean isClientGone(Request request) {
+    var endPoint = request.getConnectionMetaData().getConnection().getEndPoint();
+    try {
+      int bytes = endPoint.fill(BufferUtil.allocate(PROBE_BYTES));
+      if (bytes > 0) {
+        request.setAttribute(INPUT_DISCARDED, true);
+      }
+      return bytes < 0;
+    } catch (IOException e) {
+      return true;
+    }
   }
 
   /// Returns whether the client has presented a certificate that is still trusted.
@@ -164,7 +183,8 @@ final class RouteDispatcher extends Handler.Abstract {
     out.getHeaders().put("X-Content-Type-Options", "nosniff").put("Cache-Control", "no-store");
     response.headers().forEach(out.getHeaders()::put);
     var next = done;
-    if (hasUnreadBody(request) || !request.getConnectionMetaData().isPersistent()) {
+    if (hasUnreadBody(request)
+|| request.getAttribute(INPUT_DISCARDED) != null || !request.getConnectionMetaData().isPersistent()) {
       // Closing a socket with unread input resets it, and the client would lose the response.
       out.getHeaders().put("Connection", "close");
       Runnable discard = () -> Content.Source.consumeAll(request, Callback.from(done::succeeded));
