@@ -15,6 +15,7 @@ import hearsay.engine.node.NodeSettings;
 import hearsay.engine.runtime.NodeRunner;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -124,6 +125,28 @@ class QuorumApiTest {
 
     json(send("/increment?w=all"), 503);
     assertThat(value("/increment")).isEqualTo(1);
+  }
+
+  @Test
+  void clientsThatHaveGoneFreeTheirPlaces() throws Exception {
+    nodes.getLast().crash();
+    var node = nodes.getFirst();
+    var sockets = new ArrayList<Socket>();
+    for (int i = 0; i < 2 * OperationRoutes.CROWDED; i++) {
+      sockets.add(new Socket(api.url().getHost(), api.url().getPort()));
+      var request = "GET /counter?r=all&timeout=60s HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n";
+      sockets.getLast().getOutputStream().write(request.getBytes(UTF_8));
+    }
+    await().atMost(Duration.ofSeconds(25)).until(() -> node.pendingQuorums() == sockets.size());
+
+    for (var socket : sockets) {
+      socket.close();
+    }
+
+    await()
+        .atMost(Duration.ofSeconds(25))
+        .until(() -> node.pendingQuorums() <= OperationRoutes.CROWDED);
+    assertThat(metrics()).contains("hearsay_quorum_replicas 3");
   }
 
   @ParameterizedTest
