@@ -115,7 +115,7 @@ final class Quorums implements LocalReplica {
   private Coordinator coordinator(long nowNanos) {
     if (coordinator == null) {
       // The time makes the offset differ even if a restarted node gets the same random seed.
-      long idOffset = random.nextLong() + Long.reverse(nowNanos);
+      long idOffset = random.nextLong() + nowNanos * 0x9e3779b97f4a7c15L;
       coordinator = new Coordinator(this, replicas, settings.syncIntervalNanos(), idOffset);
     }
     return coordinator;

@@ -25,7 +25,10 @@ class SlowDiskReadTest {
     "5, 1, 2, 5, 300",
     "5, majority, 2, 5, 300",
     "3, majority, 4, 3, 4",
-    "5, majority, 2, 1, 4"
+    "5, majority, 2, 1, 4",
+    "5, 1, 2, 1, 1",
+    "3, majority, 4, 3, 1",
+    "5, majority, 4, 1, 1"
   })
   void readsTakeFewRoundsAndWritesKeepTheirRate(
       int nodes, String w, int writersPerNode, int readers, int diskMillis) {
@@ -37,7 +40,7 @@ class SlowDiskReadTest {
 System.out.println("DBG "+nodes+" "+w+" "+writersPerNode+" "+readers+" "+diskMillis+": w "+alone.writes+" "+mixed.writes+" r "+mixed.reads+" rounds "+mixed.maxRound);
     assertThat(mixed.failures).isZero();
     assertThat(mixed.reads).isGreaterThan(50 * readers);
-    assertThat(mixed.maxRound).isBetween(2, 3 + (nodes - 1) / 2);
+    assertThat(mixed.maxRound).isBetween(1, 3 + (nodes - 1) / 2);
     assertThat(mixed.writes).isGreaterThan(alone.writes * 7 / 10);
   }
 

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.engine.node.RecoveredState;
 import hearsay.engine.node.quorum.QuorumStatus.Phase;
-import hearsay.engine.protocol.MessageKind;
+import hearsay.engine.protocol.Message;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,11 +71,15 @@ class QuorumGuaranteesTest {
     a.write(1, ONE);
     long first = a.read(level);
     cluster.deliver(
-        packet -> packet.to() != c && packet.message().kind() != MessageKind.READ_REPAIR);
+        packet -> packet.to() != c && !isRepair(packet.message()));
     assertEquals(1, cluster.result(first));
     long second = c.read(level);
     cluster.exchange(b, c);
     assertEquals(secondValue, cluster.result(second));
+  }
+
+  private static boolean isRepair(Message message) {
+    return message instanceof Message.ReadRepair(var entries) && !entries.isEmpty();
   }
 
   @Test
