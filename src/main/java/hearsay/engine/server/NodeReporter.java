@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Node observer that updates the metrics and prints notable events for the operator. The `ended`
 /// future completes exceptionally if an internal error stops the node.
-record NodeReporter(NodeMetrics metrics, Consumer<String> output, CompletableFuture<Void> ended, Set<String> listWarnings)
+record NodeReporter(
+    NodeMetrics metrics,
+    Consumer<String> output,
+    CompletableFuture<Void> ended,
+    Set<String> listWarnings)
     implements NodeObserver {
   private static final int MAX_LIST_WARNINGS = 256;
   private static final List<String> LIST_KEYS =

@@ -82,7 +82,8 @@ final class OperationRoutes {
       return NodeApi.counter(node, node.state());
     }
     try {
-      return response(awaitQuorum(request, () -> node.read(level, timeout.toNanos()), timeout), false);
+      return response(
+          awaitQuorum(request, () -> node.read(level, timeout.toNanos()), timeout), false);
     } catch (TimeoutException e) {
       throw HttpStatusException.of(504, "no quorum within %d ms".formatted(timeout.toMillis()));
     } catch (ExecutionException e) {
@@ -108,7 +109,8 @@ final class OperationRoutes {
         return response(await(request, () -> node.operate(increments, decrements), timeout));
       }
       var outcome =
-          awaitQuorum(request, () -> node.write(increments, decrements, level, timeout.toNanos()), timeout);
+          awaitQuorum(
+              request, () -> node.write(increments, decrements, level, timeout.toNanos()), timeout);
       return response(outcome, true);
     } catch (TimeoutException e) {
       return unknown(504, "no acknowledgement within %d ms".formatted(timeout.toMillis()));

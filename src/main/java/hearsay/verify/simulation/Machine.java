@@ -102,7 +102,8 @@ final class Machine {
   }
 
   boolean isIdle() {
-    return core == null || (pendingOperations.isEmpty() && !core.isPersisting() && requests.pending() == 0);
+    return core == null
+        || (pendingOperations.isEmpty() && !core.isPersisting() && requests.pending() == 0);
   }
 
   boolean hasLeft() {

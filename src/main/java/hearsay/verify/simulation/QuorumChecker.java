@@ -105,7 +105,8 @@ final class QuorumChecker {
     var history = new ArrayList<>(chosenReads);
     for (var write : writesByAmount.values()) {
       var call = write.call;
-      boolean overlapsMajority = write.quorum >= Math.min(2, replicas) && 2 * write.quorum >= replicas;
+      boolean overlapsMajority =
+          write.quorum >= Math.min(2, replicas) && 2 * write.quorum >= replicas;
       history.add(
           overlapsMajority ? call : new Call.Write(call.start(), Call.NEVER, call.amount()));
     }

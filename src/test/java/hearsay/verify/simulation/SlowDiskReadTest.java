@@ -37,7 +37,6 @@ class SlowDiskReadTest {
 
     var mixed = new Load(nodes, diskMillis).run(level, writersPerNode, readers);
 
-System.out.println("DBG "+nodes+" "+w+" "+writersPerNode+" "+readers+" "+diskMillis+": w "+alone.writes+" "+mixed.writes+" r "+mixed.reads+" rounds "+mixed.maxRound);
     assertThat(mixed.failures).isZero();
     assertThat(mixed.reads).isGreaterThan(50 * readers);
     assertThat(mixed.maxRound).isBetween(1, 3 + (nodes - 1) / 2);

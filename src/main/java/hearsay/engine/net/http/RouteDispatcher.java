@@ -99,7 +99,8 @@ final class RouteDispatcher extends Handler.Abstract {
       throw HttpStatusException.of(503, "the connection limit was reached");
     }
     return handler.handle(
-        new hearsay.engine.net.http.Request(query, headers, body, socket.getInetAddress(), () -> isClientGone(request)));
+        new hearsay.engine.net.http.Request(
+            query, headers, body, socket.getInetAddress(), () -> isClientGone(request)));
   }
 
   /// Jetty does not watch a socket while its handler runs, so this method reads from it. If that
@@ -184,7 +185,8 @@ final class RouteDispatcher extends Handler.Abstract {
     response.headers().forEach(out.getHeaders()::put);
     var next = done;
     if (hasUnreadBody(request)
-|| request.getAttribute(INPUT_DISCARDED) != null || !request.getConnectionMetaData().isPersistent()) {
+        || request.getAttribute(INPUT_DISCARDED) != null
+        || !request.getConnectionMetaData().isPersistent()) {
       // Closing a socket with unread input resets it, and the client would lose the response.
       out.getHeaders().put("Connection", "close");
       Runnable discard = () -> Content.Source.consumeAll(request, Callback.from(done::succeeded));

@@ -2,8 +2,8 @@ package hearsay.engine.node.quorum;
 
 import org.jspecify.annotations.Nullable;
 
-/// The fields of a quorum message's 64-bit ID. A node that does not know them copies the ID into its
-/// reply, and its own IDs are random numbers, which almost never start with the marker.
+/// The fields of a quorum message's 64-bit ID. A node that does not know them copies the ID into
+/// its reply, and its own IDs are random numbers, which almost never start with the marker.
 ///
 /// @param replicas the sender's N, up to [#MAX_REPLICAS]
 /// @param number the coordinator's offset plus a sequence number, modulo 2^38

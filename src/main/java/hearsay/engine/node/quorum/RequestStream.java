@@ -1,7 +1,7 @@
 package hearsay.engine.node.quorum;
 
-/// Flow control and retransmission for the requests of one kind that go to one replica. Answers
-/// are cumulative: an answer to a sequence number also answers all lower numbers.
+/// Flow control and retransmission for the requests of one kind that go to one replica. Answers are
+/// cumulative: an answer to a sequence number also answers all lower numbers.
 final class RequestStream {
   /// After this many unanswered messages, new requests are batched until the next answer or retry.
   static final int MAX_IN_FLIGHT = 8;

@@ -70,8 +70,7 @@ class QuorumGuaranteesTest {
     var level = ConsistencyLevel.parse(name).orElseThrow();
     a.write(1, ONE);
     long first = a.read(level);
-    cluster.deliver(
-        packet -> packet.to() != c && !isRepair(packet.message()));
+    cluster.deliver(packet -> packet.to() != c && !isRepair(packet.message()));
     assertEquals(1, cluster.result(first));
     long second = c.read(level);
     cluster.exchange(b, c);
