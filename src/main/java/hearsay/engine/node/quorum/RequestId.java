@@ -1,5 +1,6 @@
 package hearsay.engine.node.quorum;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The fields of a quorum message's 64-bit ID. A node that does not know them copies the ID into
@@ -13,9 +14,11 @@ record RequestId(Role role, int replicas, long number) {
   private static final long MARKER = 0x9d5c;
   private static final int NUMBER_BITS = 38;
   private static final long NUMBER_MASK = (1L << NUMBER_BITS) - 1;
-  private static final Role[] ROLES = Role.values();
 
-  /// The ordinals are part of the wire protocol.
+  /// A role's index in this list is its code on the wire.
+  private static final List<Role> ROLES =
+      List.of(Role.PLAIN, Role.OPEN, Role.PROPOSE, Role.PREVIEW, Role.OTHER_SIZE, Role.NOT_LISTED);
+
   enum Role {
     /// A write, or a read that is not linearizable.
     PLAIN,
@@ -39,13 +42,16 @@ record RequestId(Role role, int replicas, long number) {
   /// Returns null for an ID without these fields.
   static @Nullable RequestId decode(long id) {
     int role = (int) (id >>> 45) & 7;
-    return id >>> 48 == MARKER && role < ROLES.length
-        ? new RequestId(ROLES[role], (int) (id >>> NUMBER_BITS) & MAX_REPLICAS, id)
+    return id >>> 48 == MARKER && role < ROLES.size()
+        ? new RequestId(ROLES.get(role), (int) (id >>> NUMBER_BITS) & MAX_REPLICAS, id)
         : null;
   }
 
   long encode() {
-    return MARKER << 48 | (long) role.ordinal() << 45 | (long) replicas << NUMBER_BITS | number;
+    return MARKER << 48
+        | (long) ROLES.indexOf(role) << 45
+        | (long) replicas << NUMBER_BITS
+        | number;
   }
 
   RequestId with(Role other) {
