@@ -158,6 +158,7 @@ class ArchitectureTest {
         Room.of(
             "verify.simulation",
             "base.contract engine.crdt engine.protocol engine.node engine.fault base.text journal"
+                + " engine.runtime"
                 + " engine.wal"),
         Room.of(
             "teach.lesson",

@@ -26,5 +26,8 @@ public sealed interface ClientCall {
 
     /// Reports the number of answers so far, including this node's, and the round of a read.
     default void progressed(int answers, int round) {}
+
+    /// Reports the outcome. A call that an overloaded node refuses ends on the caller's thread.
+    default void ended(QuorumOutcome outcome) {}
   }
 }

@@ -91,6 +91,7 @@ public final class QuorumRequests {
   public CompletableFuture<QuorumOutcome> submit(
       ClientCall call, ConsistencyLevel level, long timeoutNanos, ClientCall.Listener listener) {
     if (!permits.tryAcquire()) {
+      listener.ended(OVERLOADED);
       return CompletableFuture.completedFuture(OVERLOADED);
     }
     long id = lastId.incrementAndGet();
@@ -204,6 +205,7 @@ public final class QuorumRequests {
 
   private void complete(Request request, QuorumOutcome outcome) {
     permits.release();
+    request.listener().ended(outcome);
     request.answer().complete(outcome);
   }
 }

@@ -222,7 +222,6 @@ final class Machine {
     pendingOperations.forEach(operation -> operation.onReply.accept(refused));
     pendingOperations.clear();
     requests.discard(down);
-    client.checkOutcomes();
     world.network().down(this);
   }
 
@@ -319,7 +318,6 @@ final class Machine {
     boolean hasMore;
     do {
       hasMore = requests.serve();
-      client.checkOutcomes();
     } while (hasMore);
   }
 

@@ -10,8 +10,6 @@ import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.ClientRequest.Status;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
-import java.util.ArrayDeque;
-import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /// Sends quorum requests to one machine, and reports their outcomes to the checker and the journal.
@@ -21,9 +19,6 @@ final class QuorumClient {
   private final VirtualWorld world;
   private final String node;
   private final QuorumRequests requests;
-
-  /// Outcomes are checked outside the futures' callbacks, which would swallow a violation.
-  private final Queue<Runnable> unchecked = new ArrayDeque<>();
 
   QuorumClient(VirtualWorld world, String node, QuorumRequests requests) {
     this.world = world;
@@ -49,12 +44,6 @@ final class QuorumClient {
     }
   }
 
-  void checkOutcomes() {
-    while (!unchecked.isEmpty()) {
-      unchecked.remove().run();
-    }
-  }
-
   /// Whether there are enough replicas for the level. Shrinking may have removed some.
   private boolean isPossible(ConsistencyLevel level) {
     return level.required(world.settings().nodes()) <= world.settings().nodes();
@@ -77,11 +66,7 @@ final class QuorumClient {
 
     void submit() {
       world.recorder().add(() -> new JournalEvent.RequestStarted(describe(Status.WAITING, null)));
-      var _ =
-          requests
-              .submit(call, level, TIMEOUT_NANOS, this)
-              .thenAccept(outcome -> unchecked.add(() -> end(outcome)));
-      checkOutcomes();
+      var _ = requests.submit(call, level, TIMEOUT_NANOS, this);
     }
 
     @Override
@@ -95,7 +80,8 @@ final class QuorumClient {
       }
     }
 
-    private void end(QuorumOutcome outcome) {
+    @Override
+    public void ended(QuorumOutcome outcome) {
       var state = outcome instanceof QuorumOutcome.Confirmed(var result) ? result : null;
       answers = state == null ? answers : Math.max(answers, required);
       var status =
