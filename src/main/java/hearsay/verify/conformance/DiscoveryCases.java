@@ -152,7 +152,7 @@ final class DiscoveryCases {
                 "%s returned HTTP status %d".formatted(target, received.status()));
         case CallResult.Failed(var reason) -> {
           if (System.nanoTime() > end) {
-            throw new CaseSkippedException(reason);
+            throw new CaseSkippedException(reason + "; check --discovery, or raise --timeout");
           }
         }
       }
