@@ -32,7 +32,7 @@ public final class LessonArgument {
   /// The warnings that have been printed, which other variants of the lesson would repeat.
   private final Set<Problem> reported = ConcurrentHashMap.newKeySet();
 
-  /// Reads the lesson variant that the seed selects, and prints its warnings.
+  /// Reads the lesson variant that the seed selects, and warns about text that YAML may misread.
   ///
   /// @throws ParameterException if there is no such lesson
   /// @throws IOException if the lesson is invalid; the message describes the first fatal problem
@@ -60,7 +60,9 @@ public final class LessonArgument {
       throw new IOException(
           first.map(Problem::toString).orElse(CommandTexts.get("lesson.unplayable", lesson)));
     }
-    result.problems().stream().filter(reported::add).forEach(spec.commandLine().getErr()::println);
+    result.problems().stream()
+        .filter(problem -> problem.kind() == Problem.Kind.MISREAD && reported.add(problem))
+        .forEach(spec.commandLine().getErr()::println);
     return result.lesson().get();
   }
 

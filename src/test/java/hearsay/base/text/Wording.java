@@ -63,6 +63,7 @@ public enum Wording {
   public String pattern(String key, Object... arguments) {
     return Pattern.quote(text(key, arguments))
         .replace(ANY, "\\E(?s:.*)\\Q")
+        .replace("‘", "\\E['‘]\\Q")
         .replace("’", "\\E['’]\\Q");
   }
 }

@@ -2,6 +2,8 @@ package hearsay.teach.lesson.file;
 
 import hearsay.base.concurrent.SerialExecutor;
 import hearsay.base.text.Texts;
+import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.Page;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -22,12 +24,14 @@ public final class LessonCheck {
   private static final int PARALLEL_RUNS = 6;
 
   private static final Texts TEXTS = Texts.of(LessonCheck.class, "coverage");
+  private static final Texts NOTES = Texts.of(LessonCheck.class, "notes");
 
   /// The result of checking a lesson file.
   ///
   /// @param coverage a note on how many variants were checked; empty if the check was static and
   ///   covered all variants
-  public record Findings(List<Problem> problems, Optional<String> coverage) {}
+  /// @param notes remarks that do not make the lesson invalid
+  public record Findings(List<Problem> problems, Optional<String> coverage, List<String> notes) {}
 
   private LessonCheck() {}
 
@@ -42,20 +46,46 @@ public final class LessonCheck {
     try {
       text = LessonFile.text(file);
     } catch (IOException unreadable) {
-      return new Findings(List.of(LessonFile.unreadable(file, unreadable)), Optional.empty());
+      return new Findings(
+          List.of(LessonFile.unreadable(file, unreadable)), Optional.empty(), List.of());
     }
     var name = file.toString();
     var found = read(text, name);
-    long variants = LessonFile.attempt(text, name, 0).variants();
+    var first = LessonFile.attempt(text, name, 0);
+    long variants = first.variants();
+    var notes =
+        first
+            .result()
+            .lesson()
+            .map(lesson -> notes(lesson, first.context(), name))
+            .orElse(List.of());
     if (isPlayed && found.stream().noneMatch(Problem::isFatal)) {
       var coverage = TEXTS.get("played", name, Math.min(variants, MAX_PLAYED), variants);
-      return new Findings(play(text, name), Optional.of(coverage));
+      return new Findings(play(text, name), Optional.of(coverage), notes);
     }
     return new Findings(
         found,
         variants > MAX_READ
             ? Optional.of(TEXTS.get("read", name, MAX_READ, variants))
-            : Optional.empty());
+            : Optional.empty(),
+        notes);
+  }
+
+  /// Names the number questions whose answer students can change with their own updates.
+  private static List<String> notes(Lesson lesson, ParseContext context, String name) {
+    return lesson.pages().stream()
+        .dropWhile(
+            page ->
+                !page.unlocks().contains(Page.Control.PLUS_MINUS)
+                    && !page.unlocks().contains(Page.Control.EVERYTHING))
+        .map(Page::task)
+        .filter(
+            task ->
+                task instanceof Page.Task.Question question && question.form() == Page.Form.NUMBER)
+        .map(
+            task ->
+                NOTES.get("after_updates", name, Integer.toString(context.placeOf(task).line())))
+        .toList();
   }
 
   /// Runs the static checks, which need no cluster.

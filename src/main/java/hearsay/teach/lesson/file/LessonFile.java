@@ -78,7 +78,7 @@ public final class LessonFile {
 
   static Problem unreadable(Path file, IOException why) {
     var what = "cannot read the file: " + AtomicFile.reason(why);
-    return new Problem(file.toString(), Problem.Place.START, what, true);
+    return new Problem(file.toString(), Problem.Place.START, what, Problem.Kind.ERROR);
   }
 
   static String text(Path file) throws IOException {

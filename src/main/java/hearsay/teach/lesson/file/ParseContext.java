@@ -50,11 +50,15 @@ final class ParseContext {
   }
 
   void fail(Place place, String message) {
-    add(new Problem(file, place, message, true));
+    add(new Problem(file, place, message, Problem.Kind.ERROR));
   }
 
   void warn(Place place, String message) {
-    add(new Problem(file, place, message, false));
+    add(new Problem(file, place, message, Problem.Kind.WARNING));
+  }
+
+  void misread(Place place, String message) {
+    add(new Problem(file, place, message, Problem.Kind.MISREAD));
   }
 
   void failAt(Object part, String message) {

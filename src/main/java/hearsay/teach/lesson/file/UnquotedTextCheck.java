@@ -96,20 +96,20 @@ final class UnquotedTextCheck {
       warnAboutComment(new Place(last.line() + 1, hashLine.group(1).length() + 1));
     }
     if (at(next) == ',' && parent.isList() && isSplit(value, isProse, next, parent)) {
-      context.warn(following, "this comma starts a new list item: put each item in quotes");
+      context.misread(following, "this comma starts a new list item: put each item in quotes");
     }
     if (parent.isList() && NESTED_ITEM.matcher(text).region(start, end).find()) {
-      context.warn(
+      context.misread(
           first, "the next item is read as part of this one: give both the same indentation");
     }
     if (isProse && (value.equals("~") || value.equals("null"))) {
-      context.warn(
+      context.misread(
           first, "'%s' is shown as text: remove the key, or put it in quotes".formatted(value));
     }
   }
 
   private void warnAboutComment(Place place) {
-    context.warn(
+    context.misread(
         place, "# starts a comment, so the rest of this line is ignored: put the text in quotes");
   }
 
