@@ -77,8 +77,11 @@ public final class LessonFigures extends BorderPane {
         .and(
             () -> {
               panes.restoreLayout();
-              panes.bottomProperty().set(hadBottom);
-              panes.bottomTabProperty().set(previousTab);
+              panes.temporarily(
+                  () -> {
+                    panes.bottomProperty().set(hadBottom);
+                    panes.bottomTabProperty().set(previousTab);
+                  });
               level.set(previousLevel);
             });
   }
@@ -88,10 +91,13 @@ public final class LessonFigures extends BorderPane {
       panes.restoreLayout(); // a what-if scenario is shown as a second graph
     } else if (lessons.viewProperty().get() instanceof View.Playing(var lesson, _)
         && lesson.figure() == Figure.SPACE_TIME) {
-      panes.bottomTabProperty().set(SPACE_TIME_TAB);
-      if (panes.maximizedProperty().get() != Maximized.BOTTOM) {
-        panes.toggleMaximized(Maximized.BOTTOM);
-      }
+      panes.temporarily(
+          () -> {
+            panes.bottomTabProperty().set(SPACE_TIME_TAB);
+            if (panes.maximizedProperty().get() != Maximized.BOTTOM) {
+              panes.toggleMaximized(Maximized.BOTTOM);
+            }
+          });
     }
   }
 }
