@@ -113,6 +113,7 @@ public final class LessonCommand {
           exitCode = ExitCode.SOFTWARE;
         }
         findings.coverage().ifPresent(spec.commandLine().getOut()::println);
+        findings.notes().forEach(spec.commandLine().getOut()::println);
       }
       return exitCode;
     }
