@@ -2,6 +2,8 @@ package hearsay.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.teach.lesson.file.LessonLibrary;
+import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.SettingsFile;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -24,6 +26,23 @@ class UnsavedLayoutTest {
     lab.run(saver::close);
 
     assertThat(file.path()).doesNotExist();
+  }
+
+  @Test
+  void lessonDiagramIsNotSaved() {
+    var lesson =
+        LessonLibrary.open().find("happens-before", 1).orElseThrow().lesson().orElseThrow();
+    var panes = lab.viewModel().panes();
+    lab.run(() -> panes.load(new LabSettings.Panes(true, false, 400, 300, 2)));
+    var file = new SettingsFile(directory.resolve("settings.json"));
+    var saver = saver(file);
+
+    lab.run(() -> lab.viewModel().lessons().start(lesson));
+    lab.until(() -> panes.bottomProperty().get() && panes.bottomTabProperty().get() == 0);
+    lab.run(saver::close);
+
+    assertThat(lab.onFx(panes::saved)).isEqualTo(new LabSettings.Panes(true, false, 400, 300, 2));
+    assertThat(file.load().settings().panes()).isEqualTo(LabSettings.Panes.DEFAULT);
   }
 
   private SettingsSaver saver(SettingsFile file) {
