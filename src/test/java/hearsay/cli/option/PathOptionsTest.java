@@ -58,6 +58,8 @@ class PathOptionsTest {
 
   @ParameterizedTest
   @CsvSource({
+    "export run.jsonl --as=png --out=, .png",
+    "tour --out=pictures --save=, .hearsay",
     "simulate --seed=1 --save=, .hearsay",
     "simulate --dissemination --nodes=10 --csv=, .csv"
   })
