@@ -179,7 +179,8 @@ def read(connection):
                 size = struct.unpack(">I", exactly(stream, 4))[0]
                 if not DIGEST <= kind <= GRAFT or size > MAX_BODY:
                     raise ValueError("invalid frame header")
-                if answers := heard(peer.decode(), kind, Body(exactly(stream, size))):
+                answers = heard(peer.decode(), kind, Body(exactly(stream, size)))
+                if answers and peer.decode() != me:  # answering ourselves would only add load
                     send(peer.decode(), answers)
         except (ValueError, OSError):
             pass  # the next frame boundary is unknown, so close the connection
