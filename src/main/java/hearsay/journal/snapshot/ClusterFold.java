@@ -332,7 +332,8 @@ final class ClusterFold {
               && !nodes.covers(event.after());
       partitionMerge = isBeyond || reachability.groups().size() > 1 ? null : partitionMerge;
       nodes.changed(to, event.after(), NodeActivityText.received(event.link().from()), atNanos);
-    } else if (event.reception() == Reception.REFUSED) {
+    } else if (event.reception() == Reception.REFUSED && !event.reason().hasKey("version.old")) {
+      // An older version is routine, and reporting it would hide a tie.
       var refused = flight == null ? null : flight.message();
       nodes.setActivity(to, NodeActivityText.frameRefused(event.link().from(), refused), atNanos);
     }

@@ -383,7 +383,22 @@ public record ClusterSnapshot(
     return isRunning(node) ? 1 + (int) answeringLinks(Set.of(node)).count() : 0;
   }
 
-  private Stream<Link> answeringLinks(Set<String> from) {
+  /// Returns the running nodes that can reach fewer than `quorum` replicas, in [NodeNames#ORDER].
+  public List<String> withoutQuorum(int quorum) {
+    if (quorum <= 1) {
+      return List.of();
+    }
+    var neighbours =
+        answeringLinks(nodes.keySet())
+            .collect(Collectors.groupingBy(Link::from, Collectors.counting()));
+    return running().stream()
+        .map(NodeSnapshot::name)
+        .filter(node -> 1 + neighbours.getOrDefault(node, 0L) < quorum)
+        .toList();
+  }
+
+  /// Returns the links from the given nodes over which a running replica can answer a request.
+  public Stream<Link> answeringLinks(Set<String> from) {
     return links.values().stream()
         .filter(out -> from.contains(out.link().from()) && out.isPassable())
         .map(LinkSnapshot::link)

@@ -27,6 +27,7 @@ import hearsay.ui.model.lesson.TeacherNotes;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notices;
+import hearsay.ui.model.narration.Badge;
 import hearsay.ui.model.narration.ExternalReports;
 import hearsay.ui.model.narration.RestartReports;
 import hearsay.ui.model.narration.StoryLine;
@@ -48,9 +49,11 @@ import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.setup.DiscoveryControl;
 import hearsay.ui.model.setup.EngineChoice;
 import hearsay.ui.model.setup.ShownSetup;
+import java.util.Map;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.value.ObservableValue;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableMap;
 
@@ -291,6 +294,11 @@ public final class LabViewModel implements AutoCloseable {
 
   public VerdictViewModel verdict() {
     return verdict;
+  }
+
+  /// The request to show at each node, by node name.
+  public ObservableValue<Map<String, Badge>> badges() {
+    return verdict.badgesProperty();
   }
 
   public StoryLine story() {

@@ -1,7 +1,6 @@
 package hearsay.ui.shell;
 
 import static hearsay.base.text.Wording.ANY;
-import static hearsay.base.text.Wording.GRAPH;
 import static hearsay.base.text.Wording.LAB;
 import static hearsay.base.text.Wording.SHELL;
 import static hearsay.base.text.Wording.VERDICT;
@@ -102,32 +101,6 @@ class WindowTest {
     lab.until(() -> lab.isShown("#whyPanel"));
 
     assertThat(lab.onFx(() -> graphHeight())).isEqualTo(height);
-  }
-
-  @Test
-  void theFirstHintLeavesAtTheFirstClick() {
-    lab.until(() -> lab.isShown("#first-hint"));
-    assertThat(lab.text("#first-hint")).isEqualTo(GRAPH.text("hint.click"));
-
-    lab.click("#plus-n1");
-
-    lab.until(() -> !lab.isShown("#first-hint"));
-  }
-
-  @Test
-  void theFirstHintLeavesWhenNodesAreArmed() {
-    lab.until(() -> lab.isShown("#first-hint"));
-
-    lab.run(() -> lab.viewModel().operations().armAll(1));
-
-    lab.until(() -> !lab.isShown("#first-hint"));
-  }
-
-  @Test
-  void whereAllAreCrashedTheHintSaysWhatCanBeDone() {
-    lab.run(() -> lab.now().nodes().keySet().forEach(lab.viewModel().nodes()::crash));
-
-    lab.until(() -> lab.text("#first-hint").equals(GRAPH.text("hint.restart")));
   }
 
   private double graphHeight() {

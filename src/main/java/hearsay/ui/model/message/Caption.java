@@ -38,6 +38,9 @@ public record Caption(Object content, Action action) {
 
   public record RepeatOnRealNodes() implements Action {}
 
+  /// Any other command, with the label of its button.
+  public record Run(Phrase label, Runnable command) implements Action {}
+
   public static Caption of(String text) {
     return new Caption(text, new Nothing());
   }
@@ -70,6 +73,7 @@ public record Caption(Object content, Action action) {
       case Arrange _ -> TEXTS.get("arrange");
       case ShowFile _ -> TEXTS.get("show");
       case RepeatOnRealNodes _ -> TEXTS.get("do_again");
+      case Run(var label, _) -> label.toString();
     };
   }
 }

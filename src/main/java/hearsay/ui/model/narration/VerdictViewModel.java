@@ -27,6 +27,8 @@ public final class VerdictViewModel {
           VerdictText.of(
               new Verdict.NoneRunning(), BigInteger.ZERO, BigInteger.ZERO, Map.of(), true));
   private final ReadOnlyObjectWrapper<WhyText> why = new ReadOnlyObjectWrapper<>(WhyText.NONE);
+  private final ReadOnlyObjectWrapper<Map<String, Badge>> badges =
+      new ReadOnlyObjectWrapper<>(Map.of());
   private final BooleanProperty whyShown = new SimpleBooleanProperty();
 
   /// The minimum interval between refreshes of the explanation. Each refresh takes milliseconds.
@@ -46,6 +48,10 @@ public final class VerdictViewModel {
   /// The explanation of the convergence status, updated only while [#whyShownProperty] is true.
   public ReadOnlyObjectProperty<WhyText> whyProperty() {
     return why.getReadOnlyProperty();
+  }
+
+  public ReadOnlyObjectProperty<Map<String, Badge>> badgesProperty() {
+    return badges.getReadOnlyProperty();
   }
 
   public BooleanProperty whyShownProperty() {
@@ -77,6 +83,11 @@ public final class VerdictViewModel {
     var snapshot = showing.snapshot();
     if (snapshot.position() != judgedPosition || showing.isJump()) {
       judgedPosition = snapshot.position();
+      var shown = new TreeMap<String, Badge>();
+      snapshot.requests().current().forEach((node, it) -> shown.put(node, new Badge(it, false)));
+      if (!shown.equals(badges.get())) {
+        badges.set(shown);
+      }
       var judged = isHidden ? placeholder() : judge(snapshot);
       if (!judged.equals(verdict.get())) { // avoids a needless layout pass
         verdict.set(judged);
