@@ -2,9 +2,13 @@ package hearsay.teach.lesson;
 
 import hearsay.engine.crdt.CounterRule;
 import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.expression.Expression;
+import hearsay.teach.lesson.expression.Snapshots;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /// One variant of a lesson file, with all variables substituted.
 ///
@@ -13,6 +17,7 @@ import java.util.List;
 /// @param idea the lesson's key idea, shown on the summary page
 /// @param teacherNotes notes that only the teacher sees
 /// @param pages the lesson's pages in order; never empty
+/// @param harms headlines for outcomes that are bad even though the replicas agree
 public record Lesson(
     String id,
     LocalizedText title,
@@ -23,12 +28,14 @@ public record Lesson(
     LocalizedText teacherNotes,
     Setup setup,
     List<Page> pages,
+    List<Remark> harms,
     List<Claim> claims,
     List<FailingScenario> failingScenarios,
     Figure figure,
     Summary summary) {
   public Lesson {
     pages = List.copyOf(pages);
+    harms = List.copyOf(harms);
     claims = List.copyOf(claims);
     failingScenarios = List.copyOf(failingScenarios);
   }
@@ -52,6 +59,7 @@ public record Lesson(
         teacherNotes,
         otherSetup,
         otherPages,
+        harms,
         claims,
         failingScenarios,
         figure,
@@ -64,6 +72,11 @@ public record Lesson(
     return pages.get(page).task() instanceof Page.Task.Question question
         && (kind != Kind.HUNT || question.form() == Page.Form.NUMBER)
         && pages.stream().limit(page + 1L).anyMatch(each -> !each.unlocks().isEmpty());
+  }
+
+  /// Returns the headline of the first harm that holds in `snapshot`.
+  public Optional<LocalizedText> harmIn(ClusterSnapshot snapshot) {
+    return Remark.first(harms, new Snapshots(snapshot, Map.of()));
   }
 
   public boolean hasExternalNodes() {

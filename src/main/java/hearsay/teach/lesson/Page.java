@@ -12,13 +12,15 @@ import java.util.stream.Stream;
 /// @param entryCommands the commands that run when the page is entered
 /// @param ready the condition to wait for after `entryCommands` have run
 /// @param highlightedEntries the nodes whose counter entries are highlighted on every card
+/// @param hidesStatus whether the status would give away the answer to a later question
 public record Page(
     LocalizedText text,
     Set<Control> unlocks,
     List<Command> entryCommands,
     Expression ready,
     Task task,
-    Set<String> highlightedEntries) {
+    Set<String> highlightedEntries,
+    boolean hidesStatus) {
   /// How long to wait for the cluster to meet a page's condition. The timeout does not depend on
   /// the message delay.
   public static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
@@ -35,7 +37,7 @@ public record Page(
       List<Command> entryCommands,
       Expression ready,
       Task task) {
-    this(text, unlocks, entryCommands, ready, task, Set.of());
+    this(text, unlocks, entryCommands, ready, task, Set.of(), false);
   }
 
   /// Returns the text of this page's question, or the page's own text if the question has no text.
@@ -46,7 +48,7 @@ public record Page(
   }
 
   Page withCommandsFirst(List<Command> first) {
-    return new Page(text, unlocks, joined(first, entryCommands), ready, task, highlightedEntries);
+    return with(joined(first, entryCommands), task);
   }
 
   Page withRevealCommandsFirst(List<Command> first) {
@@ -55,7 +57,7 @@ public record Page(
     }
     var reveal = question.reveal();
     var other = new Reveal(joined(first, reveal.commands()), reveal.ready(), reveal.text());
-    return new Page(text, unlocks, entryCommands, ready, question.with(other), highlightedEntries);
+    return with(entryCommands, question.with(other));
   }
 
   /// Returns a copy of the page whose solution is replaced by the page's `not-enough` commands.
@@ -63,8 +65,13 @@ public record Page(
     if (!(task instanceof Task.Turn turn)) {
       return this;
     }
-    var partial = new Task.Turn(turn.goal(), turn.hints(), turn.notEnough(), List.of());
-    return new Page(text, unlocks, entryCommands, ready, partial, highlightedEntries);
+    var partial =
+        new Task.Turn(turn.goal(), turn.hints(), turn.notEnough(), List.of(), turn.mistakes());
+    return with(entryCommands, partial);
+  }
+
+  private Page with(List<Command> commands, Task otherTask) {
+    return new Page(text, unlocks, commands, ready, otherTask, highlightedEntries, hidesStatus);
   }
 
   private static List<Command> joined(List<Command> first, List<Command> then) {
@@ -101,13 +108,19 @@ public record Page(
     ///
     /// @param hints either an empty list or three hints of increasing detail
     /// @param notEnough the commands of a typical first attempt, which must not reach the goal
+    /// @param mistakes feedback on wrong actions
     record Turn(
-        Expression goal, List<LocalizedText> hints, List<Command> solution, List<Command> notEnough)
+        Expression goal,
+        List<LocalizedText> hints,
+        List<Command> solution,
+        List<Command> notEnough,
+        List<Remark> mistakes)
         implements Task {
       public Turn {
         hints = List.copyOf(hints);
         solution = List.copyOf(solution);
         notEnough = List.copyOf(notEnough);
+        mistakes = List.copyOf(mistakes);
       }
     }
 

@@ -9,16 +9,17 @@ import java.util.stream.Stream;
 enum KnownKeys {
   LESSON(
       "format id title minutes idea steps",
-      "kind misconception teacher needs vary claims wrong show terms exam reference"),
+      "kind misconception teacher needs vary claims wrong show terms exam reference harm"),
   TERM("term definition", ""),
   EXAM("question answer", ""),
   NEEDS("", "rule nodes topology log hop"),
-  STEP("say", "unlock do until turn ask highlight"),
-  TURN("goal", "hints solution not-enough"),
+  STEP("say", "unlock do until turn ask highlight hide-status"),
+  TURN("goal", "hints solution not-enough mistakes"),
   ASK("form reveal", "text vote options answer why-literal"),
   OPTION("text", "right by because world"),
   REVEAL("say", "do until"),
   WORLD("", "rule topology log do"),
+  REMARK("when says", ""),
   CLAIM("id says holds", ""),
   WRONG("fails", "rule topology log do");
 

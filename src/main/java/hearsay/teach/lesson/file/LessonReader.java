@@ -90,6 +90,7 @@ final class LessonReader {
             lesson.localizedText("teacher"),
             needs(lesson),
             lesson.list("steps").stream().map(step -> new StepReader(step).page()).toList(),
+            lesson.remarks("harm"),
             lesson.list("claims").stream().map(this::claim).toList(),
             lesson.list("wrong").stream().map(this::failingScenario).toList(),
             lesson.get(

@@ -47,6 +47,15 @@ final class ReferenceCheck {
   void run() {
     lesson.pages().forEach(this::checkPage);
     lesson.claims().forEach(claim -> checkExpression(claim.condition()));
+    lesson.harms().forEach(harm -> checkHarm(harm.condition()));
+  }
+
+  /// A harm is also evaluated in history, where a remembered snapshot may lie in the future.
+  private void checkHarm(Expression condition) {
+    condition.nodes().forEach(node -> checkNode(condition, node));
+    if (!condition.snapshotNames().isEmpty()) {
+      context.failAt(condition, "a harm depends only on the moment shown: remove 'at'");
+    }
   }
 
   private void checkPage(Page page) {
@@ -60,6 +69,7 @@ final class ReferenceCheck {
         turn.solution().forEach(this::checkControl);
         turn.notEnough().forEach(this::checkCommand);
         checkExpression(turn.goal());
+        turn.mistakes().forEach(mistake -> checkExpression(mistake.condition()));
       }
       case Task.Question question -> {
         question

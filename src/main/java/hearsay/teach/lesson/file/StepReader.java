@@ -30,7 +30,8 @@ final class StepReader {
             step.commands("do"),
             step.condition("until"),
             task(),
-            step.list("highlight").stream().map(YamlValue::text).collect(Collectors.toSet())),
+            step.list("highlight").stream().map(YamlValue::text).collect(Collectors.toSet()),
+            step.isOn("hide-status")),
         step.place());
   }
 
@@ -62,7 +63,8 @@ final class StepReader {
             turn.condition("goal"),
             turn.list("hints").stream().map(YamlValue::localizedText).toList(),
             turn.commands("solution"),
-            turn.commands("not-enough")),
+            turn.commands("not-enough"),
+            turn.remarks("mistakes")),
         turn.place());
   }
 

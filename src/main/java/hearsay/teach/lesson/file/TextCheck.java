@@ -4,6 +4,7 @@ import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Task;
+import hearsay.teach.lesson.Remark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +29,7 @@ record TextCheck(Lesson lesson, ParseContext context) {
     return Stream.of(
             Stream.of(lesson.title(), lesson.idea(), lesson.misconception()),
             lesson.pages().stream().flatMap(TextCheck::projected),
+            lesson.harms().stream().map(Remark::text),
             lesson.claims().stream().map(Lesson.Claim::text))
         .flatMap(localized -> localized);
   }
@@ -36,7 +38,8 @@ record TextCheck(Lesson lesson, ParseContext context) {
     var others =
         switch (page.task()) {
           case Task.Read _ -> Stream.<LocalizedText>of();
-          case Task.Turn turn -> turn.hints().stream();
+          case Task.Turn turn ->
+              Stream.concat(turn.hints().stream(), turn.mistakes().stream().map(Remark::text));
           case Task.Question question ->
               Stream.concat(
                   Stream.of(question.text(), question.reveal().text()),

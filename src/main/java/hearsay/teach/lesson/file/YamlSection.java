@@ -3,6 +3,7 @@ package hearsay.teach.lesson.file;
 import hearsay.base.text.NearestWord;
 import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.LocalizedText;
+import hearsay.teach.lesson.Remark;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.Problem.Place;
@@ -63,6 +64,13 @@ record YamlSection(YamlValue mapping, Map<String, YamlValue> values) {
 
   List<YamlValue> list(String key) {
     return get(key, List.of(), YamlValue::list);
+  }
+
+  List<Remark> remarks(String key) {
+    return list(key).stream()
+        .map(value -> value.section(KnownKeys.REMARK))
+        .map(remark -> new Remark(remark.condition("when"), remark.localizedText("says")))
+        .toList();
   }
 
   List<Command> commands(String key) {

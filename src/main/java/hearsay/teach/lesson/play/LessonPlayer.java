@@ -8,6 +8,7 @@ import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Task;
+import hearsay.teach.lesson.Remark;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Snapshots;
 import hearsay.teach.lesson.expression.Value;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.function.UnaryOperator;
 
@@ -424,6 +426,15 @@ public final class LessonPlayer {
 
   public Snapshots snapshots() {
     return snapshots;
+  }
+
+  /// Returns the feedback on a wrong action in the task on screen, if there is any.
+  public Optional<LocalizedText> mistake() {
+    return (phase == Phase.TURN || phase == Phase.READY)
+            && !progress().isPast()
+            && page().task() instanceof Task.Turn turn
+        ? Remark.first(turn.mistakes(), snapshots)
+        : Optional.empty();
   }
 
   /// Returns a detailed English description of the failed command or unmet condition that blocks

@@ -2,9 +2,10 @@ package hearsay.ui.model.lesson;
 
 import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.Lesson;
-import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.lesson.Lessons.View;
+import java.util.Optional;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 
@@ -16,6 +17,8 @@ public final class OpenQuestion {
 
   private final ReadOnlyBooleanWrapper open = new ReadOnlyBooleanWrapper();
   private final ReadOnlyBooleanWrapper setupHidden = new ReadOnlyBooleanWrapper();
+  private final ReadOnlyBooleanWrapper statusHidden = new ReadOnlyBooleanWrapper();
+  private Optional<Lesson> playing = Optional.empty();
   private int optionCount;
 
   public OpenQuestion() {}
@@ -27,6 +30,21 @@ public final class OpenQuestion {
 
   public boolean isOpen() {
     return open.get();
+  }
+
+  /// Whether the status and the verdicts on a partition's sides are hidden. They are hidden while a
+  /// question is open, and on the pages where they would give away a later one.
+  public ReadOnlyBooleanProperty statusHiddenProperty() {
+    return statusHidden.getReadOnlyProperty();
+  }
+
+  public boolean isStatusHidden() {
+    return statusHidden.get();
+  }
+
+  /// Returns the headline of the harm, if any, that the open lesson sees in `shown`.
+  public Optional<String> harm(ClusterSnapshot shown) {
+    return playing.flatMap(lesson -> lesson.harmIn(shown)).map(text -> text.in(Lessons.language()));
   }
 
   /// Whether the counter type and link faults are hidden. In a lesson that asks the user to find a
@@ -59,8 +77,8 @@ public final class OpenQuestion {
               page.isHunt() && progress.hasTaskLeft(lesson);
           case View.Closed _, View.Choice _ -> false;
         });
-    open.set(
-        setupHidden.get()
-            || (view instanceof View.Playing(_, var progress) && progress.phase() == Phase.ASKING));
+    playing = view instanceof View.Playing(var lesson, _) ? Optional.of(lesson) : Optional.empty();
+    open.set(setupHidden.get() || page.awaitsAnswer());
+    statusHidden.set(open.get() || page.hidesStatus());
   }
 }

@@ -25,6 +25,20 @@ public record ShownPage(View view) {
         : Optional.empty();
   }
 
+  /// Whether the furthest page has a question that is unanswered or still being set up.
+  boolean awaitsAnswer() {
+    return view instanceof View.Playing(var lesson, var progress)
+        && (progress.phase() == Phase.ASKING || progress.phase() == Phase.ENTERING)
+        && lesson.pages().get(progress.visits().size() - 1).task() instanceof Question;
+  }
+
+  /// Whether the furthest page hides the status for the sake of a later question.
+  boolean hidesStatus() {
+    return view instanceof View.Playing(var lesson, var progress)
+        && progress.hasTaskLeft(lesson)
+        && lesson.pages().get(progress.visits().size() - 1).hidesStatus();
+  }
+
   /// Returns the two halves into which the current task asks the user to split the cluster. The
   /// list is empty if the task asks for no such split. It is also empty in a challenge, where the
   /// halves would reveal the answer.

@@ -31,6 +31,7 @@ final class Lessons {
         LocalizedText.NONE,
         new Lesson.Setup(CounterRule.PN, 2, Topology.MESH, false, 0),
         List.of(pages),
+        List.of(),
         claims,
         List.of(),
         Lesson.Figure.GRAPH,
@@ -48,7 +49,9 @@ final class Lessons {
   static Page turn(Expression goal, Command... solution) {
     var hints = List.of(words("Look."), words("Look there."), words("Do that."));
     return page(
-        List.of(), Expression.ALWAYS, new Task.Turn(goal, hints, List.of(solution), List.of()));
+        List.of(),
+        Expression.ALWAYS,
+        new Task.Turn(goal, hints, List.of(solution), List.of(), List.of()));
   }
 
   static LocalizedText words(String english) {
