@@ -114,6 +114,30 @@ public final class PixelSurface implements Surface {
   }
 
   @Override
+  public void wedge(double x, double y, double radius, double from, double to, int argb) {
+    var cx = x * scale;
+    var cy = y * scale;
+    var outer = radius * scale + 0.5;
+    // In a frame whose first axis halves the wedge, both straight edges are the same line.
+    var middleX = Math.sin(Math.PI * (from + to));
+    var middleY = -Math.cos(Math.PI * (from + to));
+    var sin = Math.sin(Math.PI * (to - from));
+    var cos = Math.cos(Math.PI * (to - from));
+    for (int py = top(cy - outer), endY = bottom(cy + outer); py < endY; py++) {
+      var dy = py + 0.5 - cy;
+      for (int px = left(cx - outer), endX = right(cx + outer); px < endX; px++) {
+        var dx = px + 0.5 - cx;
+        var outside =
+            Math.abs(dx * middleY - dy * middleX) * cos - (dx * middleX + dy * middleY) * sin;
+        var within = to - from >= 1 ? 1 : 0.5 - outside;
+        if (within > 0) {
+          blend(py * width + px, argb, Math.min(within, outer - Math.sqrt(dx * dx + dy * dy)));
+        }
+      }
+    }
+  }
+
+  @Override
   public void diamond(double x, double y, double radius, int argb) {
     var cx = x * scale;
     var cy = y * scale;

@@ -20,6 +20,9 @@ public interface Surface {
   /// Draws the outline of a circle. `radius` is measured to the middle of the stroke.
   void ring(double x, double y, double radius, double thickness, int argb);
 
+  /// Fills a sector of a circle. `from` and `to` are fractions of a turn, clockwise from the top.
+  void wedge(double x, double y, double radius, double from, double to, int argb);
+
   void diamond(double x, double y, double radius, int argb);
 
   /// Fills a triangle whose base is centred on a point and whose tip is (`dx`, `dy`) from there.

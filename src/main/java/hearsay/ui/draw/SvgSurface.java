@@ -35,6 +35,19 @@ public final class SvgSurface implements Surface {
     circle(x, y, radius).paint("fill", 0).stroke(thickness, argb, List.of()).end();
   }
 
+  @Override
+  public void wedge(double x, double y, double radius, double from, double to, int argb) {
+    var path = new StringBuilder("M" + number(x) + " " + number(y));
+    // One SVG arc cannot be a full circle, so the rim has two.
+    var arc = "A%s %s 0 0 1 ".formatted(number(radius), number(radius));
+    for (var i = 0; i <= 2; i++) {
+      var angle = 2 * Math.PI * (from + i * (to - from) / 2);
+      path.append(i == 0 ? "L" : arc).append(number(x + radius * Math.sin(angle)));
+      path.append(' ').append(number(y - radius * Math.cos(angle)));
+    }
+    path(path + "Z").paint("fill", argb).end();
+  }
+
   private SvgSurface circle(double x, double y, double radius) {
     out.append("<circle");
     return number("cx", x).number("cy", y).number("r", radius);

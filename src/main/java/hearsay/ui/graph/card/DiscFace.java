@@ -5,19 +5,25 @@ import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardTitles;
+import hearsay.ui.graph.model.Slice;
 import hearsay.ui.graph.style.Styles;
+import java.util.List;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import javafx.scene.shape.Arc;
+import javafx.scene.shape.ArcType;
 import javafx.util.Duration;
 
 /// A node drawn as a clickable disc. Depending on its size, the disc shows the node's name and
-/// value, only the value, or nothing. A crashed node shows a cross.
+/// value, only the value, or nothing, on top of its [Slice]s. A crashed node shows a cross.
 final class DiscFace implements CardFace {
   private static final int MOST_DIGITS = 3;
 
@@ -31,11 +37,16 @@ final class DiscFace implements CardFace {
   private final Label value = Styles.styled(new Label(), "disc-value");
   private final Region down = Styles.styled(new Region(), "down-sign");
 
+  private final Pane pie = new Pane();
+  private List<Slice> slices = List.of();
+  private double radius;
+
   DiscFace(String node, Runnable open) {
     value.setId("value-" + node);
     var labels = new VBox(name, value, down);
     labels.setAlignment(Pos.CENTER);
-    disc.setGraphic(labels);
+    pie.setMouseTransparent(true);
+    disc.setGraphic(new StackPane(pie, labels));
     disc.setId("open-" + node);
     disc.getStyleClass().setAll("disc");
     disc.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
@@ -65,6 +76,27 @@ final class DiscFace implements CardFace {
     Visibility.set(value, !model.isDown() && valueSize > 0);
     Visibility.set(down, model.isDown());
     disc.setAccessibleText(model.accessibleText());
+    if (!model.slices().equals(slices) || radius != metrics.width() / 2) {
+      slices = model.slices();
+      radius = metrics.width() / 2;
+      drawPie(valueSize > 0);
+    }
+  }
+
+  private void drawPie(boolean hasText) {
+    pie.setPrefSize(2 * radius, 2 * radius);
+    pie.getChildren().clear();
+    for (var slice : slices) {
+      var start = 90 - 360 * slice.to();
+      var arc = new Arc(radius, radius, radius, radius, start, 360 * (slice.to() - slice.from()));
+      arc.setType(ArcType.ROUND);
+      StateCell.colour(Styles.styled(arc, "slice"), slice.colour());
+      pie.getChildren().add(arc);
+    }
+    if (hasText && !slices.isEmpty()) {
+      var inner = PaintedDisc.CORE * radius;
+      pie.getChildren().add(Styles.styled(new Arc(radius, radius, inner, inner, 0, 360), "core"));
+    }
   }
 
   /// Returns the font size at which the value fits on the disc, or 0 if it would be illegible.

@@ -2,7 +2,6 @@ package hearsay.ui.graph.card;
 
 import hearsay.base.text.Language;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.geometry.Box;
@@ -33,9 +32,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The control for one node: a [CardFace] plus the badges on its edges.
 public final class NodeCard extends Region {
-  /// The pseudo-class of a node that is ahead of its peers. Unlike a style class, a pseudo-class
-  /// can change without making JavaFX match the CSS selectors again.
-  private static final PseudoClass FRONT = PseudoClass.getPseudoClass("front");
+  /// The pseudo-class of a node with unconfirmed updates. Unlike a style class, a pseudo-class can
+  /// change without making JavaFX match the CSS selectors again.
+  private static final PseudoClass UNCONFIRMED = PseudoClass.getPseudoClass("unconfirmed");
 
   private final ObservableValue<ClusterSnapshot> snapshots;
   private final OperationCommands operations;
@@ -43,7 +42,6 @@ public final class NodeCard extends Region {
   private final SelectionState selectionState;
   private final String name;
   private final Runnable open;
-  private final Label letter = Styles.styled(new Label(), "letter");
   private final Label line = Styles.styled(new Label(), "happening");
   private final Label badge = Styles.styled(new Label(), "badge");
   private final Region highlight = Styles.styled(new Region(), "light");
@@ -84,11 +82,11 @@ public final class NodeCard extends Region {
     line.setId("happening-" + name);
     badge.setId("badge-" + name);
     highlightBadge.setId("light-" + name);
-    for (var decoration : List.of(letter, line, badge, highlight, highlightBadge)) {
+    for (var decoration : List.of(line, badge, highlight, highlightBadge)) {
       decoration.setManaged(false);
       decoration.setMouseTransparent(true);
     }
-    getChildren().addAll(highlight, letter, line, badge, highlightBadge);
+    getChildren().addAll(highlight, line, badge, highlightBadge);
     Visibility.detachWhileHidden(getChildren());
   }
 
@@ -113,7 +111,10 @@ public final class NodeCard extends Region {
       setStyle(Styles.fontSize(size.em()));
       needsCss = true;
     }
-    needsCss |= shown == null || !shown.state().equals(next.state());
+    needsCss |=
+        shown == null
+            || !shown.state().equals(next.state())
+            || !shown.slices().equals(next.slices());
     shown = next;
     metrics = size;
     locale = language;
@@ -161,7 +162,7 @@ public final class NodeCard extends Region {
     Styles.toggle(this, "dense", size.fit() == CardFit.DENSE);
     Styles.toggle(this, "small", size.size() == CardSize.SMALL);
     Styles.toggle(this, "dot", size.size() == CardSize.DOT);
-    pseudoClassStateChanged(FRONT, next.isAhead());
+    pseudoClassStateChanged(UNCONFIRMED, next.hasUnconfirmed());
     Styles.toggle(this, "crashed", next.isDown());
     Styles.toggle(this, "failed", next.lifecycle() == NodeSnapshot.Lifecycle.FAILED);
     Styles.toggle(this, "foreign", next.isExternal());
@@ -174,12 +175,13 @@ public final class NodeCard extends Region {
     Styles.toggle(this, "refused", next.lineKind() == CardModel.LineKind.REFUSAL);
     StateCell.colour(this, Replicas.colour(next.title()));
     var isDot = size.size() == CardSize.DOT;
-    letter.setText(next.group() < 0 ? "" : Group.letter(next.group()));
-    letter.setVisible(next.group() >= 0 && (!isDot || size.fit() == CardFit.ROOMY));
     if (isDot) {
       badge.setText(next.armed() == 0 ? "" : next.armed() > 0 ? "+1" : "−1");
-    } else {
+    } else if (next.armed() != 0 || next.hasLost()) {
       badge.setText(next.armed() != 0 ? next.armedText() : next.lostText());
+    } else {
+      // Small cards stand so close that this badge would hit the request of the card above.
+      badge.setText(size.size() == CardSize.FULL ? next.unconfirmedText() : "");
     }
     badge.setVisible(!badge.getText().isEmpty());
     showHighlight(next.highlight(), isDot);
@@ -237,11 +239,7 @@ public final class NodeCard extends Region {
     var em = metrics.em();
     face.node().resizeRelocate(0, 0, getWidth(), getHeight());
     // Children added since the last CSS pass need styles; text changes alone do not.
-    if (needsCss
-        || letter.isVisible()
-        || line.isVisible()
-        || badge.isVisible()
-        || highlightBadge.isVisible()) {
+    if (needsCss || line.isVisible() || badge.isVisible() || highlightBadge.isVisible()) {
       applyCss();
       needsCss = false;
     }
@@ -250,10 +248,6 @@ public final class NodeCard extends Region {
     }
     if (line.isVisible()) {
       center(line, getHeight(), 0.2);
-    }
-    if (letter.isVisible()) {
-      letter.autosize();
-      letter.relocate(Math.rint(-0.6 * letter.getWidth()), Math.rint(-0.6 * letter.getHeight()));
     }
     var edge = 0.28 * em;
     highlight.resizeRelocate(-edge, -edge, getWidth() + 2 * edge, getHeight() + 2 * edge);

@@ -1,6 +1,7 @@
 package hearsay.ui.graph.card;
 
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
@@ -9,13 +10,30 @@ import hearsay.ui.graph.model.CardHighlight;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardSize;
+import hearsay.ui.graph.model.Slice;
+import java.util.List;
 
 /// A node disc that looks like [DiscFace] but is painted as pixels, because controls are too slow
 /// for large clusters. [CardModel] documents the record components.
 ///
 /// @param valueSize the font size of the value; 0 if the disc is too small to show it
 record PaintedDisc(
-    String name, Box box, String value, double valueSize, boolean isAhead, boolean isArmed) {
+    String name,
+    Box box,
+    String value,
+    double valueSize,
+    List<Slice> slices,
+    boolean hasUnconfirmed,
+    boolean isArmed) {
+  /// The radius within which slices are paler, so that text is legible, as a fraction of the
+  /// disc's.
+  static final double CORE = 0.78;
+
+  private static final double CORE_OPACITY = 0.62;
+
+  /// The number of dashes in the ring that marks unconfirmed updates.
+  private static final int DASHES = 10;
+
   /// The outline width in pixels.
   private static final double LINE = 1.5;
 
@@ -42,25 +60,33 @@ record PaintedDisc(
         box,
         card.value(),
         DiscFace.valueSize(card, metrics),
-        card.isAhead(),
+        card.slices(),
+        card.hasUnconfirmed(),
         card.armed() != 0);
   }
 
   void paint(Surface surface, Palette palette, boolean isAgreed) {
     var at = box.center();
     var radius = box.width() / 2;
-    var face =
-        isAhead ? palette.ink() : isAgreed && valueSize == 0 ? palette.good() : palette.surface();
-    var line = isAhead ? face : palette.muted();
-    var ink = isAhead ? palette.surface() : palette.ink();
     if (isArmed) {
       surface.disc(at.x(), at.y(), radius + RING, palette.accent());
     }
-    surface.disc(at.x(), at.y(), radius, line);
-    if (line != face) {
-      surface.disc(at.x(), at.y(), radius - LINE, face);
+    for (var i = 0.0; hasUnconfirmed && i < DASHES; i++) {
+      surface.wedge(at.x(), at.y(), radius + RING, i / DASHES, (i + 0.6) / DASHES, palette.cut());
+    }
+    surface.disc(at.x(), at.y(), radius, palette.muted());
+    var face = isAgreed && valueSize == 0 ? palette.good() : palette.surface();
+    surface.disc(at.x(), at.y(), radius - LINE, face);
+    for (var slice : slices) {
+      var colour = slice.colour() < 0 ? palette.ink() : palette.node(slice.colour());
+      surface.wedge(at.x(), at.y(), radius, slice.from(), slice.to(), colour);
     }
     if (valueSize > 0) {
+      if (!slices.isEmpty()) {
+        var core = Argb.faded(face, hasUnconfirmed ? 1 : CORE_OPACITY);
+        surface.disc(at.x(), at.y(), CORE * radius, core);
+      }
+      var ink = hasUnconfirmed ? palette.cutText() : palette.ink();
       var baseline = at.y() + BASE_LINE * valueSize;
       surface.text(value, at.x(), baseline, Surface.Anchor.MIDDLE, valueSize, true, ink);
     }

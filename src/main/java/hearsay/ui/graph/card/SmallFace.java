@@ -19,7 +19,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// A compact card with name, value, buttons and entries. A crashed node shows a restart button.
+/// A compact card with name, version, value, buttons and entries. A crashed node shows a restart
+/// button.
 final class SmallFace implements CardFace {
   private static final Texts TEXTS = Texts.of(SmallFace.class);
 
@@ -27,6 +28,9 @@ final class SmallFace implements CardFace {
 
   private static final int NAME_CHARACTERS = 6;
 
+  private static final double VERSION_CHARACTER_EM = 0.56;
+
+  private final Label version = Styles.styled(new Label(), "version");
   private final HBox buttons = Styles.styled(new HBox(), "buttons");
   private final Label name = Styles.styled(new Label(), "name", "name-chip");
   private final Region down = Styles.styled(new Region(), "down-sign");
@@ -58,8 +62,11 @@ final class SmallFace implements CardFace {
     var header =
         Styles.styled(new HBox(name, value, buttons, restart, new CardMenuButton(node)), "header");
     header.setAlignment(Pos.CENTER);
+    var foot = new HBox(version, entries);
+    foot.setAlignment(Pos.CENTER_LEFT);
+    Tooltips.install(version, () -> TEXTS.get("version.tip"));
     VBox.setVgrow(header, Priority.ALWAYS);
-    box.getChildren().addAll(header, entries);
+    box.getChildren().addAll(header, foot);
   }
 
   @Override
@@ -71,7 +78,11 @@ final class SmallFace implements CardFace {
   public void show(CardModel model, CardMetrics metrics) {
     name.setText(model.shortTitle(NAME_CHARACTERS));
     var em = metrics.em();
-    entries.show(model.state(), Math.floor(metrics.width() - 0.7 * em), Math.rint(1.75 * em));
+    var versionWidth = Math.ceil(em * (0.2 + VERSION_CHARACTER_EM * model.version().length()));
+    version.setText(model.version());
+    version.setMinWidth(versionWidth);
+    entries.show(
+        model.state(), Math.floor(metrics.width() - 0.7 * em - versionWidth), Math.rint(1.75 * em));
     Visibility.set(entries, !model.state().cells().isEmpty());
     value.show(model.value());
     Visibility.set(

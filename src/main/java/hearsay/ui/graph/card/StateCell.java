@@ -29,7 +29,8 @@ final class StateCell extends Region {
 
   /// Estimates the ratio of width to height at which the texts fit without shrinking.
   static double aspect(String label, String figure) {
-    return 0.14 + 0.66 * Math.max(LABEL_FONT * label.length(), FIGURE_FONT * figure.length());
+    var characters = label.length() - (label.endsWith("′") ? 0.6 : 0);
+    return 0.14 + 0.66 * Math.max(LABEL_FONT * characters, FIGURE_FONT * figure.length());
   }
 
   /// Sets the style class that gives `node` a node colour. A negative index removes the class.
@@ -43,6 +44,7 @@ final class StateCell extends Region {
   void show(CardCell cell, String shortLabel, double textScale, boolean isSegment) {
     colour(this, cell.colour());
     Styles.toggle(this, "zero", cell.colour() == CardCell.EMPTY);
+    Styles.toggle(this, "unconfirmed", cell.isUnconfirmed());
     Styles.toggle(this, "segment", isSegment);
     pseudoClassStateChanged(CHANGED, cell.isChanged());
     show(label, shortLabel, textScale * LABEL_FONT);

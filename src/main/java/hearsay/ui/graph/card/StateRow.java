@@ -14,11 +14,17 @@ import org.jspecify.annotations.Nullable;
 /// A node's state, drawn as a row of cells or, if those would be illegible, as a stacked bar.
 final class StateRow extends Pane {
   private static final Texts TEXTS = Texts.of(StateRow.class);
+  private static final Texts STATE = Texts.of(StateRow.class, "state");
 
   /// The gaps between cells without and with a plus sign, as fractions of the row's height.
   private static final double GAP = 0.07;
 
   private static final double PLUS_GAP = 0.24;
+
+  private static final double MIN_PLUS_GAP = 0.18;
+
+  /// The factor by which text may shrink before the plus signs are left out.
+  private static final double MIN_PLUS_SCALE = 0.85;
 
   /// The factor by which text may shrink before the row becomes a bar.
   private static final double MIN_SCALE = 0.45;
@@ -34,9 +40,9 @@ final class StateRow extends Pane {
   }
 
   private String explanation() {
-    return shown != null && shown.form() == CardState.Form.PAIR
-        ? TEXTS.get("pair.tip")
-        : TEXTS.get("entries.tip");
+    return shown == null || shown.form() != CardState.Form.PROGRESS
+        ? TEXTS.get("entries.tip") + "\n" + STATE.get("entries.tip")
+        : STATE.get("progress.tip");
   }
 
   void show(CardState state, double width, double height) {
@@ -51,12 +57,13 @@ final class StateRow extends Pane {
     Arrays.setAll(needed, i -> height * StateCell.aspect(labels.get(i), cells.get(i).figure()));
     var total = Arrays.stream(needed).sum();
     var gaps = cells.size() - 1;
-    var hasPlus = state.form() == CardState.Form.SUM && total + gaps * PLUS_GAP * height <= width;
-    var gap = (hasPlus || state.form() == CardState.Form.PAIR ? PLUS_GAP : GAP) * height;
+    var hasPlus =
+        state.form() == CardState.Form.SUM
+            && MIN_PLUS_SCALE * total + gaps * MIN_PLUS_GAP * height <= width;
+    var room = (width - total) / Math.max(1, gaps) / height;
+    var gap = (hasPlus ? Math.clamp(room, MIN_PLUS_GAP, PLUS_GAP) : GAP) * height;
     var scale = Math.min(1, (width - gaps * gap) / total);
-    var isBar =
-        state.form() == CardState.Form.BAR
-            || (state.form() == CardState.Form.SUM && scale < MIN_SCALE);
+    var isBar = state.form() != CardState.Form.SUM || scale < MIN_SCALE;
     var spare = (width - gaps * gap - scale * total) / cells.size();
     var updates = Math.max(1, cells.stream().mapToDouble(CardCell::updates).sum());
     setCellCount(cells.size());
@@ -76,9 +83,6 @@ final class StateRow extends Pane {
   private static List<String> shortLabels(CardState state) {
     var labels = state.cells().stream().map(CardCell::label).toList();
     var width = CardTitles.MIN_WIDTH;
-    if (state.form() == CardState.Form.PAIR) {
-      return labels;
-    }
     var tooLong = labels.stream().filter(label -> label.length() > width).toList();
     var shortened = ShortNames.of(tooLong, width, name -> ShortNames.withoutMiddle(name, width));
     return labels.stream().map(label -> shortened.getOrDefault(label, label)).toList();

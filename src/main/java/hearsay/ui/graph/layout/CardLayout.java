@@ -39,7 +39,8 @@ public final class CardLayout {
 
   private static final double MAX_SMALL_COVERAGE = 0.40;
 
-  /// Clusters of up to this size always show names on discs, because the narration uses the names.
+  /// Clusters of up to this size accept a smaller font to keep their + buttons or, on discs, their
+  /// names, which the narration uses.
   private static final int MAX_ALWAYS_NAMED = 12;
 
   private static final double SMALLEST_NAME = 12;
@@ -119,7 +120,7 @@ public final class CardLayout {
     var small = steps(text.preferred(), text.smallest(), 0.96).mapToObj(CardMetrics::small);
     var least =
         Stream.of(CardMetrics.small(smallestOfFew(text)))
-            .filter(metrics -> count <= FEW && metrics.em() < text.smallest());
+            .filter(metrics -> count <= MAX_ALWAYS_NAMED && metrics.em() < text.smallest());
     var discs =
         steps(3.7 * text.preferred(), SMALLEST_DISC, 0.95)
             .mapToObj(diameter -> CardMetrics.dot(diameter, name));

@@ -1,8 +1,8 @@
 package hearsay.ui.graph.model;
 
-/// One cell of the state on a card: a PN-counter entry, or half of a (version, value) pair.
+/// One cell of the state on a card: a PN-counter entry, or a segment of a progress bar.
 ///
-/// @param figure for example "3", "3−1" with a decrement, or "3 → 1" for an overwritten number
+/// @param figure for example "3", or "3−1" with a decrement
 /// @param colour the index of a node colour, or [#EMPTY] or [#NEUTRAL]
 /// @param updates the number of updates in an entry, which is its share of a stacked bar
 /// @param isPointedAt whether a lesson points at the cell
@@ -12,6 +12,7 @@ public record CardCell(
     int colour,
     double updates,
     boolean isChanged,
+    boolean isUnconfirmed,
     boolean isPointedAt) {
   /// The colour of an entry without updates.
   public static final int EMPTY = -1;

@@ -6,6 +6,7 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.graph.style.AddressText;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -14,14 +15,15 @@ import java.util.stream.Stream;
 /// @param title the display name
 /// @param titles the titles of all cards, used to abbreviate this one unambiguously
 /// @param version for example "v5"; empty if the state is unknown
-/// @param state the entries or the versioned pair; without cells if they are unknown
-/// @param isAhead whether the node has every update of its group while other members do not
+/// @param state the entries; without cells if they are unknown or the counter has none
+/// @param slices the updates that this node has and another running node lacks
+/// @param unconfirmed the updates in the node's state that are on fewer than W replicas
 /// @param line the latest request, event or rejection, or the time until the next round
 /// @param recoveryText what a crashed node will recover, or why an external node counts as gone;
 ///   else empty
 /// @param group the index of the node's side of a partition; -1 if there is no partition
 /// @param armed the amount of the queued update; 0 for none
-/// @param lost the node's lost updates
+/// @param lost the node's lost updates, without those that were never confirmed
 /// @param isPast whether the card shows history, which disables its buttons
 public record CardModel(
     String name,
@@ -30,7 +32,8 @@ public record CardModel(
     String value,
     String version,
     CardState state,
-    boolean isAhead,
+    List<Slice> slices,
+    Tally unconfirmed,
     String line,
     LineKind lineKind,
     String recoveryText,
@@ -43,6 +46,7 @@ public record CardModel(
     boolean isPast,
     CardHighlight highlight) {
   private static final Texts TEXTS = Texts.of(CardModel.class);
+  private static final Texts STATE = Texts.of(CardModel.class, "state");
 
   /// The content of the status line at the bottom of a card.
   public enum LineKind {
@@ -72,7 +76,8 @@ public record CardModel(
         value,
         version,
         state,
-        isAhead,
+        slices,
+        unconfirmed,
         isRound ? "" : line,
         isRound ? LineKind.EVENT : lineKind,
         recoveryText,
@@ -86,7 +91,8 @@ public record CardModel(
         highlight);
   }
 
-  /// A copy that hides lost updates and recovery text, so as not to reveal a lesson's answer.
+  /// A copy that hides slices, lost updates and recovery text, so as not to reveal a lesson's
+  /// answer.
   public CardModel withoutConclusions() {
     return new CardModel(
         name,
@@ -94,8 +100,9 @@ public record CardModel(
         titles,
         value,
         version,
-        state,
-        isAhead,
+        state.form() == CardState.Form.PROGRESS ? CardState.NONE : state,
+        List.of(),
+        unconfirmed,
         line,
         lineKind,
         isDown() ? "" : recoveryText,
@@ -159,6 +166,15 @@ public record CardModel(
     return hasLost() ? TEXTS.get("lost", NodeNames.signed(lost)) : "";
   }
 
+  public boolean hasUnconfirmed() {
+    return !unconfirmed.equals(Tally.ZERO);
+  }
+
+  /// The badge text for unconfirmed updates, such as "+2 unconfirmed"; empty if there are none.
+  public String unconfirmedText() {
+    return hasUnconfirmed() ? STATE.get("unconfirmed", NodeNames.signed(unconfirmed)) : "";
+  }
+
   private static String signed(int amount) {
     return amount > 0 ? "+" + amount : "−" + -amount;
   }
@@ -177,6 +193,7 @@ public record CardModel(
                 group < 0 ? "" : TEXTS.get("spoken.side", Group.letter(group)),
                 armedText(),
                 lostText(),
+                unconfirmedText(),
                 highlight.text(),
                 line)
             .filter(part -> !part.isEmpty())

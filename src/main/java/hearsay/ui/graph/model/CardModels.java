@@ -2,9 +2,9 @@ package hearsay.ui.graph.model;
 
 import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterState;
-import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
@@ -13,12 +13,12 @@ import hearsay.journal.verdict.Verdict;
 import hearsay.ui.graph.style.AddressText;
 import hearsay.ui.graph.style.NumberText;
 import hearsay.ui.model.entry.Replicas;
+import hearsay.ui.model.entry.Unconfirmed;
 import java.math.BigInteger;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// A factory that builds the [CardModel] of every node from a snapshot.
 public final class CardModels {
   private static final Texts TEXTS = Texts.of(CardModels.class);
+  private static final Texts STATE = Texts.of(CardModels.class, "state");
 
   /// The link latency below which anti-entropy rounds are too frequent for a countdown.
   private static final long SLOW_HOP_NANOS = 300_000_000;
@@ -89,8 +90,9 @@ public final class CardModels {
     if (groups.size() > 1) {
       groups.forEach(group -> group.members().forEach(node -> groupOf.put(node, group.index())));
     }
-    // Use connectivity, not the displayed sides: after a heal, all receive the same updates.
-    var front = nodesAhead(snapshot, snapshot.groups());
+    var isHidden = uiState.marks().isStateHidden();
+    var pies = isHidden ? Map.<StateHash, List<Slice>>of() : Slice.of(snapshot);
+    var unconfirmed = isHidden ? Unconfirmed.NONE : Unconfirmed.of(snapshot);
     // After convergence, a countdown is useless and would keep the cards repainting.
     var rounds = snapshot.isAgreed() ? Set.<String>of() : rounds(snapshot);
     var models = HashMap.<String, CardModel>newHashMap(apart.size());
@@ -106,6 +108,11 @@ public final class CardModels {
         new CardTitles(apart.stream().map(node -> snapshot.displayName(node.name())).toList());
     for (var node : apart) {
       var line = line(snapshot, node, uiState, rounds, clusterNanos);
+      if (!isHidden && (line.text().isEmpty() || line.kind() == CardModel.LineKind.CHANGE)) {
+        line = stateNote(node, replicas, uiState.marks()).orElse(line);
+      }
+      var slices =
+          node.isRunning() ? pies.getOrDefault(node.state().hash(), List.of()) : List.<Slice>of();
       var isStateKnown = node.hasKnownValue() && !node.isTraced();
       models.put(
           node.name(),
@@ -119,8 +126,9 @@ public final class CardModels {
               isStateKnown
                   ? "v" + numbers.computeIfAbsent(node.shownVersion(), NumberText::of)
                   : "",
-              CardState.of(node, replicas, uiState.marks()),
-              front.contains(node.name()),
+              CardState.of(node, replicas, unconfirmed, slices, uiState.marks()),
+              slices,
+              node.isRunning() ? unconfirmed.in(node.state()) : Tally.ZERO,
               line.text(),
               line.kind(),
               snapshot.isGone(node)
@@ -130,7 +138,7 @@ public final class CardModels {
               node.lifecycle(),
               snapshot.isPaused(),
               uiState.armed(node.name()),
-              node.lost(),
+              Unconfirmed.confirmedLoss(snapshot, node),
               node.name().equals(uiState.selected()),
               uiState.isPast(),
               highlights.of(node.name())));
@@ -138,31 +146,19 @@ public final class CardModels {
     return models;
   }
 
-  private static Set<String> nodesAhead(ClusterSnapshot snapshot, List<Group> groups) {
-    var front = new HashSet<String>();
-    for (var group : groups) {
-      var members = group.members().stream().flatMap(name -> snapshot.node(name).stream()).toList();
-      var most = members.stream().max(Comparator.comparing(CardModels::version)).orElse(null);
-      if (most != null
-          && members.stream().anyMatch(node -> !node.state().hash().equals(most.state().hash()))
-          && members.stream().allMatch(node -> covers(most.state(), node.state()))) {
-        members.stream()
-            .filter(node -> version(node).equals(version(most)))
-            .forEach(node -> front.add(node.name()));
-      }
+  /// Names the pair that a message has just overwritten, or explains a node's new, unused entry.
+  private static Optional<CardLine> stateNote(
+      NodeSnapshot node, Replicas replicas, CardMarks marks) {
+    var note = "";
+    if (marks.earlierStates().get(node.name()) instanceof VersionedCounter old
+        && !node.updatedBy().isEmpty()) {
+      note = STATE.get("replaced", NumberText.of(old.version()), NumberText.of(old.value()));
+    } else if (node.isRunning() && replicas.isUnusedAfterRestart(node)) {
+      note = STATE.get("restarted", replicas.label(node.actor()), node.name());
     }
-    return front;
-  }
-
-  /// Whether `most` includes every update in `other`; always true for versioned counters.
-  private static boolean covers(CounterState most, CounterState other) {
-    return !(most instanceof PnCounter entries && other instanceof PnCounter others)
-        || entries.hash().equals(others.hash())
-        || entries.covers(others);
-  }
-
-  private static BigInteger version(NodeSnapshot node) {
-    return node.state().version();
+    return note.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new CardLine(note, CardModel.LineKind.EVENT));
   }
 
   private static CardLine line(

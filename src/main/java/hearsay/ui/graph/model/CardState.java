@@ -1,24 +1,22 @@
 package hearsay.ui.graph.model;
 
-import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
-import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.graph.style.NumberText;
 import hearsay.ui.model.entry.Entry;
 import hearsay.ui.model.entry.EntryStyle;
 import hearsay.ui.model.entry.Replicas;
+import hearsay.ui.model.entry.Unconfirmed;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /// A node's state as its card draws it.
 public record CardState(Form form, List<CardCell> cells) {
-  private static final Texts TEXTS = Texts.of(CardState.class);
-
   static final CardState NONE = new CardState(Form.SUM, List.of());
 
   public enum Form {
@@ -26,32 +24,42 @@ public record CardState(Form form, List<CardCell> cells) {
     SUM,
     /// Too many entries for a row.
     BAR,
-    /// A versioned counter.
-    PAIR
+    /// The node's [Slice]s in a bar, in a cluster too large for entries.
+    PROGRESS
   }
 
-  static CardState of(NodeSnapshot node, Replicas replicas, CardMarks marks) {
-    var state = node.state();
+  static CardState of(
+      NodeSnapshot node,
+      Replicas replicas,
+      Unconfirmed unconfirmed,
+      List<Slice> slices,
+      CardMarks marks) {
     // An external node may report a value without sending the entries that add up to it.
     if (marks.isStateHidden()
-        || replicas.style() == EntryStyle.DOT
+        || !(node.state() instanceof PnCounter state)
         || !node.hasKnownValue()
         || !node.shownHash().equals(state.hash())) {
       return NONE;
     }
-    var before = marks.earlierStates().getOrDefault(node.name(), state);
-    if (state instanceof VersionedCounter) {
-      return pair(before, state);
+    if (replicas.style() == EntryStyle.DOT) {
+      return node.isRunning() ? progress(slices) : NONE;
     }
-    var old = PnOperations.of(before);
+    var old = PnOperations.of(marks.earlierStates().getOrDefault(node.name(), state));
     return new CardState(
         replicas.style() == EntryStyle.ROW ? Form.SUM : Form.BAR,
         replicas.row(state).stream()
-            .map(entry -> cell(entry, old.tally(entry.actor()), marks.pointedAt()))
+            .map(
+                entry ->
+                    cell(
+                        entry,
+                        old.tally(entry.actor()),
+                        unconfirmed.in(state, entry.actor()),
+                        marks.pointedAt()))
             .toList());
   }
 
-  private static CardCell cell(Entry entry, Tally before, Set<String> pointedAt) {
+  private static CardCell cell(
+      Entry entry, Tally before, Tally unconfirmed, Set<String> pointedAt) {
     return new CardCell(
         entry.label(),
         NumberText.of(BigInteger.valueOf(entry.increments()))
@@ -61,22 +69,24 @@ public record CardState(Form form, List<CardCell> cells) {
         entry.isEmpty() ? CardCell.EMPTY : entry.colour(),
         (double) entry.increments() + entry.decrements(),
         !before.equals(new Tally(entry.increments(), entry.decrements())),
+        !unconfirmed.equals(Tally.ZERO),
         pointedAt.contains(entry.actor().name()));
   }
 
-  private static CardState pair(CounterState before, CounterState now) {
-    var isChanged = !before.equals(now);
-    var version = overwritten(before.version(), now.version(), isChanged);
-    var value = overwritten(before.value(), now.value(), isChanged);
-    return new CardState(
-        Form.PAIR,
-        List.of(
-            new CardCell(TEXTS.get("pair.version"), version, CardCell.NEUTRAL, 0, isChanged, false),
-            new CardCell(TEXTS.get("pair.value"), value, CardCell.NEUTRAL, 0, isChanged, false)));
+  private static CardState progress(List<Slice> slices) {
+    var cells = new ArrayList<CardCell>();
+    var end = 0.0;
+    for (var slice : slices) {
+      cells.add(segment(CardCell.EMPTY, slice.from() - end));
+      cells.add(segment(slice.colour(), slice.to() - slice.from()));
+      end = slice.to();
+    }
+    cells.add(segment(CardCell.EMPTY, 1 - end));
+    return new CardState(Form.PROGRESS, cells);
   }
 
-  private static String overwritten(BigInteger before, BigInteger now, boolean isChanged) {
-    return (isChanged ? NumberText.of(before) + " → " : "") + NumberText.of(now);
+  private static CardCell segment(int colour, double share) {
+    return new CardCell("", "", colour, share, false, false, false);
   }
 
   /// Lists the entries that include updates, such as "n1: 3, n2: 2−1".

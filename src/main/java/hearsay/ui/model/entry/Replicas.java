@@ -8,6 +8,7 @@ import hearsay.engine.node.BuggyState;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -118,6 +119,13 @@ public final class Replicas {
           case 2 -> "″";
           default -> "′" + index;
         };
+  }
+
+  /// Whether rows show a later incarnation of the node, such as n2′, that has made no update yet.
+  public boolean isUnusedAfterRestart(NodeSnapshot node) {
+    return incarnations.containsKey(node.actor())
+        && columns.contains(node.actor())
+        && PnOperations.of(node.state()).tally(node.actor()).equals(Tally.ZERO);
   }
 
   /// Returns the entries to draw for a node's state. In a row, every node has the same columns,

@@ -58,16 +58,6 @@ class StateRowTest {
   }
 
   @Test
-  void versionedCounterShowsThePairThatWasOverwritten() {
-    var versioned = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1);
-    versioned.click("n2", 1).click("n2", -1).tell("n2", "n1");
-
-    assertThat(draw(versioned, 0, Set.of()))
-        .map(cell -> text(cell, "figure"))
-        .containsExactly("1 → 2", "1 → 0");
-  }
-
-  @Test
   void lessonPointsAtTheNamedEntry() {
     assertThat(draw(story, 0, Set.of("n3")))
         .map(cell -> cell.lookup(".entry-pointer").isVisible())

@@ -21,48 +21,6 @@ class CardModelsTest {
   private static final CardModels.UiState NONE = CardModels.UiState.none(true, false);
 
   @Test
-  void nodeThatKnowsMostIsAheadUntilAllKnowIt() {
-    var world = GraphWorld.mesh(3);
-
-    assertThat(shown(world, NONE).values()).noneMatch(CardModel::isAhead);
-
-    world.click("n2");
-
-    assertThat(shown(world, NONE).get("n2").isAhead()).isTrue();
-    assertThat(shown(world, NONE).get("n1").isAhead()).isFalse();
-  }
-
-  @Test
-  void sidesThatAgreeAmongThemselvesHaveNobodyAhead() {
-    var world = GraphWorld.mesh(2).severBoth("n1", "n2").click("n2");
-
-    assertThat(shown(world, NONE).values()).noneMatch(CardModel::isAhead);
-  }
-
-  @Test
-  void sidesThatHaveMetHaveOneFront() {
-    var world =
-        GraphWorld.mesh(2).severBoth("n1", "n2").click("n2").heal("n1", "n2").heal("n2", "n1");
-    var now = world.snapshot();
-    assertThat(now.sides()).hasSize(2);
-
-    var cards =
-        CardModels.of(now, now.sides(), CollapsedNodes.NONE, NONE, Highlights.NONE, world.nowNanos);
-
-    assertThat(cards.values())
-        .filteredOn(CardModel::isAhead)
-        .map(CardModel::name)
-        .containsExactly("n2");
-  }
-
-  @Test
-  void nobodyIsAheadWhileEachLacksWhatAnotherKnows() {
-    var world = GraphWorld.mesh(3).click("n1").click("n1").click("n2");
-
-    assertThat(shown(world, NONE).values()).noneMatch(CardModel::isAhead);
-  }
-
-  @Test
   void equalStatesHaveEqualMarksAndOthersDoNot() {
     var world = GraphWorld.mesh(3).click("n2");
 
