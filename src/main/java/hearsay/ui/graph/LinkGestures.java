@@ -316,7 +316,7 @@ final class LinkGestures {
   private void click(Target target, Point mouse, boolean isShiftDown) {
     switch (target) {
       case Target.Nothing _ -> hitTester.clickBackground();
-      case Target.Dot(var dot) -> selectionState.selectionProperty().set(dot.frame());
+      case Target.Dot(var dot) -> selectionState.showDetails(dot.frame());
       case Target.LinkHit(var line, var action) -> {
         var direction = line.leavingNearer(mouse);
         if (action == ClickAction.ANSWER) {
@@ -326,7 +326,7 @@ final class LinkGestures {
         } else if (action == ClickAction.CUT) {
           links.toggle(line.pair());
         } else {
-          selectionState.selectionProperty().set(new Selection.Direction(direction));
+          selectionState.showDetails(new Selection.Direction(direction));
         }
       }
     }

@@ -17,8 +17,8 @@ import javafx.scene.layout.Region;
 public final class HistoryBanner extends HBox {
   private static final Texts TEXTS = Texts.of(HistoryBanner.class);
 
-  /// The banner's maximum width, as a fraction of its parent's width. The rest is left for the
-  /// graph legend.
+  /// The banner's maximum width, as a fraction of its parent's width. The rest is left for the top
+  /// node.
   private static final double MAX_WIDTH_FRACTION = 0.45;
 
   private static final String BEFORE_DATE = " · ";

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LinkVisibilityTest {
   @ParameterizedTest
   @ValueSource(doubles = {7, 16, 24})
-  void aLinkWithoutSocketsIsOpaqueAndFourPixelsWideOnAProjector(double em) {
+  void aLinkWithoutSocketsIsOpaqueAndTwoPixelsWideOnAProjector(double em) {
     var world = GraphWorld.mesh(2);
     var frame = DrawnLinks.of(world.snapshot(), world.plan(), List.of(), LinkFrames.Emphasis.NONE);
     var surface = new PixelSurface(1280, 650, 1);
@@ -29,7 +29,7 @@ class LinkVisibilityTest {
 
     var column = IntStream.range(0, 650).map(y -> surface.pixels()[y * 1280 + 640]).toArray();
     assertThat(column).contains(Palette.of(false).link());
-    assertThat(IntStream.of(column).map(pixel -> pixel >>> 24).sum() / 255.0).isGreaterThan(3.95);
+    assertThat(IntStream.of(column).map(pixel -> pixel >>> 24).sum() / 255.0).isBetween(1.95, 2.3);
   }
 
   @Test

@@ -11,7 +11,7 @@ import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What lies over the graph: the menu of partitions, the sheet, and the answer to "Why?".
+/// What lies over the graph: the menu of partitions and the sheet.
 class OverlaysOnScreenTest {
   @RegisterExtension
   private final LabOnScreen lab =
@@ -51,19 +51,5 @@ class OverlaysOnScreenTest {
 
     lab.until(() -> lab.isShown(GraphSymbol.NEWS.meaning()));
     assertThat(lab.isShown(GraphSymbol.REPAIR.meaning())).isFalse();
-  }
-
-  @Test
-  void legendAndCaptionMakeWayForWhyInsteadOfBeingCutInHalf() {
-    lab.robot().type(KeyCode.E, KeyCode.I, KeyCode.T);
-    lab.run(() -> lab.viewModel().choice().shape().setNodes(2));
-    lab.until(() -> lab.now().nodes().size() == 2 && lab.isShown(".legend"));
-
-    lab.click("#why");
-    lab.until(() -> lab.node(".legend").getOpacity() == 0);
-    assertThat(lab.isShown("#caption")).isFalse();
-
-    lab.click("#closeWhy");
-    lab.until(() -> lab.node(".legend").getOpacity() == 1);
   }
 }

@@ -29,7 +29,7 @@ public enum MessageShape {
   }
 
   /// Whether the purpose of such a message is to deliver state.
-  boolean transfersState() {
+  public boolean transfersState() {
     return this == DELTA || this == STATE;
   }
 

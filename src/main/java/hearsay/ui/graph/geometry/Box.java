@@ -7,6 +7,9 @@ import java.util.List;
 
 /// An axis-aligned rectangle whose top left corner is at (`x`, `y`).
 public record Box(double x, double y, double width, double height) {
+  /// An upper limit on the corner radius of a card, as a fraction of its shorter side.
+  private static final double CORNER = 0.25;
+
   public Box {
     require(width >= 0 && height >= 0, "the size must not be negative");
   }
@@ -78,13 +81,27 @@ public record Box(double x, double y, double width, double height) {
         height);
   }
 
-  /// The point where the line from the box's centre to `target` leaves the box. If `target` is
-  /// inside the box, the centre is returned.
+  /// The point where the line from the box's centre to `target` leaves the node drawn in the box: a
+  /// disc if the box is square, and otherwise a card with rounded corners. If `target` is inside
+  /// the box, the centre is returned.
   public Point exitToward(Point target) {
     var center = center();
     var dx = Math.abs(target.x() - center.x());
     var dy = Math.abs(target.y() - center.y());
     var fraction = Math.min(width / 2 / Math.max(dx, 1e-9), height / 2 / Math.max(dy, 1e-9));
-    return fraction >= 1 ? center : center.toward(target, fraction);
+    if (fraction >= 1) {
+      return center;
+    }
+    var radius = Math.min(width, height) * (width == height ? 0.5 : CORNER);
+    var cornerX = width / 2 - radius;
+    var cornerY = height / 2 - radius;
+    if (fraction * dx >= cornerX && fraction * dy >= cornerY) {
+      // The far intersection with the circle that rounds the corner.
+      var square = dx * dx + dy * dy;
+      var cross = dx * cornerY - dy * cornerX;
+      var root = Math.sqrt(Math.max(0, square * radius * radius - cross * cross));
+      fraction = (dx * cornerX + dy * cornerY + root) / square;
+    }
+    return center.toward(target, fraction);
   }
 }

@@ -105,13 +105,6 @@ public final class HullLayout {
     }
     var outlines = outlines(groups, plan);
     var taken = new ArrayList<>(around.notes());
-    if (plan.metrics().size() != CardSize.DOT) {
-      // Each card shows its side's letter on its top left corner.
-      var size = 1.4 * plan.metrics().em();
-      plan.boxes()
-          .values()
-          .forEach(card -> taken.add(Box.around(new Point(card.x(), card.y()), size, size)));
-    }
     var hulls = new ArrayList<Hull>();
     var edge = around.area().grown(areAllVisible(around) ? -EDGE : BEYOND);
     outlines.forEach(

@@ -1,6 +1,7 @@
 package hearsay.ui.graph.legend;
 
 import hearsay.base.text.Texts;
+import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.model.CardHighlight;
 import hearsay.ui.graph.model.Highlights;
 import javafx.geometry.Pos;
@@ -19,15 +20,12 @@ public final class HighlightLegend extends HBox {
     setId("light-legend");
     getStyleClass().add("light-legend");
     setAlignment(Pos.CENTER_LEFT);
-    setMouseTransparent(true);
-    setManaged(false);
-    setVisible(false);
+    Visibility.set(this, false);
   }
 
-  /// Updates the legend and returns whether its content changed.
-  public boolean show(Highlights highlights) {
+  public void show(Highlights highlights) {
     if (highlights.legend().equals(shown.legend()) && highlights.hops() == shown.hops()) {
-      return false;
+      return;
     }
     shown = highlights;
     var title = new Label(highlights.legend());
@@ -37,8 +35,7 @@ public final class HighlightLegend extends HBox {
       getChildren().add(sign(hop));
     }
     getChildren().add(new Label(TEXTS.get("lights_off")));
-    setVisible(!highlights.legend().isEmpty());
-    return true;
+    Visibility.set(this, !highlights.legend().isEmpty());
   }
 
   private static Node sign(int hop) {

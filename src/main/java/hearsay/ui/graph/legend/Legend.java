@@ -1,116 +1,112 @@
 package hearsay.ui.graph.legend;
 
+import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.ui.control.Visibility;
+import hearsay.ui.graph.legend.SeenSymbols.Symbol;
 import hearsay.ui.graph.style.Styles;
 import hearsay.ui.model.entry.EntryStyle;
 import hearsay.ui.model.entry.Replicas;
-import javafx.css.PseudoClass;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
 import javafx.scene.control.Label;
-import javafx.scene.layout.GridPane;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
+import org.jspecify.annotations.Nullable;
 
-/// The legend of message shapes for the current counter type.
-public final class Legend extends GridPane {
-  private static final Texts TEXTS = Texts.of(Legend.class);
-  private static final Texts SYMBOLS = Texts.of(Legend.class, "symbols");
-  private static final PseudoClass COLUMN = PseudoClass.getPseudoClass("column");
+/// A row that explains the symbols that have occurred. Items that do not fit are left out.
+public final class Legend extends Pane {
+  private static final Texts TEXTS = Texts.of(Legend.class, "symbols");
 
-  private final Label entry = entry(new Label("n1 3"), "legend-entry");
-  private final Label pair = entry(new Label("v4 2"), "legend-pair");
-  private final Label unchanged = entry(new Label("="), "legend-unchanged");
-  private final Label reply = entry(new Label("✓"), "legend-reply");
-  private final Label pushed = entry("legend-delta");
-  private final Label repair = entry("legend-state");
-  private final Label digest = entry("legend-digest");
-  private final Label redundant = entry("legend-old");
-  private final Label lost = entry("legend-lost");
-  private final Label discovery = entry("legend-discovery");
-  private boolean isCounterTypeHidden;
+  /// One item. `name` selects both its text and the style class of its sample.
+  ///
+  /// @param sample the text in the sample; empty for a plain shape
+  private record Item(String name, String sample) {}
+
+  private List<Item> shown = List.of();
+  private Locale language = Language.current();
 
   public Legend() {
     getStyleClass().add("legend");
-
-    setMouseTransparent(true);
-    setManaged(false);
-    getChildren()
-        .addAll(entry, pair, pushed, repair, reply, redundant, unchanged, digest, lost, discovery);
+    setMinWidth(0);
+    setPrefWidth(0);
   }
 
-  /// Creates a single-row legend for an exported image.
+  /// Creates the legend for an exported image or animation. It lists all symbols of the cluster.
   public static Region row(ClusterSnapshot cluster) {
+    var symbols = EnumSet.allOf(Symbol.class);
+    if (cluster.trackedRequests() == null) {
+      symbols.remove(Symbol.REPLY);
+    }
     var legend = new Legend();
-    legend.show(cluster, false);
-    legend.arrange(false);
-    legend.setManaged(true);
-    return legend;
+    legend.show(symbols, cluster, false, false);
+    return Styles.styled(new StackPane(legend), "legend-row");
   }
 
-  /// Restricts later calls of [#show] to the symbols that both counter types share.
-  public void setCounterTypeHidden(boolean isHidden) {
-    isCounterTypeHidden = isHidden;
+  /// Lists the `seen` symbols as they look in this cluster.
+  ///
+  /// @param isSetupHidden whether to list only the symbols that all counter types share
+  public void show(
+      Set<Symbol> seen, ClusterSnapshot cluster, boolean isSetupHidden, boolean hasServer) {
+    var rule = isSetupHidden || cluster.isTraced() ? null : cluster.rule();
+    var hasBadges = !isSetupHidden && Replicas.of(cluster).style() != EntryStyle.DOT;
+    var items =
+        Stream.of(Symbol.values())
+            .filter(symbol -> symbol == Symbol.DISCOVERY ? hasServer : seen.contains(symbol))
+            .flatMap(symbol -> Stream.ofNullable(item(symbol, rule, hasBadges)))
+            .toList();
+    if (!items.equals(shown) || !language.equals(Language.current())) {
+      shown = items;
+      language = Language.current();
+      getChildren().setAll(items.stream().map(Legend::label).toList());
+    }
   }
 
-  /// Lists the symbols that the messages of this cluster use.
-  public void show(ClusterSnapshot cluster, boolean showsDiscovery) {
-    var rule = isCounterTypeHidden || cluster.isTraced() ? null : cluster.rule();
-    var hasBadges = !isCounterTypeHidden && Replicas.of(cluster).style() != EntryStyle.DOT;
+  /// Returns null if the symbol is not drawn. `rule` is null if the counter type is not known.
+  private static @Nullable Item item(Symbol symbol, @Nullable CounterRule rule, boolean hasBadges) {
     var isPn = rule == CounterRule.PN;
-    pushed.setText(
-        rule == null ? TEXTS.get("legend.message") : isPn ? TEXTS.get("legend.delta") : "PUSH");
-    digest.setText(isPn ? TEXTS.get("legend.digest") : "PULL");
-    repair.setText(TEXTS.get("legend.state"));
-    redundant.setText(TEXTS.get("legend.old"));
-    lost.setText(TEXTS.get("legend.lost"));
-    discovery.setText(TEXTS.get("legend.discovery"));
-    entry.setText(SYMBOLS.get("short.entry"));
-    pair.setText(SYMBOLS.get("short.pair"));
-    unchanged.setText(SYMBOLS.get("short.unchanged"));
-    reply.setText(SYMBOLS.get("short.reply"));
-    var hasQuorums = isPn && !cluster.consistency().isEventual();
-    Visibility.set(reply, hasQuorums);
-    Visibility.set(entry, hasBadges && isPn);
-    Visibility.set(pair, hasBadges && !isPn);
-    // A narrow graph has no room for a sixth symbol.
-    Visibility.set(unchanged, (hasBadges && !hasQuorums) || isCounterTypeHidden);
-    Visibility.set(pushed, !hasBadges);
-    Visibility.set(repair, !hasBadges && isPn);
-    Visibility.set(redundant, true);
-    Visibility.set(lost, true);
-    Visibility.set(digest, rule != null);
-    Visibility.set(discovery, showsDiscovery);
+    return switch (symbol) {
+      case VERSION -> rule == null ? null : new Item(isPn ? "count" : "version", "v3");
+      case MESSAGE -> {
+        if (hasBadges) {
+          yield isPn ? new Item("entry", "n1 3") : new Item("pair", "v3 1");
+        }
+        yield new Item("message", "");
+      }
+      case LOST -> new Item("lost", "");
+      case REPLY -> isPn ? new Item("reply", "✓") : null;
+      case DIGEST -> rule == null ? null : new Item(isPn ? "digest" : "pull", "");
+      case REDUNDANT -> new Item("old", "");
+      case UNCHANGED -> hasBadges || rule == null ? new Item("unchanged", "=") : null;
+      case STATE -> isPn && !hasBadges ? new Item("state", "") : null;
+      case DISCOVERY -> new Item("discovery", "");
+    };
   }
 
-  /// Hides the last symbols until the legend fits `width`. The next [#show] restores them.
-  public void shortenTo(double width) {
-    while (getWidth() > width && getManagedChildren().size() > 1) {
-      Visibility.set(getManagedChildren().getLast(), false);
-      autosize();
+  private static Label label(Item item) {
+    var sign =
+        item.sample().isEmpty()
+            ? Styles.styled(new Region(), "legend-sign")
+            : Styles.styled(new Label(item.sample()), "legend-sample");
+    sign.getStyleClass().add("legend-" + item.name());
+    sign.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
+    var label = new Label(TEXTS.get("legend." + item.name()), new StackPane(sign));
+    return Styles.styled(label, "legend-word");
+  }
+
+  @Override
+  protected void layoutChildren() {
+    var x = 0.0;
+    for (var item : getChildren()) {
+      var width = snapSizeX(item.prefWidth(-1));
+      item.resizeRelocate(x, 0, width, getHeight());
+      x += width;
+      item.setVisible(x <= getWidth());
     }
-  }
-
-  public void arrange(boolean isColumn) {
-    var entries = getManagedChildren();
-    for (int i = 0; i < entries.size(); i++) {
-      setConstraints(entries.get(i), isColumn ? 0 : i, isColumn ? i : 0);
-    }
-    pseudoClassStateChanged(COLUMN, isColumn);
-    applyCss();
-    autosize();
-  }
-
-  private static Label entry(String styleClass) {
-    return entry(Styles.styled(new Region(), "legend-sign"), styleClass);
-  }
-
-  private static Label entry(Region sign, String styleClass) {
-    sign.getStyleClass().add(styleClass);
-    sign.setMinSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
-    sign.setMaxSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
-    var slot = Styles.styled(new StackPane(sign), "legend-slot");
-    return Styles.styled(new Label("", slot), "legend-word");
   }
 }

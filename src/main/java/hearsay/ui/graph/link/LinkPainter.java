@@ -44,13 +44,17 @@ public final class LinkPainter {
   /// The opacity factor of faint links between nodes that the broadcast tree does not reach.
   private static final double BEYOND_TREE = 1.1;
 
-  /// The minimum width of a link in projector mode, in pixels.
-  private static final double PROJECTOR_WIDTH = 4;
+  /// The minimum width of a link in projector mode, in pixels. However a line of this width crosses
+  /// the pixel grid, some pixels get its full colour.
+  private static final double PROJECTOR_WIDTH = 2;
+
+  /// The minimum unit of marks and labels in projector mode, in pixels.
+  private static final double PROJECTOR_THICKNESS = 3.6;
 
   private static final double DASH = 3;
   private static final double DASH_GAP = 6;
 
-  /// The gap between a link and the parallel line that shows a one-way fault, in line widths.
+  /// The gap between a link and the parallel line that shows a one-way fault, in `thickness` units.
   private static final double LANE = 3.4;
 
   /// The distance of an arrow from each end of a partition wall, as a fraction of the wall's
@@ -61,7 +65,12 @@ public final class LinkPainter {
   private static final double WALL_ARROW_EM = 16;
 
   private final Palette palette;
+
+  /// The unit of the marks and labels on links, in pixels.
   private final double thickness;
+
+  /// The width of an ordinary link, as a fraction of `thickness`.
+  private final double thin;
 
   /// Creates a painter whose line width is scaled to the cards' font size `em`.
   public LinkPainter(Palette palette, double em) {
@@ -70,9 +79,11 @@ public final class LinkPainter {
 
   public LinkPainter(Palette palette, double em, boolean isProjector) {
     this.palette = palette;
-    // The width levels off at 3.2 pixels and grows again only on very large screens.
+    // Both sizes level off, and grow again only on very large screens.
     var scaled = Math.clamp(em * 0.18, 1, Math.max(3.2, em * 0.1));
-    this.thickness = isProjector ? Math.max(PROJECTOR_WIDTH, scaled) : scaled;
+    this.thickness = isProjector ? Math.max(PROJECTOR_THICKNESS, scaled) : scaled;
+    var least = isProjector ? PROJECTOR_WIDTH : 1.25;
+    this.thin = Math.clamp(em / 8, least, Math.max(2.25, em * 0.07)) / thickness;
   }
 
   public void paint(Surface surface, LinkFrame frame) {
@@ -172,7 +183,7 @@ public final class LinkPainter {
     } else if (line.isDown()) {
       line.segment().dashes(surface, thickness * 0.6, 1.5, 7, palette.link());
     } else {
-      open(surface, line, tree, frame.isThinned() ? 1.25 : 2);
+      open(surface, line, tree, thin * (frame.isThinned() ? 1.25 : 2.4));
     }
   }
 
@@ -185,7 +196,7 @@ public final class LinkPainter {
     }
     switch (line.weight()) {
       case FAINT -> {}
-      case LAZY, EAGER, SELECTED -> strokes.draw(line.segment(), 1, palette.link());
+      case LAZY, EAGER, SELECTED -> strokes.draw(line.segment(), thin, palette.link());
       case TREE -> strokes.draw(line.segment(), treeFactor, tree);
       case NEXT -> strokes.draw(line.segment(), treeFactor, palette.ink());
     }
@@ -195,7 +206,7 @@ public final class LinkPainter {
   }
 
   private void degradedOneWay(Surface surface, LinkStrokes strokes, Segment segment) {
-    segment.draw(surface, thickness, palette.link());
+    segment.draw(surface, thin * thickness, palette.link());
     var lane = segment.offset(LANE * thickness);
     strokes.draw(lane, 1, palette.cut());
     arrow(surface, lane, 0.88, palette.cut());
@@ -247,7 +258,7 @@ public final class LinkPainter {
   /// that both directions are blocked. `segment` points in the direction that is cut.
   private void oneWay(Surface surface, LinkDegradation degradation, Segment segment) {
     var strokes = new LinkStrokes(surface, degradation, thickness);
-    strokes.draw(segment, 1, palette.link());
+    strokes.draw(segment, thin, palette.link());
     strokes.paintDelay(segment.reversed(), palette);
     var lane = segment.offset(LANE * thickness);
     var stub = new Segment(lane.start(), lane.at(0.42));
@@ -289,7 +300,7 @@ public final class LinkPainter {
   }
 
   private void dashes(Surface surface, Segment segment, int color) {
-    segment.dashes(surface, Math.max(1.4, thickness * 0.75), DASH, DASH_GAP, color);
+    segment.dashes(surface, Math.max(1.4, thin * thickness), DASH, DASH_GAP, color);
   }
 
   /// The padlock symbol on a link that uses mutual TLS, scaled to the link's width.

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /// The line styles of a degraded link: gaps for loss, long dashes and a label for delay, and a
 /// double line for duplication.
 ///
-/// @param thickness the width of a healthy link, in pixels
+/// @param thickness the unit of line widths and label sizes, in pixels
 record LinkStrokes(Surface surface, LinkDegradation degradation, double thickness) {
   private static final double SMALLEST_GAP = 4;
 
@@ -20,14 +20,15 @@ record LinkStrokes(Surface surface, LinkDegradation degradation, double thicknes
 
   private static final double DELAYED_PERIOD = 90;
 
-  /// The font size of a delay label, in line widths.
+  /// The font size of a delay label, relative to `thickness`.
   private static final double LABEL_SIZE = 4.6;
 
-  /// @param factor the width relative to a healthy link
+  /// @param factor the width relative to `thickness`
   void draw(Segment segment, double factor, int color) {
     if (degradation.duplication() > 0) {
-      line(segment.offset(1.1 * thickness), 0.6 * factor * thickness, color);
-      line(segment.offset(-1.1 * thickness), 0.6 * factor * thickness, color);
+      var width = Math.max(0.6, 0.6 * factor) * thickness;
+      line(segment.offset(1.1 * thickness), width, color);
+      line(segment.offset(-1.1 * thickness), width, color);
     } else {
       line(segment, factor * thickness, color);
     }

@@ -9,6 +9,7 @@ import hearsay.journal.analysis.RumourQuery;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
@@ -59,6 +60,7 @@ public final class SelectionState {
   private @Nullable HighlightQuery<?> activeQuery;
 
   private Journal lastJournal;
+  private Consumer<Boolean> inspector = _ -> {};
 
   public SelectionState(Supplier<Journal> journal) {
     this.journal = journal;
@@ -89,6 +91,23 @@ public final class SelectionState {
   public void select(Selection wanted) {
     onFrame();
     selection.set(wanted);
+  }
+
+  /// Selects something and shows it in the inspector, whichever panes were open.
+  public void inspect(Selection wanted) {
+    selection.set(wanted);
+    inspector.accept(true);
+  }
+
+  /// Like [#inspect], but keeps another open tab of the right pane, which also uses the selection.
+  public void showDetails(Selection wanted) {
+    selection.set(wanted);
+    inspector.accept(false);
+  }
+
+  /// Sets the action that opens the inspector. Its argument says whether to replace another tab.
+  public void setInspector(Consumer<Boolean> open) {
+    inspector = open;
   }
 
   public ReadOnlyObjectProperty<Highlight> highlightProperty() {

@@ -86,7 +86,12 @@ class GraphLanguageTest {
 
     until(model, () -> Untranslated.in(view).isEmpty());
     var linkMenu =
-        new LinkMenu(model.snapshotProperty(), model.links(), model.engine(), model.selection());
+        new LinkMenu(
+            model.snapshotProperty(),
+            model.links(),
+            model.gate(),
+            model.engine(),
+            model.selection());
     var menu =
         new CardMenu(
             model.snapshotProperty(),

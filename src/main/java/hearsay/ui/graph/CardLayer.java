@@ -1,0 +1,132 @@
+package hearsay.ui.graph;
+
+import hearsay.base.text.Detail;
+import hearsay.journal.snapshot.Group;
+import hearsay.ui.draw.PixelLayer;
+import hearsay.ui.draw.TextSize;
+import hearsay.ui.graph.card.CardGestures;
+import hearsay.ui.graph.card.CardMenu;
+import hearsay.ui.graph.card.CardPane;
+import hearsay.ui.graph.card.CardPopover;
+import hearsay.ui.graph.card.NameTags;
+import hearsay.ui.graph.card.NodeCard;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.layout.Camera;
+import hearsay.ui.graph.link.LinkMenu;
+import hearsay.ui.graph.model.CardMarks;
+import hearsay.ui.graph.model.CardModels;
+import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.model.Highlights;
+import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.lesson.ShownPage;
+import hearsay.ui.model.pulse.ShownMoment;
+import hearsay.ui.model.settings.DetailLevel;
+import java.util.List;
+import java.util.function.Supplier;
+import javafx.collections.MapChangeListener;
+
+/// The nodes of the graph: their cards, name tags, popover and marks for lesson answers. JavaFX
+/// thread only.
+final class CardLayer {
+  private final LabViewModel model;
+  private final CardMenu menu;
+  final CardPane cards;
+  final CardPopover popover;
+  final AnswerPane answers;
+  final NameTags tags;
+
+  /// @param refresh calls [#show] with the current arguments
+  CardLayer(
+      LabViewModel model, LinkMenu linkMenu, Camera camera, PixelLayer pixels, Runnable refresh) {
+    this.model = model;
+    var snapshots = model.snapshotProperty();
+    menu =
+        new CardMenu(
+            snapshots,
+            model.nodes(),
+            model.links(),
+            model.engine(),
+            model.discovery().network(),
+            model.timeline(),
+            model.selection(),
+            linkMenu);
+    popover = new CardPopover(this::createCard, model.selection());
+    cards =
+        new CardPane(
+            this::createCard,
+            model.operations(),
+            model.appearance(),
+            model.twin().differingProperty(),
+            node -> {
+              popover.open(node);
+              refresh.run();
+            },
+            camera,
+            pixels);
+    answers = new AnswerPane(model.lessons());
+    tags = new NameTags(snapshots, model.story(), model.verdict(), model.selection());
+    model
+        .lessons()
+        .viewProperty()
+        .map(view -> new ShownPage(view).highlightedEntries())
+        .subscribe((_, _) -> refresh.run());
+    model.badges().subscribe(refresh);
+    model.operations().armedProperty().subscribe((_, _) -> refresh.run());
+    model
+        .operations()
+        .refusals()
+        .addListener((MapChangeListener<String, Detail>) _ -> refresh.run());
+  }
+
+  private NodeCard createCard(String name, Runnable open, Supplier<Box> dragArea) {
+    var card =
+        new NodeCard(
+            model.snapshotProperty(),
+            model.operations(),
+            model.nodes(),
+            model.selection(),
+            name,
+            open);
+    new CardGestures(
+        model.positions(),
+        model::onNodeMoved,
+        model.lessons().answer(),
+        model.selection(),
+        model.appearance(),
+        menu,
+        card,
+        dragArea);
+    return card;
+  }
+
+  /// Updates the cards, and returns whether they are shown as converged.
+  boolean show(ShownMoment now, CardPlan plan, List<Group> groups, Highlights highlights) {
+    var uiState =
+        new CardModels.UiState(
+            model.operations().armed(),
+            model.operations().refusals(),
+            model.selection().selectedNodeProperty().get(),
+            model.appearance().levelProperty().get() != DetailLevel.LECTURE,
+            !now.isLive(),
+            model.question().isSetupHidden()
+                ? CardMarks.STATE_HIDDEN
+                : CardMarks.of(
+                    model.timeline().journal(),
+                    now.snapshot(),
+                    now.timerNanos(),
+                    new ShownPage(model.lessons().viewProperty().get()).highlightedEntries()));
+    var models =
+        CardModels.of(
+            now.snapshot(), groups, plan.collapsed(), uiState, highlights, now.timerNanos());
+    var isPredicting = model.question().isOpen();
+    if (isPredicting) {
+      models.replaceAll((_, card) -> card.withoutConclusions());
+    }
+    var isAgreed = !isPredicting && CardModels.isConverged(now.snapshot());
+    cards.show(models, plan, isAgreed);
+    answers.show(plan);
+    tags.show(plan);
+    popover.show(models, plan, TextSize.of(model.appearance()).preferred());
+    return isAgreed;
+  }
+}

@@ -1,0 +1,99 @@
+package hearsay.ui.graph;
+
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.draw.Palette;
+import hearsay.ui.draw.PixelLayer;
+import hearsay.ui.draw.TextSize;
+import hearsay.ui.graph.discovery.ServerPainter;
+import hearsay.ui.graph.discovery.ServerView;
+import hearsay.ui.graph.flight.FlightTable;
+import hearsay.ui.graph.flight.GraphPainter;
+import hearsay.ui.graph.flight.MessageEffects;
+import hearsay.ui.graph.flight.MessageHit;
+import hearsay.ui.graph.flight.MessageHits;
+import hearsay.ui.graph.flight.MessageLabels;
+import hearsay.ui.graph.flight.MessagePainter;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.link.LinkFrame;
+import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.model.Highlights;
+import hearsay.ui.model.pulse.ShownMoment;
+import java.util.List;
+import java.util.Optional;
+
+/// The animated layer of the graph: messages in flight, their outcomes and their labels. JavaFX
+/// thread only.
+final class MessageLayer {
+  private final PixelLayer pixels;
+  private final BroadcastTreeDisplay treeDisplay;
+  private final ServerView server;
+  private final MessageLabels labels = new MessageLabels();
+  private final MessageEffects effects = new MessageEffects();
+  private final MessageHits recent = new MessageHits();
+  private CardPlan plan = CardPlan.EMPTY;
+  private FlightTable flights = FlightTable.EMPTY;
+  private GraphPainter painter = new GraphPainter(Palette.of(false), plan, false);
+  private ServerPainter serverPainter = new ServerPainter(Palette.of(false), 10, 16, false);
+
+  MessageLayer(PixelLayer pixels, BroadcastTreeDisplay treeDisplay, ServerView server) {
+    this.pixels = pixels;
+    this.treeDisplay = treeDisplay;
+    this.server = server;
+  }
+
+  MessageLabels labels() {
+    return labels;
+  }
+
+  FlightTable flights() {
+    return flights;
+  }
+
+  ServerPainter serverPainter() {
+    return serverPainter;
+  }
+
+  /// Adapts the painters to a new layout. Call [#updateFlights] afterwards.
+  void plan(CardPlan plan, Palette palette, TextSize text, boolean isMotionReduced) {
+    this.plan = plan;
+    painter = new GraphPainter(palette, plan, isMotionReduced);
+    serverPainter =
+        new ServerPainter(palette, painter.dotRadius(), text.smallest(), isMotionReduced);
+  }
+
+  void updateFlights(ClusterSnapshot snapshot) {
+    flights = treeDisplay.flights(snapshot, plan);
+  }
+
+  /// Starts the animations for the messages that have just arrived or been lost.
+  void addEffects(ShownMoment now) {
+    if (now.isJump()) {
+      effects.clear();
+    }
+    effects.add(now.before(), now.fresh());
+  }
+
+  /// Paints one frame. The labels of messages avoid the boxes in `taken`.
+  void paint(ShownMoment now, LinkFrame links, Highlights highlights, List<Box> taken) {
+    var clusterNanos = now.clusterNanos();
+    var wallNanos = now.wallNanos();
+    var visible =
+        treeDisplay.visibleEffects(effects.visible(now.snapshot().position(), wallNanos), flights);
+    var showsActiveLinks = links.isThinned() && flights.size() <= MessagePainter.MAX_ACTIVE_LINKS;
+    pixels.draw(
+        surface -> {
+          server.paintExchanges(surface, serverPainter, wallNanos);
+          painter.paint(
+              surface, flights, visible, showsActiveLinks, highlights, clusterNanos, wallNanos);
+        });
+    recent.show(flights, now);
+    server.updateCaption(wallNanos);
+    labels.show(
+        flights, visible, links.walls(), taken, plan, painter.dotRadius(), clusterNanos, wallNanos);
+  }
+
+  Optional<MessageHit> near(Point point, LinkFrame links, ShownMoment now, boolean isCutting) {
+    return recent.near(point, links, painter, now, isCutting);
+  }
+}

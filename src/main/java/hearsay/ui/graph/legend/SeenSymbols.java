@@ -1,0 +1,93 @@
+package hearsay.ui.graph.legend;
+
+import hearsay.engine.node.peer.Reception;
+import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
+import hearsay.ui.graph.flight.MessageShape;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Finds where in a journal each symbol of the [Legend] first occurs, so that the legend explains
+/// only what the user can have seen by the time shown.
+public final class SeenSymbols {
+  /// The most journal entries examined per call. A longer backlog delays the legend by some frames.
+  private static final int MAX_ENTRIES = 5_000;
+
+  /// The legend's symbols, in its order. If the legend is too narrow, the last ones are left out.
+  public enum Symbol {
+    VERSION,
+    MESSAGE,
+    LOST,
+    REPLY,
+    DIGEST,
+    REDUNDANT,
+    UNCHANGED,
+    STATE,
+    DISCOVERY
+  }
+
+  private final Map<Symbol, Long> firstPositions = new EnumMap<>(Symbol.class);
+  private @Nullable Journal examined;
+  private long next;
+
+  /// Returns the symbols that occur before a journal position. Except for quorum replies, the
+  /// traffic of an idle cluster before its first update does not count.
+  public Set<Symbol> before(long position, Journal journal) {
+    if (!journal.equals(examined)) {
+      examined = journal;
+      firstPositions.clear();
+      next = 0;
+      if (!journal.base().operations().acknowledged().isEmpty()) {
+        firstPositions.put(Symbol.VERSION, -1L);
+      }
+    }
+    next = Math.max(next, journal.begin());
+    if (next < position) {
+      journal.read(next, (int) Math.min(MAX_ENTRIES, position - next)).forEach(this::examine);
+    }
+    var seen = EnumSet.noneOf(Symbol.class);
+    seen.addAll(firstPositions.keySet());
+    seen.removeIf(symbol -> firstPositions.getOrDefault(symbol, position) >= position);
+    return seen;
+  }
+
+  private void examine(JournalEntry entry) {
+    next = entry.position() + 1;
+    for (var symbol : symbols(entry.event())) {
+      if (symbol == Symbol.VERSION
+          || symbol == Symbol.REPLY
+          || firstPositions.containsKey(Symbol.VERSION)) {
+        firstPositions.putIfAbsent(symbol, entry.position());
+      }
+    }
+  }
+
+  private static List<Symbol> symbols(JournalEvent event) {
+    if (event instanceof JournalEvent.FrameSent sent) {
+      return switch (MessageShape.of(sent.message().kind())) {
+        case DELTA -> List.of(Symbol.MESSAGE);
+        case STATE -> List.of(Symbol.MESSAGE, Symbol.STATE);
+        case DIGEST -> List.of(Symbol.DIGEST);
+        case REPLY -> List.of(Symbol.REPLY);
+        case REQUEST, CONTROL -> List.of();
+      };
+    }
+    if (event instanceof JournalEvent.FrameDelivered frame) {
+      if (frame.reception() == Reception.TAUGHT) {
+        return List.of(Symbol.VERSION, Symbol.MESSAGE);
+      }
+      return frame.reception() == Reception.KNEW && MessageShape.of(frame.kind()).transfersState()
+          ? List.of(Symbol.REDUNDANT, Symbol.UNCHANGED)
+          : List.of();
+    }
+    if (event instanceof JournalEvent.OperationsApplied) {
+      return List.of(Symbol.VERSION);
+    }
+    return event instanceof JournalEvent.FrameLost ? List.of(Symbol.LOST) : List.of();
+  }
+}
