@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.css.PseudoClass;
 import javafx.geometry.Bounds;
-import javafx.geometry.Orientation;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -53,7 +52,7 @@ public final class LessonPane extends BorderPane {
   private final Label pageNumber = new Label();
   private final Button restart;
   private final Button allLessons = new Button();
-  private final ScrollPane scrollPane = new PageScroller();
+  private final ScrollPane scrollPane = new ScrollPane();
   private final VBox content = new VBox(scrollPane);
 
   /// The pane's commands that need a file dialog.
@@ -74,6 +73,7 @@ public final class LessonPane extends BorderPane {
     var header = new HBox(title, restart, close);
     header.getStyleClass().add("lesson-header");
     scrollPane.setFitToWidth(true);
+    VBox.setVgrow(scrollPane, Priority.ALWAYS);
     scrollPane.getStyleClass().add("lesson-middle");
     // Deferred, because the scroll pane adjusts its own position when its content grows.
     scrollPane
@@ -158,13 +158,13 @@ public final class LessonPane extends BorderPane {
         : "";
   }
 
-  /// Shrinks the text until the answer options or the exam question are visible without scrolling.
+  /// Shrinks the text until the answer options, the outcome or the exam question are fully visible.
   private void fitAnswers() {
     if (!Visibility.isInOpenWindow(this) || !(scrollPane.getContent() instanceof Region page)) {
       return;
     }
     var answers =
-        Stream.of(".answers", ".answer-number", ".lesson-exam")
+        Stream.of(".answers", ".answer-number", "#lessonExplanation", ".lesson-exam")
             .flatMap(selector -> page.lookupAll(selector).stream())
             .findFirst()
             .orElse(null);
@@ -172,27 +172,33 @@ public final class LessonPane extends BorderPane {
       page.setStyle("-fx-font-size: " + size / 100.0 + "em");
       applyCss();
       layout();
-      // An exam question that shows its model answer is scrolled to the top.
-      var top = answers.getStyleClass().contains("answered") ? answers.getLayoutY() : 0;
-      if (within(page, answers).getMaxY() - top <= scrollPane.getHeight()) {
+      if (within(page, answers).getMaxY() - answeredTop(page) <= scrollPane.getHeight()) {
         return;
       }
     }
   }
 
-  /// Scrolls to a question's outcome if the whole page does not fit.
+  /// Returns where an answered question starts on the page, or 0 if there is none.
+  private static double answeredTop(Region page) {
+    var isAnswered = page.lookup("#lessonHappened") != null;
+    var question = page.lookup(isAnswered ? ".lesson-question" : ".lesson-exam.answered");
+    return question == null ? 0 : question.getLayoutY();
+  }
+
+  /// Scrolls an answered question to the top if the whole page does not fit. It scrolls further
+  /// only if the question is so long that it would hide the correct answer.
   private void showOutcome() {
     if (!(scrollPane.getContent() instanceof Region page)) {
       return;
     }
     var outcome = page.lookup("#lessonHappened");
-    var verdict = page.lookup(".lesson-verdict");
     var exam = page.lookup(".lesson-exam.answered");
     var right = page.lookup(".vote-option.right");
     if (outcome != null) {
-      scroll(page, verdict.getLayoutY());
+      var needed = within(page, outcome).getMaxY() - scrollPane.getViewportBounds().getHeight();
+      scroll(page, Math.max(answeredTop(page), Math.ceil(needed) + 1));
     } else if (exam != null) {
-      scroll(page, exam.getLayoutY());
+      scroll(page, answeredTop(page));
     } else if (right != null) {
       // Include the advice if the correct option stays visible.
       var last = requireNonNullElse(page.lookup(".vote-advice"), right);
@@ -225,20 +231,6 @@ public final class LessonPane extends BorderPane {
         .flatMap(wanted -> lookupAll(wanted).stream())
         .filter(node -> !node.isDisabled())
         .findFirst();
-  }
-
-  /// A scroll pane that is only as tall as its page, so that the footer directly follows the text.
-  private static final class PageScroller extends ScrollPane {
-    @Override
-    public Orientation getContentBias() {
-      return Orientation.HORIZONTAL;
-    }
-
-    @Override
-    protected double computePrefHeight(double width) {
-      // The extra pixel prevents a scroll bar caused by rounding.
-      return getContent() == null ? 0 : getContent().prefHeight(width) + 1;
-    }
   }
 
   /// The list that shows a lesson's author the errors and warnings in the open lesson file.

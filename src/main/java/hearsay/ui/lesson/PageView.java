@@ -21,8 +21,8 @@ import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
 import javafx.beans.binding.Bindings;
+import javafx.beans.value.ObservableValue;
 import javafx.collections.ObservableList;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -57,8 +57,11 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
       case Task.Turn turn -> addTurn(parts, turn);
       case Task.Question question -> addQuestion(parts, question);
     }
+    if (visit().outcome() != null) {
+      column.getStyleClass().add("revealed");
+    }
     if (!playing.progress().isPast()) {
-      parts.add(missing());
+      parts.add(live("lessonMissing", "lesson-missing", lessons.missingProperty()));
     }
     if (!playing.progress().hasNext()) {
       parts.add(link("lessonSkip", TEXTS.get("skip"), lessons::skip));
@@ -86,6 +89,7 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     if (phase() == Phase.ENTERING) {
       return;
     }
+    parts.add(live("lessonMistake", "lesson-mistake", lessons.mistakeProperty()));
     if (phase() != Phase.TURN) {
       parts.add(
           visit().isSolutionShown() ? quiet("solved") : verdict(TEXTS.get("turn.done"), true));
@@ -141,7 +145,9 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     if (!outcome.isRight()) {
       parts.add(compared("said", prediction, more, "wrong"));
     }
-    parts.add(label(lessons.text(question.reveal().text()), "lesson-say"));
+    var explanation = label(lessons.text(question.reveal().text()), "lesson-say");
+    explanation.setId("lessonExplanation");
+    parts.add(explanation);
     addWhatIfLink(parts);
   }
 
@@ -224,22 +230,28 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     return label;
   }
 
-  private Label missing() {
-    var label = label("", "lesson-missing");
-    label.setId("lessonMissing");
-    label.textProperty().bind(lessons.missingProperty());
-    label.textProperty().subscribe(text -> Visibility.set(label, !text.isEmpty()));
+  /// Creates a label that follows `text`, and is hidden while that is empty.
+  private static Label live(String id, String style, ObservableValue<String> text) {
+    var label = label("", style);
+    label.setId(id);
+    label.textProperty().bind(text);
+    label.textProperty().subscribe(now -> Visibility.set(label, !now.isEmpty()));
     return label;
   }
 
-  /// Creates the navigation footer, which stays visible while the page scrolls.
+  /// Creates the footer. Its last row has the same place on every page.
   Region footer() {
-    var footer = FormControls.column("lesson-footer", navigation());
-    if (isAsking()) {
-      var commit = wide("lessonCommit", TEXTS.get("commit"), lessons::commit);
-      commit.disableProperty().bind(lessons.answer().draftProperty().isNull());
-      footer.getChildren().addFirst(commit);
-    } else if (isSummary()) {
+    var back = button("lessonBack", TEXTS.get("back"), lessons::back);
+    back.setDisable(playing.progress().shownPage() == 0);
+    var forward = isSummary() ? nextLesson() : isAsking() ? submit() : next();
+    HBox.setHgrow(forward, Priority.ALWAYS);
+    if (forward.getText().length() > MAX_BUTTON_CHARACTERS) {
+      forward.getStyleClass().add("long");
+    }
+    var turning = new HBox(back, forward);
+    turning.getStyleClass().add("page-turning");
+    var footer = FormControls.column("lesson-footer", turning);
+    if (isSummary()) {
       footer.getChildren().addFirst(new HandInView(lessons.handIn(), files.saveAnswers()));
     }
     footer.setMinHeight(Region.USE_PREF_SIZE);
@@ -251,63 +263,30 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     return phase() == Phase.ASKING && !vote().hasStarted();
   }
 
-  private Region navigation() {
-    var progress = playing.progress();
-    var pages = playing.lesson().pages().size();
-    var back = button("lessonBack", TEXTS.get("back"), lessons::back);
-    back.setDisable(progress.shownPage() == 0);
-    var dots = new HBox();
-    dots.getStyleClass().add("page-dots");
-    dots.setAccessibleText(TEXTS.get("page.of", Math.min(progress.shownPage() + 1, pages), pages));
-    IntStream.range(0, pages).forEach(page -> dots.getChildren().add(dot(page)));
-    HBox.setHgrow(dots, Priority.ALWAYS);
-    // The page dots give way to the buttons in a narrow pane.
-    dots.setMinWidth(0);
-    dots.setPrefWidth(0);
-    dots.visibleProperty()
-        .bind(dots.getChildren().getFirst().layoutXProperty().greaterThanOrEqualTo(0));
-    var turning = new HBox(back, dots, isSummary() ? nextLesson() : next());
-    turning.getStyleClass().add("page-turning");
-    return turning;
-  }
-
   private Button nextLesson() {
     var button =
         Course.after(playing.lesson().id()).isPresent()
-            ? button("lessonFollowing", TEXTS.get("next.lesson"), lessons::startNextLesson)
-            : button("lessonOthers", TEXTS.get("others"), lessons::choose);
-    button.getStyleClass().add("accent");
-    if (button.getText().length() > MAX_BUTTON_CHARACTERS) {
-      button.getStyleClass().add("long");
-    }
+            ? wide("lessonFollowing", TEXTS.get("next.lesson"), lessons::startNextLesson)
+            : wide("lessonOthers", TEXTS.get("others"), lessons::choose);
     FormControls.ignoreSecondClick(button);
     return button;
   }
 
+  private Button submit() {
+    var submit = wide("lessonCommit", TEXTS.get("commit"), lessons::commit);
+    submit.disableProperty().bind(lessons.answer().draftProperty().isNull());
+    FormControls.ignoreSecondClick(submit); // it replaces Next under the pointer
+    return submit;
+  }
+
   private Button next() {
-    var next = button("lessonNext", TEXTS.get("next"), lessons::next);
+    var next = wide("lessonNext", TEXTS.get("next"), lessons::next);
     if (phase() == Phase.ASKING && vote().hasStarted()) {
-      var words = TEXTS.get("vote.step." + vote().next().name().toLowerCase(Locale.ROOT));
-      next.setText(words);
-      if (words.length() > MAX_BUTTON_CHARACTERS) {
-        next.getStyleClass().add("long");
-      }
+      next.setText(TEXTS.get("vote.step." + vote().next().name().toLowerCase(Locale.ROOT)));
     } else {
       next.setDisable(!playing.progress().hasNext());
     }
-    next.getStyleClass().add("accent");
     return next;
-  }
-
-  private Region dot(int page) {
-    var dot = new Region();
-    dot.getStyleClass().add("page-dot");
-    if (page == playing.progress().shownPage()) {
-      dot.getStyleClass().add("shown");
-    } else if (page < playing.progress().visits().size()) {
-      dot.getStyleClass().add("visited");
-    }
-    return dot;
   }
 
   private Label quiet(String key) {

@@ -76,9 +76,15 @@ final class SavedMarks {
               ? edited
               : new Criterion(name, TEXTS.get("wrong", work.outcome(), work.answer()));
       case NOT_REVEALED -> fitsModel ? new Criterion(name, "") : unconfirmed;
-      case UNANSWERED -> work.answer().isEmpty() ? Criterion.unanswered(name) : edited;
+      case UNANSWERED -> work.answer().isEmpty() ? unanswered(name, work) : edited;
       case READ, DONE, NOT_DONE -> edited;
     };
+  }
+
+  private static Criterion unanswered(String name, Work work) {
+    return work.isSkipped()
+        ? new Criterion(name, TEXTS.get("saved.skipped"), Grade.Status.UNANSWERED)
+        : Criterion.unanswered(name);
   }
 
   private static boolean isSame(String one, String other) {

@@ -67,6 +67,7 @@ public final class Lessons {
   private final PreviousSetup previous;
   private final ReadOnlyObjectWrapper<View> view = new ReadOnlyObjectWrapper<>(new View.Closed());
   private final ReadOnlyStringWrapper missing = new ReadOnlyStringWrapper("");
+  private final ReadOnlyStringWrapper mistake = new ReadOnlyStringWrapper("");
 
   private final ReadOnlyBooleanWrapper known = new ReadOnlyBooleanWrapper();
   private final ObservableSet<String> completed = FXCollections.observableSet();
@@ -108,6 +109,11 @@ public final class Lessons {
     return missing.getReadOnlyProperty();
   }
 
+  /// The feedback on a wrong action in the task on screen; empty if there is none.
+  public ReadOnlyStringProperty mistakeProperty() {
+    return mistake.getReadOnlyProperty();
+  }
+
   /// Returns the language tag for lessons. Lessons use the window's language, so that their
   /// instructions match the button labels. Untranslated lessons fall back to English.
   public static String language() {
@@ -134,11 +140,12 @@ public final class Lessons {
 
   /// Starts [#nextLesson], or shows the lesson chooser if there is none.
   public void startNextLesson() {
-    nextLesson()
-        .filter(_ -> areOffered())
-        .ifPresentOrElse(
-            id -> loader.loadBuiltIn(List.of(id), found -> found.forEach(this::start)),
-            this::choose);
+    nextLesson().filter(_ -> areOffered()).ifPresentOrElse(this::startBuiltIn, this::choose);
+  }
+
+  /// Loads and starts a lesson of the [Course].
+  public void startBuiltIn(String id) {
+    loader.loadBuiltIn(List.of(id), found -> found.forEach(this::start));
   }
 
   public void showChooserOnFirstUse() {
@@ -326,6 +333,7 @@ public final class Lessons {
       return;
     }
     missing.set(present.explainUnmet(language()));
+    mistake.set(present.mistake().map(this::text).orElse(""));
     var next = new View.Playing(requireNonNull(lesson), present.progress());
     if (!next.equals(view.get())) {
       if (!isSamePage(next)) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Texts;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -101,6 +102,21 @@ class SavedAnswersTest {
     var file = Files.writeString(directory.resolve("a.txt"), text);
 
     assertThat(marks(HOMEWORK.mark(file).getFirst())).isEqualTo(marks);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Skip, saved.skipped", "none, unanswered"})
+  void skippedQuestionIsToldFromAnUnansweredOne(String help, String key) throws IOException {
+    var text =
+        sample()
+            .replace(
+                "Answer: 7\nOutcome: 7\nResult: correct\nHelp: none",
+                "Result: " + SavedAnswers.Result.UNANSWERED.text() + "\nHelp: " + help);
+    var file = Files.writeString(directory.resolve("a.txt"), text);
+
+    assertThat(HOMEWORK.mark(file).getFirst().criteria().getLast())
+        .isEqualTo(
+            new Grade.Criterion("page 4", Texts.of(Grade.class).get(key), Grade.Status.UNANSWERED));
   }
 
   @Test

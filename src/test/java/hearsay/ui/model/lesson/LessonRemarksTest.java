@@ -1,0 +1,90 @@
+package hearsay.ui.model.lesson;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.Page.Task;
+import hearsay.teach.lesson.expression.Expression;
+import hearsay.teach.lesson.file.LessonFile;
+import hearsay.teach.lesson.play.Phase;
+import hearsay.ui.model.LessonDriver;
+import hearsay.ui.model.SmallLesson;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LessonRemarksTest {
+  private static final String TIMEOUT = "timeout-and-retry";
+
+  @ParameterizedTest
+  @ValueSource(strings = {TIMEOUT, "last-ticket", "never-forgets"})
+  void harmIsNamedAtTheEndButNotWhenRewoundToTheFirstPage(String id) throws IOException {
+    try (var driver = new LessonDriver(id)) {
+      var lesson = driver.view().lesson();
+      var question = driver.model.question();
+      driver.skipTo(0);
+      var early = driver.lessons.cluster();
+
+      driver.skipTo(lesson.pages().size());
+
+      assertThat(question.harm(driver.lessons.cluster())).contains(harm(lesson, 0));
+      assertThat(question.harm(early)).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n4, -1, 0", "n2, 1, 1", "n1, 1, 1"})
+  void wrongClickGetsFeedback(String node, int amount, int mistake) throws IOException {
+    try (var driver = new LessonDriver(TIMEOUT)) {
+      driver.skipTo(1);
+      var turn = (Task.Turn) driver.view().lesson().pages().get(1).task();
+      var feedback = driver.lessons.mistakeProperty();
+      assertThat(feedback.get()).isEmpty();
+
+      driver.model.operations().operate(node, amount);
+
+      driver.until(() -> !feedback.get().isEmpty());
+      assertThat(feedback.get())
+          .isEqualTo(driver.lessons.text(turn.mistakes().get(mistake).text()));
+    }
+  }
+
+  @Test
+  void statusIsHiddenUntilTheAnswerAndTheHarmFollowsTheRun() throws IOException {
+    try (var driver = new LessonDriver(TIMEOUT)) {
+      var question = driver.model.question();
+      driver.skipTo(1);
+      assertThat(question.isStatusHidden()).isTrue();
+      assertThat(question.isOpen()).isFalse();
+      driver.model.operations().operate("n2", 1);
+      driver.model.operations().operate("n4", 1);
+      driver.until(Phase.READY);
+
+      driver.lessons.next();
+      assertThat(question.isOpen()).as("while the question is set up").isTrue();
+      driver.until(Phase.ASKING);
+      driver.lessons.reveal();
+      driver.until(Phase.REVEALED);
+
+      assertThat(driver.holds(Expression.parse("value(every) = 3"))).isTrue();
+      assertThat(question.isStatusHidden()).isFalse();
+      assertThat(question.harm(driver.lessons.cluster())).contains(harm(driver.view().lesson(), 1));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"total at start > 0, remove 'at'", "value(n9) < 0, n9", "total, ''"})
+  void harmWithAnInvalidConditionIsRejected(String condition, String message) {
+    var text = SmallLesson.of("nodes: 2", "- say: One.") + "harm: {when: %s, says: Bad}\n";
+
+    assertThat(LessonFile.read(text.formatted("total < 0"), "small.yaml", 0).lesson()).isPresent();
+    assertThat(LessonFile.read(text.formatted(condition), "small.yaml", 0).problems())
+        .anyMatch(problem -> problem.isFatal() && problem.message().contains(message));
+  }
+
+  private static String harm(Lesson lesson, int index) {
+    return lesson.harms().get(index).text().in(Lessons.language());
+  }
+}
