@@ -195,7 +195,7 @@ public final class NodeCard extends Region {
           case CHANGE -> false;
           case EVENT, ROUND -> face instanceof FullFace && !next.isDown();
           case REFUSAL -> !isDot && !next.isDown();
-          case WAITING, CONFIRMED, WARNING -> !isDot;
+          case WAITING, CONFIRMED, WARNING, EARLIER -> !isDot;
         };
     Styles.toggle(line, "request", kind.isRequest());
     Styles.toggle(line, "request-confirmed", kind == CardModel.LineKind.CONFIRMED);

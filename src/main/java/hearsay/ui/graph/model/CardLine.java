@@ -4,13 +4,26 @@ import hearsay.base.text.Texts;
 import hearsay.journal.event.ClientRequest;
 import hearsay.ui.graph.model.CardModel.LineKind;
 import hearsay.ui.graph.style.NumberText;
+import hearsay.ui.model.narration.Badge;
 
 /// The status line at the bottom of a card.
 record CardLine(String text, LineKind kind) {
   private static final Texts REQUESTS = Texts.of(CardLine.class, "requests");
 
   /// Describes the progress or outcome of a read or a quorum write.
-  static CardLine of(ClientRequest request) {
+  static CardLine of(Badge badge) {
+    var request = badge.request();
+    var line = of(request);
+    if (!badge.isFaded()) {
+      return line;
+    }
+    var isConfirmedWrite = !request.isRead() && line.kind() == LineKind.CONFIRMED;
+    return new CardLine(
+        isConfirmedWrite ? REQUESTS.get("write.earlier") : REQUESTS.get("earlier", line.text()),
+        LineKind.EARLIER);
+  }
+
+  private static CardLine of(ClientRequest request) {
     var isRead = request.isRead();
     var value = request.value().map(NumberText::of).orElse("");
     var required = request.required();

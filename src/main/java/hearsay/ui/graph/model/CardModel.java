@@ -58,7 +58,9 @@ public record CardModel(
     WAITING,
     CONFIRMED,
     /// A request that failed, has an unknown outcome or returned a stale value.
-    WARNING;
+    WARNING,
+    /// A request that ended a while ago.
+    EARLIER;
 
     public boolean isRequest() {
       return this == WAITING || this == CONFIRMED || this == WARNING;

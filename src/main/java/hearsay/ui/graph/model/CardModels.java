@@ -14,6 +14,7 @@ import hearsay.ui.graph.style.AddressText;
 import hearsay.ui.graph.style.NumberText;
 import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.entry.Unconfirmed;
+import hearsay.ui.model.narration.Badge;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
@@ -44,6 +45,7 @@ public final class CardModels {
   /// The UI state that affects cards.
   ///
   /// @param selected the name of the selected node; empty for none
+  /// @param badges the request to show below each card
   /// @param showsCountdown whether cards show the time until their next round as text
   /// @param isPast whether history is shown, which hides queued updates and rejections
   public record UiState(
@@ -52,7 +54,18 @@ public final class CardModels {
       String selected,
       boolean showsCountdown,
       boolean isPast,
-      CardMarks marks) {
+      CardMarks marks,
+      Map<String, Badge> badges) {
+    public UiState(
+        Map<String, Integer> armed,
+        Map<String, Detail> refusals,
+        String selected,
+        boolean showsCountdown,
+        boolean isPast,
+        CardMarks marks) {
+      this(armed, refusals, selected, showsCountdown, isPast, marks, Map.of());
+    }
+
     public UiState(
         Map<String, Integer> armed,
         Map<String, Detail> refusals,
@@ -169,10 +182,9 @@ public final class CardModels {
       long clusterNanos) {
     var refusal = uiState.refusal(node.name());
     // A refusal explains a failed write better than the write's status does.
-    var request =
-        snapshot.requests().latest(node.name()).filter(it -> refusal == null || it.isRead());
-    if (request.isPresent()) {
-      return CardLine.of(request.get());
+    var badge = uiState.badges().get(node.name());
+    if (badge != null && (refusal == null || (badge.request().isRead() && !badge.isFaded()))) {
+      return CardLine.of(badge);
     }
     if (refusal != null) {
       return new CardLine(StoredText.translate(refusal), CardModel.LineKind.REFUSAL);

@@ -12,6 +12,8 @@ import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.layout.CardLayout;
+import hearsay.ui.graph.model.CardModel.LineKind;
+import hearsay.ui.model.narration.Badge;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +86,20 @@ class CardStatesTest {
     assertThat(cards).map(CardModel::slices).doesNotHaveDuplicates();
     assertThat(cards).map(CardModel::state).doesNotHaveDuplicates();
     assertThat(cards).allMatch(card -> card.withoutConclusions().slices().isEmpty());
+  }
+
+  @Test
+  void fadedRequestSaysThatItEndedEarlier() {
+    var texts = Texts.of(CardModel.class, "requests");
+    var unknown = new ClientRequest(1, "n1", 1, Status.UNKNOWN, 2, 3, null);
+    var confirmed = new ClientRequest(2, "n1", 1, Status.CONFIRMED, 3, 3, null);
+
+    assertThat(CardLine.of(new Badge(unknown, false)).kind()).isEqualTo(LineKind.WARNING);
+    assertThat(CardLine.of(new Badge(unknown, true)))
+        .isEqualTo(
+            new CardLine(texts.get("earlier", texts.get("write.unknown")), LineKind.EARLIER));
+    assertThat(CardLine.of(new Badge(confirmed, true)).text())
+        .isEqualTo(texts.get("write.earlier"));
   }
 
   @Test
