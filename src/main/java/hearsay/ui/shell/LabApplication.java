@@ -156,10 +156,6 @@ public final class LabApplication extends Application {
       stage.setY(screen.getMinY());
     }
     window.show(width, height);
-    // Loading the lessons is slow, so do it after the window opens but before the first frame.
-    if (!model.timeline().isRecording()) {
-      model.lessons().showChooserOnFirstUse();
-    }
     requireNonNull(ON_SHOWN.get()).accept(window);
   }
 

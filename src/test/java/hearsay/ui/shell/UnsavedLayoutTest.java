@@ -19,7 +19,7 @@ class UnsavedLayoutTest {
   void kioskSavesNothing() {
     var file = new SettingsFile(directory.resolve("settings.json"));
     var saver = saver(file);
-    lab.run(() -> lab.viewModel().lessons().showChooserOnFirstUse());
+    lab.run(() -> lab.viewModel().lessons().choose());
 
     lab.openToAll();
     lab.run(() -> lab.viewModel().appearance().zoomIn());
