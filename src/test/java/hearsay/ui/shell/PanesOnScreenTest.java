@@ -102,12 +102,12 @@ class PanesOnScreenTest {
   void dividersAreDraggedButNoPaneIsLostByIt() {
     lab.until(() -> lab.isInside("#rightDivider") && lab.isInside("#bottomDivider"));
     var panes = lab.viewModel().panes();
+    var height = lab.onFx(() -> ((Region) lab.node("#timeline")).getHeight());
     dragBy("#rightDivider", 60, 0);
     dragBy("#bottomDivider", 0, 40);
     assertThat(panes.rightWidthProperty().get())
         .isEqualTo(LabSettings.Panes.DEFAULT.rightWidth() - 60);
-    assertThat(panes.bottomHeightProperty().get())
-        .isEqualTo(LabSettings.Panes.DEFAULT.bottomHeight() - 40);
+    assertThat(panes.bottomHeightProperty().get()).isEqualTo(height - 40);
 
     dragBy("#rightDivider", 300, 0);
     lab.until(() -> panes.rightWidthProperty().get() == PaneSizes.MIN_RIGHT_WIDTH);

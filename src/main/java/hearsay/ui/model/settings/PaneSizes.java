@@ -14,6 +14,9 @@ public record PaneSizes(double rightWidth, double bottomHeight) {
   /// Extra width for the graph in projector mode, where it must be legible from a distance.
   public static final double PROJECTOR_GRAPH_WIDTH = 160;
 
+  /// The largest share of the height that the bottom pane takes until the user resizes it.
+  public static final double DEFAULT_BOTTOM_SHARE = 1.0 / 3;
+
   public static final double MIN_RIGHT_WIDTH = 240;
 
   static final double MIN_TAB_HEIGHT = 84;
@@ -46,6 +49,12 @@ public record PaneSizes(double rightWidth, double bottomHeight) {
   /// text, so that the graph keeps most of the window.
   public static double growth(double zoom) {
     return Math.min(zoom, (1 + zoom) / 2);
+  }
+
+  /// Returns the extra width that the graph needs to be three times as wide as the lesson pane. The
+  /// right pane gives way, so that the graph is not squeezed from both sides.
+  public static double extraWidthBeside(double lessonWidth, double zoom) {
+    return Math.max(0, 3 * lessonWidth - MIN_GRAPH_WIDTH * zoom);
   }
 
   /// Whether this width is too small for both the graph and the right pane.

@@ -158,6 +158,7 @@ final class PaneContainer extends Region {
 
   @Override
   protected void layoutChildren() {
+    choice.crampedProperty().set(PaneSizes.isCramped(width(), zoom));
     if (sides == null) {
       center.resizeRelocate(0, 0, getWidth(), getHeight());
     } else {
@@ -186,11 +187,16 @@ final class PaneContainer extends Region {
   }
 
   private PaneSizes sizesIfShown(Sides sides) {
+    var bottomHeight = choice.bottomHeightProperty().get();
+    if (bottomHeight == LabSettings.Panes.DEFAULT.bottomHeight()) {
+      var share = PaneSizes.DEFAULT_BOTTOM_SHARE * getHeight() / PaneSizes.growth(zoom);
+      bottomHeight = Math.min(bottomHeight, share);
+    }
     return PaneSizes.of(
         width(),
         getHeight(),
         choice.rightWidthProperty().get(),
-        choice.bottomHeightProperty().get(),
+        bottomHeight,
         sides.bottom().minHeight(getWidth()),
         zoom);
   }
@@ -200,11 +206,11 @@ final class PaneContainer extends Region {
     var reserved =
         (twinned.get() ? PaneSizes.SECOND_GRAPH_WIDTH : 0)
             + (projector.get() ? PaneSizes.PROJECTOR_GRAPH_WIDTH : 0);
-    return getWidth() - reserved * zoom;
+    var lessonWidth = getScene() == null ? 0 : getScene().getWidth() - getWidth();
+    return getWidth() - Math.max(reserved * zoom, PaneSizes.extraWidthBeside(lessonWidth, zoom));
   }
 
   private void layout(Sides sides) {
-    choice.crampedProperty().set(PaneSizes.isCramped(width(), zoom));
     choice
         .bottomCollapsedProperty()
         .set(sizesIfShown(sides).bottomHeight() <= sides.bottom().minHeight(getWidth()));
