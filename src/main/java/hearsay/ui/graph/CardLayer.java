@@ -70,7 +70,7 @@ final class CardLayer {
         .viewProperty()
         .map(view -> new ShownPage(view).highlightedEntries())
         .subscribe((_, _) -> refresh.run());
-    model.badges().subscribe(refresh);
+    model.badges().subscribe((_, _) -> refresh.run());
     model.operations().armedProperty().subscribe((_, _) -> refresh.run());
     model
         .operations()

@@ -142,6 +142,7 @@ public final class GraphView extends Region {
             viewportPane.searchingProperty(),
             model.selection().treeShownProperty(),
             model.question().openProperty(),
+            model.question().statusHiddenProperty(),
             model.question().setupHiddenProperty(),
             model.discovery().shownProperty(),
             model.timeline().speedProperty(),

@@ -10,13 +10,16 @@ import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.lesson.OpenQuestion;
 import hearsay.ui.model.pulse.ShownMoment;
+import hearsay.ui.graph.group.SideQuorum;
 import java.util.List;
+import java.util.Map;
 
 /// The outlines and labels of the sides of a partition. JavaFX thread only.
 final class SideLayer {
   private final HullPane pane;
   private final OpenQuestion question;
   private List<Group> groups = List.of();
+  private Map<Integer, SideQuorum> quorums = Map.of();
   private List<Box> labelBounds = List.of();
 
   SideLayer(HullPane pane, OpenQuestion question) {
@@ -40,16 +43,20 @@ final class SideLayer {
     var around =
         new HullLayout.Surroundings(plan, links, area, label, List.of(tools))
             .withRequestLabels(snapshot);
-    var found =
-        HullLayout.hulls(
-            groups, side -> GroupText.title(snapshot, side, question.isOpen()), around);
+    quorums = question.isStatusHidden() ? Map.of() : SideQuorum.ofSides(snapshot);
+    var found = HullLayout.hulls(groups, side -> title(snapshot, side), around);
     labelBounds =
         found.stream().flatMap(hull -> hull.labelBounds(label.width(), label.height())).toList();
     pane.setRightEdge(area.right());
     pane.show(found, now.isJump());
   }
 
+  private String title(ClusterSnapshot snapshot, Group side) {
+    var quorum = quorums.get(side.index());
+    return quorum == null ? GroupText.title(side) : quorum.title(snapshot, side);
+  }
+
   void updateLabels(ClusterSnapshot snapshot) {
-    pane.updateLabels(snapshot, groups, question.isOpen());
+    pane.updateLabels(snapshot, groups, quorums, question.isStatusHidden());
   }
 }

@@ -1,5 +1,6 @@
 package hearsay.ui.shell;
 
+import static hearsay.base.text.Wording.GRAPH;
 import static hearsay.base.text.Wording.SHELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,7 +35,7 @@ class QuorumsOnScreenTest {
     assertThat(lab.onFx(() -> lab.stage().getScene().getRoot().lookupAll(".hull-title")))
         .map(title -> ((Label) title).getText())
         .containsExactlyInAnyOrder(
-            TEXTS.get("side.majority", "A"), TEXTS.get("side.minority", "B"));
+            GRAPH.text("side.quorum.all", 4, 5), GRAPH.text("side.quorum.none", 1, 5));
 
     lab.click("#pause");
     lab.untilSnapshot(now -> now.isPaused());

@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
 /// The label texts for the sides of a partition.
 public final class GroupText {
   private static final Texts TEXTS = Texts.of(GroupText.class);
-  private static final Texts REQUESTS = Texts.of(GroupText.class, "requests");
 
   /// The number of node names that fit in a partition side's label.
   private static final int MAX_NAMED = 2;
@@ -33,17 +32,13 @@ public final class GroupText {
     return new Box(0, 0, WIDTH_EM * em, lines * LINE_EM * em);
   }
 
-  static String title(Group group) {
+  public static String title(Group group) {
     return TEXTS.get("side", group.letter());
   }
 
-  /// Names a side. While quorums are in use, the title says whether the side has a majority, unless
-  /// that could give away the answer to an open question.
-  public static String title(ClusterSnapshot snapshot, Group group, boolean isQuestionOpen) {
-    return isQuestionOpen || snapshot.consistency().isEventual() || snapshot.groups().size() == 1
-        ? title(group)
-        : REQUESTS.get(
-            snapshot.hasMajority(group) ? "side.majority" : "side.minority", group.letter());
+  /// Names a side whose title gives its quorum, and mentions its one-way links.
+  static String subtitle(ClusterSnapshot snapshot, Group group) {
+    return title(group) + oneWay(snapshot.groups(), group);
   }
 
   /// Describes a partition side's counter values and one-way links. After the partition has healed,

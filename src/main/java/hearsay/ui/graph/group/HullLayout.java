@@ -76,8 +76,8 @@ public final class HullLayout {
   /// @param notes the bounds of other labels to avoid
   public record Surroundings(CardPlan plan, LinkFrame links, Box area, Box label, List<Box> notes) {
 
-    /// Reserves room for a request label below every card once the cluster uses reads or quorums,
-    /// so that side labels do not move with each request.
+    /// Reserves room for a request label below every card, and for the count of unconfirmed updates
+    /// above it, once the cluster uses reads or quorums. Side labels then stay put during requests.
     public Surroundings withRequestLabels(ClusterSnapshot snapshot) {
       if (snapshot.trackedRequests() == null || plan.metrics().size() == CardSize.DOT) {
         return this;
@@ -87,6 +87,7 @@ public final class HullLayout {
       for (var card : plan.boxes().values()) {
         var overhang = card.width() / 8; // a label can be a quarter wider than its card
         taken.add(new Box(card.x() - overhang, card.bottom(), card.width() + 2 * overhang, height));
+        taken.add(new Box(card.x(), card.y() - height / 2, card.width(), height / 2));
       }
       return new Surroundings(plan, links, area, label, taken);
     }

@@ -4,6 +4,8 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.ui.graph.style.Styles;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
 import javafx.animation.KeyFrame;
 import javafx.animation.KeyValue;
 import javafx.animation.Timeline;
@@ -22,6 +24,8 @@ import javafx.util.Duration;
 public final class HullPane extends Pane {
   private static final double FADE_MILLIS = 600;
   private static final PseudoClass MEETING = PseudoClass.getPseudoClass("meeting");
+  private static final PseudoClass QUORUM = PseudoClass.getPseudoClass("quorum");
+  private static final PseudoClass UNAVAILABLE = PseudoClass.getPseudoClass("unavailable");
 
   /// The dash patterns that tell the outlines apart. The first outline is solid.
   private static final List<List<Double>> DASHES =
@@ -85,21 +89,30 @@ public final class HullPane extends Pane {
         new KeyValue(labels.opacityProperty(), opacity));
   }
 
-  public void updateLabels(ClusterSnapshot snapshot, List<Group> sides, boolean valuesOnly) {
+  /// Updates the second line of each label.
+  ///
+  /// @param quorums the quorum of each side whose title gives it, by the side's index
+  public void updateLabels(
+      ClusterSnapshot snapshot,
+      List<Group> sides,
+      Map<Integer, SideQuorum> quorums,
+      boolean valuesOnly) {
     // After a heal, the labels show what each side contributes.
     var isHealed = snapshot.groups().size() == 1;
     for (var i = 0; i < shown.size(); i++) {
-      var label = (Label) ((VBox) labels.getChildren().get(i)).getChildren().getLast();
+      var box = (VBox) labels.getChildren().get(i);
+      var label = (Label) box.getChildren().getLast();
       var index = shown.get(i).group();
+      var quorum = quorums.get(index);
+      BiFunction<ClusterSnapshot, Group, String> text =
+          quorum != null
+              ? GroupText::subtitle
+              : valuesOnly ? GroupText::values : GroupText::describe;
       var side = sides.stream().filter(each -> each.index() == index).findFirst();
-      label.setText(
-          side.map(
-                  found ->
-                      valuesOnly
-                          ? GroupText.values(snapshot, found)
-                          : GroupText.describe(snapshot, found))
-              .orElse(""));
+      label.setText(side.map(found -> text.apply(snapshot, found)).orElse(""));
       label.pseudoClassStateChanged(MEETING, isHealed);
+      box.pseudoClassStateChanged(QUORUM, quorum != null);
+      box.pseudoClassStateChanged(UNAVAILABLE, quorum != null && quorum != SideQuorum.ALL);
     }
   }
 

@@ -1,0 +1,41 @@
+package hearsay.ui.graph.legend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.engine.crdt.CounterRule;
+import hearsay.journal.Story;
+import hearsay.ui.graph.legend.SeenSymbols.Symbol;
+import org.junit.jupiter.api.Test;
+
+class SeenSymbolsTest {
+  private final Story story = Story.of(CounterRule.PN, "n1", "n2");
+  private final SeenSymbols seen = new SeenSymbols();
+
+  @Test
+  void symbolsAppearWhenTheyOccurAndDisappearOnRewinding() {
+    var idle = story.tell("n1", "n2").lose(story.send("n2", "n1")).snapshot().position();
+    var updated = story.click("n1", 1).snapshot().position();
+    var spread = story.tell("n1", "n2").snapshot().position();
+    var repeated = story.tell("n1", "n2").snapshot().position();
+    var lost = story.lose(story.send("n1", "n2")).snapshot().position();
+    var journal = story.spread(1);
+
+    assertThat(seen.before(lost, journal)).contains(Symbol.LOST).doesNotContain(Symbol.REPLY);
+    assertThat(seen.before(repeated, journal))
+        .contains(Symbol.REDUNDANT, Symbol.UNCHANGED)
+        .doesNotContain(Symbol.LOST);
+    assertThat(seen.before(spread, journal))
+        .containsExactly(Symbol.VERSION, Symbol.MESSAGE, Symbol.STATE);
+    assertThat(seen.before(updated, journal)).containsExactly(Symbol.VERSION);
+    assertThat(seen.before(idle, journal)).isEmpty();
+  }
+
+  @Test
+  void anotherJournalStartsWithoutSymbols() {
+    var idle = story.spread(1);
+    var busy = story.click("n1", 1).spread(1);
+
+    assertThat(seen.before(busy.end(), busy)).isNotEmpty();
+    assertThat(seen.before(busy.end(), idle)).isEmpty();
+  }
+}
