@@ -106,7 +106,8 @@ public enum GraphSymbol {
       case STATE, CHANGED, RESTARTED -> paintEntry(surface, palette, middle, em);
       case DISCS -> {
         surface.ring(middle.x() - 1.5 * em, middle.y(), 0.55 * em, 1.5, palette.link());
-        surface.disc(middle.x(), middle.y(), 0.6 * em, palette.ink());
+        surface.wedge(middle.x(), middle.y(), 0.55 * em, 0, 0.5, palette.node(0));
+        surface.ring(middle.x(), middle.y(), 0.55 * em, 1.5, palette.link());
         surface.disc(middle.x() + 1.5 * em, middle.y(), 0.6 * em, palette.good());
       }
       case DELTA, PAIR, REPAIR, BAR, OLD, REQUEST, REPLY -> {

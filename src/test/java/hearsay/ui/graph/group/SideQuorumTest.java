@@ -22,8 +22,8 @@ class SideQuorumTest {
     "1, 3, ALL, WRITES_ONLY",
     "4, 4, NONE, NONE"
   })
-  void sidesAreJudgedByWAndR(String w, String r, SideQuorum ofThree, SideQuorum ofTwo) {
-    var story = halves(new Consistency(ConsistencyLevel.parse(w), ConsistencyLevel.parse(r)));
+  void sidesAreJudgedByWAndR(int w, int r, SideQuorum ofThree, SideQuorum ofTwo) {
+    var story = halves(new Consistency(ConsistencyLevel.of(w), ConsistencyLevel.of(r)));
 
     assertThat(quorumAt("n1", story)).isEqualTo(ofThree);
     assertThat(quorumAt("n5", story)).isEqualTo(ofTwo);
