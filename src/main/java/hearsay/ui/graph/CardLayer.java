@@ -114,7 +114,8 @@ final class CardLayer {
                     model.timeline().journal(),
                     now.snapshot(),
                     now.timerNanos(),
-                    new ShownPage(model.lessons().viewProperty().get()).highlightedEntries()));
+                    new ShownPage(model.lessons().viewProperty().get()).highlightedEntries()),
+            model.badges().getValue());
     var models =
         CardModels.of(
             now.snapshot(), groups, plan.collapsed(), uiState, highlights, now.timerNanos());

@@ -6,11 +6,11 @@ import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.group.GroupText;
 import hearsay.ui.graph.group.HullLayout;
 import hearsay.ui.graph.group.HullPane;
+import hearsay.ui.graph.group.SideQuorum;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.lesson.OpenQuestion;
 import hearsay.ui.model.pulse.ShownMoment;
-import hearsay.ui.graph.group.SideQuorum;
 import java.util.List;
 import java.util.Map;
 

@@ -3,13 +3,13 @@ package hearsay.ui.graph.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import hearsay.journal.event.Link;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelSurface;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.LinkWeight;
-import hearsay.journal.event.Link;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
