@@ -1,39 +1,66 @@
 package hearsay.ui.shell.action;
 
+import hearsay.base.text.Language;
+import hearsay.base.text.Texts;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.ResourceBundle;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A search index of the actions that exist when it is created. Case, accents and word order are
-/// ignored.
+/// ignored. The bundle `keywords` lists everyday words for an action or group, by its ID.
 public final class ActionSearch {
   private static final String PATH_SEPARATOR = " › ";
   private static final Pattern ACCENTS = Pattern.compile("\\p{M}");
 
   /// An action, the name of its top-level menu, and its path within that menu.
-  public record Result(Action action, String menu, String title) {}
+  ///
+  /// @param keywords further words by which the action is found
+  public record Result(Action action, String menu, String title, String keywords) {
+    private String text() {
+      return menu + " " + title + " " + keywords;
+    }
+  }
 
+  private final ResourceBundle keywords =
+      ResourceBundle.getBundle(
+          Texts.bundleName(ActionSearch.class, "keywords"), Language.current());
   private final List<Result> all = new ArrayList<>();
 
   public ActionSearch(ActionList actions) {
-    actions.menus().forEach(menu -> collect(menu, menu.text().get(), "", true));
+    actions.menus().forEach(menu -> collect(menu, menu.text().get(), "", "", true));
   }
 
-  private void collect(ActionGroup group, String menu, String path, boolean isEnabled) {
+  /// Adds results that are not in a menu.
+  public void addAll(List<Result> results) {
+    all.addAll(results);
+  }
+
+  private String keywordsOf(String id) {
+    return keywords.containsKey(id) ? " " + keywords.getString(id) : "";
+  }
+
+  private void collect(
+      ActionGroup group, String menu, String path, String words, boolean isEnabled) {
     for (var entry : group.entries().get()) {
       switch (entry) {
         case Action action ->
             all.add(
-                new Result(action.enabledIf(() -> isEnabled), menu, path + action.text().get()));
+                new Result(
+                    action.enabledIf(() -> isEnabled),
+                    menu,
+                    path + action.text().get(),
+                    words + keywordsOf(action.id())));
         case ActionGroup inner ->
             collect(
                 inner,
                 menu,
                 path + inner.text().get() + PATH_SEPARATOR,
+                words + keywordsOf(inner.id()),
                 isEnabled && inner.enabled().getAsBoolean());
         case MenuEntry.Separator _ -> {}
       }
@@ -44,7 +71,7 @@ public final class ActionSearch {
   /// actions come first.
   public List<Result> find(String query) {
     return all.stream()
-        .filter(result -> matches(result.menu() + " " + result.title(), query))
+        .filter(result -> matches(result.text(), query))
         .sorted(
             Comparator.comparingInt((Result result) -> rank(result, normalize(query)))
                 .thenComparing(result -> !result.action().isEnabled())
@@ -57,7 +84,12 @@ public final class ActionSearch {
     if (name.startsWith(query)) {
       return name.equals(query) ? 0 : 1;
     }
-    return normalize(result.title()).startsWith(query) ? 2 : 3;
+    if (normalize(result.title()).startsWith(query)) {
+      return 2;
+    }
+    // A match in the middle of a word, such as "cap" in "escape", comes last.
+    var words = " " + normalize(result.text()).replaceAll("[,(]", " ");
+    return words.contains(" " + query) ? 3 : 4;
   }
 
   /// Whether the text contains every word of the query.

@@ -3,6 +3,7 @@ package hearsay.ui.shell.help;
 import hearsay.base.text.Texts;
 import hearsay.ui.control.FxmlForm;
 import hearsay.ui.control.Visibility;
+import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.shell.action.ActionList;
 import hearsay.ui.shell.action.ActionSearch;
 import java.util.function.Predicate;
@@ -22,8 +23,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import org.jspecify.annotations.Nullable;
 
-/// An overlay with one text field, which searches the actions or asks for an action's argument. It
-/// is part of the scene only while it is open.
+/// An overlay with one text field, which searches the actions and lessons or asks for an action's
+/// argument. It is part of the scene only while it is open.
 public final class CommandPalette extends StackPane {
   private static final Texts TEXTS = Texts.of(CommandPalette.class);
 
@@ -67,6 +68,23 @@ public final class CommandPalette extends StackPane {
   public static void search(Scene scene, ActionList actions) {
     if (!isOpen(scene)) {
       new CommandPalette(scene, TEXTS.get("palette")).showResults(new ActionSearch(actions));
+    }
+  }
+
+  public static void search(Scene scene, ActionList actions, Lessons lessons) {
+    if (!isOpen(scene)) {
+      var search = new ActionSearch(actions);
+      var palette = new CommandPalette(scene, TEXTS.get("palette"));
+      palette.showResults(search);
+      LessonSearch.load(
+          lessons,
+          results -> {
+            search.addAll(results);
+            var selected = palette.commandResults.getSelectionModel().getSelectedItem();
+            var items = palette.commandResults.getItems();
+            items.setAll(search.find(palette.commandQuery.getText()));
+            palette.select(Math.max(0, items.indexOf(selected)));
+          });
     }
   }
 
