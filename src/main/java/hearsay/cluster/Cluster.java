@@ -75,7 +75,7 @@ public final class Cluster implements Engine {
     this.members = new Members(settings, clock, journal, matcher);
     this.links = new LinkControl(members, journal);
     this.commands = new CommandLock(clock::recheckStopCondition);
-    this.steps = new LinkEditor(commands, links);
+    this.steps = new LinkEditor(commands, links, journal);
     this.requests = new RequestJournaler(journal);
     this.client = new QuorumClient(members, clock, requests);
     this.time =
@@ -91,7 +91,7 @@ public final class Cluster implements Engine {
     this.discovery =
         new Discovery(
             settings, journal, members.externalNodes(), () -> members.size() > LARGE_CLUSTER_NODES);
-    this.membership = new MembershipChanges(settings, journal, members, links, discovery);
+    this.membership = new MembershipChanges(settings, journal, members, links, steps, discovery);
     this.retirement = new Retirement(clock, members, links, discovery);
     this.housekeeping = new Housekeeping(this::runMaintenance);
   }
@@ -329,7 +329,7 @@ public final class Cluster implements Engine {
   }
 
   /// Changes the topology of the running cluster. Links present in both topologies keep their
-  /// faults.
+  /// faults, and new links that would bridge a partition are cut.
   ///
   /// @throws IllegalArgumentException if the topology would exceed the open-file limit
   public void setTopology(Topology next) {

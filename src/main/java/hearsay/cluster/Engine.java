@@ -83,7 +83,7 @@ public interface Engine extends AutoCloseable {
     throw CommandRefusal.because("refused.engine", capabilities().name());
   }
 
-  /// Adds a node and returns its name.
+  /// Adds a node and returns its name. During a partition, the node joins one side.
   String addNode() throws IOException;
 
   /// Adds nodes, in one step if the engine supports it, and returns their names.

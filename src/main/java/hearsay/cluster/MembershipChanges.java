@@ -2,6 +2,7 @@ package hearsay.cluster;
 
 import hearsay.cluster.clock.Pace;
 import hearsay.cluster.link.LinkControl;
+import hearsay.cluster.link.LinkEditor;
 import hearsay.cluster.member.Discovery;
 import hearsay.cluster.member.ForkPoint;
 import hearsay.cluster.member.Member;
@@ -30,6 +31,7 @@ final class MembershipChanges {
   private final Journal journal;
   private final Members members;
   private final LinkControl links;
+  private final LinkEditor steps;
   private final Discovery discovery;
   private volatile Topology topology;
   private boolean usesQuorums;
@@ -39,12 +41,14 @@ final class MembershipChanges {
       Journal journal,
       Members members,
       LinkControl links,
+      LinkEditor steps,
       Discovery discovery) {
     this.settings = settings;
     this.topology = settings.topology();
     this.journal = journal;
     this.members = members;
     this.links = links;
+    this.steps = steps;
     this.discovery = discovery;
   }
 
@@ -162,8 +166,8 @@ final class MembershipChanges {
 
   private void rewire(List<String> names) {
     var next = topology.links(names, settings.seed());
-    journalTopology(next);
-    links.rewire(next);
+    steps.extendPartition(next).forEach(links::setDormant);
+    links.rewire(topology.text(), next);
     announceReplicas(names);
   }
 

@@ -214,6 +214,20 @@ public final class Journal {
     return position;
   }
 
+  /// Appends events so that a reader sees either all or none of them. The journal must not be
+  /// empty. Any compaction is left to the next [#append].
+  public void appendTogether(List<JournalEvent> events) {
+    require(!isRecorded, "a recording is read-only");
+    long now = clusterNanos.getAsLong();
+    synchronized (appendLock) {
+      lastNanos = Math.max(lastNanos, now);
+      long wallMillis = WallClock.millis();
+      for (var event : events) {
+        store.append(new JournalEntry(store.end(), lastNanos, wallMillis, event));
+      }
+    }
+  }
+
   private void compact() {
     while (isFull()) {
       evictSegmentAbove(1);

@@ -126,9 +126,19 @@ public final class LinkControl implements LinkTable {
 
   /// Replaces the cluster's links and notifies the affected nodes. A link keeps its faults, even if
   /// it is removed and later restored.
-  public void rewire(Set<Link> next) {
+  public void rewire(String topology, Set<Link> next) {
     var removed = difference(links, next);
     var added = difference(next, links);
+    var events =
+        new ArrayList<JournalEvent>(List.of(new JournalEvent.TopologyChanged(topology, next)));
+    for (var link : added) {
+      var was = dormant.remove(link);
+      if (was != null) {
+        faulty.put(link, was);
+        events.add(new JournalEvent.LinkFaultsChanged(link, was));
+      }
+    }
+    journal.appendTogether(events); // so that no view shows a new cut link as open
     install(next);
     for (var link : removed) {
       var was = faulty.remove(link);
@@ -139,9 +149,6 @@ public final class LinkControl implements LinkTable {
       offer(link.from(), new Event.PeersForgotten(addresses(Set.of(link.to()))));
     }
     removed.forEach(this::awaitSevered);
-    added.forEach(
-        link ->
-            Optional.ofNullable(dormant.remove(link)).ifPresent(was -> recordFaults(link, was)));
     added.forEach(link -> setIncoming(link, faults(link)));
     added.forEach(link -> setOutgoing(link, faults(link)));
     // Announce all new peers together, so that a node can choose which ones to contact first.

@@ -4,9 +4,12 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.settings.CommandLock;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.net.transport.FrameId;
+import hearsay.journal.Journal;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,20 +30,100 @@ public final class LinkEditor {
   /// @param isTooLate whether the attempt failed because the affected message or its link is gone
   public record UndoResult(String caption, boolean isTooLate) {}
 
+  /// What has happened since a step and cannot be undone.
+  public enum Since {
+    NOTHING,
+    /// A change of the nodes, the topology or the consistency level, but no update.
+    SETUP,
+    UPDATE
+  }
+
   private static final Texts TEXTS = Texts.of(LinkEditor.class);
 
   private final CommandLock commands;
   private final LinkTable links;
-  private final LinkHistory history = new LinkHistory();
+  private final LinkHistory history;
+
+  /// The links of earlier topologies since the last edit. Such a link returns as it was, so that
+  /// switching back to a topology restores it exactly.
+  private final Set<Link> earlier = new HashSet<>();
+
+  private volatile boolean keepsPartitions = true;
 
   /// Creates an editor with its own lock, for a cluster in which nothing else changes link faults.
-  public LinkEditor(LinkTable links) {
-    this(new CommandLock(() -> {}), links);
+  public LinkEditor(LinkTable links, Journal journal) {
+    this(new CommandLock(() -> {}), links, journal);
   }
 
-  public LinkEditor(CommandLock commands, LinkTable links) {
+  public LinkEditor(CommandLock commands, LinkTable links, Journal journal) {
     this.commands = commands;
     this.links = links;
+    history = new LinkHistory(journal::latest);
+  }
+
+  /// Gives new links no faults, as in a simulation, even if they bridge a partition.
+  public void letNewLinksBridge() {
+    keepsPartitions = false;
+  }
+
+  /// Returns the cuts that the new links of topology `next` need so that they bridge no partition.
+  /// The caller must apply them. They become part of the undo step that separated the sides.
+  public Map<Link, LinkFaults> extendPartition(Set<Link> next) {
+    return commands.call(
+        () -> keepsPartitions && !links.faultyLinks().isEmpty() ? extend(next) : Map.of());
+  }
+
+  private Map<Link, LinkFaults> extend(Set<Link> next) {
+    var local =
+        links.links().stream()
+            .filter(link -> !NodeNames.isAddress(link.from()) && !NodeNames.isAddress(link.to()))
+            .toList();
+    if (local.isEmpty()) {
+      return Map.of();
+    }
+    earlier.addAll(local);
+    var sides = new Sides(local, link -> isPassable(links.faults(link)));
+    sides.admit(next);
+    var dormant = links.dormant();
+    var cuts =
+        each(
+            next.stream()
+                .filter(link -> !earlier.contains(link) && sides.crossing(link).isPresent())
+                .toList(),
+            link -> dormant.getOrDefault(link, LinkFaults.NONE).withSevered(true));
+    var rest = new HashMap<>(cuts);
+    history.amend(
+        step -> step instanceof LinkStep.FaultsSet set ? extended(set, rest, sides) : step);
+    return cuts;
+  }
+
+  /// Moves into a step those of `cuts` that lie between sides which the step separated.
+  private static LinkStep extended(
+      LinkStep.FaultsSet step, Map<Link, LinkFaults> cuts, Sides sides) {
+    if (cuts.isEmpty()) {
+      return step;
+    }
+    var separated =
+        step.after().entrySet().stream()
+            .filter(change -> !isPassable(change.getValue()))
+            .map(Map.Entry::getKey)
+            .filter(link -> isPassable(step.before().getOrDefault(link, LinkFaults.NONE)))
+            .flatMap(link -> sides.crossing(link).stream())
+            .collect(Collectors.toSet());
+    var before = new HashMap<>(step.before());
+    var after = new HashMap<>(step.after());
+    for (var cut : Map.copyOf(cuts).entrySet()) {
+      if (sides.crossing(cut.getKey()).filter(separated::contains).isPresent()) {
+        before.putIfAbsent(cut.getKey(), cut.getValue().withSevered(false));
+        after.put(cut.getKey(), cut.getValue());
+        cuts.remove(cut.getKey());
+      }
+    }
+    return new LinkStep.FaultsSet(step.caption(), before, after);
+  }
+
+  private static boolean isPassable(LinkFaults faults) {
+    return !faults.isSevered() && faults.loss() < 1;
   }
 
   /// Sets the faults of directed links and records one undo step if anything changed. The sockets
@@ -187,6 +270,7 @@ public final class LinkEditor {
   }
 
   private void apply(Map<Link, LinkFaults> faults) {
+    earlier.clear();
     var present = new LinkedHashMap<>(faults);
     present.keySet().retainAll(links.links());
     links.apply(present);
@@ -205,6 +289,16 @@ public final class LinkEditor {
   /// Returns the caption of the next step to undo, without taking the `CommandLock`.
   public Optional<String> undoable() {
     return history.undoable();
+  }
+
+  /// Returns what has happened since the next step to undo, or since the start if there is none.
+  public Since sinceUndoable() {
+    return history.sinceUndoable();
+  }
+
+  /// Returns what has happened since the next step to redo was undone.
+  public Since sinceRedoable() {
+    return history.sinceRedoable();
   }
 
   /// Returns the caption of the next step to redo, without taking the `CommandLock`.

@@ -68,7 +68,7 @@ final class ProcessCluster implements Engine {
   private final Map<String, NodeProcess> running = new ConcurrentHashMap<>();
 
   private final ProcessLinks links = new ProcessLinks(running, journal, journaler);
-  private final LinkEditor steps = new LinkEditor(links);
+  private final LinkEditor steps = new LinkEditor(links, journal);
   private volatile List<String> names = List.of();
   private int lastNumber;
   private boolean isClosed;
@@ -184,7 +184,10 @@ final class ProcessCluster implements Engine {
 
   private void rewire(List<String> next) {
     names = next;
-    links.rewire(Topology.MESH.text(), Topology.MESH.links(next, settings.seed()));
+    var mesh = Topology.MESH.links(next, settings.seed());
+    var cuts = steps.extendPartition(mesh);
+    links.rewire(Topology.MESH.text(), mesh);
+    links.apply(cuts);
   }
 
   @Override

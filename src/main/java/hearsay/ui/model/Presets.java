@@ -140,9 +140,9 @@ public final class Presets {
     lab.panes().temporarily(() -> lab.panes().load(preset.panes()));
     lab.captions().showText(TEXTS.phrase("preset.shown", name));
     if (lesson.isPresent()) {
-      lab.lessons().start(lesson.get());
+      lab.choice().askToEndRun(() -> lab.lessons().start(lesson.get()));
     } else if (!isSame) {
-      lab.choice().start(start.cluster());
+      lab.choice().askToEndRun(() -> lab.choice().start(start.cluster()));
     }
   }
 

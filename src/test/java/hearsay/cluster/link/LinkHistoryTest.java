@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class LinkHistoryTest {
   private static final Link LINK = new Link("n1", "n2");
 
-  private final LinkHistory history = new LinkHistory();
+  private final LinkHistory history = new LinkHistory(() -> ClusterSnapshot.EMPTY);
 
   private static LinkStep step(String caption) {
     return new LinkStep.FaultsSet(

@@ -4,6 +4,7 @@ import static hearsay.base.text.Wording.ANY;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.engine.fault.LinkFaults;
@@ -14,6 +15,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
+import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.setup.TwinVariant;
 import java.io.IOException;
@@ -170,7 +172,7 @@ class TwinTest {
   }
 
   @Test
-  void onlyTheFirstIsRewiredAndThatAPartitionEndsByItIsSaid() {
+  void onlyTheFirstIsRewiredAndItsPartitionRemains() {
     ring.links().isolate("n3");
 
     ring.choice().shape().setTopology(Topology.MESH);
@@ -178,7 +180,8 @@ class TwinTest {
 
     assertThat(lab.caption().text())
         .isEqualTo(
-            LAB.text("choice.bridging", LAB.text("choice.topology", LAB.text("topology.mesh"))));
+            Texts.of(CommandGate.class, "commands")
+                .get("partition.kept", LAB.text("choice.topology", LAB.text("topology.mesh"))));
     assertThat(of(star).topology()).isEqualTo(Topology.STAR.text());
   }
 

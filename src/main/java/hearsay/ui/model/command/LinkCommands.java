@@ -3,6 +3,7 @@ package hearsay.ui.model.command;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Engine;
 import hearsay.cluster.link.LinkEditor;
+import hearsay.cluster.link.LinkEditor.Since;
 import hearsay.cluster.link.Partitions;
 import hearsay.cluster.link.Partitions.Cut;
 import hearsay.engine.fault.LinkFaults;
@@ -21,6 +22,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -37,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 /// Undoable commands that cut, heal and degrade links. Application thread only.
 public final class LinkCommands {
   private static final Texts TEXTS = Texts.of(LinkCommands.class);
+  private static final Texts COMMANDS = Texts.of(LinkCommands.class, "commands");
+  private static final String REWIND = "rewind";
 
   private final CommandGate gate;
   private final CommandGate cuts;
@@ -235,11 +240,77 @@ public final class LinkCommands {
         });
   }
 
+  /// Names what [#undoLatest] would do; empty if it would do nothing. Under a lesson's lock, the
+  /// step is not named, because it may be a fault that the student must find.
+  public String undoText() {
+    if (!links.refusal().isEmpty()) {
+      return "";
+    }
+    if (gate.find().filter(its -> its.steps().sinceUndoable() == Since.UPDATE).isPresent()) {
+      return COMMANDS.get("undo.update");
+    }
+    return undoable.get().isEmpty() ? "" : COMMANDS.get("undo", undoable.get());
+  }
+
+  /// Names what [#redo] would do; empty if it would do nothing.
+  public String redoText() {
+    return redoable.get().isEmpty() || !links.refusal().isEmpty()
+        ? ""
+        : COMMANDS.get("redo", redoable.get());
+  }
+
+  /// Like [#undo], but offers to rewind instead if the user's latest action was an update.
+  public void undoLatest(Runnable rewind) {
+    undo(Optional.of(new Caption.Run(COMMANDS.phrase(REWIND), rewind)));
+  }
+
+  /// Undoes the latest link change. Asks first if the cluster has changed in another way since.
   public void undo() {
+    undo(Optional.empty());
+  }
+
+  private void undo(Optional<Caption.Action> rewind) {
+    replay(
+        TEXTS.get("undoing"),
+        LinkEditor::sinceUndoable,
+        steps -> steps.undo().map(LinkCommands::undone),
+        (since, force) -> {
+          if (since == Since.UPDATE && rewind.isPresent()) {
+            captions.offer(COMMANDS.get("undo.rewind"), rewind.get());
+          } else {
+            ask("undo", undoable.get(), force);
+          }
+        });
+  }
+
+  /// Undoes or redoes a step if nothing else has happened since. Otherwise, `outdated` receives the
+  /// command that does so anyway. The check runs on the command thread, so that it sees the effect
+  /// of the previous key press, and one result applies to both clusters of a comparison.
+  private void replay(
+      String words,
+      Function<LinkEditor, Since> check,
+      Function<LinkEditor, Optional<Caption>> step,
+      BiConsumer<Since, Runnable> outdated) {
+    RunningCluster.Command<Caption> run = its -> step.apply(its.steps()).orElse(Caption.NONE);
+    var since = new CompletableFuture<Since>();
     links.command(
-        TEXTS.get("undoing") + " …",
-        cluster -> cluster.steps().undo().map(LinkCommands::undone).orElse(Caption.NONE),
-        captions::show);
+        words + " …",
+        cluster -> {
+          since.complete(check.apply(cluster.steps()));
+          return since.join() == Since.NOTHING ? run.run(cluster) : Caption.NONE;
+        },
+        caption -> {
+          captions.show(caption);
+          if (since.join() != Since.NOTHING) {
+            readSteps();
+            outdated.accept(since.join(), () -> links.command(words + " …", run, captions::show));
+          }
+        });
+  }
+
+  private void ask(String key, String step, Runnable whenYes) {
+    gate.confirmation()
+        .ask(() -> COMMANDS.get(key + ".ask", step), () -> COMMANDS.get(key + ".yes"), whenYes);
   }
 
   private static Caption undone(LinkEditor.UndoResult step) {
@@ -249,11 +320,13 @@ public final class LinkCommands {
             : TEXTS.phrase("undone", step.caption()));
   }
 
+  /// Repeats the link change that was undone last. Asks first if the cluster has changed since.
   public void redo() {
-    links.command(
-        TEXTS.get("redoing") + " …",
-        cluster -> cluster.steps().redo().map(LinkCommands::redone).orElse(Caption.NONE),
-        captions::show);
+    replay(
+        TEXTS.get("redoing"),
+        LinkEditor::sinceRedoable,
+        steps -> steps.redo().map(LinkCommands::redone),
+        (_, force) -> ask("redo", redoable.get(), force));
   }
 
   private static Caption redone(LinkEditor.UndoResult step) {

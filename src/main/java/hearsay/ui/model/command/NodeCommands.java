@@ -4,6 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.settings.Capability;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.UpdatesAtRisk.Durability;
+import hearsay.ui.model.format.ConsistencyText;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
@@ -23,6 +24,11 @@ public final class NodeCommands {
     this.gate = gate;
     this.captions = captions;
     this.notices = notices;
+  }
+
+  /// Whether the current lesson has locked a control.
+  public boolean isLocked(Control control) {
+    return !gate.requiring(control).refusal().isEmpty();
   }
 
   public boolean canRead() {
@@ -82,8 +88,10 @@ public final class NodeCommands {
         .command(
             TEXTS.get("removing", node),
             cluster -> {
+              var before = cluster.journal().latest();
               cluster.removeNode(node);
-              return TEXTS.phrase("removed", node);
+              return ConsistencyText.withEffect(
+                  TEXTS.get("removed", node), before, cluster.journal().latest());
             },
             captions::showText);
   }

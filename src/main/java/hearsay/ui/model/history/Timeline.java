@@ -7,6 +7,7 @@ import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.analysis.StepSize;
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.format.JournalTimes;
@@ -196,6 +197,20 @@ public final class Timeline {
 
   public void stepBack() {
     stepBack(stepSize.get());
+  }
+
+  /// Shows the state before the latest update up to the displayed time, or else the start. Updates
+  /// that were made together count as one.
+  public void rewind() {
+    var updates = shown.operations().recentRequests();
+    updates.stream()
+        .filter(update -> update.batch() == updates.getLast().batch())
+        // A fork inherits updates whose positions belong to another journal.
+        .flatMap(update -> journal().find(update.position()).stream())
+        .filter(entry -> entry.event() instanceof JournalEvent.OperationClicked)
+        .filter(entry -> entry.position() < position.get())
+        .findFirst()
+        .ifPresentOrElse(entry -> seek(entry.position()), this::toStart);
   }
 
   /// Starts playback, rewinding first if the journal's end is shown. Does nothing in the live view.

@@ -34,6 +34,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 /// require confirmation. Application thread only.
 public final class ClusterChoice {
   private static final Texts TEXTS = Texts.of(ClusterChoice.class);
+  private static final Texts COMMANDS = Texts.of(CommandGate.class, "commands");
 
   private final RunningCluster running;
   private final Comparison twin;
@@ -162,6 +163,18 @@ public final class ClusterChoice {
   public void ask(Supplier<String> text, Supplier<String> yesText, Runnable whenYes) {
     if (isReplaceable()) {
       gate.confirmation().ask(text, yesText, whenYes);
+    }
+  }
+
+  /// Runs a command that replaces the cluster as a side effect. Asks first if the run has updates
+  /// or cut links.
+  public void askToEndRun(Runnable replace) {
+    var now = running.latest();
+    if (now.operations().acknowledged().isEmpty() && now.cutLinks().isEmpty()) {
+      replace.run();
+    } else {
+      gate.confirmation()
+          .ask(() -> COMMANDS.get("run.end"), () -> COMMANDS.get("run.end.yes"), replace);
     }
   }
 
@@ -311,7 +324,18 @@ public final class ClusterChoice {
           .findFirst()
           .ifPresentOrElse(
               held -> captions.showText(TEXTS.phrase("choice.gossip.wait", NodeNames.signed(held))),
-              () -> restart(wanted));
+              () -> askToRestart(wanted));
+    }
+  }
+
+  private void askToRestart(GossipSettings wanted) {
+    if (gate.snapshots().stream().allMatch(now -> now.requests().open().isEmpty())) {
+      restart(wanted);
+    } else {
+      ask(
+          () -> COMMANDS.get("gossip.ask"),
+          () -> COMMANDS.get("gossip.yes"),
+          () -> restart(wanted));
     }
   }
 

@@ -16,6 +16,7 @@ import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.command.UpdatesAtRisk;
+import hearsay.ui.model.format.ConsistencyText;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
@@ -37,6 +38,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 /// updates would be lost. Application thread only.
 public final class ClusterShape {
   private static final Texts TEXTS = Texts.of(ClusterShape.class);
+  private static final Texts COMMANDS = Texts.of(CommandGate.class, "commands");
 
   /// Adding or removing this many nodes stalls the display noticeably.
   private static final int LARGE_RESIZE = 10;
@@ -105,16 +107,11 @@ public final class ClusterShape {
           }
           var now = cluster.journal().latest();
           var words = TEXTS.get("choice.topology", ClusterChoice.name(wanted));
-          if (isBridged(before, now)) {
-            return TEXTS.get("choice.bridging", words);
+          if (wanted == Topology.RANDOM
+              && cluster.nodes().size() <= Topology.SMALL_RANDOM_DEGREE + 1) {
+            words = TEXTS.get("choice.few", words, Topology.SMALL_RANDOM_DEGREE + 1);
           }
-          if (addsHealthyLinks(before, now)) {
-            return TEXTS.get("links.spared", words);
-          }
-          return wanted == Topology.RANDOM
-                  && cluster.nodes().size() <= Topology.SMALL_RANDOM_DEGREE + 1
-              ? TEXTS.get("choice.few", words, Topology.SMALL_RANDOM_DEGREE + 1)
-              : words;
+          return withEffects(words, before, now);
         },
         words -> {
           topology.set(wanted);
@@ -135,8 +132,18 @@ public final class ClusterShape {
         : List.of();
   }
 
-  private static boolean isBridged(ClusterSnapshot before, ClusterSnapshot now) {
-    return before.groups().size() > 1 && now.groups().size() == 1;
+  /// Appends to `change` how it has affected the partition, the link faults and the quorums.
+  private static String withEffects(String change, ClusterSnapshot before, ClusterSnapshot now) {
+    var text = change;
+    if (before.groups().size() > 1) {
+      text =
+          now.groups().size() > 1
+              ? COMMANDS.get("partition.kept", change)
+              : TEXTS.get("choice.bridging", change);
+    } else if (addsHealthyLinks(before, now)) {
+      text = TEXTS.get("links.spared", change);
+    }
+    return ConsistencyText.withEffect(text, before, now);
   }
 
   /// Whether fault-free links were added to a cluster that has degraded links.
@@ -273,19 +280,17 @@ public final class ClusterShape {
       var joined = cluster.addNodes(wanted - names.size());
       var words = TEXTS.get("nodes.joined", joined.size(), joined.getFirst());
       var now = cluster.journal().latest();
-      if (isBridged(before, now)) {
-        return TEXTS.get("nodes.bridging", words);
-      }
-      if (addsHealthyLinks(before, now)) {
-        return TEXTS.get("links.spared", words);
-      }
       var server = now.environment().discovery();
-      return server == null || server.isRunning() ? words : TEXTS.get("nodes.introduced", words);
+      return withEffects(
+          server == null || server.isRunning() ? words : TEXTS.get("nodes.introduced", words),
+          before,
+          now);
     }
     if (wanted < names.size()) {
       var removed = names.subList(wanted, names.size()).reversed();
       cluster.removeNodes(removed);
-      return TEXTS.get("nodes.removed", removed.size(), removed.getFirst());
+      var words = TEXTS.get("nodes.removed", removed.size(), removed.getFirst());
+      return ConsistencyText.withEffect(words, before, cluster.journal().latest());
     }
     return "";
   }

@@ -42,7 +42,7 @@ public final class ConsistencyChoice {
           if (cluster.settings().consistency().equals(initial)) {
             cluster.setConsistency(wanted);
           }
-          return ConsistencyText.overlap(wanted, cluster.nodes().size());
+          return ConsistencyText.effect(cluster.consistency(), cluster.journal().latest());
         },
         captions::showText);
   }

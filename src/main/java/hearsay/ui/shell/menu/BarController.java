@@ -19,6 +19,7 @@ import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuButton;
@@ -62,6 +63,7 @@ public final class BarController {
   @FXML private HBox bar;
   @FXML private Button pause;
   @FXML private Button step;
+  @FXML private Button rewind;
   @FXML private HBox paceBox;
   @FXML private Slider pace;
   @FXML private Label paceText;
@@ -88,6 +90,7 @@ public final class BarController {
       menuBar.getMenus().add(menu);
     }
     bindTime();
+    bind(rewind, actions.get("history.rewind").withText(() -> TEXTS.get("name.rewind")));
     bind(partition, actions.get("partition.choose").withText(() -> TEXTS.get("name.partition")));
     bind(healAll, actions.get("name.healAll"));
     bind(concurrent, actions.get("name.concurrent"));
@@ -118,13 +121,19 @@ public final class BarController {
     lab.pulses().add(moment -> refresh());
   }
 
-  /// Reduces the font size until all controls fit, so that none has to be hidden.
+  /// Reduces the font size until all controls fit, so that none has to be hidden. Before the text
+  /// gets small, Rewind becomes an icon.
   private void fitText() {
     var appearance = lab.appearance();
     var base = appearance.projectorProperty().get() ? PROJECTOR_TEXT_PIXELS : TEXT_PIXELS;
     var size = (int) (base * appearance.scaleProperty().get());
+    rewind.setContentDisplay(ContentDisplay.TEXT_ONLY);
     while (!tryFontSize(size) && size > MIN_TEXT_PIXELS) {
-      size--;
+      if (size < TEXT_PIXELS && rewind.getContentDisplay() == ContentDisplay.TEXT_ONLY) {
+        rewind.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
+      } else {
+        size--;
+      }
     }
   }
 
@@ -233,6 +242,7 @@ public final class BarController {
             consistency,
             lessons)
         .forEach(control -> Visibility.set(control, !hidden.contains(control.getId())));
+    Visibility.set(rewind, step.isVisible());
     Visibility.set(paceBox, !hidden.contains("pace"));
     Visibility.set(addNode, !hidden.contains("nodes"));
     menuBar.getMenus().getFirst().setVisible(!hidden.contains("file"));

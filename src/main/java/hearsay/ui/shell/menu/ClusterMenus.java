@@ -10,6 +10,7 @@ import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.graph.model.LastOperation;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.setup.ClusterChoice;
@@ -51,24 +52,29 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
         Action.of(
                 "name.concurrent",
                 () -> operations.incrementConcurrently(lab.partitions().leftToRight()))
-            .enabledIf(() -> isLive() && !operations.isLocked()),
+            .enabledIf(allows(Control.PLUS_MINUS)),
         queue(),
         perNode("node.read", NodeSnapshot::isRunning, lab.nodes()::read)
-            .enabledIf(() -> can(Capability.QUORUMS)),
+            .enabledIf(() -> can(Capability.QUORUMS) && isUnlocked(Control.PLUS_MINUS)),
         perNode("node.trace", node -> true, this::traceLatest).enabledIf(() -> true),
         SEPARATOR,
-        Action.of("nodes.more", shape::addOne).enabledIf(this::isLive),
-        Action.of("nodes.less", shape::removeOne).enabledIf(this::isLive),
-        ActionGroup.dynamic("nodes.count", this::nodeCounts).enabledIf(this::isLive),
-        perNode("node.remove", node -> !node.isExternal(), lab.nodes()::askToRemove),
-        perNode("node.crash", NodeSnapshot::isRunning, lab.nodes()::askToCrash),
-        perNode("node.restart", ClusterMenus::isDown, lab.nodes()::restart),
+        Action.of("nodes.more", shape::addOne).enabledIf(allows(Control.NODES)),
+        Action.of("nodes.less", shape::removeOne).enabledIf(allows(Control.NODES)),
+        ActionGroup.dynamic("nodes.count", this::nodeCounts).enabledIf(allows(Control.NODES)),
+        perNode("node.remove", node -> !node.isExternal(), lab.nodes()::askToRemove)
+            .enabledIf(allows(Control.NODES)),
+        perNode("node.crash", NodeSnapshot::isRunning, lab.nodes()::askToCrash)
+            .enabledIf(allows(Control.CRASH)),
+        perNode("node.restart", ClusterMenus::isDown, lab.nodes()::restart)
+            .enabledIf(allows(Control.CRASH)),
         SEPARATOR,
         ActionGroup.dynamic("name.rule", this::counterTypes).enabledIf(this::canChooseCounterType),
         ActionGroup.dynamic("name.consistency", this::consistencyLevels)
             .enabledIf(this::canChooseConsistency),
-        ActionGroup.dynamic("name.log", this::storage).enabledIf(this::isLive),
-        Action.of("mistake.mend", this::removeBug).enabledIf(() -> isLive() && showsBug()),
+        ActionGroup.dynamic("name.log", this::storage).enabledIf(allows(Control.EVERYTHING)),
+        Action.of("mistake.mend", this::removeBug)
+            .enabledIf(allows(Control.EVERYTHING))
+            .enabledIf(this::showsBug),
         comparison(),
         Action.of("view.scale", scale::open),
         SEPARATOR,
@@ -80,16 +86,25 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
     return lab.gate().obstacleProperty().get().isEmpty();
   }
 
+  /// Whether the current lesson, if any, has unlocked a control.
+  boolean isUnlocked(Control control) {
+    return !lab.nodes().isLocked(control);
+  }
+
+  BooleanSupplier allows(Control control) {
+    return () -> isLive() && isUnlocked(control);
+  }
+
   boolean can(Capability capability) {
     return isLive() && lab.engine().can(capability);
   }
 
   boolean canChooseCounterType() {
-    return can(Capability.RULES) && !isSetupHidden();
+    return can(Capability.RULES) && isUnlocked(Control.EVERYTHING) && !isSetupHidden();
   }
 
   boolean canChooseConsistency() {
-    return can(Capability.QUORUMS) && !isSetupHidden();
+    return can(Capability.QUORUMS) && isUnlocked(Control.EVERYTHING) && !isSetupHidden();
   }
 
   List<MenuEntry> consistencyLevels() {
@@ -136,7 +151,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
         };
     return ActionGroup.dynamic(
             key, () -> nodeActions(NodeSnapshot::isRunning, handler).map(withDigit).toList())
-        .enabledIf(this::isLive);
+        .enabledIf(allows(Control.PLUS_MINUS));
   }
 
   private void traceLatest(String node) {
@@ -166,7 +181,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
                 .withKeys(Shortcut.of(KeyCode.ENTER))
                 .enabledIf(hasQueued),
             Action.of("queue.clear", operations::disarm).enabledIf(hasQueued))
-        .enabledIf(this::isLive);
+        .enabledIf(allows(Control.PLUS_MINUS));
   }
 
   private List<Action> nodeCounts() {
@@ -247,6 +262,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
         ? List.of()
         : twin.variants().stream()
             .map(variant -> Action.named(twin.label(variant), () -> lab.choice().askFor(variant)))
+            .map(action -> action.enabledIf(allows(Control.EVERYTHING)))
             .toList();
   }
 }

@@ -2,6 +2,7 @@ package hearsay.ui.shell.menu;
 
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
+import hearsay.base.text.Texts;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.Lessons;
@@ -25,6 +26,8 @@ import javafx.stage.Stage;
 
 /// Assembles the [ActionList] of the main window, and defines the Edit, Lessons and Help menus.
 public final class MainMenu {
+  private static final Texts TEXTS = Texts.of(MainMenu.class);
+
   private final LabViewModel lab;
   private final Stage stage;
   private final TeacherPen pen;
@@ -38,7 +41,9 @@ public final class MainMenu {
     stage = cluster.stage();
     dialogs = new Dialogs(stage, lab.appearance(), lab.start());
     var panes = new PaneActions(lab, stage);
-    var view = new ViewMenu(lab.appearance(), lab.start(), lab.positions(), stage, pen, overlays);
+    var view =
+        new ViewMenu(
+            lab.appearance(), lab.start(), lab.choice(), lab.positions(), stage, pen, overlays);
     actions =
         new ActionList(
             List.of(
@@ -68,13 +73,14 @@ public final class MainMenu {
     var undoKey = Shortcut.control(KeyCode.Z);
     return ActionGroup.of(
         "menu.edit",
-        Action.of("name.undo", this::undo)
+        Action.of("name.undo", () -> undo(panes))
+            .withText(() -> text("name.undo", links.undoText()))
             .withKeys(undoKey)
-            .enabledIf(
-                () -> pen.writingProperty().get() || isAvailable(links.undoableProperty().get())),
+            .enabledIf(() -> pen.writingProperty().get() || isAvailable(links.undoText())),
         Action.of("name.redo", this::redo)
+            .withText(() -> text("name.redo", links.redoText()))
             .withKeys(Shortcut.control(KeyCode.Y), undoKey.withShift(true))
-            .enabledIf(() -> isAvailable(links.redoableProperty().get())),
+            .enabledIf(() -> isAvailable(links.redoText())),
         SEPARATOR,
         Action.of("edit.find", graph::search).withKeys(Shortcut.control(KeyCode.F)),
         files.copyLinkAction(stage),
@@ -84,18 +90,23 @@ public final class MainMenu {
             .withKeys(Shortcut.control(KeyCode.COMMA)));
   }
 
+  private String text(String key, String linkChange) {
+    var isForLinks = !isDiagramFocused() && !pen.writingProperty().get();
+    return isForLinks && !linkChange.isEmpty() ? linkChange : TEXTS.get(key);
+  }
+
   private boolean isAvailable(String linkChange) {
     return isDiagramFocused() || (lab.timeline().isLive() && !linkChange.isEmpty());
   }
 
   private boolean isDiagramFocused() {
-    var owner = stage.getScene().getFocusOwner();
+    var owner = stage.getScene() == null ? null : stage.getScene().getFocusOwner();
     return owner != null && "diagram".equals(owner.getId());
   }
 
-  private void undo() {
+  private void undo(PaneActions panes) {
     if (!(isDiagramFocused() && lab.selection().lines().undo()) && !pen.undo()) {
-      lab.links().undo();
+      lab.links().undoLatest(panes::rewind);
     }
   }
 
@@ -110,7 +121,7 @@ public final class MainMenu {
     return ActionGroup.of(
         "menu.lessons",
         Action.of("lessons.all", lessons::choose).enabledIf(lessons::areOffered),
-        Action.of("lessons.next", lessons::startNextLesson).enabledIf(lessons::areOffered),
+        Action.of("lessons.next", this::startNextLesson).enabledIf(lessons::areOffered),
         Action.of("lessons.restart", lessons::restart).enabledIf(lessons::isPlaying),
         SEPARATOR,
         Action.of(KeyCommand.LESSONS, this::toggleLessons)
@@ -118,6 +129,14 @@ public final class MainMenu {
             .checkedIf(() -> !(lessons.viewProperty().get() instanceof Lessons.View.Closed)),
         Action.of(KeyCommand.NOTES, lab.notes()::toggle)
             .checkedIf(lab.notes().shownProperty()::get));
+  }
+
+  private void startNextLesson() {
+    if (lab.lessons().isPlaying()) {
+      lab.lessons().startNextLesson();
+    } else {
+      lab.choice().askToEndRun(lab.lessons()::startNextLesson);
+    }
   }
 
   private void toggleLessons() {
@@ -133,7 +152,7 @@ public final class MainMenu {
                 "palette",
                 () -> {
                   overlays.closeTopmost();
-                  CommandPalette.search(stage.getScene(), actions());
+                  CommandPalette.search(stage.getScene(), actions(), lab.lessons());
                 })
             .withKeys(Shortcut.control(KeyCode.K), Shortcut.control(KeyCode.P).withShift(true)),
         Action.of("help.title", () -> overlays.helpShownProperty().set(true))

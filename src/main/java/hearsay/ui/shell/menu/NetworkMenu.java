@@ -7,6 +7,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.command.PartitionOffer;
 import hearsay.ui.model.format.PaceScale;
@@ -45,6 +46,8 @@ record NetworkMenu(
     var twinHasCuts = lab.twin().somethingToHeal();
     BooleanSupplier controlsTime = () -> cluster.can(Capability.TIME);
     BooleanSupplier hasFaults = () -> cluster.can(Capability.FAULTS);
+    var partitions = cluster.allows(Control.PARTITION);
+    BooleanSupplier blocks = () -> hasFaults.getAsBoolean() && partitions.getAsBoolean();
     return ActionGroup.of(
         "menu.network",
         Action.of(KeyCommand.PAUSE, this::togglePause).checkedIf(pace.pausedProperty()::get),
@@ -59,26 +62,26 @@ record NetworkMenu(
                         DELAYS_NANOS, pace.hopNanos(), PaceScale::text, pace::setHopNanos))
             .enabledIf(controlsTime),
         Action.of(KeyCommand.ROUND, () -> lab.nodes().runRound(selectedNode()))
-            .enabledIf(() -> cluster.can(Capability.GOSSIP)),
+            .enabledIf(
+                () -> cluster.can(Capability.GOSSIP) && cluster.isUnlocked(Control.EVERYTHING)),
         SEPARATOR,
-        Action.of("partition.choose", this::togglePartitionPanel).enabledIf(cluster::isLive),
-        ActionGroup.dynamic("name.partition", this::partitions).enabledIf(cluster::isLive),
-        cluster.perNode("isolate", node -> true, links::isolate),
-        cluster.perNode("node.mute", NodeSnapshot::isRunning, links::mute).enabledIf(hasFaults),
-        cluster.perNode("node.deafen", NodeSnapshot::isRunning, links::deafen).enabledIf(hasFaults),
+        Action.of("partition.choose", this::togglePartitionPanel).enabledIf(partitions),
+        ActionGroup.dynamic("name.partition", this::partitions).enabledIf(partitions),
+        cluster.perNode("isolate", node -> true, links::isolate).enabledIf(partitions),
+        cluster.perNode("node.mute", NodeSnapshot::isRunning, links::mute).enabledIf(blocks),
+        cluster.perNode("node.deafen", NodeSnapshot::isRunning, links::deafen).enabledIf(blocks),
         perLink("link.cut", false, link -> links.cut(Set.of(link, link.reversed()))),
         ActionGroup.dynamic(
                 "link.cut.direction", () -> linkActions(false, true, links::toggleDirection))
-            .enabledIf(hasFaults),
+            .enabledIf(() -> hasFaults.getAsBoolean() && cluster.isUnlocked(Control.CUT)),
         perLink("link.heal", true, link -> links.heal(Set.of(link, link.reversed()))),
         Action.of("name.healAll", links::healAll)
-            .enabledIf(
-                () ->
-                    cluster.isLive()
-                        && (links.somethingToHealProperty().get() || twinHasCuts.get())),
+            .enabledIf(cluster.allows(Control.HEAL))
+            .enabledIf(() -> links.somethingToHealProperty().get() || twinHasCuts.get()),
         SEPARATOR,
         ActionGroup.dynamic("name.topology", this::topologies)
-            .enabledIf(() -> cluster.can(Capability.TOPOLOGY)),
+            .enabledIf(
+                () -> cluster.can(Capability.TOPOLOGY) && cluster.isUnlocked(Control.EVERYTHING)),
         panes.expertTab("network.faults", PaneActions.FAULTS_TAB).enabledIf(hasFaults),
         panes.expertTab("network.gossip", PaneActions.MEASURE_TAB));
   }
@@ -114,7 +117,7 @@ record NetworkMenu(
 
   private ActionGroup perLink(String key, boolean isCut, Consumer<Link> handler) {
     return ActionGroup.dynamic(key, () -> linkActions(isCut, false, handler))
-        .enabledIf(cluster::isLive);
+        .enabledIf(cluster.allows(isCut ? Control.HEAL : Control.CUT));
   }
 
   /// Lists the cut or the intact links, starting with those of the selected node. The list is empty

@@ -44,7 +44,7 @@ record PaneActions(LabViewModel lab, Stage stage) {
     var timeline = lab.timeline();
     return ActionGroup.of(
         "view.history",
-        Action.of("history.rewind", withPanes(timeline::stepBack)),
+        Action.of("history.rewind", this::rewind),
         Action.of(KeyCommand.BACK, this::stepBack),
         Action.of(KeyCommand.FORWARD, this::stepForward),
         Action.of(KeyCommand.START, withPanes(timeline::toStart)),
@@ -56,6 +56,14 @@ record PaneActions(LabViewModel lab, Stage stage) {
         Action.of("bookmark.next", withPanes(() -> timeline.toBookmark(true)))
             .withKeys(Shortcut.control(KeyCode.PAGE_DOWN)),
         pin);
+  }
+
+  /// Shows the state before the latest update, and the timeline for moving on from there.
+  void rewind() {
+    if (openPanes()) {
+      lab.panes().bottomProperty().set(true);
+      lab.timeline().rewind();
+    }
   }
 
   Action architecture() {

@@ -1,0 +1,86 @@
+package hearsay.cluster.link;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
+import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// The sides into which link faults divide the nodes. Unlike the groups of a snapshot, the sides
+/// include crashed nodes, which would otherwise bridge the partition when they restart.
+final class Sides {
+  private static final Comparator<Side> LARGEST_FIRST =
+      Comparator.comparingInt((Side side) -> -side.size())
+          .thenComparing(Side::first, NodeNames.ORDER);
+
+  /// A strongly connected component, identified by its first node.
+  private record Side(String first, int size, Set<String> reached) {}
+
+  private final Map<String, Side> sideOf = new HashMap<>();
+
+  /// Finds the sides of a non-empty, symmetric set of links.
+  Sides(List<Link> links, Predicate<Link> isPassable) {
+    var forward = neighbours(links.stream().filter(isPassable));
+    var backward = neighbours(links.stream().filter(isPassable).map(Link::reversed));
+    for (var node : NodeNames.sorted(neighbours(links.stream()).keySet())) {
+      if (!sideOf.containsKey(node)) {
+        var reached = reach(node, forward);
+        var members = reach(node, backward);
+        members.retainAll(reached);
+        var side = new Side(node, members.size(), reached);
+        members.forEach(member -> sideOf.put(member, side));
+      }
+    }
+  }
+
+  /// Assigns each new node of a topology to the largest side among its neighbours.
+  void admit(Set<Link> topology) {
+    var neighbours = neighbours(topology.stream());
+    var largest = Collections.min(sideOf.values(), LARGEST_FIRST);
+    for (var node : NodeNames.sorted(neighbours.keySet())) {
+      var near =
+          neighbours.getOrDefault(node, List.of()).stream()
+              .flatMap(other -> Stream.ofNullable(sideOf.get(other)));
+      sideOf.putIfAbsent(node, near.min(LARGEST_FIRST).orElse(largest));
+    }
+  }
+
+  /// If a link would let a side reach another that it cannot reach now, returns the link between
+  /// the first nodes of those sides.
+  Optional<Link> crossing(Link link) {
+    var from = sideOf.get(link.from());
+    var to = sideOf.get(link.to());
+    return from == null || to == null || from.reached().contains(to.first())
+        ? Optional.empty()
+        : Optional.of(new Link(from.first(), to.first()));
+  }
+
+  private static Map<String, List<String>> neighbours(Stream<Link> links) {
+    return links.collect(groupingBy(Link::from, mapping(Link::to, toList())));
+  }
+
+  private static Set<String> reach(String start, Map<String, List<String>> neighbours) {
+    var reached = new HashSet<>(Set.of(start));
+    var frontier = new ArrayDeque<>(reached);
+    while (!frontier.isEmpty()) {
+      for (var next : neighbours.getOrDefault(frontier.remove(), List.of())) {
+        if (reached.add(next)) {
+          frontier.add(next);
+        }
+      }
+    }
+    return reached;
+  }
+}
