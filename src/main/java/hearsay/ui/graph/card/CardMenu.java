@@ -14,6 +14,7 @@ import hearsay.ui.graph.model.LastOperation;
 import hearsay.ui.model.command.LinkCommands;
 import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.history.Timeline;
+import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.setup.ClassNetwork;
 import hearsay.ui.model.setup.EngineChoice;
@@ -96,6 +97,9 @@ public final class CardMenu {
     menu.getItems()
         .addAll(
             links(snapshot, node),
+            item(
+                TEXTS.get("link.inspect", node),
+                () -> selectionState.inspect(new Selection.Node(node))),
             traceLast(snapshot, node),
             new SeparatorMenuItem(),
             remove(node, menu));

@@ -37,6 +37,7 @@ final class DiscFace implements CardFace {
   private final Label value = Styles.styled(new Label(), "disc-value");
   private final Region down = Styles.styled(new Region(), "down-sign");
 
+  private final Arc core = Styles.styled(new Arc(0, 0, 0, 0, 0, 360), "core");
   private final Pane pie = new Pane();
   private List<Slice> slices = List.of();
   private double radius;
@@ -79,24 +80,38 @@ final class DiscFace implements CardFace {
     if (!model.slices().equals(slices) || radius != metrics.width() / 2) {
       slices = model.slices();
       radius = metrics.width() / 2;
-      drawPie(valueSize > 0);
+      drawPie();
+    }
+    core.setVisible(valueSize > 0 && !slices.isEmpty());
+  }
+
+  /// Reuses the arcs, because JavaFX has to match the style sheets against each new one.
+  private void drawPie() {
+    var arcs = pie.getChildren();
+    while (arcs.size() <= slices.size() && !slices.isEmpty()) {
+      arcs.addFirst(arcs.isEmpty() ? core : Styles.styled(new Arc(), "slice"));
+    }
+    pie.setPrefSize(2 * radius, 2 * radius);
+    place(core, PaintedDisc.CORE * radius);
+    for (var i = 0; i < arcs.size() - 1; i++) {
+      var arc = (Arc) arcs.get(i);
+      arc.setVisible(i < slices.size());
+      if (arc.isVisible()) {
+        var slice = slices.get(i);
+        place(arc, radius);
+        arc.setStartAngle(90 - 360 * slice.to());
+        arc.setLength(360 * (slice.to() - slice.from()));
+        StateCell.colour(arc, slice.colour());
+      }
     }
   }
 
-  private void drawPie(boolean hasText) {
-    pie.setPrefSize(2 * radius, 2 * radius);
-    pie.getChildren().clear();
-    for (var slice : slices) {
-      var start = 90 - 360 * slice.to();
-      var arc = new Arc(radius, radius, radius, radius, start, 360 * (slice.to() - slice.from()));
-      arc.setType(ArcType.ROUND);
-      StateCell.colour(Styles.styled(arc, "slice"), slice.colour());
-      pie.getChildren().add(arc);
-    }
-    if (hasText && !slices.isEmpty()) {
-      var inner = PaintedDisc.CORE * radius;
-      pie.getChildren().add(Styles.styled(new Arc(radius, radius, inner, inner, 0, 360), "core"));
-    }
+  private void place(Arc arc, double arcRadius) {
+    arc.setType(ArcType.ROUND);
+    arc.setCenterX(radius);
+    arc.setCenterY(radius);
+    arc.setRadiusX(arcRadius);
+    arc.setRadiusY(arcRadius);
   }
 
   /// Returns the font size at which the value fits on the disc, or 0 if it would be illegible.
