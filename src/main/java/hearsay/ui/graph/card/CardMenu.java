@@ -8,6 +8,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.graph.link.LinkMenu;
 import hearsay.ui.graph.model.CollapsedNodes;
 import hearsay.ui.graph.model.LastOperation;
@@ -73,16 +74,23 @@ public final class CardMenu {
     var menu = new ContextMenu();
     switch (lifecycle) {
       case RUNNING -> {
-        menu.getItems().add(crash(node, menu));
+        menu.getItems().add(lockable(Control.CRASH, crash(node, menu)));
         if (engine.can(Capability.GOSSIP)) {
-          menu.getItems().add(item(TEXTS.get("menu.round"), () -> nodes.runRound(node)));
+          menu.getItems()
+              .add(
+                  lockable(
+                      Control.EVERYTHING,
+                      item(TEXTS.get("menu.round"), () -> nodes.runRound(node))));
         }
         if (nodes.canRead()) {
-          menu.getItems().add(item(REQUESTS.get("read.node", node), () -> nodes.read(node)));
+          var read = item(REQUESTS.get("read.node", node), () -> nodes.read(node));
+          menu.getItems().add(lockable(Control.PLUS_MINUS, read));
         }
       }
-      case CRASHED, FAILED ->
-          menu.getItems().add(item(TEXTS.get("menu.restart", node), () -> nodes.restart(node)));
+      case CRASHED, FAILED -> {
+        var restart = item(TEXTS.get("menu.restart", node), () -> nodes.restart(node));
+        menu.getItems().add(lockable(Control.CRASH, restart));
+      }
       case TRACED -> {
         menu.getItems().add(traceLast(snapshot, node));
         return menu;
@@ -102,8 +110,14 @@ public final class CardMenu {
                 () -> selectionState.inspect(new Selection.Node(node))),
             traceLast(snapshot, node),
             new SeparatorMenuItem(),
-            remove(node, menu));
+            lockable(Control.NODES, remove(node, menu)));
     return menu;
+  }
+
+  /// Disables the item if the current lesson locks the control.
+  private MenuItem lockable(Control control, MenuItem item) {
+    item.setDisable(nodes.isLocked(control));
+    return item;
   }
 
   /// The items for an external node, which can be disconnected or expelled but not stopped.
@@ -111,7 +125,9 @@ public final class CardMenu {
     var title = NodeNames.printable(snapshot.displayName(node));
     var items = new ArrayList<MenuItem>();
     heal(snapshot, node).ifPresent(items::add);
-    items.add(item(TEXTS.get("menu.isolate", title), () -> links.isolate(node)));
+    items.add(
+        lockable(
+            Control.PARTITION, item(TEXTS.get("menu.isolate", title), () -> links.isolate(node))));
     items.add(links(snapshot, node));
     if (network.classroomProperty().get().isPresent()) {
       items.add(item(TEXTS.get("menu.expel", title), () -> network.remove(snapshot, node)));
@@ -126,16 +142,21 @@ public final class CardMenu {
     var items = new ArrayList<MenuItem>();
     heal(snapshot, node).ifPresent(items::add);
     if (canSend || canReceive) {
-      items.add(item(TEXTS.get("menu.isolate", node), () -> links.isolate(node)));
+      items.add(
+          lockable(
+              Control.PARTITION, item(TEXTS.get("menu.isolate", node), () -> links.isolate(node))));
     }
     if (!engine.can(Capability.FAULTS)) {
       return items;
     }
     if (canSend) {
-      items.add(item(TEXTS.get("menu.mute", node), () -> links.mute(node)));
+      items.add(
+          lockable(Control.PARTITION, item(TEXTS.get("menu.mute", node), () -> links.mute(node))));
     }
     if (canReceive) {
-      items.add(item(TEXTS.get("menu.deafen", node), () -> links.deafen(node)));
+      items.add(
+          lockable(
+              Control.PARTITION, item(TEXTS.get("menu.deafen", node), () -> links.deafen(node))));
     }
     return items;
   }
@@ -148,9 +169,11 @@ public final class CardMenu {
     return cut.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            item(
-                TEXTS.get("menu.heal", NodeNames.printable(snapshot.displayName(node))),
-                () -> links.heal(cut)));
+            lockable(
+                Control.HEAL,
+                item(
+                    TEXTS.get("menu.heal", NodeNames.printable(snapshot.displayName(node))),
+                    () -> links.heal(cut))));
   }
 
   private ContextMenu collapsedMenu(ClusterSnapshot snapshot) {

@@ -3,6 +3,7 @@ package hearsay.ui.graph.card;
 import hearsay.base.text.Language;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CardFit;
@@ -35,6 +36,8 @@ public final class NodeCard extends Region {
   /// The pseudo-class of a node with unconfirmed updates. Unlike a style class, a pseudo-class can
   /// change without making JavaFX match the CSS selectors again.
   private static final PseudoClass UNCONFIRMED = PseudoClass.getPseudoClass("unconfirmed");
+
+  private static final PseudoClass RESTART_LOCKED = PseudoClass.getPseudoClass("restart-locked");
 
   private final ObservableValue<ClusterSnapshot> snapshots;
   private final OperationCommands operations;
@@ -95,6 +98,7 @@ public final class NodeCard extends Region {
   }
 
   void show(CardModel model, CardMetrics size) {
+    pseudoClassStateChanged(RESTART_LOCKED, model.isDown() && nodes.isLocked(Control.CRASH));
     var next = size.size() == CardSize.DOT ? model.withoutRounds() : model;
     var language = Language.current();
     var isSameLanguage = language.equals(locale);

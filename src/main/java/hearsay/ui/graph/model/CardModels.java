@@ -61,18 +61,8 @@ public final class CardModels {
         Map<String, Detail> refusals,
         String selected,
         boolean showsCountdown,
-        boolean isPast,
-        CardMarks marks) {
-      this(armed, refusals, selected, showsCountdown, isPast, marks, Map.of());
-    }
-
-    public UiState(
-        Map<String, Integer> armed,
-        Map<String, Detail> refusals,
-        String selected,
-        boolean showsCountdown,
         boolean isPast) {
-      this(armed, refusals, selected, showsCountdown, isPast, CardMarks.NONE);
+      this(armed, refusals, selected, showsCountdown, isPast, CardMarks.NONE, Map.of());
     }
 
     static UiState none(boolean showsCountdown, boolean isPast) {

@@ -79,7 +79,7 @@ class StateRowTest {
     var snapshot = story.snapshot();
     var now = expiredNanos + 1 + (long) (CardMarks.HIGHLIGHT_NANOS * snapshot.clockRate());
     var marks = CardMarks.of(story.spread(1), snapshot, now, pointedAt);
-    var ui = new CardModels.UiState(Map.of(), Map.of(), "", false, false, marks);
+    var ui = new CardModels.UiState(Map.of(), Map.of(), "", false, false, marks, Map.of());
     var cards =
         CardModels.of(snapshot, List.of(), CardPlan.EMPTY.collapsed(), ui, Highlights.NONE, now);
     return WaitForAsyncUtils.waitFor(

@@ -158,7 +158,7 @@ class CardStatesTest {
     var snapshot = run.snapshot();
     var now = snapshot.atNanos();
     var marks = CardMarks.of(run.spread(1), snapshot, now, Set.of());
-    var ui = new CardModels.UiState(Map.of(), Map.of(), "", false, false, marks);
+    var ui = new CardModels.UiState(Map.of(), Map.of(), "", false, false, marks, Map.of());
     return Objects.requireNonNull(
         CardModels.of(snapshot, List.of(), CollapsedNodes.NONE, ui, Highlights.NONE, now)
             .get(node));
