@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Tracks the spread of the latest operation and of those concurrent with it. Not thread-safe.
 public final class LatestUpdates {
   /// The maximum number of journal entries searched, which limits a search to a few milliseconds.
-  private static final int MAX_BACK = 20_000;
+  static final int MAX_BACK = 20_000;
 
   /// Number of recent operations to replay when searching for concurrent ones.
   private static final int INITIAL_CONCURRENT = 8;
@@ -110,7 +110,7 @@ public final class LatestUpdates {
     }
   }
 
-  private static boolean isExternalUpdate(JournalEvent event) {
+  static boolean isExternalUpdate(JournalEvent event) {
     return event instanceof JournalEvent.FrameDelivered delivered
         && delivered.reception() == Reception.TAUGHT
         && delivered.note() == null

@@ -13,7 +13,8 @@ import org.pcollections.PMap;
 ///
 /// @param confirmedState the merge of all confirmed writes, including those with W = 1
 /// @param open the waiting requests by ID
-/// @param current each node's newest request, until the node restarts or takes a write with W = 1
+/// @param current each node's newest request, until the node stops or takes a write with W = 1. A
+///   finished request is also dropped when the network or the consistency level changes.
 /// @param confirmed the number of confirmed quorum writes
 /// @param unknown the number of quorum writes whose outcome is unknown
 /// @param atLevelChange the totals when the consistency level last changed; null if it never has
@@ -50,6 +51,10 @@ public record Requests(
 
   /// The number of requests that ended in each way.
   public record Outcomes(long confirmed, long unknown, long staleReads, long failedReads) {}
+
+  public Outcomes outcomes() {
+    return new Outcomes(confirmed, unknown, staleReads, failedReads);
+  }
 
   /// Counts the requests that have ended since the consistency level last changed.
   public Outcomes sinceLevelChange() {

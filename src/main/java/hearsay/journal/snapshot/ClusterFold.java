@@ -188,7 +188,7 @@ final class ClusterFold {
       operations.restartedWithAmnesia(event, snapshot());
     }
     if (requests != null && nodes.isDown(event.node())) {
-      requests.restarted(event.node());
+      requests.stoppedOrRestarted(event.node());
     }
     nodes.started(event, environment.environment(), lost, atNanos);
     if (!event.isLocal()) {

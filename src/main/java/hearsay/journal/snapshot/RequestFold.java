@@ -61,6 +61,7 @@ final class RequestFold {
       case JournalEvent.ConsistencyChanged changed -> {
         if (!consistency.equals(changed.consistency())) {
           atLevelChange = new Requests.Outcomes(confirmed, unknown, staleReads, failedReads);
+          dropFinished();
         }
         consistency = changed.consistency();
       }
@@ -84,6 +85,9 @@ final class RequestFold {
         lastReads = lastReads.minus(node);
         lastWrites = lastWrites.minus(node);
       }
+      case JournalEvent.NodeCrashed(var node) -> stoppedOrRestarted(node);
+      case JournalEvent.NodeFailed(var node, _) -> stoppedOrRestarted(node);
+      case JournalEvent.LinkFaultsChanged _, JournalEvent.TopologyChanged _ -> dropFinished();
       case JournalEvent.ClusterEvent _,
           JournalEvent.NodeEvent _,
           JournalEvent.OperationEvent _,
@@ -94,8 +98,16 @@ final class RequestFold {
     }
   }
 
-  void restarted(String node) {
+  void stoppedOrRestarted(String node) {
     current = current.minus(node);
+    dropFinished();
+  }
+
+  /// A result that was obtained under other conditions would mislead.
+  private void dropFinished() {
+    for (var request : current.values()) {
+      current = request.isWaiting() ? current : current.minus(request.node());
+    }
   }
 
   private void update(ClientRequest request, NodeFold nodes) {

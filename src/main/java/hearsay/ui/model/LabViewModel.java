@@ -27,9 +27,9 @@ import hearsay.ui.model.lesson.TeacherNotes;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notices;
+import hearsay.ui.model.narration.Audience;
 import hearsay.ui.model.narration.Badge;
 import hearsay.ui.model.narration.ExternalReports;
-import hearsay.ui.model.narration.RestartReports;
 import hearsay.ui.model.narration.StoryLine;
 import hearsay.ui.model.narration.VerdictViewModel;
 import hearsay.ui.model.pulse.JournalReader;
@@ -90,7 +90,6 @@ public final class LabViewModel implements AutoCloseable {
   private final StartChoice start;
   private final Trials trials;
   private final Lessons lessons;
-  private final RestartReports restartReports;
   private final ExternalReports externalReports;
   private final VerdictViewModel verdict = new VerdictViewModel();
   private final StoryLine story;
@@ -100,6 +99,11 @@ public final class LabViewModel implements AutoCloseable {
   private final PulseListeners pulses = new PulseListeners();
   private final PulseRate rate = new PulseRate(System.nanoTime());
   private final CaptionActions captionActions;
+
+  /// The view model whose lesson applies: the main one if this is the other half of a comparison.
+  private LabViewModel lessonOwner = this;
+
+  private boolean isMerging;
 
   /// Creates a view model for a running cluster, and becomes responsible for closing that cluster.
   public LabViewModel(Engine cluster, LabSettings settings) {
@@ -134,7 +138,6 @@ public final class LabViewModel implements AutoCloseable {
     var shown = new ShownSession(timeline, appearance, positions, selection.lines());
     sessions = new Sessions(timeline, choice, twin, shown, captions, notices, activity);
     demonstration = new Demonstration(timeline, sessions, captions);
-    restartReports = new RestartReports(captions, notices);
     externalReports = new ExternalReports(captions);
     snapshot = new ReadOnlyObjectWrapper<>(running.latest());
     partitions = new PartitionOffers(snapshot::get, running.settings().seed());
@@ -154,6 +157,7 @@ public final class LabViewModel implements AutoCloseable {
     var lesson = lessons.viewProperty();
     lesson.subscribe(this::followLesson);
     lesson.subscribe((before, now) -> announcer.follow(before, now, Lessons.language()));
+    new InspectorOpener(this).install();
   }
 
   private void followLesson(Lessons.View view) {
@@ -392,7 +396,6 @@ public final class LabViewModel implements AutoCloseable {
       notices.onEvent(entry.event());
     }
     announcer.onFrame(reading.fresh(), lessons.isHunt());
-    restartReports.onFrame(now, reading.fresh());
     if (!reading.fresh().isEmpty()) {
       externalReports.onFrame(now);
     }
@@ -417,12 +420,31 @@ public final class LabViewModel implements AutoCloseable {
     selection.deselectIfAbsent(showing.snapshot());
     operations.onFrame(showing.snapshot());
     hideSolution();
-    verdict.onFrame(showing, timeline.times());
-    story.onFrame(showing);
+    var status = story.onFrame(showing, audience(showing));
+    verdict.onFrame(status, showing, timeline.times());
+    // The confirmation of a heal must not hide the merge that follows it.
+    var wasMerging = isMerging;
+    isMerging = showing.snapshot().partitionMerge() != null && status.showsMerge();
+    if (isMerging && !wasMerging) {
+      captions.withdrawOutdated();
+    }
+    var other = twin.shownProperty().get();
+    if (other != null) {
+      other.lessonOwner = this;
+    }
+  }
+
+  private Audience audience(ShownMoment showing) {
+    var asking = lessonOwner.question;
+    return new Audience(
+        showing.isLive() && !lessonOwner.lessons.isPlaying(),
+        asking.isOpen(),
+        asking.isStatusHidden(),
+        asking.isSetupHidden(),
+        question.harm(showing.snapshot()));
   }
 
   private void hideSolution() {
-    verdict.setHidden(question.isOpen());
     // The other levels list the rule and the link faults.
     if (question.setupHiddenProperty().get()
         && appearance.levelProperty().get() != DetailLevel.LECTURE) {
@@ -437,7 +459,8 @@ public final class LabViewModel implements AutoCloseable {
     operations.clear(isResumed);
     trials.clear();
     notices.clear();
-    verdict.clear();
+    verdict.whyShownProperty().set(false);
+    story.clusterChanged();
     discovery.clear();
 
     sessions.clusterChanged(running.ended(), running.cluster().journal().isFork());

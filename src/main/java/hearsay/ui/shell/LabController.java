@@ -14,7 +14,6 @@ import hearsay.ui.shell.pane.LessonPaneHost;
 import hearsay.ui.shell.pane.PaneFactory;
 import hearsay.ui.shell.presenter.ClassroomBanner;
 import hearsay.ui.shell.presenter.StatusOverlay;
-import hearsay.ui.shell.status.RuleBanner;
 import hearsay.ui.timeline.HistoryBanner;
 import hearsay.ui.timeline.PlayButton;
 import java.util.function.Supplier;
@@ -67,16 +66,6 @@ public final class LabController {
     frame.visibleProperty().bind(banner.visibleProperty());
     StackPane.setAlignment(banner, Pos.TOP_LEFT);
     graphArea.getChildren().addFirst(graph);
-    var bar = room.getTop();
-    room.setTop(null);
-    room.setTop(
-        new VBox(
-            bar,
-            new RuleBanner(
-                viewModel.question(),
-                viewModel.setupProperty(),
-                viewModel.twin(),
-                viewModel.panes())));
     // The history banner occupies the same position.
     var engine = new StackPane(new EngineBanner(viewModel.engine(), menus));
     engine.visibleProperty().bind(banner.visibleProperty().not());

@@ -30,7 +30,6 @@ import hearsay.ui.shell.presenter.KeyStrip;
 import hearsay.ui.shell.presenter.KioskGuard;
 import hearsay.ui.shell.presenter.NotesWindow;
 import hearsay.ui.shell.presenter.TeacherPen;
-import hearsay.ui.shell.status.NoticesController;
 import hearsay.ui.shell.status.QuestionController;
 import hearsay.ui.shell.status.VerdictController;
 import hearsay.ui.shell.status.WhyController;
@@ -120,6 +119,7 @@ public final class LabWindow {
                 root.heightProperty().divide(DEFAULT_SCENE_HEIGHT)));
     stage.setScene(scene);
     stage.setOnCloseRequest(this::onCloseRequest);
+    stage.addEventHandler(WindowEvent.WINDOW_HIDING, _ -> clock.stop()); // the cluster closes next
     var bug = viewModel.choice().bugProperty();
     LocalizedBindings.bind(
         stage.titleProperty(),
@@ -242,8 +242,6 @@ public final class LabWindow {
     return Map.of(
         VerdictController.class,
         () -> new VerdictController(viewModel),
-        NoticesController.class,
-        () -> new NoticesController(viewModel.notices()),
         QuestionController.class,
         () ->
             new QuestionController(
@@ -251,12 +249,7 @@ public final class LabWindow {
         WhyController.class,
         () ->
             new WhyController(
-                viewModel.verdict(),
-                viewModel.gate(),
-                viewModel.sessions(),
-                viewModel.timeline(),
-                viewModel.appearance(),
-                viewModel.links()));
+                viewModel.verdict(), viewModel.gate(), viewModel.appearance(), viewModel.links()));
   }
 
   static Parent load(String name, Map<Class<?>, Supplier<Object>> controllers) {

@@ -12,7 +12,6 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
-import hearsay.ui.model.narration.StoryText;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.setup.ClusterChoice;
@@ -127,10 +126,8 @@ class LabViewModelTest {
 
     assertThat(viewModel.operations().armed()).isEmpty();
     lab.until(() -> verdict().equals(VERDICT.text("converged", 2)));
-    assertThat(viewModel.story().textProperty().get())
-        .isEqualTo(
-            new StoryText(
-                LAB.text("story.count", EVENT.text("list.and", "n1", "n3"), 2), ": 0 → 2"));
+    assertThat(viewModel.verdict().verdictProperty().get().detail())
+        .isEqualTo(LAB.text("story.count", EVENT.text("list.and", "n1", "n3"), 2) + ": 0 → 2");
   }
 
   @Test
@@ -140,19 +137,6 @@ class LabViewModelTest {
     viewModel.nodes().crash("n2");
 
     lab.until(() -> viewModel.operations().armed().isEmpty());
-  }
-
-  @Test
-  void whoJoinsBothSidesOfACutIsSaidToDoSo() {
-    viewModel.links().isolate("n1");
-
-    viewModel.choice().shape().addOne();
-
-    lab.until(
-        () ->
-            lab.caption()
-                .text()
-                .equals(LAB.text("nodes.bridging", LAB.text("nodes.joined", 1, "n4"))));
   }
 
   @Test
@@ -227,9 +211,9 @@ class LabViewModelTest {
 
   @Test
   void aCaptionLeavesAfterItsTime() {
-    viewModel.nodes().crash("n1");
+    viewModel.onNodeMoved("n1");
     lab.pulse();
-    assertThat(lab.caption().text()).isEqualTo(LAB.text("crashed", "n1"));
+    assertThat(lab.caption().text()).isEqualTo(LAB.text("moved", "n1"));
 
     lab.sleep(Captions.WITH_ACTION_SHOWN_NANOS);
     lab.pulse();
@@ -336,7 +320,7 @@ class LabViewModelTest {
 
   @Test
   void aStepWithNothingToLearnSaysSoAndTimeGoesOn() {
-    lab.until(() -> verdict().equals(VERDICT.text("converged", 0)));
+    lab.until(() -> verdict().equals(LAB.text("invite")));
 
     viewModel.pace().step();
     lab.pulse();

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.engine.crdt.CounterRule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.Story;
-import hearsay.ui.model.narration.VerdictViewModel;
+import hearsay.ui.model.narration.Convergence;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,7 @@ class LossTextTest {
   void whatTheOnlyNodeTookAlongIsNamed() {
     var story = Story.of(CounterRule.PN, "n1").click("n1", 1).crash("n1");
 
-    assertThat(VerdictViewModel.judge(story.snapshot()).detail())
+    assertThat(Convergence.of(story.snapshot()).wording().detail())
         .endsWith(LAB.text("verdict.lost", LAB.text("verdict.lost.of", "+1", "n1")));
   }
 
@@ -56,7 +56,7 @@ class LossTextTest {
 
     List.of("n1", "n2", "n3").forEach(node -> story.click(node, 1));
 
-    assertThat(VerdictViewModel.judge(story.snapshot()).detail())
+    assertThat(Convergence.of(story.snapshot()).wording().detail())
         .isEqualTo(
             LAB.text("verdict.total", 3)
                 + " · "

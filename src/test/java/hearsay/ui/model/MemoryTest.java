@@ -43,11 +43,12 @@ class MemoryTest {
   @Test
   void aClickAfterACrashTakesThePlaceOfTheOfferToRestart() {
     lab.model().nodes().crash("n1");
-    lab.until(() -> lab.caption().action() instanceof Caption.Restart);
+    var offer = lab.model().verdict().restartProperty();
+    lab.until(() -> offer.get().equals("n1"));
 
     lab.model().operations().operate("n2", 1);
 
-    assertThat(lab.caption().isShown()).isFalse();
+    lab.until(() -> offer.get().isEmpty());
   }
 
   @Test
@@ -62,7 +63,14 @@ class MemoryTest {
 
     lab.model().captionActions().run(new Caption.Restart("n2"));
 
-    lab.until(() -> lab.caption().text().equals(LAB.text("back.log", "n2", 1)));
+    lab.until(
+        () ->
+            lab.model()
+                .verdict()
+                .verdictProperty()
+                .get()
+                .detail()
+                .equals(LAB.text("back.log", "n2", 1)));
     assertThat(lab.value("n2")).isEqualTo(1);
   }
 
@@ -87,7 +95,14 @@ class MemoryTest {
 
     lab.model().nodes().crash("n2");
     lab.model().nodes().restart("n2");
-    lab.until(() -> lab.caption().text().equals(LAB.text("back.amnesia", "n2")));
+    lab.until(
+        () ->
+            lab.model()
+                .verdict()
+                .verdictProperty()
+                .get()
+                .detail()
+                .equals(LAB.text("back.amnesia", "n2")));
 
     lab.model().amnesia().toggle();
     lab.until(() -> !lab.model().amnesia().onProperty().get());

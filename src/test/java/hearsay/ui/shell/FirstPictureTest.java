@@ -1,6 +1,6 @@
 package hearsay.ui.shell;
 
-import static hearsay.base.text.Wording.VERDICT;
+import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.Link;
@@ -38,7 +38,7 @@ class FirstPictureTest {
 
   @BeforeEach
   void watch() {
-    lab.untilWords(VERDICT.text("converged", 0));
+    lab.untilWords(LAB.text("invite"));
     lab.run(() -> lab.stage().getScene().addPostLayoutPulseListener(this::look));
   }
 

@@ -80,8 +80,8 @@ class GestureTest {
     lab.click("#fire");
 
     lab.until(() -> lab.shownValues().equals(Collections.nCopies(5, "2")));
-    assertThat(lab.text("#storyWords"))
-        .isEqualTo(LAB.text("story.count", EVENT.text("list.and", "n2", "n4"), 2));
+    assertThat(lab.text("#detail"))
+        .startsWith(LAB.text("story.count", EVENT.text("list.and", "n2", "n4"), 2));
   }
 
   @Test

@@ -36,14 +36,7 @@ class NodeAndLinkActionsTest {
     run("node.crash", "n1");
     lab.untilSnapshot(now -> !now.node("n1").orElseThrow().isRunning());
     run("node.restart", "n1");
-    lab.until(
-        () ->
-            lab.viewModel()
-                .captions()
-                .currentProperty()
-                .get()
-                .text()
-                .equals(LAB.text("back.entry", "n1", "n1′")));
+    lab.until(() -> lab.text("#detail").equals(LAB.text("back.entry", "n1", "n1′")));
   }
 
   private void run(String menuKey, String item) {

@@ -8,6 +8,7 @@ import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.SmallLesson;
 import hearsay.ui.model.lesson.Lessons.View;
+import hearsay.ui.model.narration.Convergence;
 import hearsay.ui.model.narration.VerdictViewModel;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.WindowPreset;
@@ -76,11 +77,10 @@ class PredictionOnScreenTest {
 
     assertThat(lab.text("#words"))
         .isEqualTo(Texts.of(VerdictViewModel.class, "question").get("status.hidden"));
-    assertThat(lab.text("#detail") + lab.text("#disk-n1") + lab.text("#badge-n1")).isEmpty();
+    assertThat(lab.text("#totals") + lab.text("#disk-n1") + lab.text("#badge-n1")).isEmpty();
     assertThat(lab.node("#why").isDisabled()).isTrue();
-    assertThat(lab.isShown("#story")).isFalse();
-    assertThat(lab.text("#ruleBanner")).contains(lab.viewModel().setupProperty().get().ruleName());
-    lab.until(() -> lab.isInside("#ruleBanner") && lab.node("#plus-n2").getOpacity() < 1);
+    assertThat(lab.text("#detail")).isEqualTo(lab.viewModel().setupProperty().get().ruleName());
+    lab.until(() -> lab.isInside("#detail") && lab.node("#plus-n2").getOpacity() < 1);
 
     lab.run(() -> ((TextField) lab.node(".answer-number")).setText("many"));
     assertThat(lab.isShown(".answer-error")).isTrue();
@@ -94,33 +94,34 @@ class PredictionOnScreenTest {
                     .verdict()
                     .verdictProperty()
                     .get()
-                    .equals(VerdictViewModel.judge(lab.now()))
+                    .text()
+                    .equals(Convergence.of(lab.now()).wording().text())
                 && !lab.text("#disk-n1").isEmpty());
   }
 
   @Test
   void huntHidesTheRuleUntilItIsRevealed(@TempDir Path directory) throws IOException {
     play(directory, NUMBER.replace("kind: lesson", "kind: hunt"));
-    assertThat(lab.isShown("#ruleBanner")).isFalse();
+    assertThat(lab.text("#detail") + lab.text("#totals")).isEmpty();
     var level = lab.viewModel().appearance().levelProperty();
     lab.run(() -> level.set(DetailLevel.EXPERT));
     lab.until(() -> level.get() == DetailLevel.LECTURE);
 
     lab.run(() -> lab.viewModel().lessons().reveal());
 
-    lab.until(() -> lab.isShown("#ruleBanner"));
+    lab.until(() -> lab.text("#rule").equals(lab.viewModel().setupProperty().get().ruleName()));
   }
 
   @Test
   void huntHidesStatesAndTheirLegendUntilItIsRevealed(@TempDir Path directory) throws IOException {
     play(directory, NUMBER.replace("kind: lesson", "kind: hunt"));
-    lab.until(() -> !isAnyVisible(".entry-figure") && !isAnyVisible(".legend-pair"));
+    lab.until(() -> !isAnyVisible(".entry-figure") && !isAnyVisible(".legend-version"));
     assertThat(lab.text("#rule")).isNotEqualTo(lab.viewModel().setupProperty().get().ruleName());
-    assertThat(lab.isShown("#story")).isFalse();
+    assertThat(lab.text("#detail")).isEmpty();
 
     lab.run(() -> lab.viewModel().lessons().reveal());
 
-    lab.until(() -> isAnyVisible(".entry-figure") && isAnyVisible(".legend-pair"));
+    lab.until(() -> isAnyVisible(".entry-figure") && isAnyVisible(".legend-version"));
   }
 
   private boolean isAnyVisible(String selector) {

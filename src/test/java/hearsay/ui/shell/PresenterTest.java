@@ -30,7 +30,7 @@ class PresenterTest {
 
   @Test
   void whatARemoteSendsNeverLeavesALecturePausedWithoutAWayBackByTheRemote() {
-    lab.untilWords(VERDICT.text("converged", 0));
+    lab.untilWords(LAB.text("invite"));
     lab.robot().type(KeyCode.PAGE_DOWN);
     lab.until(() -> lab.text("#captionText").startsWith(LAB.text("pace.nothing")));
     assertThat(lab.now().isPaused()).isFalse();

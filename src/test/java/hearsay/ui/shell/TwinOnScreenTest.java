@@ -143,14 +143,14 @@ class TwinOnScreenTest {
 
   @Test
   @Tag("long")
-  void whereThereIsLittleRoomEachSaysItsVerdictAlone() {
+  void theTotalsMakeWayForTheHeadlineWhereThereIsLittleRoom() {
     lab.run(() -> lab.stage().setWidth(1_400));
-    lab.until(() -> lab.isShown("#detail"));
+    lab.until(() -> lab.isShown("#totals"));
 
     lab.run(() -> lab.stage().setWidth(LabSettings.MIN_WIDTH));
     lab.run(() -> lab.viewModel().appearance().projectorProperty().set(true));
 
-    lab.until(() -> !lab.isShown("#detail"));
+    lab.until(() -> !lab.isShown("#totals"));
     assertThat(lab.isShown("#words")).isTrue();
   }
 

@@ -59,7 +59,8 @@ class WindowTest {
 
     lab.click("#healAll");
     lab.until(() -> lab.shownValues().equals(List.of("3", "3", "3", "3", "3")));
-    lab.untilWords(VERDICT.text("converged", 3));
+    lab.until(
+        () -> lab.text("#words").contains(" = 3") && lab.text("#detail").contains("max(0, 2) = 2"));
   }
 
   @Test
@@ -82,25 +83,27 @@ class WindowTest {
   }
 
   @Test
-  void ofANoticeAndTheAnswerToWhyTheLaterOneHasThePlace() {
-    lab.click("#why");
-    lab.until(() -> lab.isShown("#whyPanel"));
-
+  void aNoticeBorrowsTheLineAndLeavesTheHeadline() {
     lab.run(() -> lab.viewModel().notices().failedToStart("no ports"));
-    lab.until(() -> lab.isShown("#dismiss") && !lab.isShown("#whyPanel"));
+    lab.until(() -> lab.text("#captionText").contains("no ports") && !lab.isShown("#detail"));
+    lab.untilWords(LAB.text("invite"));
 
-    lab.click("#why");
-    lab.until(() -> lab.isShown("#whyPanel") && !lab.isShown("#dismiss"));
+    lab.click("#dismiss");
+    lab.until(() -> lab.isShown("#detail"));
   }
 
   @Test
-  void theAnswerToWhyLeavesTheGraphItsRoom() {
-    double height = lab.onFx(() -> graphHeight());
+  void whyCoversNoNodeAndLeavesTheBarInPlace() {
+    var bar = lab.onFx(() -> lab.node("#pill").localToScene(0, 0));
 
     lab.click("#why");
     lab.until(() -> lab.isShown("#whyPanel"));
 
-    assertThat(lab.onFx(() -> graphHeight())).isEqualTo(height);
+    lab.until(
+        () ->
+            LabOnScreen.NODES.stream()
+                .allMatch(node -> lab.areApart("#whyPanel", "#node-" + node)));
+    assertThat(lab.onFx(() -> lab.node("#pill").localToScene(0, 0))).isEqualTo(bar);
   }
 
   private double graphHeight() {
@@ -141,8 +144,10 @@ class WindowTest {
 
     lab.untilSnapshot(now -> Verdict.of(now) instanceof Verdict.AgreeButWrong);
     lab.until(() -> lab.text("#words").equals(VERDICT.text("wrong", 1, 2)));
-    assertThat(lab.text("#detail"))
-        .matches(LAB.pattern("verdict.lost", LAB.text("verdict.lost.of", "+1", "n" + ANY)));
+    var status = lab.viewModel().verdict().verdictProperty();
+    lab.until(() -> !status.get().detail().matches(LAB.pattern("merge.overwrite", ANY, ANY, ANY)));
+    assertThat(lab.onFx(() -> status.get().detail()))
+        .matches(LAB.pattern("story.lost", ANY, ANY, 1));
     lab.run(() -> lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPLORE));
     lab.run(() -> lab.stage().setWidth(LabSettings.MIN_WIDTH));
     lab.until(() -> lab.isInside("#pill") && lab.areApart("#pill", "#rightPane"));
@@ -151,10 +156,10 @@ class WindowTest {
   @Test
   void whatCtrlAndDigitsArmEnterFiresAndTheButtonHasThePlaceForItselfUntilThen() {
     lab.run(() -> lab.viewModel().captions().showText("Aim"));
-    lab.until(() -> lab.isShown("#caption"));
+    lab.until(() -> lab.isShown("#captionText"));
     lab.robot().press(KeyCode.CONTROL).type(KeyCode.DIGIT1, KeyCode.DIGIT3);
     lab.robot().release(KeyCode.CONTROL);
-    lab.until(() -> lab.isShown("#fire") && !lab.isShown("#caption"));
+    lab.until(() -> lab.isShown("#fire") && !lab.isShown("#captionText"));
 
     lab.robot().type(KeyCode.ENTER);
 

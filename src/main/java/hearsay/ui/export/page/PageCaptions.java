@@ -8,55 +8,67 @@ import hearsay.ui.model.narration.StoryLine;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 
-/// Records the window's narration for an exported page, as triples of playback time, text and
-/// whether the text is a headline.
+/// Records the status bar for an exported page: rows of playback time, tone, headline and totals,
+/// and pairs of playback time and line.
 final class PageCaptions {
   /// The time that a node may take to send all messages of a broadcast. The narration of a complete
   /// broadcast replaces that of a partial one.
   private static final long BROADCAST_MILLIS = 30;
 
   private final StoryLine story;
+  private final ArrayNode verdicts;
   private final ArrayNode captions;
   private final List<JournalEntry> fresh = new ArrayList<>();
   private @Nullable ClusterSnapshot before;
   private String lastText = "";
+  private List<String> lastVerdict = List.of();
+  private long wallMillis;
   private long changedMillis;
 
-  PageCaptions(Journal journal, ArrayNode captions) {
+  PageCaptions(Journal journal, ArrayNode verdicts, ArrayNode captions) {
     story = new StoryLine(() -> journal);
+    this.verdicts = verdicts;
     this.captions = captions;
   }
 
   void add(JournalEntry entry) {
     fresh.add(entry);
+    wallMillis = entry.wallMillis();
   }
 
   void sample(ClusterSnapshot now, long millis) {
     var previous = before == null ? now : before;
-    story.onFrame(
-        new ShownMoment(
-            previous,
-            now,
-            List.copyOf(fresh),
-            before == null,
-            true,
-            now.atNanos(),
-            millis * 1_000_000));
+    var status =
+        story.onFrame(
+            new ShownMoment(
+                previous,
+                now,
+                List.copyOf(fresh),
+                before == null,
+                true,
+                now.atNanos(),
+                wallMillis * 1_000_000));
     before = now;
     if (fresh.stream().anyMatch(entry -> StepSize.STATE.stopsAt(entry.event()))) {
       changedMillis = millis;
     }
     fresh.clear();
-    var text = story.textProperty().get().text();
+    var bar = status.text();
+    var verdict =
+        List.of(bar.tone().name().toLowerCase(Locale.ROOT), bar.text(), status.totalsText());
+    if (!verdict.equals(lastVerdict)) {
+      lastVerdict = verdict;
+      var row = verdicts.addArray().add(millis);
+      verdict.forEach(row::add);
+    }
+    var text = bar.detail();
     if (!text.equals(lastText)) {
       lastText = text;
-      captions
-          .add(millis - changedMillis < BROADCAST_MILLIS ? changedMillis : millis)
-          .add(text)
-          .add(story.headlineProperty().get());
+      captions.add(millis - changedMillis < BROADCAST_MILLIS ? changedMillis : millis).add(text);
     }
   }
 }

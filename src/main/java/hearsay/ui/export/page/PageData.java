@@ -22,8 +22,6 @@ import hearsay.ui.graph.link.LinkDegradation;
 import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.format.PointInTime;
 import hearsay.ui.model.history.Playback;
-import hearsay.ui.model.narration.VerdictText;
-import hearsay.ui.model.narration.VerdictViewModel;
 import hearsay.ui.model.settings.DetailLevel;
 import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
@@ -82,7 +80,6 @@ final class PageData {
   private final PageCaptions captions;
   private final ArrayNode clock = page.putArray("clock");
   private final ArrayNode operations = page.putArray("operations");
-  private final ArrayNode verdicts = page.putArray("verdicts");
   private final ArrayNode bookmarks = page.putArray("bookmarks");
   private final ArrayNode silences = page.putArray("silences");
   private final ArrayNode sides = page.putArray("sides");
@@ -91,7 +88,6 @@ final class PageData {
   private final ArrayNode cuts = page.putArray("cuts");
 
   private List<Group> lastSides = List.of();
-  private @Nullable VerdictText lastVerdict;
   private final Journal journal;
   private final long first;
   private final long last;
@@ -119,7 +115,7 @@ final class PageData {
             begin,
             QuickRun.changes(journal, Math.max(first, Playback.start(journal)), last));
     frames = new PageMessages(this::nodeIndex, time, entries);
-    captions = new PageCaptions(journal, page.putArray("captions"));
+    captions = new PageCaptions(journal, page.putArray("verdicts"), page.putArray("captions"));
   }
 
   private int nodeIndex(String node) {
@@ -250,7 +246,6 @@ final class PageData {
       areLinksDirty = false;
     }
     sampleSides(shown);
-    sampleVerdict(shown);
     captions.sample(shown, time.millis());
   }
 
@@ -358,19 +353,6 @@ final class PageData {
     }
     linkStates.clear();
     linkStates.putAll(now);
-  }
-
-  private void sampleVerdict(ClusterSnapshot shown) {
-    var now = VerdictViewModel.judge(shown);
-    if (!now.equals(lastVerdict)) {
-      lastVerdict = now;
-      verdicts
-          .addArray()
-          .add(time.millis())
-          .add(now.tone().name().toLowerCase(Locale.ROOT))
-          .add(now.text())
-          .add(now.detail());
-    }
   }
 
   private void finish(ClusterSnapshot end) {

@@ -2,8 +2,8 @@ package hearsay.ui.export.picture;
 
 import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
+import hearsay.ui.model.narration.StoryLine;
 import hearsay.ui.model.narration.VerdictText;
-import hearsay.ui.model.narration.VerdictViewModel;
 import hearsay.ui.spacetime.OffscreenDiagramView;
 import hearsay.ui.spacetime.model.DiagramReader;
 import javafx.beans.property.ObjectProperty;
@@ -58,7 +58,7 @@ final class OffscreenDiagram {
     picture.show(position);
     if (caption != null) {
       caption.show(position, 0);
-      verdict.set(VerdictViewModel.judge(journal.snapshotAt(position)));
+      verdict.set(StoryLine.at(journal, position).text());
     }
     return OffscreenGraph.settled(scene);
   }

@@ -8,7 +8,6 @@ import hearsay.ui.draw.BundledFonts;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.graph.legend.Legend;
 import hearsay.ui.model.LabViewModel;
-import hearsay.ui.model.narration.StoryText;
 import hearsay.ui.model.narration.VerdictText;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
@@ -65,15 +64,12 @@ final class OffscreenGraph {
   private static VBox withNarration(LabViewModel model) {
     var graph = new GraphView(model);
     VBox.setVgrow(graph, Priority.ALWAYS);
-    var story = label("picture-story", model.story().textProperty().map(StoryText::text));
-    story
-        .styleProperty()
-        .bind(model.story().headlineProperty().map(is -> is ? "-fx-font-weight: bold" : ""));
+    var status = model.verdict().verdictProperty();
     return new VBox(
         graph,
-        story,
-        label("picture-verdict", model.verdict().verdictProperty().map(VerdictText::text)),
-        label("picture-detail", model.verdict().verdictProperty().map(VerdictText::detail)));
+        label("picture-verdict", status.map(VerdictText::text)),
+        label("picture-story", status.map(VerdictText::detail)),
+        label("picture-detail", model.verdict().totalsProperty()));
   }
 
   static Label label(String styleClass, ObservableValue<String> text) {

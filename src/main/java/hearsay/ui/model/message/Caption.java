@@ -5,7 +5,7 @@ import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import java.nio.file.Path;
 
-/// A short message shown over the graph, with an optional action button.
+/// Brief feedback in the line of the status bar, with an optional action button.
 ///
 /// @param content a [Phrase] or a literal string; empty for no caption
 public record Caption(Object content, Action action) {

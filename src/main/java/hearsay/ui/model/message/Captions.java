@@ -51,12 +51,10 @@ public final class Captions {
     }
   }
 
-  /// Clears the caption if it has an Undo or Restart button. After the user has acted again, an old
-  /// Undo button would seem to undo the newer action. A caption with a Restart button would hide
-  /// the narration, and node cards have their own Restart button anyway.
+  /// Clears the caption if it has an Undo button. After the user has acted again, an old Undo
+  /// button would seem to undo the newer action.
   public void withdrawOutdated() {
-    if (current.get().action() instanceof Caption.Undo
-        || current.get().action() instanceof Caption.Restart) {
+    if (current.get().action() instanceof Caption.Undo) {
       clear();
     }
   }

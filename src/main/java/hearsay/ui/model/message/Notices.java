@@ -11,7 +11,7 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import org.jspecify.annotations.Nullable;
 
-/// The notices above the status bar, of which only the newest is visible. Application thread only.
+/// Warnings that stay until dismissed. The status bar shows the newest. Application thread only.
 public final class Notices {
   private static final Texts TEXTS = Texts.of(Notices.class);
 
@@ -72,6 +72,10 @@ public final class Notices {
     if (event instanceof JournalEvent.BytesRejected rejected
         && !rejected.rule().equals(REMOVED_BY_HAND)) {
       onEvent(rejected);
+    } else if (event instanceof JournalEvent.LogRecovered(var node, _, var dropped)
+        && !dropped.isEmpty()) {
+      var problem = TEXTS.phrase("log.dropped", node, StoredText.translate(dropped));
+      add(Notice.info(problem, TEXTS.phrase("log.remedy")));
     }
   }
 

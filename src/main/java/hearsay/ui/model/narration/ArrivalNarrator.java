@@ -2,6 +2,7 @@ package hearsay.ui.model.narration;
 
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
+import hearsay.journal.analysis.RecentEvents;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -37,10 +38,10 @@ final class ArrivalNarrator {
   private @Nullable Arrival shown;
   private @Nullable Arrival waiting;
   private long shownAtNanos;
-  private Optional<String> text = Optional.empty();
+  private Optional<Claim> claim = Optional.empty();
 
   /// Returns the arithmetic to show in this frame, if any.
-  Optional<String> onFrame(ShownMoment showing) {
+  Optional<Claim> onFrame(ShownMoment showing) {
     var now = showing.snapshot();
     // The cards of a larger cluster have no figures that the arithmetic could refer to.
     var isLarge = now.nodes().size() > Replicas.MAX_ROW_ENTRIES;
@@ -63,9 +64,11 @@ final class ArrivalNarrator {
       waiting = null;
       shownAtNanos = showing.isJump() ? next.atNanos() : showing.clusterNanos();
       shown = next.isCurrent(now) && !isRead(showing) ? next : null;
-      text = MergeText.arrival(next.delivery(), next.message(), now);
+      claim =
+          MergeText.arrival(next.delivery(), next.message(), now)
+              .map(text -> new CounterClaim.Arrival(next.delivery(), text));
     }
-    return shown == null ? Optional.empty() : text;
+    return shown == null ? Optional.empty() : claim;
   }
 
   private boolean isRead(ShownMoment showing) {
@@ -78,7 +81,8 @@ final class ArrivalNarrator {
   }
 
   private void accept(JournalEntry entry, Map<FrameKey, Message> sent, ShownMoment showing) {
-    if (entry.event() instanceof JournalEvent.OperationsApplied) {
+    if (entry.event() instanceof JournalEvent.OperationsApplied
+        || RecentEvents.changesNetwork(entry.event())) {
       clear();
     } else if (entry.event() instanceof JournalEvent.FrameSent frame) {
       sent.put(frame.frame(), frame.message());

@@ -18,6 +18,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /// Spells out the arithmetic of a merge, with the figures that the node cards show.
@@ -28,6 +29,38 @@ public final class MergeText {
   private static final int MAX_TERMS = 2;
 
   private MergeText() {}
+
+  /// One term of a merge: a replica's `own` count for an entry, and the count that it `received`.
+  public record Maximum(Entry entry, boolean isDecrements, long own, long received) {
+    String text() {
+      // Digit grouping would make the comma between the arguments ambiguous.
+      var formula = "max(" + own + ", " + received + ") = " + Math.max(own, received);
+      return TEXTS.get(
+          isDecrements ? "merge.decrements" : "merge.increments", entry.label(), formula);
+    }
+  }
+
+  /// Finds the first few entries of the agreed state that the deliveries raised to their counts.
+  static List<Maximum> maxima(List<FrameDelivered> deliveries, ClusterSnapshot now) {
+    var agreed = PnOperations.of(now.running().getFirst().state());
+    return Replicas.of(now).entries(agreed).stream()
+        .flatMap(
+            entry ->
+                deliveries.stream()
+                    .filter(it -> tally(it.after(), entry).equals(tally(agreed, entry)))
+                    .flatMap(it -> terms(entry, tally(it.before(), entry), true).stream())
+                    .limit(1))
+        .limit(MAX_TERMS)
+        .toList();
+  }
+
+  private static Tally tally(CounterState state, Entry entry) {
+    return PnOperations.of(state).tally(entry.actor());
+  }
+
+  static String listed(List<Maximum> terms) {
+    return terms.stream().limit(MAX_TERMS).map(Maximum::text).collect(Collectors.joining("; "));
+  }
 
   /// Returns the sum of the merged entries once the nodes agree after a healed partition. For a
   /// versioned counter that has lost updates, names the version that won instead.
@@ -56,7 +89,12 @@ public final class MergeText {
         now.external().isAllLocal()
             && state.value().equals(updates.value())
             && state.version().equals(updates.increments().add(updates.decrements()));
-    return isComplete ? TEXTS.get("merge.complete", merged) : merged;
+    var hasUnconfirmed =
+        now.requests().unknown() + now.requests().pending() > 0
+            && !PnOperations.of(now.confirmedState()).covers(state);
+    return isComplete
+        ? TEXTS.get(hasUnconfirmed ? "merge.unconfirmed" : "merge.complete", merged)
+        : merged;
   }
 
   /// Explains what a delivered message did to its receiver. The result is empty if nothing was
@@ -77,11 +115,11 @@ public final class MergeText {
     if (carried.isEmpty() || !isPlainMerge || !before.merge(carried).equals(delivery.after())) {
       return Optional.empty();
     }
-    var terms = new ArrayList<String>();
+    var terms = new ArrayList<Maximum>();
     for (var entry : Replicas.of(now).entries(carried)) {
       terms.addAll(terms(entry, before.tally(entry.actor()), isChange));
     }
-    var listed = String.join("; ", terms.subList(0, Math.min(terms.size(), MAX_TERMS)));
+    var listed = listed(terms);
     var all =
         terms.size() > MAX_TERMS
             ? TEXTS.get("merge.more", listed, terms.size() - MAX_TERMS)
@@ -96,21 +134,16 @@ public final class MergeText {
   }
 
   /// Increments and decrements are merged separately, so each gets its own term.
-  private static List<String> terms(Entry sent, Tally own, boolean isChangesOnly) {
+  private static List<Maximum> terms(Entry sent, Tally own, boolean isChangesOnly) {
     var floor = isChangesOnly ? own : Tally.ZERO;
-    var terms = new ArrayList<String>();
+    var terms = new ArrayList<Maximum>();
     if (sent.increments() > floor.increments()) {
-      terms.add(term("merge.increments", sent, own.increments(), sent.increments()));
+      terms.add(new Maximum(sent, false, own.increments(), sent.increments()));
     }
     if (sent.decrements() > floor.decrements()) {
-      terms.add(term("merge.decrements", sent, own.decrements(), sent.decrements()));
+      terms.add(new Maximum(sent, true, own.decrements(), sent.decrements()));
     }
     return terms;
-  }
-
-  private static String term(String key, Entry entry, long own, long sent) {
-    // Digit grouping would make the comma between the arguments ambiguous.
-    return TEXTS.get(key, entry.label(), "max(" + own + ", " + sent + ") = " + Math.max(own, sent));
   }
 
   private static String pair(CounterState state) {

@@ -1,12 +1,8 @@
 package hearsay.ui.model.narration;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Requests;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
-import hearsay.journal.snapshot.NodeSnapshot;
-import hearsay.journal.snapshot.PnOperations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +16,15 @@ public final class QuorumSummary {
 
   private QuorumSummary() {}
 
-  /// Lists the non-zero counts since the level last changed, as in "2 confirmed, 1 waiting".
+  /// Lists the non-zero counts of the whole run, as in "2 writes confirmed, 1 stale read".
   public static String counts(Requests requests) {
-    var ended = requests.sinceLevelChange();
+    return counts(requests.outcomes(), requests.pending());
+  }
+
+  static String counts(Requests.Outcomes ended, long waiting) {
     return Stream.of(
             Map.entry("count.confirmed", ended.confirmed()),
-            Map.entry("count.waiting", requests.pending()),
+            Map.entry("count.waiting", waiting),
             Map.entry("count.unknown", ended.unknown()),
             Map.entry("count.stale", ended.staleReads()),
             Map.entry("count.failed", ended.failedReads()))
@@ -34,32 +33,11 @@ public final class QuorumSummary {
         .collect(Collectors.joining(", "));
   }
 
-  /// Names the sides that cannot confirm writes, if there are any.
-  static Optional<String> unavailable(ClusterSnapshot now) {
-    if (!now.consistency().waitsForWrites()) {
-      return Optional.empty();
-    }
-    var sides =
-        now.groups().stream()
-            .filter(side -> !now.canConfirmWrites(side))
-            .map(Group::letter)
-            .toList();
-    if (sides.isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        sides.size() == now.groups().size()
-            ? REQUESTS.get("unavailable.all")
-            : REQUESTS.get("unavailable", NodeNames.namesOrCount(sides, REQUESTS.get("sides"))));
-  }
-
-  /// If updates were lost but none of them had been confirmed, says so.
-  static Optional<String> confirmedKept(ClusterSnapshot now) {
-    return now.requests().unknown() > 0
-            && !PnOperations.lost(now).isEmpty()
-            && PnOperations.stored(now).covers(PnOperations.of(now.confirmedState()))
-        ? Optional.of(REQUESTS.get("confirmed.kept"))
-        : Optional.empty();
+  /// Lists the counts since the consistency level last changed, unless they are those of the run.
+  static Optional<String> sinceLevelChange(Requests requests) {
+    return Optional.of(counts(requests.sinceLevelChange(), 0))
+        .filter(text -> !text.isEmpty() && !text.equals(counts(requests.outcomes(), 0)))
+        .map(text -> REQUESTS.get("why.level", text));
   }
 
   /// Explains missing quorums, unknown outcomes and whether reads can be stale.
@@ -74,7 +52,7 @@ public final class QuorumSummary {
       outOfReach("why.write", w, now).ifPresent(lines::add);
       outOfReach("why.read", r, now).ifPresent(lines::add);
     }
-    if (confirmedKept(now).isPresent()) {
+    if (!Convergence.unconfirmedLost(now).isEmpty()) {
       lines.add(REQUESTS.get("why.kept"));
     } else if (now.requests().unknown() > 0) {
       lines.add(REQUESTS.get("why.unknown"));
@@ -82,15 +60,12 @@ public final class QuorumSummary {
     if (!now.consistency().isEventual() || now.requests().staleReads() > 0) {
       lines.add(REQUESTS.get(now.consistency().overlaps(n) ? "why.overlap" : "why.stale", r, w, n));
     }
+    sinceLevelChange(now.requests()).ifPresent(lines::add);
     return lines;
   }
 
   private static Optional<String> outOfReach(String key, int quorum, ClusterSnapshot now) {
-    var nodes =
-        now.running().stream()
-            .map(NodeSnapshot::name)
-            .filter(node -> quorum > 1 && now.reachableReplicas(node) < quorum)
-            .toList();
+    var nodes = now.withoutQuorum(quorum);
     return nodes.isEmpty()
         ? Optional.empty()
         : Optional.of(REQUESTS.get(key, quorum, now.replicaCount(), StoryText.names(nodes, now)));

@@ -14,18 +14,27 @@ public final class RequestText {
 
   /// A full sentence that names the node.
   public static String sentence(ClientRequest request) {
-    return text("", request);
+    return text(key(request), request);
   }
 
   /// A few words, for places that already identify the node.
   public static String label(ClientRequest request) {
-    return text("label.", request);
+    return text("label." + key(request), request);
   }
 
-  private static String text(String prefix, ClientRequest request) {
+  /// A headline for a request that has not been confirmed.
+  static String headline(ClientRequest request) {
+    return text("headline." + key(request), request);
+  }
+
+  static String countedAnyway(ClientRequest request) {
+    return text("write.counted", request);
+  }
+
+  private static String text(String key, ClientRequest request) {
     var amount = new Tally(Math.max(0, request.amount()), Math.max(0, -request.amount()));
     return REQUESTS.get(
-        prefix + key(request),
+        key,
         request.node(),
         request.isRead()
             ? request.value().map(NodeNames::number).orElse("")

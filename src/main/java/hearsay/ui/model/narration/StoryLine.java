@@ -1,38 +1,44 @@
 package hearsay.ui.model.narration;
 
-import hearsay.engine.crdt.CounterRule;
 import hearsay.journal.Journal;
 import hearsay.journal.analysis.LatestUpdates;
+import hearsay.journal.analysis.RecentEvents;
+import hearsay.journal.analysis.Spread;
 import hearsay.ui.model.pulse.ShownMoment;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
-import javafx.beans.property.ReadOnlyBooleanProperty;
-import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import org.jspecify.annotations.Nullable;
 
-/// View model of the narration line, which shows the first of these that applies: the status of a
-/// request, the sum after a healed partition, the arithmetic of a recent delivery, or how the
-/// latest update spread. Application thread only.
+/// Follows a journal from frame to frame, and applies [StatusRules] when their input changes. Not
+/// thread-safe.
 public final class StoryLine {
   private final Supplier<Journal> journal;
   private final ReadOnlyObjectWrapper<StoryText> text = new ReadOnlyObjectWrapper<>(StoryText.NONE);
   private final ReadOnlyObjectWrapper<CostText> cost = new ReadOnlyObjectWrapper<>(CostText.NONE);
-  private final ReadOnlyBooleanWrapper headline = new ReadOnlyBooleanWrapper();
-  private final ReadOnlyBooleanWrapper merging = new ReadOnlyBooleanWrapper();
   private final ArrivalNarrator arrivals = new ArrivalNarrator();
-  private final RequestNarrator requests;
   private LatestUpdates updates = new LatestUpdates();
-  private StoryText summary = StoryText.NONE;
-  private boolean isMerged;
-
-  /// Whether the summary states a final result, which takes precedence over single deliveries.
-  private boolean isResult;
+  private RecentEvents recent = new RecentEvents();
+  private List<Spread> spreads = List.of();
+  private @Nullable Situation last;
+  private Status status = Status.NONE;
+  private long askedAt;
 
   public StoryLine(Supplier<Journal> journal) {
     this.journal = journal;
-    requests = new RequestNarrator(journal);
   }
 
+  /// Returns the status just before a journal position, as it is shown outside a lesson.
+  public static Status at(Journal journal, long position) {
+    var now = journal.snapshotAt(position);
+    var millis = journal.find(position - 1).map(entry -> entry.wallMillis()).orElse(0L);
+    var moment = new ShownMoment(now, now, List.of(), true, false, 0, millis * 1_000_000);
+    return new StoryLine(() -> journal).onFrame(moment);
+  }
+
+  /// The line under the headline.
   public ReadOnlyObjectProperty<StoryText> textProperty() {
     return text.getReadOnlyProperty();
   }
@@ -42,53 +48,59 @@ public final class StoryLine {
     return cost.getReadOnlyProperty();
   }
 
-  /// Whether the text is the outcome of a healed partition.
-  public ReadOnlyBooleanProperty headlineProperty() {
-    return headline.getReadOnlyProperty();
+  /// Forgets the lesson questions, whose positions refer to the previous cluster's journal.
+  public void clusterChanged() {
+    askedAt = 0;
   }
 
-  /// Whether the text describes a step or the result of the merge after a healed partition.
-  public ReadOnlyBooleanProperty mergingProperty() {
-    return merging.getReadOnlyProperty();
+  public Status onFrame(ShownMoment showing) {
+    return onFrame(showing, Audience.VIEWER);
   }
 
-  public void onFrame(ShownMoment showing) {
-    summarize(showing);
-    var arrival = arrivals.onFrame(showing).filter(_ -> !isResult);
-    var line = requests.onFrame(showing).or(() -> arrival).map(StoryText::plain).orElse(summary);
-    var isHealed = showing.snapshot().partitionMerge() != null;
-    headline.set(isMerged && line.equals(summary));
-    merging.set(isMerged || (isHealed && !line.equals(summary)));
-    if (!line.equals(text.get())) {
-      text.set(line);
+  /// Returns the status to show, which is the previous instance if nothing has changed.
+  public Status onFrame(ShownMoment showing, Audience audience) {
+    var now = showing.snapshot();
+    var isChanged = follow(showing);
+    Optional<Claim> arrival = arrivals.onFrame(showing);
+    var millis = showing.wallNanos() / 1_000_000;
+    if (audience.isAsked() && (last == null || !last.audience().isAsked())) {
+      askedAt = now.position();
     }
+    if (isChanged
+        || last == null
+        || !last.audience().equals(audience)
+        || !last.arrival().equals(arrival)
+        || (last.wallMillis() / 1_000 != showing.second() && !status.badges().isEmpty())) {
+      last =
+          new Situation(
+              now, recent, spreads, updates.externalUpdates(), arrival, millis, askedAt, audience);
+      status = StatusRules.apply(last);
+      setIfChanged(text, StoryText.plain(status.line().map(Claim::text).orElse("")));
+      setIfChanged(cost, audience.isStatusHidden() ? CostText.NONE : CostText.of(spreads, now));
+    }
+    return status;
   }
 
-  private void summarize(ShownMoment showing) {
+  /// Reads the entries up to the moment shown, and returns whether there were any.
+  private boolean follow(ShownMoment showing) {
+    var position = showing.snapshot().position();
     if (showing.isJump()) {
-      updates = LatestUpdates.before(journal.get(), showing.snapshot().position());
+      updates = LatestUpdates.before(journal.get(), position);
+      recent = RecentEvents.before(journal.get(), position);
     } else if (showing.fresh().isEmpty()) {
-      return;
+      return false;
     } else {
       showing.fresh().forEach(entry -> updates.accept(entry, showing.snapshot()));
+      showing.fresh().forEach(recent::accept);
     }
-    var found =
-        showing.isLive()
-            ? updates.spreads()
-            : updates.spreadsAt(journal.get(), showing.snapshot().position());
-    var took = CostText.of(found, showing.snapshot());
-    if (!took.equals(cost.get())) {
-      cost.set(took);
+    spreads = showing.isLive() ? updates.spreads() : updates.spreadsAt(journal.get(), position);
+    return true;
+  }
+
+  /// Skips an equal value, which would cause a needless layout pass.
+  static <T> void setIfChanged(ReadOnlyObjectWrapper<T> property, T value) {
+    if (!value.equals(property.get())) {
+      property.set(value);
     }
-    var now = showing.snapshot();
-    var merged = MergeText.headline(now).map(StoryText::plain);
-    summary =
-        merged
-            .or(() -> updates.externalUpdates().map(brought -> StoryText.of(brought, now)))
-            .orElseGet(() -> StoryText.of(found, now));
-    isResult =
-        now.rule() == CounterRule.PN
-            && (merged.isPresent() || (found.size() > 1 && now.isAgreed()));
-    isMerged = merged.isPresent();
   }
 }

@@ -9,11 +9,8 @@ import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.PartitionMerge;
-import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Verdict;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -21,10 +18,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/// The convergence status as an icon, a colour and text. The status never depends on colour alone:
-/// only [Tone#GOOD] is green, and it always has a check mark.
+/// A status as an icon, a colour and text. The status never depends on colour alone: only
+/// [Tone#GOOD] is green, and it always has a check mark.
 ///
 /// @param detail an additional line; may be empty
 /// @param heal the undirected links to heal in order to reconnect the cluster; may be empty
@@ -37,6 +33,7 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     EQUAL,
     NOT_EQUAL,
     EXCLAMATION,
+    PLUS,
     NOTHING
   }
 
@@ -197,21 +194,6 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     return new VerdictText(shape, tone, text, joined(detail, mean), heal);
   }
 
-  /// Adds the outcomes of requests. During a partition, the headline names the sides that cannot
-  /// confirm writes.
-  VerdictText withQuorums(ClusterSnapshot snapshot, Map<String, Tally> lost) {
-    var counts =
-        joined(
-            QuorumSummary.counts(snapshot.requests()),
-            QuorumSummary.confirmedKept(snapshot).orElse(""));
-    var unavailable = QuorumSummary.unavailable(snapshot);
-    if (unavailable.isPresent() && shape == Shape.SLASHES && snapshot.groups().size() > 1) {
-      var headline = TEXTS.get("verdict.partitioned", unavailable.get());
-      return new VerdictText(shape, tone, headline, joined(counts, lost(lost)), heal);
-    }
-    return new VerdictText(shape, tone, text, joined(detail, counts, unavailable.orElse("")), heal);
-  }
-
   VerdictText withJoining(List<String> nodes) {
     if (nodes.isEmpty()) {
       return this;
@@ -220,28 +202,11 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     return new VerdictText(shape, tone, text, joined(joining, detail), heal);
   }
 
-  /// After a partition has healed and the nodes agree, shows what each side contributed.
-  VerdictText withReunion(@Nullable PartitionMerge reunion, Verdict verdict) {
-    if (!(verdict instanceof Verdict.Converged(_, var value))
-        || reunion == null
-        || reunion.contributions().isEmpty()) {
-      return this;
-    }
-    var before = value;
-    var parts = new ArrayList<String>();
-    for (var side : reunion.sides()) {
-      var brought = PnOperations.sum(reunion.contributedBy(side));
-      before = before.subtract(BigInteger.valueOf(brought.increments() - brought.decrements()));
-      if (!reunion.contributedBy(side).isEmpty()) {
-        parts.add(TEXTS.get("whose", side.letter(), NodeNames.signed(brought)));
-      }
-    }
-    var met = TEXTS.get("verdict.met", NodeNames.joinWithAnd(parts), parts.size());
-    var from =
-        before.signum() == 0
-            ? ""
-            : NodeNames.number(before) + " → " + NodeNames.number(value) + ": ";
-    return new VerdictText(shape, tone, text, from + met, heal);
+  static String total(CounterClaim.Total total) {
+    var sum = sum(total.increments(), total.decrements());
+    return joined(
+        TEXTS.get(total.isAlone() ? "verdict.total" : "verdict.total.here", sum),
+        lost(total.lost()));
   }
 
   /// Formats the net total of all updates. Mixed increments and decrements appear as "3 − 3 = 0",
@@ -282,7 +247,7 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     return lost.isEmpty() ? "" : TEXTS.get("verdict.lost", byNodeText(lost));
   }
 
-  private static String byNodeText(Map<String, Tally> operations) {
+  static String byNodeText(Map<String, Tally> operations) {
     return NodeNames.joinTruncated(
         operations.entrySet().stream()
             .map(

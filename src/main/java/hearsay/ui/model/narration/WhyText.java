@@ -95,7 +95,8 @@ public record WhyText(List<String> lines) {
       }
       remedy(cut, snapshot).ifPresent(lines::add);
     }
-    var isUnavailable = QuorumSummary.unavailable(snapshot).isPresent();
+    var writeQuorum = snapshot.consistency().writeQuorum(snapshot.replicaCount());
+    var isUnavailable = !snapshot.withoutQuorum(writeQuorum).isEmpty();
     lines.addAll(isUnavailable ? 0 : lines.size(), QuorumSummary.explanation(snapshot));
     return new WhyText(lines);
   }

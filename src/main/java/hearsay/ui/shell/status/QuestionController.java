@@ -24,8 +24,8 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
-/// The controller of confirmation prompts and progress messages. Prompts and messages share a row
-/// with captions, so showing them does not resize the graph.
+/// The controller of confirmation prompts and progress messages. They borrow the line of the status
+/// bar, so showing them does not resize the graph.
 public final class QuestionController {
   private static final Texts TEXTS = Texts.of(QuestionController.class);
 

@@ -52,11 +52,10 @@ final class QuestionPane extends Region {
     }
   }
 
-  /// Centres the prompt's background around content of the given width. Returns the x coordinate of
+  /// Places the prompt's background around content of the given width. Returns the x coordinate of
   /// the content's left edge.
   private double layOutCard(double width, double top, double margin) {
-    var left = snapPositionX((getWidth() - width) / 2);
-    card.resizeRelocate(left - margin, top, width + 2 * margin, getHeight() - top);
-    return left;
+    card.resizeRelocate(0, top, width + 2 * margin, getHeight() - top);
+    return margin;
   }
 }

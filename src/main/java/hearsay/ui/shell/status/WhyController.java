@@ -6,9 +6,7 @@ import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.LinkCommands;
-import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.narration.VerdictViewModel;
-import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.settings.Appearance;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
@@ -16,13 +14,12 @@ import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/// The controller of the "Why?" panel, which explains the convergence status. The panel is an
-/// overlay, so opening it does not resize the graph.
+/// The controller of the "Why?" panel, which explains the status. The graph makes room for the
+/// panel, whose height is fixed so that the nodes move only when it opens or closes.
 public final class WhyController {
   private static final Texts TEXTS = Texts.of(WhyController.class);
 
@@ -34,8 +31,6 @@ public final class WhyController {
   private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
 
   private final CommandGate gate;
-  private final Sessions sessions;
-  private final Timeline timeline;
   private final Appearance appearance;
   private final LinkCommands links;
   private final VerdictViewModel judgement;
@@ -43,21 +38,13 @@ public final class WhyController {
   @FXML private HBox whyArea;
   @FXML private BorderPane whyPanel;
   @FXML private HBox whyActions;
-  @FXML private ScrollPane whyScroll;
   @FXML private VBox whyLines;
   @FXML private Button heal;
   @FXML private Button closeWhy;
 
   public WhyController(
-      VerdictViewModel judgement,
-      CommandGate gate,
-      Sessions sessions,
-      Timeline timeline,
-      Appearance appearance,
-      LinkCommands links) {
+      VerdictViewModel judgement, CommandGate gate, Appearance appearance, LinkCommands links) {
     this.gate = gate;
-    this.sessions = sessions;
-    this.timeline = timeline;
     this.appearance = appearance;
     this.links = links;
     this.judgement = judgement;
@@ -65,11 +52,7 @@ public final class WhyController {
 
   @FXML
   private void initialize() {
-    var asked = judgement.whyShownProperty();
-    var isBusy = VerdictController.isBusy(gate, sessions, timeline);
-    whyPanel
-        .visibleProperty()
-        .bind(Bindings.createBooleanBinding(() -> asked.get() && !isBusy.get(), asked, isBusy));
+    whyPanel.visibleProperty().bind(judgement.whyShownProperty());
     Visibility.detachWhileHidden(whyArea.getChildren());
     var em = appearance.textSize();
     Runnable fit =
@@ -85,8 +68,6 @@ public final class WhyController {
                 whyLines
                     .getChildren()
                     .setAll(now.lines().stream().map(WhyController::line).toList()));
-    // The default viewport height ignores line wrapping.
-    whyScroll.prefViewportHeightProperty().bind(whyLines.heightProperty());
     var verdict = judgement.verdictProperty();
     LocalizedBindings.bind(
         heal.textProperty(),

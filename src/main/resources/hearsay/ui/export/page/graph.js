@@ -160,9 +160,8 @@ function showWords(time, states) {
     verdict.firstElementChild.textContent = judged[2];
     verdict.lastElementChild.textContent = judged[3];
   }
-  const narrated = find(data.captions, 3, time);
+  const narrated = find(data.captions, 2, time);
   byId('caption').textContent = data.captions[narrated + 1] ?? '';
-  byId('caption').className = data.captions[narrated + 2] ? 'headline' : '';
   const noted = data.bookmarks.findLast(([at]) => at <= time), note = byId('note');
   note.hidden = !data.bookmarks.length;
   note.textContent = noted && time - noted[0] < READ ? noted[1] : '';

@@ -16,7 +16,7 @@ class ConsistencyChangeTest {
   private final Story story = QuorumStory.waiting().happens(QuorumStory.timeout());
 
   @Test
-  void statusCountsRestartWhenTheLevelChangesButTotalsRemain() {
+  void totalsCoverTheWholeRunAndWhyCountsSinceTheLevelChanged() {
     choose(Consistency.EVENTUAL);
     story
         .happens(
@@ -26,12 +26,13 @@ class ConsistencyChangeTest {
             new JournalEvent.RequestEnded(
                 new ClientRequest(2, "n1", 0, Status.STALE, 1, 1, story.node("n1").state())));
     choose(Consistency.EVENTUAL);
-    assertThat(QuorumSummary.counts(story.snapshot().requests()))
-        .isEqualTo(TEXTS.get("count.stale", 1));
+    assertThat(QuorumSummary.explanation(story.snapshot()))
+        .contains(TEXTS.get("why.level", TEXTS.get("count.stale", 1)));
 
     choose(Consistency.MAJORITY);
     var requests = story.snapshot().requests();
-    assertThat(QuorumSummary.counts(requests)).isEmpty();
+    assertThat(QuorumSummary.counts(requests))
+        .isEqualTo(TEXTS.get("count.unknown", 1) + ", " + TEXTS.get("count.stale", 1));
     assertThat(requests.staleReads()).isOne();
     assertThat(requests.unknown()).isOne();
   }

@@ -69,6 +69,6 @@ class ExternalBridgeTest {
 
   private void assertStatus(String key) {
     var sides = LAB.text("verdict.side", "A", 1) + ", " + LAB.text("verdict.side", "B", 0);
-    assertThat(VerdictViewModel.judge(story.snapshot()).text()).isEqualTo(LAB.text(key, sides));
+    assertThat(Convergence.of(story.snapshot()).wording().text()).isEqualTo(LAB.text(key, sides));
   }
 }

@@ -30,7 +30,7 @@ class MergeNarrationTest {
     story.tell("n1", "n2");
     assertThat(frameAt(READING_NANOS - 1)).isEqualTo(change);
     assertThat(frameAt(READING_NANOS)).isEqualTo(arrival("merge.redundant", "max(3, 3) = 3"));
-    assertThat(frameAt(2 * READING_NANOS)).isEqualTo(LAB.text("story.told", "n1", "n2", 0));
+    assertThat(frameAt(2 * READING_NANOS)).startsWith(LAB.text("story.told", "n1", "n2", 0));
   }
 
   @Test
@@ -90,8 +90,7 @@ class MergeNarrationTest {
     assertThat(MergeText.headline(story.snapshot())).isEmpty();
 
     story.tell("n2", "n1");
-    assertThat(frameAt(0)).isEqualTo(LAB.text("merge.complete", LAB.text("merge.sum", sum)));
-    assertThat(line.headlineProperty().get()).isTrue();
+    assertThat(headline()).isEqualTo(LAB.text("merge.complete", LAB.text("merge.sum", sum)));
     assertThat(MergeText.headline(story.click("n1", 1).tell("n1", "n2").snapshot())).isEmpty();
   }
 
@@ -101,7 +100,7 @@ class MergeNarrationTest {
     story.click("n1", 5).click("n2", 2);
     heal().tell("n1", "n2").tell("n2", "n1");
 
-    assertThat(frameAt(0)).isEqualTo(LAB.text("merge.sum", "5 + 2 = 7"));
+    assertThat(MergeText.headline(story.snapshot())).contains(LAB.text("merge.sum", "5 + 2 = 7"));
   }
 
   @Test
@@ -120,15 +119,19 @@ class MergeNarrationTest {
     story.cut("n1", "n2").click("n1", 1);
     heal().tell("n1", "n2");
 
-    assertThat(frameAt(0)).isEqualTo(LAB.text("merge.complete", LAB.text("merge.many", 9, 17)));
+    assertThat(headline()).isEqualTo(LAB.text("merge.complete", LAB.text("merge.many", 9, 17)));
   }
 
   @Test
   void aPartitionIsReportedBeforeTheSidesDiverge() {
-    var status = VerdictViewModel.judge(story.partition(Set.of("n1"), Set.of("n2")).snapshot());
+    var status = Convergence.of(story.partition(Set.of("n1"), Set.of("n2")).snapshot()).wording();
 
     assertThat(status.tone()).isEqualTo(VerdictText.Tone.APART);
     assertThat(status.text()).isEqualTo(PartitionStatus.of(story.snapshot()));
+  }
+
+  private String headline() {
+    return StoryLine.at(story.spread(1), story.snapshot().position()).headline().text();
   }
 
   private Story heal() {

@@ -23,7 +23,7 @@ class PartitionStatusTest {
             LAB.text("verdict.partitioned", LAB.text("verdict.side.range", "A", 0, 3) + sideB));
 
     story.tell("n1", "n2");
-    assertThat(VerdictViewModel.judge(story.snapshot()).text())
+    assertThat(Convergence.of(story.snapshot()).wording().text())
         .isEqualTo(LAB.text("verdict.partitioned", LAB.text("verdict.side", "A", 3) + sideB));
   }
 
@@ -36,7 +36,7 @@ class PartitionStatusTest {
         .cut("n3", "n4")
         .click("n1", 1);
 
-    assertThat(VerdictViewModel.judge(story.snapshot()).text())
+    assertThat(Convergence.of(story.snapshot()).wording().text())
         .isEqualTo(LAB.text("verdict.partitioned.many", 4));
   }
 }

@@ -57,37 +57,26 @@ class QuorumNarrationTest {
 
   @Test
   void statusNamesTheSideThatCannotConfirmWrites() {
-    var status = VerdictViewModel.judge(story.snapshot());
+    var status = StoryLine.at(story.spread(1), story.snapshot().position());
 
-    assertThat(status.text())
-        .isEqualTo(Wording.LAB.text("verdict.partitioned", TEXTS.get("unavailable", "B")));
-    assertThat(status.detail()).isEqualTo(TEXTS.get("count.waiting", 1));
+    assertThat(status.text().text())
+        .isEqualTo(
+            Wording.LAB.text("verdict.partitioned", TEXTS.get("unavailable.write", 2, "n3")));
+    assertThat(status.totalsText()).isEqualTo(TEXTS.get("count.waiting", 1));
   }
 
   @Test
   void crashedNodesStillCountTowardsTheMajority() {
     var now = story.crash("n1").crash("n2").happens(QuorumStory.timeout()).snapshot();
 
-    assertThat(VerdictViewModel.judge(now).detail())
-        .contains(TEXTS.get("unavailable.all"), TEXTS.get("count.unknown", 1));
+    var status = StoryLine.at(story.spread(1), now.position());
+    assertThat(status.text().text()).isEqualTo(TEXTS.get("unavailable.write", 0, "n3"));
+    assertThat(status.totalsText()).isEqualTo(TEXTS.get("count.unknown", 1));
     assertThat(QuorumSummary.explanation(now))
         .containsExactly(
             TEXTS.get("why.both", 2, 3, "n3"),
             TEXTS.get("why.unknown"),
             TEXTS.get("why.overlap", 2, 2, 3));
-  }
-
-  @Test
-  void distinguishesTheLossOfAnUnconfirmedWriteFromThatOfAConfirmedOne() {
-    story.happens(QuorumStory.timeout()).crash("n3");
-    assertThat(VerdictViewModel.judge(story.snapshot()).detail())
-        .contains(TEXTS.get("confirmed.kept"));
-
-    story
-        .happens(new JournalEvent.ConsistencyChanged(Consistency.EVENTUAL))
-        .click("n2", 1)
-        .crash("n2");
-    assertThat(QuorumSummary.confirmedKept(story.snapshot())).isEmpty();
   }
 
   @Test

@@ -13,24 +13,19 @@ import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
-import hearsay.ui.model.message.Caption;
-import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notices;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RestartReportsTest {
   private final Journal journal = new Journal(() -> 0);
-  private final Captions captions = new Captions();
   private final Notices notices = new Notices();
-  private final RestartReports restartReports = new RestartReports(captions, notices);
-  private long read;
 
   @Test
   void aFirstStartIsNoComeback() {
     begin(CounterRule.PN, false);
 
-    assertThat(caption().isShown()).isFalse();
+    assertThat(status().line()).contains(new CounterClaim.Replicated());
   }
 
   @Test
@@ -39,9 +34,8 @@ class RestartReportsTest {
 
     crash("n2");
 
-    assertThat(caption())
-        .isEqualTo(new Caption(LAB.phrase("crashed", "n2"), new Caption.Restart("n2")));
-    assertThat(caption().actionText()).isEqualTo(LAB.text("restart", "n2"));
+    assertThat(status().text().detail()).isEqualTo(LAB.text("crashed", "n2"));
+    assertThat(status().restart()).contains("n2");
   }
 
   @Test
@@ -51,7 +45,7 @@ class RestartReportsTest {
 
     start("n2", PnCounter.empty().plus(new ActorId("n2", 1), 4, 1));
 
-    assertThat(caption().text()).isEqualTo(LAB.text("back.log", "n2", 5));
+    assertThat(status().text().detail()).isEqualTo(LAB.text("back.log", "n2", 5));
   }
 
   @Test
@@ -62,7 +56,7 @@ class RestartReportsTest {
 
     start("n2", PnCounter.empty());
 
-    assertThat(caption().text()).isEqualTo(LAB.text("back.new", "n2", 1));
+    assertThat(status().text().detail()).isEqualTo(LAB.text("back.new", "n2", 1));
   }
 
   @Test
@@ -72,7 +66,7 @@ class RestartReportsTest {
 
     start("n2", PnCounter.empty());
 
-    assertThat(caption().text()).isEqualTo(LAB.text("back.new", "n2", 0));
+    assertThat(status().text().detail()).isEqualTo(LAB.text("back.new", "n2", 0));
   }
 
   @Test
@@ -83,7 +77,7 @@ class RestartReportsTest {
 
     start("n2", PnCounter.empty());
 
-    assertThat(caption().text()).isEqualTo(LAB.text("back.new", "n2", 0));
+    assertThat(status().text().detail()).isEqualTo(LAB.text("back.new", "n2", 0));
   }
 
   @Test
@@ -94,7 +88,7 @@ class RestartReportsTest {
 
     start("n2", VersionedCounter.ZERO);
 
-    assertThat(caption().text()).isEqualTo(LAB.text("back.empty", "n2", 1));
+    assertThat(status().text().detail()).isEqualTo(LAB.text("back.empty", "n2", 1));
   }
 
   @Test
@@ -105,7 +99,7 @@ class RestartReportsTest {
 
     start("n2", PnCounter.empty());
 
-    assertThat(caption().text()).isEqualTo(LAB.text("back.amnesia", "n2"));
+    assertThat(status().text().detail()).isEqualTo(LAB.text("back.amnesia", "n2"));
   }
 
   @Test
@@ -146,12 +140,10 @@ class RestartReportsTest {
 
   private void append(JournalEvent event) {
     journal.append(event);
-    var fresh = journal.read(read, 10);
-    read = journal.end();
-    restartReports.onFrame(journal.latest(), fresh);
+    notices.onEvent(event);
   }
 
-  private Caption caption() {
-    return captions.currentProperty().get();
+  private Status status() {
+    return StoryLine.at(journal, journal.end());
   }
 }

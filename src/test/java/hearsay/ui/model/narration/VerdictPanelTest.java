@@ -1,6 +1,5 @@
 package hearsay.ui.model.narration;
 
-import static hearsay.base.text.Wording.EVENT;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,22 +17,8 @@ class VerdictPanelTest {
 
     story.click("n1", 1).click("n3", 1).remove("n3");
 
-    assertThat(VerdictViewModel.judge(story.snapshot()).detail())
+    assertThat(Convergence.of(story.snapshot()).wording().detail())
         .contains(LAB.text("verdict.lost", LAB.text("verdict.lost.of", "+1", "n3")));
-  }
-
-  @Test
-  void aClickWhileSidesMeetIsPartOfTheirSum() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").cut("n1", "n2").click("n1", 1);
-
-    story.heal("n1", "n2").heal("n2", "n1").click("n2", -1).tell("n1", "n2").tell("n2", "n1");
-
-    assertThat(VerdictViewModel.judge(story.snapshot()).detail())
-        .isEqualTo(
-            LAB.text(
-                "verdict.met",
-                EVENT.text("list.and", LAB.text("whose", "A", "+1"), LAB.text("whose", "B", "−1")),
-                2));
   }
 
   @Test
@@ -46,7 +31,7 @@ class VerdictPanelTest {
     nodes.subList(1, 20).forEach(node -> story.tell(node, "n1"));
     nodes.subList(1, 20).forEach(node -> story.tell("n1", node));
 
-    assertThat(VerdictViewModel.judge(story.snapshot()).detail())
+    assertThat(Convergence.of(story.snapshot()).wording().detail())
         .isEqualTo(LAB.text("verdict.total", 40) + " · " + LAB.text("verdict.mean", 10));
   }
 }

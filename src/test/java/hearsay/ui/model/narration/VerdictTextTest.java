@@ -1,6 +1,5 @@
 package hearsay.ui.model.narration;
 
-import static hearsay.base.text.Wording.ANY;
 import static hearsay.base.text.Wording.EVENT;
 import static hearsay.base.text.Wording.LAB;
 import static hearsay.base.text.Wording.VERDICT;
@@ -51,7 +50,7 @@ class VerdictTextTest {
   void whatWasAcknowledgedIsOfThisProcessAloneAlsoOnceAForeignNodeHasLeft() {
     var ada = "127.0.0.1:7001";
     var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
-    assertThat(VerdictViewModel.judge(story.snapshot()).detail())
+    assertThat(Convergence.of(story.snapshot()).wording().detail())
         .endsWith(LAB.text("verdict.total", 1));
 
     var address = new PeerAddress("127.0.0.1", 7001);
@@ -62,7 +61,7 @@ class VerdictTextTest {
     story.happens(new JournalEvent.NodeRemoved(ada));
 
     assertThat(story.snapshot().nodes()).hasSize(2);
-    assertThat(VerdictViewModel.judge(story.snapshot()).detail())
+    assertThat(Convergence.of(story.snapshot()).wording().detail())
         .endsWith(LAB.text("verdict.total.here", 1));
   }
 
@@ -214,26 +213,6 @@ class VerdictTextTest {
                 + LAB.text("verdict.lost", LAB.text("verdict.lost.of", "+1", "n2")));
   }
 
-  @Test
-  void whoAgreesAfterACutDoesTheSum() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").cut("n1", "n2").click("n1", 2).click("n2", 1);
-    story.heal("n1", "n2").heal("n2", "n1");
-
-    assertThat(agreed(story).detail()).doesNotMatch(LAB.pattern("verdict.met", ANY, 2));
-
-    story.tell("n1", "n2").tell("n2", "n1");
-
-    assertThat(agreed(story).spoken())
-        .isEqualTo(
-            VERDICT.text("converged", 3)
-                + ", "
-                + LAB.text(
-                    "verdict.met",
-                    EVENT.text(
-                        "list.and", LAB.text("whose", "A", "+2"), LAB.text("whose", "B", "+1")),
-                    2));
-  }
-
   @ParameterizedTest
   @EnumSource
   void whoHasJustStartedIsJoiningAndNotCutOff(CounterRule rule) {
@@ -250,31 +229,10 @@ class VerdictTextTest {
   }
 
   @Test
-  void theSumBeginsWithWhatCountedBeforeTheCut() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
-    story.cut("n1", "n2").click("n1", 1).click("n2", 2);
-    story.heal("n1", "n2").heal("n2", "n1").tell("n1", "n2").tell("n2", "n1");
-
-    assertThat(agreed(story).spoken())
-        .isEqualTo(
-            VERDICT.text("converged", 4)
-                + ", 1 → 4: "
-                + LAB.text(
-                    "verdict.met",
-                    EVENT.text(
-                        "list.and", LAB.text("whose", "A", "+1"), LAB.text("whose", "B", "+2")),
-                    2));
-  }
-
-  @Test
   void clicksThatCancelOutAreNotCalledNone() {
     var text = VerdictText.of(new Verdict.Spreading(1, 5), number(3), number(3), Map.of(), true);
 
     assertThat(text.detail()).isEqualTo(LAB.text("verdict.total", "3 − 3 = 0"));
-  }
-
-  private static VerdictText agreed(Story story) {
-    return text(story.verdict()).withReunion(story.snapshot().partitionMerge(), story.verdict());
   }
 
   private static VerdictText text(Verdict verdict) {
@@ -294,7 +252,7 @@ class VerdictTextTest {
       story.click("n1", 1);
     }
 
-    assertThat(VerdictViewModel.judge(story.crash("n1").snapshot()).detail())
+    assertThat(Convergence.of(story.crash("n1").snapshot()).wording().detail())
         .isEqualTo(LAB.text(key, argument, 1));
   }
 }

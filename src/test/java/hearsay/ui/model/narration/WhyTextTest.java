@@ -324,7 +324,7 @@ class WhyTextTest {
 
     story.click("n1", 1).tell("n1", "n2").crash("n1");
 
-    assertThat(VerdictViewModel.judge(story.snapshot()).text())
+    assertThat(Convergence.of(story.snapshot()).wording().text())
         .endsWith(LAB.text("verdict.silent"));
     assertThat(lines(story).getLast()).startsWith(LAB.text("why.down.silent", "n1"));
   }

@@ -28,6 +28,6 @@ class WindowStateTest {
 
     assertThat(lab.onFx(() -> lab.stage().getTitle())).contains("orders.jsonl");
     assertThat(lab.text("#name-order-processing-service-right")).endsWith("…right");
-    assertThat(lab.isShown("#ruleBanner")).isFalse();
+    assertThat(lab.text("#totals")).isEmpty();
   }
 }

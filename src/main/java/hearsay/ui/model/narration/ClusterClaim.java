@@ -1,0 +1,75 @@
+package hearsay.ui.model.narration;
+
+import hearsay.base.text.Texts;
+import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Requests;
+import hearsay.ui.model.lesson.OpenQuestion;
+import java.util.List;
+
+/// A claim about nodes, links or requests, which does not depend on the data type.
+public sealed interface ClusterClaim extends Claim {
+  /// The placeholder for a status that would give away a lesson's answer.
+  record Withheld() implements ClusterClaim {}
+
+  record LessonHarm(String message) implements ClusterClaim {}
+
+  record NoUpdates() implements ClusterClaim {}
+
+  /// The `nodes` reach fewer than the `required` replicas: W if `isWrite`, and otherwise R.
+  record NoQuorum(
+      List<String> nodes, boolean isEveryNode, boolean isWrite, int required, boolean isPartitioned)
+      implements ClusterClaim {}
+
+  record QuorumSize(boolean isWrite, int required, int replicas) implements ClusterClaim {}
+
+  /// The topology denies a node its quorum, even if all links are healed and all nodes run.
+  record TooFewNeighbours(String node, long neighbours, int required) implements ClusterClaim {}
+
+  /// The headline for a request that is waiting or has gone wrong.
+  record Unsatisfied(ClientRequest request) implements ClusterClaim {}
+
+  record RequestStatus(ClientRequest request) implements ClusterClaim {}
+
+  /// Every running node has a write whose client was never told so.
+  record CountedAnyway(ClientRequest request) implements ClusterClaim {}
+
+  record NoPromiseBroken() implements ClusterClaim {}
+
+  record Down(String node, boolean isFailure) implements ClusterClaim {}
+
+  /// A partition has been healed, and its sides still differ.
+  record Reconnected() implements ClusterClaim {}
+
+  record Counts(Requests.Outcomes ended, long waiting) implements ClusterClaim {}
+
+  @Override
+  default String text() {
+    var texts = Texts.of(ClusterClaim.class);
+    var requests = Texts.of(ClusterClaim.class, "requests");
+    return switch (this) {
+      case Withheld() -> OpenQuestion.message("status.hidden").toString();
+      case LessonHarm(var message) -> message;
+      case NoUpdates() -> texts.get("status.idle");
+      case NoQuorum(var nodes, var isEveryNode, var isWrite, _, var isPartitioned) -> {
+        var text =
+            requests.get(
+                isWrite ? "unavailable.write" : "unavailable.read",
+                isEveryNode ? (isPartitioned ? 1 : 0) : nodes.size() + 1,
+                NodeNames.namesOrCount(nodes, texts.get("nodes")));
+        yield isPartitioned ? texts.get("verdict.partitioned", text) : text;
+      }
+      case QuorumSize(var isWrite, var required, var replicas) ->
+          requests.get(isWrite ? "needs.write" : "needs.read", required, replicas);
+      case TooFewNeighbours(var node, var neighbours, var required) ->
+          requests.get("neighbours", node, neighbours, required);
+      case Unsatisfied(var request) -> RequestText.headline(request);
+      case RequestStatus(var request) -> RequestText.sentence(request);
+      case CountedAnyway(var request) -> RequestText.countedAnyway(request);
+      case NoPromiseBroken() -> requests.get("confirmed.kept");
+      case Down(var node, var isFailure) -> texts.get(isFailure ? "failed" : "crashed", node);
+      case Reconnected() -> texts.get("status.reconnected");
+      case Counts(var ended, var waiting) -> QuorumSummary.counts(ended, waiting);
+    };
+  }
+}

@@ -1,0 +1,258 @@
+package hearsay.ui.model.narration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Tally;
+import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.Consistency;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.PnOperations;
+import hearsay.journal.verdict.Verdict;
+import hearsay.ui.model.narration.VerdictText.Tone;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Checks the claims about a PN-counter cluster against the snapshot and its own record of the
+/// journal.
+final class ClaimChecker {
+  private final Map<Long, JournalEntry> requests = new HashMap<>();
+  private final List<JournalEvent.FrameDelivered> deliveries = new ArrayList<>();
+  private Consistency level = Consistency.EVENTUAL;
+  private long levelChangedAt = -1;
+  private long networkChangedAt = -1;
+  private long updatedAt = -1;
+  private long wallMillis;
+
+  static Stream<Claim> claims(Status status) {
+    return Stream.concat(
+        Stream.concat(Stream.of(status.headline()), status.line().stream()),
+        status.totals().stream());
+  }
+
+  void accept(JournalEntry entry) {
+    wallMillis = entry.wallMillis();
+    switch (entry.event()) {
+      case JournalEvent.RequestEvent event -> requests.put(event.request().id(), entry);
+      case JournalEvent.FrameDelivered delivery -> deliveries.add(delivery);
+      case JournalEvent.OperationsApplied _ -> updatedAt = entry.position();
+      case JournalEvent.ConsistencyChanged(var changed) when !changed.equals(level) -> {
+        level = changed;
+        levelChangedAt = entry.position();
+      }
+      case JournalEvent.LinkFaultsChanged _,
+          JournalEvent.TopologyChanged _,
+          JournalEvent.NodeCrashed _,
+          JournalEvent.NodeFailed _ ->
+          networkChangedAt = entry.position();
+      default -> {}
+    }
+  }
+
+  void check(Status status, ClusterSnapshot now) {
+    status.badges().forEach((node, badge) -> check(node, badge, now));
+    claims(status)
+        .forEach(
+            claim -> {
+              switch (claim) {
+                case ClusterClaim it -> check(it, status, now);
+                case CounterClaim it -> check(it, status, now);
+              }
+            });
+    if (status.text().tone() == Tone.GOOD) {
+      checkGreen(status, now);
+    }
+  }
+
+  private void check(String node, Badge badge, ClusterSnapshot now) {
+    var last = requests.get(badge.request().id());
+    assertThat(badge.request()).isEqualTo(request(last));
+    assertThat(badge.request().node()).isEqualTo(node);
+    assertThat(now.running()).map(NodeSnapshot::name).contains(node);
+    var isFinished = !badge.request().isWaiting();
+    assertThat(badge.isFaded())
+        .isEqualTo(isFinished && wallMillis - last.wallMillis() >= StatusRules.FADE_MILLIS);
+    if (isFinished) {
+      assertThat(last.position()).isGreaterThan(Math.max(networkChangedAt, levelChangedAt));
+    }
+  }
+
+  private void checkGreen(Status status, ClusterSnapshot now) {
+    assertThat(states(now)).hasSize(1);
+    assertThat(now.groups()).hasSize(1);
+    assertThat(states(now).getFirst().covers(confirmed(now))).as("has every promise").isTrue();
+    var n = now.replicaCount();
+    assertThat(below(Math.max(level.writeQuorum(n), level.readQuorum(n)), now)).isEmpty();
+    assertThat(now.requests().waiting())
+        .noneMatch(request -> now.node(request.node()).orElseThrow().isRunning());
+    assertThat(status.badges().values())
+        .allMatch(it -> it.isFaded() || it.request().status() == ClientRequest.Status.CONFIRMED);
+  }
+
+  private void check(ClusterClaim claim, Status status, ClusterSnapshot now) {
+    var n = now.replicaCount();
+    switch (claim) {
+      case ClusterClaim.Withheld _, ClusterClaim.LessonHarm _ ->
+          throw new AssertionError("no lesson is playing");
+      case ClusterClaim.NoUpdates() -> assertThat(updatedAt).isNegative();
+      case ClusterClaim.NoQuorum(var nodes, var isAll, var isWrite, var required, var isSplit) -> {
+        assertThat(required).isEqualTo(isWrite ? level.writeQuorum(n) : level.readQuorum(n));
+        assertThat(nodes).isNotEmpty().isEqualTo(below(required, now));
+        assertThat(isAll).isEqualTo(nodes.size() == now.running().size());
+        assertThat(isSplit).isEqualTo(now.groups().size() > 1);
+      }
+      case ClusterClaim.QuorumSize(var isWrite, var required, var replicas) ->
+          assertThat(List.of(required, replicas))
+              .containsExactly(isWrite ? level.writeQuorum(n) : level.readQuorum(n), n);
+      case ClusterClaim.TooFewNeighbours(var node, var neighbours, var required) -> {
+        assertThat(now.links().keySet())
+            .filteredOn(it -> it.to().equals(node))
+            .hasSize((int) neighbours);
+        assertThat(neighbours + 1).isLessThan(required);
+      }
+      case ClusterClaim.Unsatisfied(var request) -> {
+        assertThat(request).isEqualTo(request(requests.get(request.id())));
+        if (!request.isWaiting()) {
+          assertThat(status.badges().get(request.node())).isEqualTo(new Badge(request, false));
+        }
+        assertThat(request.status()).isNotEqualTo(ClientRequest.Status.CONFIRMED);
+      }
+      case ClusterClaim.RequestStatus(var request) -> {
+        assertThat(request).isEqualTo(request(requests.get(request.id())));
+        if (!request.isWaiting()) {
+          assertThat(status.badges().get(request.node()).request()).isEqualTo(request);
+        }
+      }
+      case ClusterClaim.CountedAnyway(var request) -> {
+        assertThat(status.badges().get(request.node()).request()).isEqualTo(request);
+        assertThat(states(now)).hasSize(1);
+        assertThat(PnOperations.lost(now))
+            .doesNotContainKey(now.node(request.node()).orElseThrow().actor());
+      }
+      case ClusterClaim.NoPromiseBroken() -> assertThat(kept(now).covers(confirmed(now))).isTrue();
+      case ClusterClaim.Down(var node, _) ->
+          assertThat(now.down()).map(NodeSnapshot::name).contains(node);
+      case ClusterClaim.Reconnected() -> assertThat(now.groups()).hasSize(1);
+      case ClusterClaim.Counts(var ended, var waiting) ->
+          assertThat(
+                  List.of(
+                      ended.confirmed(),
+                      ended.unknown(),
+                      ended.staleReads(),
+                      ended.failedReads(),
+                      waiting))
+              .containsExactly(
+                  count(false, ClientRequest.Status.CONFIRMED),
+                  count(false, ClientRequest.Status.UNKNOWN),
+                  count(true, ClientRequest.Status.STALE),
+                  count(true, ClientRequest.Status.FAILED),
+                  count(false, ClientRequest.Status.WAITING));
+    }
+  }
+
+  private void check(CounterClaim claim, Status status, ClusterSnapshot now) {
+    switch (claim) {
+      case CounterClaim.Invitation _, CounterClaim.Setup _ ->
+          throw new AssertionError("a viewer of a correct PN-counter is not told this");
+      case CounterClaim.Replicated() -> assertThat(updatedAt).isNegative();
+      case Convergence it -> check(it.verdict(), now);
+      case CounterClaim.Explained(var it) -> check(it.verdict(), now);
+      case CounterClaim.Total(var increments, var decrements, var lost, _) -> {
+        var updates = now.operations();
+        var excused = lost.isEmpty() ? PnOperations.sum(PnOperations.lost(now)) : Tally.ZERO;
+        assertThat(updates.increments().subtract(increments)).isEqualTo(excused.increments());
+        assertThat(updates.decrements().subtract(decrements)).isEqualTo(excused.decrements());
+      }
+      case CounterClaim.UnconfirmedLost(var updates) -> {
+        assertThat(updates).isEqualTo(PnOperations.byNode(PnOperations.lost(now)));
+        assertThat(kept(now).covers(confirmed(now))).isTrue();
+        assertThat(status.text().tone()).isNotIn(Tone.GOOD, Tone.WRONG);
+      }
+      case CounterClaim.Merged(var value, _) -> checkAgreed(value, now);
+      case CounterClaim.Maxima(var terms) -> terms.forEach(term -> check(term, now));
+      case CounterClaim.Arrival(var delivery, _) ->
+          assertThat(now.node(delivery.link().to()).orElseThrow().state())
+              .isEqualTo(delivery.after());
+      case CounterClaim.Narrated(var updates, _) -> {
+        // A message that has been delivered may have crossed a link that has since been cut.
+        if (updates.stream().anyMatch(update -> update.receipts().size() > 1)) {
+          assertThat(updatedAt).isGreaterThan(networkChangedAt);
+        }
+      }
+      case CounterClaim.Restarted(var node, _) ->
+          assertThat(now.running()).map(NodeSnapshot::name).contains(node);
+    }
+  }
+
+  private static void check(Verdict verdict, ClusterSnapshot now) {
+    switch (verdict) {
+      case Verdict.Converged(_, var value) -> checkAgreed(value, now);
+      case Verdict.Partitioned _ -> assertThat(now.groups()).hasSizeGreaterThan(1);
+      case Verdict.Spreading _ ->
+          assertThat(states(now).size() > 1 || !now.flights().isEmpty()).isTrue();
+      case Verdict.LostWithCrash _ ->
+          assertThat(kept(now).covers(confirmed(now))).as("keeps every promise").isFalse();
+      case Verdict.NoneRunning _ -> assertThat(now.running()).isEmpty();
+      default ->
+          assertThat(verdict)
+              .isNotInstanceOf(Verdict.NotChecked.class)
+              .hasSameClassAs(Verdict.of(now));
+    }
+  }
+
+  private void check(MergeText.Maximum term, ClusterSnapshot now) {
+    assertThat(term.own()).isLessThan(term.received());
+    assertThat(states(now)).allMatch(state -> count(state, term) == term.received());
+    assertThat(deliveries)
+        .anyMatch(
+            it ->
+                count(PnOperations.of(it.before()), term) == term.own()
+                    && count(PnOperations.of(it.after()), term) == term.received());
+  }
+
+  private static long count(PnCounter state, MergeText.Maximum term) {
+    var tally = state.tally(term.entry().actor());
+    return term.isDecrements() ? tally.decrements() : tally.increments();
+  }
+
+  private long count(boolean isRead, ClientRequest.Status status) {
+    return requests.values().stream()
+        .map(ClaimChecker::request)
+        .filter(request -> request.isRead() == isRead && request.status() == status)
+        .count();
+  }
+
+  private static void checkAgreed(BigInteger value, ClusterSnapshot now) {
+    assertThat(states(now)).map(PnCounter::value).containsExactly(value);
+  }
+
+  private static ClientRequest request(JournalEntry entry) {
+    return ((JournalEvent.RequestEvent) entry.event()).request();
+  }
+
+  private static List<PnCounter> states(ClusterSnapshot now) {
+    return now.running().stream().map(node -> PnOperations.of(node.state())).distinct().toList();
+  }
+
+  private static PnCounter confirmed(ClusterSnapshot now) {
+    return PnOperations.of(now.confirmedState());
+  }
+
+  private static PnCounter kept(ClusterSnapshot now) {
+    return PnOperations.stored(now).merge(PnOperations.inFlight(now));
+  }
+
+  private static List<String> below(int quorum, ClusterSnapshot now) {
+    return now.running().stream()
+        .map(NodeSnapshot::name)
+        .filter(node -> now.reachableReplicas(node) < quorum)
+        .toList();
+  }
+}

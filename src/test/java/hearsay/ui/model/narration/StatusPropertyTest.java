@@ -1,0 +1,99 @@
+package hearsay.ui.model.narration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.peer.Reception;
+import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.model.pulse.ShownMoment;
+import hearsay.verify.simulation.Schedule;
+import hearsay.verify.simulation.Simulation;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/// Plays simulated runs with quorums, crashes and partitions through the status bar.
+class StatusPropertyTest {
+  private static final int RUNS = Integer.getInteger("schedules", 24);
+  private static final int SEEK_EVERY = 97;
+
+  private final Set<Class<?>> seen = new HashSet<>();
+
+  @Test
+  void everyClaimHoldsAndNoTwoContradictEachOther() {
+    for (int seed = 0; seed < RUNS; seed++) {
+      var hasQuorums = seed % 3 != 0;
+      var constraints =
+          new Schedule.Constraints(3, 6, CounterRule.PN, InjectedBug.NONE, hasQuorums);
+      play(Simulation.record(Schedule.generate(seed, constraints)).entries(), seed);
+    }
+
+    assertThat(seen)
+        .contains(
+            Convergence.class,
+            ClusterClaim.NoQuorum.class,
+            ClusterClaim.CountedAnyway.class,
+            ClusterClaim.Unsatisfied.class,
+            ClusterClaim.RequestStatus.class,
+            ClusterClaim.Down.class,
+            ClusterClaim.Counts.class,
+            CounterClaim.Arrival.class,
+            CounterClaim.Maxima.class,
+            CounterClaim.Merged.class,
+            CounterClaim.Narrated.class,
+            CounterClaim.Restarted.class);
+  }
+
+  private void play(List<JournalEntry> entries, int seed) {
+    var journal = Journal.recorded(ClusterSnapshot.EMPTY, entries);
+    var line = new StoryLine(() -> journal);
+    var checker = new ClaimChecker();
+    var shown = ClusterSnapshot.EMPTY;
+    var fresh = new ArrayList<JournalEntry>();
+    int frames = 0;
+    for (var entry : entries) {
+      checker.accept(entry);
+      fresh.add(entry);
+      if (isVisible(entry.event())) {
+        var now = shown.with(fresh);
+        var wallNanos = entry.wallMillis() * 1_000_000;
+        var status =
+            line.onFrame(
+                new ShownMoment(
+                    shown, now, List.copyOf(fresh), false, true, now.atNanos(), wallNanos));
+        shown = now;
+        fresh.clear();
+        try {
+          checker.check(status, now);
+          if (++frames % SEEK_EVERY == 0) {
+            checkRewinding(status, StoryLine.at(journal, now.position()), checker, now);
+          }
+        } catch (AssertionError e) {
+          throw new AssertionError(
+              "seed %d, after %s: %s".formatted(seed, entry, status.text().spoken()), e);
+        }
+        ClaimChecker.claims(status).forEach(claim -> seen.add(claim.getClass()));
+      }
+    }
+  }
+
+  /// The line is not compared, because the delivery that it explains depends on the frame rate.
+  private static void checkRewinding(
+      Status played, Status sought, ClaimChecker checker, ClusterSnapshot now) {
+    checker.check(sought, now);
+    assertThat(sought.headline()).isEqualTo(played.headline());
+    assertThat(sought.badges()).isEqualTo(played.badges());
+  }
+
+  private static boolean isVisible(JournalEvent event) {
+    return event instanceof JournalEvent.FrameDelivered delivered
+        ? delivered.reception() == Reception.TAUGHT
+        : !(event instanceof JournalEvent.FrameEvent || event instanceof JournalEvent.GossipEvent);
+  }
+}
