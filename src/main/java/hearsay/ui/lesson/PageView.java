@@ -38,7 +38,7 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
   private static final Texts TEXTS = Texts.of(PageView.class);
 
   /// The number of characters that fit on the Next button in the narrowest pane.
-  private static final int MAX_BUTTON_CHARACTERS = 12;
+  private static final int MAX_BUTTON_CHARACTERS = 13;
 
   Region body() {
     var column = FormControls.column("lesson-body");

@@ -148,12 +148,6 @@ public final class Lessons {
     loader.loadBuiltIn(List.of(id), found -> found.forEach(this::start));
   }
 
-  public void showChooserOnFirstUse() {
-    if (!known.get() && player == null && areOffered() && !running.isBusy()) {
-      choose();
-    }
-  }
-
   /// Whether the engine supports lessons. Lessons require an adjustable message delay.
   public boolean areOffered() {
     return running.abilities().supported().contains(Capability.TIME);
