@@ -134,6 +134,17 @@ public final class Rerun {
         : Cluster.fork(beginning, settings());
   }
 
+  /// Whether an entry cuts a link that has just been added, which keeps a partition. Simulations
+  /// and some recordings let new links bridge a partition instead.
+  private boolean cutsNewLink(JournalEntry entry) {
+    long before = entry.position() - 1;
+    return before >= beginning.position()
+        && entry.event() instanceof JournalEvent.LinkFaultsChanged(var link, var faults)
+        && faults.isSevered()
+        && journal.entry(before).event() instanceof JournalEvent.TopologyChanged
+        && journal.snapshotAt(before).link(link).isEmpty();
+  }
+
   private List<DivergencePoint> perform(Cluster cluster, DoubleConsumer progress)
       throws IOException, InterruptedException {
     var faults = new LinkedHashMap<Link, LinkFaults>();
@@ -142,6 +153,9 @@ public final class Rerun {
     var topology = start.topology();
     long actions = entries.stream().filter(entry -> isAction(entry.event(), "")).count();
     var done = new ArrayList<DivergencePoint>();
+    if (entries.stream().noneMatch(this::cutsNewLink)) {
+      cluster.steps().letNewLinksBridge();
+    }
     cluster.time().pause();
     cluster.time().setHopNanos(Math.min(start.hopNanos(), MAX_HOP_NANOS));
     for (var entry : entries) {
