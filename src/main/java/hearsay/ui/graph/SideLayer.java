@@ -44,16 +44,16 @@ final class SideLayer {
         new HullLayout.Surroundings(plan, links, area, label, List.of(tools))
             .withRequestLabels(snapshot);
     quorums = question.isStatusHidden() ? Map.of() : SideQuorum.ofSides(snapshot);
-    var found = HullLayout.hulls(groups, side -> title(snapshot, side), around);
+    var found = HullLayout.hulls(groups, side -> titles(snapshot, side), around);
     labelBounds =
         found.stream().flatMap(hull -> hull.labelBounds(label.width(), label.height())).toList();
     pane.setRightEdge(area.right());
     pane.show(found, now.isJump());
   }
 
-  private String title(ClusterSnapshot snapshot, Group side) {
+  private List<String> titles(ClusterSnapshot snapshot, Group side) {
     var quorum = quorums.get(side.index());
-    return quorum == null ? GroupText.title(side) : quorum.title(snapshot, side);
+    return quorum == null ? List.of(GroupText.title(side)) : quorum.titles(snapshot, side);
   }
 
   void updateLabels(ClusterSnapshot snapshot) {

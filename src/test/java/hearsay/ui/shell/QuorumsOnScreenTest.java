@@ -35,7 +35,8 @@ class QuorumsOnScreenTest {
     assertThat(lab.onFx(() -> lab.stage().getScene().getRoot().lookupAll(".hull-title")))
         .map(title -> ((Label) title).getText())
         .containsExactlyInAnyOrder(
-            GRAPH.text("side.quorum.all", 4, 5), GRAPH.text("side.quorum.none", 1, 5));
+            GRAPH.text("side.quorum", 4, 5, GRAPH.text("side.quorum.all")),
+            GRAPH.text("side.quorum", 1, 5, GRAPH.text("side.quorum.none")));
 
     lab.click("#pause");
     lab.untilSnapshot(now -> now.isPaused());

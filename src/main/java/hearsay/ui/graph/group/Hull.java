@@ -34,7 +34,7 @@ public record Hull(
 
   /// The size of a title-only label, given the width of a full label.
   static Box briefSize(String title, double width) {
-    var fraction = title.contains(" ") ? Math.clamp(CHARACTER * title.length(), TITLE, 1) : LETTER;
+    var fraction = title.length() > 2 ? Math.clamp(CHARACTER * title.length(), TITLE, 1) : LETTER;
     return new Box(0, 0, fraction * width, LETTER * width);
   }
 }

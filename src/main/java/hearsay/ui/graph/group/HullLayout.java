@@ -12,6 +12,7 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -94,12 +95,13 @@ public final class HullLayout {
   }
 
   static List<Hull> hulls(List<Group> groups, Surroundings around) {
-    return hulls(groups, GroupText::title, around);
+    return hulls(groups, group -> List.of(GroupText.title(group)), around);
   }
 
+  /// Lays out every side. `titles` gives the possible titles of a side, longest first.
   @SuppressWarnings("ReferenceEquality") // excludes this very outline
   public static List<Hull> hulls(
-      List<Group> groups, Function<Group, String> titles, Surroundings around) {
+      List<Group> groups, Function<Group, List<String>> titles, Surroundings around) {
     var plan = around.plan();
     if (groups.size() < 2) {
       return List.of();
@@ -129,17 +131,21 @@ public final class HullLayout {
 
   /// Labels a partition side with the longest form that fits: full text, title or a single letter.
   private static Hull labelled(
-      Group group, String title, List<Point> corners, Candidates places, int groups) {
+      Group group, List<String> titles, List<Point> corners, Candidates places, int groups) {
     var room = places.around().label();
     var isDiscs = places.around().plan().metrics().size() == CardSize.DOT;
     if (!isDiscs || groups <= MAX_FULL_LABELS) {
       var whole = places.best(room);
-      var at = whole != null ? whole : places.best(Hull.briefSize(title, room.width()));
-      if (at == null && !title.equals(GroupText.title(group))) {
-        return labelled(group, GroupText.title(group), corners, places, groups);
+      if (whole != null) {
+        return new Hull(group.index(), corners, titles.getFirst(), whole, false);
       }
-      if (at != null || !isDiscs) {
-        return new Hull(group.index(), corners, title, at, whole == null);
+      var shorter = new LinkedHashSet<>(titles);
+      shorter.add(GroupText.title(group));
+      for (var title : shorter) {
+        var at = places.best(Hull.briefSize(title, room.width()));
+        if (at != null) {
+          return new Hull(group.index(), corners, title, at, true);
+        }
       }
     }
     var at = places.best(Hull.briefSize(group.letter(), room.width()));

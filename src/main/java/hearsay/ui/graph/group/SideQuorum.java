@@ -5,6 +5,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -50,12 +51,14 @@ public enum SideQuorum {
     return mostReach >= w ? WRITES_ONLY : mostReach >= r ? READS_ONLY : NONE;
   }
 
-  /// Returns a title such as "2 of 5: cannot confirm". External nodes are not replicas.
-  public String title(ClusterSnapshot now, Group side) {
+  /// Returns the titles "2 of 5: cannot confirm" and, for when space is short, "cannot confirm".
+  /// External nodes are not counted, because they are not replicas.
+  public List<String> titles(ClusterSnapshot now, Group side) {
     var size =
         side.members().stream()
             .filter(name -> now.node(name).filter(node -> !node.isExternal()).isPresent())
             .count();
-    return TEXTS.get("side.quorum." + name().toLowerCase(Locale.ROOT), size, now.replicaCount());
+    var verdict = TEXTS.get("side.quorum." + name().toLowerCase(Locale.ROOT));
+    return List.of(TEXTS.get("side.quorum", size, now.replicaCount(), verdict), verdict);
   }
 }

@@ -16,6 +16,8 @@ import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.graph.flight.MessageContent.Cell;
 import hearsay.ui.graph.flight.MessagePainter;
 import hearsay.ui.graph.flight.MessageShape;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.ConvexHull;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.link.LinkDegradation;
@@ -37,6 +39,7 @@ public enum GraphSymbol {
   STATE,
   CHANGED,
   RESTARTED,
+  UNCONFIRMED,
   DISCS,
   DELTA,
   PAIR,
@@ -67,7 +70,17 @@ public enum GraphSymbol {
   /// Whether the symbol can appear in a cluster with the given counter type.
   public boolean isUsedUnder(CounterRule rule) {
     return switch (this) {
-      case STATE, CHANGED, RESTARTED, DELTA, REPAIR, BAR, CONTROL, REQUEST, REPLY, TREE ->
+      case STATE,
+          CHANGED,
+          RESTARTED,
+          UNCONFIRMED,
+          DELTA,
+          REPAIR,
+          BAR,
+          CONTROL,
+          REQUEST,
+          REPLY,
+          TREE ->
           rule == CounterRule.PN;
       case PAIR -> rule != CounterRule.PN;
       case DISCS, OLD, UNCHANGED, NEWS, QUESTION, LOST, CUT, ONE_WAY, DOWN, LOSSY, ENCRYPTED ->
@@ -95,7 +108,7 @@ public enum GraphSymbol {
 
   private void paint(Surface surface, Palette palette, double width, double height, double em) {
     var segment = new Segment(new Point(1, height / 2), new Point(width - 1, height / 2));
-    if (!Set.of(STATE, CHANGED, RESTARTED, DISCS).contains(this)) {
+    if (!Set.of(STATE, CHANGED, RESTARTED, UNCONFIRMED, DISCS).contains(this)) {
       new LinkPainter(palette, em)
           .paint(surface, new LinkFrame(List.of(line(segment)), Set.of(), List.of(), Set.of()));
     }
@@ -103,7 +116,7 @@ public enum GraphSymbol {
     var badges = new BadgePainter(palette, 0.9 * em);
     var middle = segment.at(0.5);
     switch (this) {
-      case STATE, CHANGED, RESTARTED -> paintEntry(surface, palette, middle, em);
+      case STATE, CHANGED, RESTARTED, UNCONFIRMED -> paintEntry(surface, palette, middle, em);
       case DISCS -> {
         surface.ring(middle.x() - 1.5 * em, middle.y(), 0.55 * em, 1.5, palette.link());
         surface.wedge(middle.x(), middle.y(), 0.55 * em, 0, 0.5, palette.node(0));
@@ -125,13 +138,21 @@ public enum GraphSymbol {
   }
 
   private void paintEntry(Surface surface, Palette palette, Point at, double em) {
-    surface.box(at.x(), at.y(), 1.1 * em, 0.92 * em, 0.3 * em, 0, palette.node(0));
+    if (this == UNCONFIRMED) {
+      var corners = ConvexHull.around(List.of(Box.around(at, 2.2 * em, 1.7 * em)), 0).corners();
+      for (var i = 0; i < corners.size(); i++) {
+        new Segment(corners.get(i), corners.get((i + 1) % corners.size()))
+            .dashes(surface, 1.5, 3, 3, palette.node(0));
+      }
+    } else {
+      surface.box(at.x(), at.y(), 1.1 * em, 0.92 * em, 0.3 * em, 0, palette.node(0));
+    }
     if (this == CHANGED) {
       surface.box(at.x(), at.y(), 1.3 * em, 1.12 * em, 0.5 * em, 0.15 * em, palette.ink());
     }
     var label = this == RESTARTED ? "n1′" : "n1";
     var figure = this == STATE ? "3−1" : "3";
-    var ink = palette.onNode();
+    var ink = this == UNCONFIRMED ? palette.node(0) : palette.onNode();
     surface.text(label, at.x(), at.y() - 0.2 * em, Surface.Anchor.MIDDLE, 0.7 * em, false, ink);
     surface.text(figure, at.x(), at.y() + 0.7 * em, Surface.Anchor.MIDDLE, 0.9 * em, true, ink);
   }

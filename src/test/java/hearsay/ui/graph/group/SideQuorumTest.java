@@ -40,8 +40,8 @@ class SideQuorumTest {
     var story = halves(Consistency.MAJORITY).crash("n3");
     var now = story.snapshot();
 
-    assertThat(quorumAt("n1", story).title(now, now.groups().getFirst()))
-        .isEqualTo(GRAPH.text("side.quorum.none", 2, 5));
+    assertThat(quorumAt("n1", story).titles(now, now.groups().getFirst()))
+        .startsWith(GRAPH.text("side.quorum", 2, 5, GRAPH.text("side.quorum.none")));
   }
 
   @Test
