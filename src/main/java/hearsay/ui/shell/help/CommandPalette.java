@@ -65,12 +65,6 @@ public final class CommandPalette extends StackPane {
         .anyMatch(CommandPalette.class::isInstance);
   }
 
-  public static void search(Scene scene, ActionList actions) {
-    if (!isOpen(scene)) {
-      new CommandPalette(scene, TEXTS.get("palette")).showResults(new ActionSearch(actions));
-    }
-  }
-
   public static void search(Scene scene, ActionList actions, Lessons lessons) {
     if (!isOpen(scene)) {
       var search = new ActionSearch(actions);

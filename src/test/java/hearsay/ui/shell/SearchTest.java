@@ -1,0 +1,80 @@
+package hearsay.ui.shell;
+
+import static hearsay.base.text.Wording.SHELL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.shell.action.ActionSearch;
+import java.util.Map;
+import java.util.ResourceBundle;
+import javafx.scene.control.ListView;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SearchTest {
+  @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
+
+  @ParameterizedTest
+  @ValueSource(strings = {"en", "de", "tr"})
+  void capOpensItsLesson(String language) {
+    lab.run(
+        () -> {
+          lab.viewModel().appearance().setLanguage(language);
+          lab.window().actions().get("palette").run();
+          ((TextField) lab.node("#commandQuery")).setText("CAP");
+        });
+    lab.until(
+        () ->
+            ((ListView<?>) lab.node("#commandResults")).getSelectionModel().getSelectedItem()
+                    instanceof ActionSearch.Result result
+                && result.title().startsWith("3.2"));
+
+    lab.robot().type(KeyCode.ENTER);
+
+    lab.until(
+        () ->
+            lab.viewModel().lessons().viewProperty().get() instanceof Lessons.View.Playing playing
+                && playing.lesson().id().equals("cant-have-it-all"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "en, slow, break, go back",
+    "de, langsam, kaputt, zurückgehen",
+    "tr, yavaş, boz, geri git"
+  })
+  void everydayWordsFindCommands(String language, String slow, String damage, String back) {
+    var expected = Map.of(slow, "network.faults", damage, "node.crash", back, "history.rewind");
+    lab.run(
+        () -> {
+          lab.viewModel().appearance().setLanguage(language);
+          var search = new ActionSearch(lab.window().actions());
+          expected.forEach(
+              (word, key) ->
+                  assertThat(search.find(word))
+                      .as(word)
+                      .anyMatch(result -> result.title().contains(SHELL.text(key))));
+        });
+  }
+
+  @Test
+  void allKeywordsBelongToACommand() {
+    var keywords = ResourceBundle.getBundle("hearsay.ui.shell.action.keywords");
+    lab.run(() -> lab.viewModel().nodes().askToCrash("n1")); // fills the Restart submenu
+    lab.untilSnapshot(now -> !now.node("n1").orElseThrow().isRunning());
+
+    var all = lab.onFx(() -> new ActionSearch(lab.window().actions()).find(""));
+
+    assertThat(keywords.keySet())
+        .allSatisfy(
+            id ->
+                assertThat(all)
+                    .as(id)
+                    .anyMatch(result -> result.keywords().contains(keywords.getString(id))));
+  }
+}
