@@ -10,12 +10,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.export.picture.PictureExport.Format;
 import hearsay.ui.export.picture.PictureExport.Options;
 import hearsay.ui.export.picture.PictureExport.View;
+import hearsay.ui.graph.legend.Legend;
 import hearsay.ui.spacetime.OffscreenDiagramView;
 import java.awt.image.BufferedImage;
 import java.io.DataInputStream;
@@ -242,10 +244,14 @@ class PictureExportTest {
         .anyMatch(
             text ->
                 text.endsWith(
-                    view == View.GRAPH ? GRAPH.text("legend.old") : SPACETIME.text("legend.lost")));
+                    view == View.GRAPH
+                        ? Texts.of(Legend.class, "symbols").get("legend.old")
+                        : SPACETIME.text("legend.lost")));
     assertThat(document.getDocumentElement().getTextContent())
         .containsOnlyOnce(
-            view == View.GRAPH ? GRAPH.text("legend.old") : SPACETIME.text("legend.lost"));
+            view == View.GRAPH
+                ? Texts.of(Legend.class, "symbols").get("legend.old")
+                : SPACETIME.text("legend.lost"));
     assertThat(document.getDocumentElement().getAttribute("viewBox")).isEqualTo("0 0 900 600");
   }
 
