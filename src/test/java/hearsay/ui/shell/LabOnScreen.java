@@ -235,11 +235,12 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
 
   /// Whether neither of two parts of the window covers anything of the other.
   public boolean areApart(String one, String other) {
-    var first = node(one);
-    var second = node(other);
-    return !first
-        .localToScene(first.getLayoutBounds())
-        .intersects(second.localToScene(second.getLayoutBounds()));
+    var first = node(one).localToScene(node(one).getLayoutBounds());
+    var second = node(other).localToScene(node(other).getLayoutBounds());
+    return first.getMaxX() <= second.getMinX()
+        || second.getMaxX() <= first.getMinX()
+        || first.getMaxY() <= second.getMinY()
+        || second.getMaxY() <= first.getMinY();
   }
 
   private static boolean isVisible(Node node) {

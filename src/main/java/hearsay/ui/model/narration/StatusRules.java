@@ -181,13 +181,22 @@ final class StatusRules {
   }
 
   /// Explains the request that the headline names, or else the latest one that still has a badge.
+  /// A client that is still waiting matters more than one whose write is confirmed.
   private Optional<Claim> request(Claim headline) {
-    return headline instanceof ClusterClaim.Unsatisfied(var named)
-        ? Optional.of(explain(named))
-        : recent
-            .request()
-            .map(latest -> badges.get(latest.node()))
-            .map(badge -> explain(badge.request()));
+    if (headline instanceof ClusterClaim.Unsatisfied(var named)) {
+      return Optional.of(explain(named));
+    }
+    var waiting = now.requests().waiting();
+    return recent
+        .request()
+        .map(latest -> badges.get(latest.node()))
+        .map(Badge::request)
+        .map(it -> isConfirmedWrite(it) && !waiting.isEmpty() ? waiting.getLast() : it)
+        .map(this::explain);
+  }
+
+  private static boolean isConfirmedWrite(ClientRequest request) {
+    return !request.isRead() && request.status() == ClientRequest.Status.CONFIRMED;
   }
 
   private Claim explain(ClientRequest request) {
