@@ -119,7 +119,7 @@ final class StatusRules {
   private Claim line(Claim headline) {
     var isHealed = now.partitionMerge() != null && now.groups().size() == 1;
     var isSpreading = convergence.verdict() instanceof Verdict.Spreading;
-    var isPlainStart = data.isUntouched() && convergence.wording().tone() == Tone.GOOD;
+    var isPlainStart = data.isUntouched() && convergence.wording().tone() == Tone.GOOD && CounterNarrator.setup(now, false).isEmpty();
     var arithmetic = data.arithmetic();
     return arithmetic
         .filter(_ -> isHealed && !recent.isRequestNewer())
