@@ -41,6 +41,12 @@ class QuorumClusterTest {
         .until(() -> requests(cluster).latest(node).orElseThrow(), last -> !last.isWaiting());
   }
 
+  private static void awaitUnknownOutcome(Cluster cluster, String node) {
+    eventually()
+        .until(
+            () -> requests(cluster).lastWrite(node).orElseThrow().status(), Status.UNKNOWN::equals);
+  }
+
   private static ClientRequest write(Cluster cluster, String node) {
     cluster.operate(node, 1).join();
     return outcome(cluster, node);
@@ -123,9 +129,9 @@ class QuorumClusterTest {
       assertThat(requests(cluster).pending()).isEqualTo(2);
 
       cluster.crash("n3");
-      assertThat(outcome(cluster, "n3").status()).isEqualTo(Status.UNKNOWN);
+      awaitUnknownOutcome(cluster, "n3");
       cluster.removeNode("n3");
-      assertThat(outcome(cluster, "n1").status()).isEqualTo(Status.UNKNOWN);
+      awaitUnknownOutcome(cluster, "n1");
 
       cluster.time().resume();
       assertThat(write(cluster, "n1").answers()).isEqualTo(2);

@@ -114,14 +114,15 @@ class PredictionOnScreenTest {
 
   @Test
   void huntHidesStatesAndTheirLegendUntilItIsRevealed(@TempDir Path directory) throws IOException {
-    play(directory, NUMBER.replace("kind: lesson", "kind: hunt"));
-    lab.until(() -> !isAnyVisible(".entry-figure") && !isAnyVisible(".legend-version"));
+    play(
+        directory, NUMBER.replace("kind: lesson", "kind: hunt").replace("rule: part0", "rule: pn"));
+    lab.until(() -> !isAnyVisible(".entry-figure") && !isAnyVisible(".legend-count"));
     assertThat(lab.text("#rule")).isNotEqualTo(lab.viewModel().setupProperty().get().ruleName());
     assertThat(lab.text("#detail")).isEmpty();
 
     lab.run(() -> lab.viewModel().lessons().reveal());
 
-    lab.until(() -> isAnyVisible(".entry-figure") && isAnyVisible(".legend-version"));
+    lab.until(() -> isAnyVisible(".entry-figure") && isAnyVisible(".legend-count"));
   }
 
   private boolean isAnyVisible(String selector) {

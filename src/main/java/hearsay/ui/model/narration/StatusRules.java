@@ -119,7 +119,10 @@ final class StatusRules {
   private Claim line(Claim headline) {
     var isHealed = now.partitionMerge() != null && now.groups().size() == 1;
     var isSpreading = convergence.verdict() instanceof Verdict.Spreading;
-    var isPlainStart = data.isUntouched() && convergence.wording().tone() == Tone.GOOD && CounterNarrator.setup(now, false).isEmpty();
+    var isPlainStart =
+        data.isUntouched()
+            && convergence.wording().tone() == Tone.GOOD
+            && CounterNarrator.setup(now, false).isEmpty();
     var arithmetic = data.arithmetic();
     return arithmetic
         .filter(_ -> isHealed && !recent.isRequestNewer())
@@ -180,8 +183,8 @@ final class StatusRules {
         neighbours + 1 < required, new ClusterClaim.TooFewNeighbours(node, neighbours, required));
   }
 
-  /// Explains the request that the headline names, or else the latest one that still has a badge.
-  /// A client that is still waiting matters more than one whose write is confirmed.
+  /// Explains the request that the headline names, or else the latest one that still has a badge. A
+  /// client that is still waiting matters more than one whose write is confirmed.
   private Optional<Claim> request(Claim headline) {
     if (headline instanceof ClusterClaim.Unsatisfied(var named)) {
       return Optional.of(explain(named));
