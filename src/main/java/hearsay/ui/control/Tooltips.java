@@ -11,6 +11,13 @@ import javafx.scene.input.MouseEvent;
 public final class Tooltips {
   private Tooltips() {}
 
+  /// Returns a tooltip that lets Esc reach the window, where it may be meant to close a panel.
+  public static Tooltip create() {
+    var tip = new Tooltip();
+    tip.setConsumeAutoHidingEvents(false);
+    return tip;
+  }
+
   public static void install(Node node, Supplier<String> text) {
     node.addEventHandler(
         MouseEvent.MOUSE_ENTERED,
@@ -18,7 +25,7 @@ public final class Tooltips {
           @Override
           public void handle(MouseEvent event) {
             node.removeEventHandler(MouseEvent.MOUSE_ENTERED, this);
-            var tip = new Tooltip();
+            var tip = create();
             LocalizedBindings.bind(tip.textProperty(), text);
             Tooltip.install(node, tip);
           }

@@ -20,7 +20,6 @@ import javafx.scene.control.Slider;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -114,7 +113,7 @@ public final class FaultsPane extends VBox {
   }
 
   private static void explain(Button button, String key, ObservableValue<String> step) {
-    var tip = new Tooltip();
+    var tip = Tooltips.create();
     LocalizedBindings.bind(tip.textProperty(), () -> TEXTS.get(key, step.getValue()), step);
     button.setTooltip(tip);
     button.disableProperty().bind(step.map(String::isEmpty));

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.card;
 
+import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardMetrics;
@@ -13,7 +14,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -125,7 +125,7 @@ final class DiscFace implements CardFace {
     if (disc.getTooltip() != null) {
       return;
     }
-    var tooltip = new Tooltip();
+    var tooltip = Tooltips.create();
     tooltip.textProperty().bind(disc.accessibleTextProperty());
     tooltip.setShowDelay(TOOLTIP_DELAY);
     disc.setTooltip(tooltip);
