@@ -1,7 +1,7 @@
 package hearsay.bench;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.wal.Disk;
 import hearsay.engine.wal.WalSettings;
@@ -30,7 +30,7 @@ final class LongLog {
 
   /// Where the bench's node keeps a log, and of what size.
   static WalSettings at(Path directory) {
-    return WalSettings.of(directory, NODE, CounterRule.PN);
+    return WalSettings.of(directory, NODE, Rule.PN);
   }
 
   /// Fills the segment of a new log.

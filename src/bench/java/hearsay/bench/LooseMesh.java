@@ -1,7 +1,7 @@
 package hearsay.bench;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.transport.SystemClock;
 import hearsay.engine.net.transport.TcpTransport;
 import hearsay.engine.net.transport.TransportObserver;
@@ -38,7 +38,7 @@ final class LooseMesh implements Mesh {
     var addresses = transports.stream().map(TcpTransport::address).toList();
     for (var i = 0; i < size; i++) {
       var own = addresses.get(i);
-      var settings = NodeSettings.of(new ActorId("n" + (i + 1), i + 1), own, CounterRule.PN);
+      var settings = NodeSettings.of(new ActorId("n" + (i + 1), i + 1), own, Rule.PN);
       var peers = addresses.stream().filter(address -> !address.equals(own)).toList();
       runners.add(
           NodeRunner.start(

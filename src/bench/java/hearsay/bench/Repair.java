@@ -1,7 +1,7 @@
 package hearsay.bench;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.PnCounterBuilder;
 import hearsay.engine.crdt.Tally;
@@ -73,7 +73,7 @@ final class Repair implements Benchmark {
       var memory = new RecoveredState(state.build(), RecoveredState.Kind.NONE, true);
       for (var side = 0; side < 2; side++) {
         var settings =
-            NodeSettings.of(new ActorId("node", side + 1), addresses[side], CounterRule.PN)
+            NodeSettings.of(new ActorId("node", side + 1), addresses[side], Rule.PN)
                 .with(memory);
         nodes[side] = new NodeCore(settings, new SplittableRandom(side), nowNanos);
       }

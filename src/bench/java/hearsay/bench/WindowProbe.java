@@ -2,7 +2,7 @@ package hearsay.bench;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.format.PaceScale;
@@ -39,7 +39,7 @@ record WindowProbe(int nodes) implements Probe {
     var size = isQuick ? Math.min(nodes, effort.nodes()) : nodes;
     var settings =
         new ClusterSettings(
-            size, CounterRule.PN, Topology.MESH.grownTo(nodes), PaceScale.LECTURE_NANOS, 1);
+            size, Rule.PN, Topology.MESH.grownTo(nodes), PaceScale.LECTURE_NANOS, 1);
     var started = new CompletableFuture<Void>();
     Platform.startup(() -> started.complete(null));
     started.join();

@@ -5,7 +5,7 @@ import static hearsay.bench.WindowProbe.rest;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.settings.LabSettings;
@@ -28,7 +28,7 @@ final class WindowRushProbe implements Probe {
 
   @Override
   public void run(Effort effort, Marks marks) throws IOException, InterruptedException {
-    var settings = new ClusterSettings(effort.crowd(), CounterRule.PN, Topology.RANDOM, 0, 1);
+    var settings = new ClusterSettings(effort.crowd(), Rule.PN, Topology.RANDOM, 0, 1);
     var started = new CompletableFuture<Void>();
     Platform.startup(() -> started.complete(null));
     started.join();

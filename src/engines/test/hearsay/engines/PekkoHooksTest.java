@@ -47,7 +47,7 @@ class PekkoHooksTest {
         .until(
             () ->
                 events(FrameDelivered.class)
-                    .filter(arrived -> arrived.reception() == Reception.TAUGHT)
+                    .filter(arrived -> arrived.reception() == Reception.CHANGED)
                     .anyMatch(
                         arrived ->
                             events(FrameSent.class)

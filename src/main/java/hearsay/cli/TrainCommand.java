@@ -1,7 +1,7 @@
 package hearsay.cli;
 
 import hearsay.cli.support.Display;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
 import hearsay.engine.server.StandaloneNode;
@@ -94,7 +94,7 @@ final class TrainCommand implements Callable<Integer> {
             HOST,
             0,
             "",
-            CounterRule.PN,
+            Rule.PN,
             NodeSettings.DEFAULT_SYNC_INTERVAL_NANOS,
             NodeSettings.DEFAULT_FANOUT,
             NodeSettings.DEFAULT_MAX_SYNC_PEERS,

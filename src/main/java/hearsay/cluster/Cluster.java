@@ -16,7 +16,7 @@ import hearsay.cluster.settings.Capabilities;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandLock;
 import hearsay.cluster.settings.CommandRefusal;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.net.transport.TcpTransport;
@@ -282,7 +282,7 @@ public final class Cluster implements Engine {
   /// @throws IllegalArgumentException if this cluster does not use the versioned counter
   /// @throws IOException if there is no discovery server or the node cannot listen
   public void startExternalNode() throws IOException {
-    if (settings.rule() != CounterRule.PART0) {
+    if (settings.rule() != Rule.VERSIONED) {
       throw CommandRefusal.because("refused.rule");
     }
     demoNodes.startNode(journal);

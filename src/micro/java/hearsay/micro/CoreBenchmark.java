@@ -1,7 +1,7 @@
 package hearsay.micro;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.Effect;
@@ -73,7 +73,7 @@ public class CoreBenchmark {
     var self = new ActorId("self", 1);
     node =
         new NodeCore(
-            NodeSettings.of(self, HERE, CounterRule.PN), new SplittableRandom(1), nowNanos);
+            NodeSettings.of(self, HERE, Rule.PN), new SplittableRandom(1), nowNanos);
     node.step(new Event.PeersLearned(List.of(THERE)), nowNanos);
     node.step(new Event.FrameReceived(THERE, new Message.State(state)), nowNanos);
     count = actors + 1;

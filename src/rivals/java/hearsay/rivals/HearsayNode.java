@@ -1,6 +1,6 @@
 package hearsay.rivals;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.node.quorum.Coordinator;
@@ -35,7 +35,7 @@ record HearsayNode(StandaloneNode node, boolean isMajority) implements Engine {
             Place.HOST,
             place.port(),
             "",
-            CounterRule.PN,
+            Rule.PN,
             Duration.ofMillis(200).toNanos(),
             3,
             2,

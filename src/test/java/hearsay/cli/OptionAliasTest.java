@@ -12,11 +12,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OptionAliasTest {
   @ParameterizedTest
   @CsvSource({
-    "--rule versioned, --rule, PART0",
-    "lab --rule Part0, --rule, PART0",
-    "tour --out x --rule VERSIONED, --rule, PART0",
-    "--bug early-ack, --bug, HASTE",
-    "simulate --mistake haste, --bug, HASTE",
+    "--rule versioned, --rule, VERSIONED",
+    "lab --rule Part0, --rule, VERSIONED",
+    "tour --out x --rule VERSIONED, --rule, VERSIONED",
+    "--bug early-ack, --bug, EARLY_ACK",
+    "simulate --mistake haste, --bug, EARLY_ACK",
     "node --listen 127.0.0.1:0 --bug sums, --bug, SUMS",
     "check-node 127.0.0.1:1 --timeout 2s, --timeout, PT2S",
     "check-node 127.0.0.1:1 --patience 2s, --timeout, PT2S",

@@ -6,7 +6,7 @@ import static hearsay.cluster.Clusters.running;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.Topology;
@@ -37,7 +37,7 @@ class ClusterPropertyTest {
     var settings =
         new ClusterSettings(
             3 + random.nextInt(5),
-            CounterRule.PN,
+            Rule.PN,
             topologies[random.nextInt(topologies.length)],
             random.nextInt(2) * 3_000_000L,
             seed);
@@ -73,7 +73,7 @@ class ClusterPropertyTest {
     var settings =
         new ClusterSettings(
                 3 + random.nextInt(4),
-                CounterRule.PN,
+                Rule.PN,
                 topologies[random.nextInt(topologies.length)],
                 random.nextInt(2) * 3_000_000L,
                 seed)
@@ -115,7 +115,7 @@ class ClusterPropertyTest {
       throws IOException {
     var random = new SplittableRandom(seed);
     var settings =
-        new ClusterSettings(4, CounterRule.PART0, Topology.MESH, 0, seed).withLog(isLogged);
+        new ClusterSettings(4, Rule.VERSIONED, Topology.MESH, 0, seed).withLog(isLogged);
     var cluster = Cluster.start(settings);
     try (cluster) {
       var chaos = new Chaos(cluster, random);

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.cluster.link.LinkEditor;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.runtime.Outcome;
 import hearsay.journal.event.JournalEvent;
@@ -186,7 +186,7 @@ class ClusterTest {
 
   @Test
   void aNodeHearsOnlyItsNeighboursInTheTopology() throws IOException {
-    var ring = new ClusterSettings(6, CounterRule.PN, Topology.RING, 0, 1);
+    var ring = new ClusterSettings(6, Rule.PN, Topology.RING, 0, 1);
     try (var cluster = Cluster.start(ring)) {
       cluster.operate("n1", 1);
       awaitConverged(cluster, 1);
@@ -214,7 +214,7 @@ class ClusterTest {
 
   @Test
   void twoOperationsFiredTogetherUnderPart0LoseOne() throws IOException {
-    var part0 = new ClusterSettings(3, CounterRule.PART0, Topology.MESH, 0, 1);
+    var part0 = new ClusterSettings(3, Rule.VERSIONED, Topology.MESH, 0, 1);
     try (var cluster = Cluster.start(part0)) {
       var outcomes = cluster.operateConcurrently(Map.of("n1", 1L, "n2", 1L)).join();
 

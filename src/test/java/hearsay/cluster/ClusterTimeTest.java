@@ -8,7 +8,7 @@ import static hearsay.cluster.Clusters.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.JournalEvent;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterTimeTest {
   private static Cluster start(int nodes, long hopNanos) throws IOException {
-    return Cluster.start(new ClusterSettings(nodes, CounterRule.PN, Topology.MESH, hopNanos, 1));
+    return Cluster.start(new ClusterSettings(nodes, Rule.PN, Topology.MESH, hopNanos, 1));
   }
 
   private static long knowing(Cluster cluster, long value) {
@@ -31,7 +31,7 @@ class ClusterTimeTest {
 
   private static long taught(Cluster cluster) {
     return events(cluster, JournalEvent.FrameDelivered.class)
-        .filter(delivered -> delivered.reception() == Reception.TAUGHT)
+        .filter(delivered -> delivered.reception() == Reception.CHANGED)
         .count();
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -26,7 +26,7 @@ public final class Clusters {
   private Clusters() {}
 
   public static ClusterSettings settings(int nodes) {
-    return new ClusterSettings(nodes, CounterRule.PN, Topology.MESH, 0, 1);
+    return new ClusterSettings(nodes, Rule.PN, Topology.MESH, 0, 1);
   }
 
   public static Cluster start(int nodes) throws IOException {

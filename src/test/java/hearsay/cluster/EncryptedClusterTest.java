@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.cluster.settings.ListenConfig;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.tls.Identity;
 import hearsay.engine.net.tls.TestAuthority;
 import hearsay.journal.event.JournalEvent;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EncryptedClusterTest {
   @TempDir private Path directory;
 
-  private static ClusterSettings settings(CounterRule rule, Identity identity) {
+  private static ClusterSettings settings(Rule rule, Identity identity) {
     return new ClusterSettings(3, rule, Topology.MESH, 0, 1)
         .withDiscovery(new DiscoveryChoice.Embedded(0))
         .withListenConfig(new ListenConfig(ClusterSettings.LOOPBACK, identity));
@@ -37,7 +37,7 @@ class EncryptedClusterTest {
   @Test
   void itsJournalSaysWhoProvedToBeWhomAndItsRecordingHoldsNoSecret() throws Exception {
     var files = new TestAuthority(directory).files("lab7");
-    try (var cluster = Cluster.start(settings(CounterRule.PN, Identity.open(files)))) {
+    try (var cluster = Cluster.start(settings(Rule.PN, Identity.open(files)))) {
       cluster.operate("n1", 5).join();
       Clusters.awaitConverged(cluster, 5);
 
@@ -70,7 +70,7 @@ class EncryptedClusterTest {
   @Test
   void aGuestComesWithACertificate() throws Exception {
     var identity = new TestAuthority(directory).identity("lab7");
-    try (var cluster = Cluster.start(settings(CounterRule.PART0, identity))) {
+    try (var cluster = Cluster.start(settings(Rule.VERSIONED, identity))) {
       cluster.startExternalNode();
       cluster.operate("n1", 3).join();
 

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
@@ -37,14 +37,14 @@ class ForkOfAnyMomentTest {
   @ParameterizedTest
   @CsvSource({
     "PN, NONE",
-    "PART0, NONE",
+    "VERSIONED, NONE",
     "PN, SUMS",
     "PN, CLOCK",
     "PN, SILENCE",
-    "PN, HASTE",
+    "PN, EARLY_ACK",
     "PN, AMNESIA"
   })
-  void aForkBeginsAsItsMomentWas(CounterRule rule, InjectedBug mistake) throws IOException {
+  void aForkBeginsAsItsMomentWas(Rule rule, InjectedBug mistake) throws IOException {
     for (var seed = 0; seed < FORKS; seed++) {
       var then = paused(seed, new Schedule.Constraints(2, 5, rule, mistake));
       var base = ClusterSettings.of(1).withLog(then.environment().isLogged());
@@ -71,7 +71,7 @@ class ForkOfAnyMomentTest {
   @Test
   void whatALogLackedAtACrashItLacksInAFork() throws IOException {
     var entries =
-        Simulation.demonstrate(Counterexample.find(InjectedBug.HASTE).orElseThrow().schedule());
+        Simulation.demonstrate(Counterexample.find(InjectedBug.EARLY_ACK).orElseThrow().schedule());
     var then = ClusterSnapshot.EMPTY;
     while (then.down().isEmpty()) {
       then = then.with(entries.get((int) then.position()));
@@ -86,7 +86,7 @@ class ForkOfAnyMomentTest {
 
   @Test
   void whatTheLogsOfAForkBeginWithIsNotCalledLost() throws IOException {
-    try (var source = Cluster.start(ClusterSettings.of(1).withBug(InjectedBug.HASTE))) {
+    try (var source = Cluster.start(ClusterSettings.of(1).withBug(InjectedBug.EARLY_ACK))) {
       source.operate("n1", 2).join();
       try (var fork = Cluster.fork(source.journal().latest(), source.settings())) {
         fork.crash("n1");

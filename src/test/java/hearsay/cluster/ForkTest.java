@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
@@ -54,7 +54,7 @@ class ForkTest {
     return cluster;
   }
 
-  private Cluster started(int nodes, CounterRule rule) throws IOException {
+  private Cluster started(int nodes, Rule rule) throws IOException {
     return started(new ClusterSettings(nodes, rule, Topology.MESH, 0, 1));
   }
 
@@ -81,8 +81,8 @@ class ForkTest {
   }
 
   @ParameterizedTest
-  @EnumSource(CounterRule.class)
-  void looksLikeTheMomentAndThenConverges(CounterRule rule) throws IOException {
+  @EnumSource(Rule.class)
+  void looksLikeTheMomentAndThenConverges(Rule rule) throws IOException {
     var source = started(4, rule);
     source.steps().partition(List.of(Set.of("n1", "n2")), "Cut");
     source
@@ -111,14 +111,14 @@ class ForkTest {
     fork.time().setHopNanos(0);
     fork.time().resume();
     fork.steps().healAll();
-    awaitValue(fork, rule == CounterRule.PN ? 5 : 3);
+    awaitValue(fork, rule == Rule.PN ? 5 : 3);
   }
 
   @Test
   void whoWroteLastBeforeAForkWinsAfterIt() throws IOException {
     var source =
         started(
-            new ClusterSettings(5, CounterRule.PN, Topology.MESH, 0, 1).withBug(InjectedBug.CLOCK));
+            new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1).withBug(InjectedBug.CLOCK));
     source.steps().sever(source.links(), "Cut");
     for (var number : List.of(5, 1, 4, 2, 3)) {
       click(source, "n" + number, number);
@@ -132,7 +132,7 @@ class ForkTest {
 
   @Test
   void acknowledgedSumsCountOn() throws IOException {
-    var source = started(3, CounterRule.PN);
+    var source = started(3, Rule.PN);
     click(source, "n1", 3);
     click(source, "n2", 1);
     awaitConverged(source, 4);
@@ -149,7 +149,7 @@ class ForkTest {
 
   @Test
   void theJournalTellsFirstWhereItComesFrom() throws IOException {
-    var source = started(2, CounterRule.PN);
+    var source = started(2, Rule.PN);
     click(source, "n1", 1);
     awaitConverged(source, 1);
     var moment = source.journal().latest();
@@ -163,8 +163,8 @@ class ForkTest {
   }
 
   @ParameterizedTest
-  @EnumSource(CounterRule.class)
-  void aForkOfAPartitionStaysPartitioned(CounterRule rule) throws IOException {
+  @EnumSource(Rule.class)
+  void aForkOfAPartitionStaysPartitioned(Rule rule) throws IOException {
     var source = started(3, rule);
     source.steps().partition(List.of(Set.of("n1")), "Cut");
     click(source, "n1", 2);
@@ -179,8 +179,8 @@ class ForkTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"PN,true", "PN,false", "PART0,true", "PART0,false"})
-  void aCrashedNodeIsCrashedAndComesBackWithWhatItsLogHolds(CounterRule rule, boolean isLogged)
+  @CsvSource({"PN,true", "PN,false", "VERSIONED,true", "VERSIONED,false"})
+  void aCrashedNodeIsCrashedAndComesBackWithWhatItsLogHolds(Rule rule, boolean isLogged)
       throws IOException {
     var source = started(new ClusterSettings(3, rule, Topology.MESH, 0, 1).withLog(isLogged));
     source.steps().partition(List.of(Set.of("n2")), "Cut");
@@ -202,7 +202,7 @@ class ForkTest {
 
   @Test
   void withLogsWhatWasKnownThenSurvivesACrashOfAll() throws IOException {
-    var source = started(3, CounterRule.PN);
+    var source = started(3, Rule.PN);
     click(source, "n1", 5);
     awaitConverged(source, 5);
 
@@ -217,7 +217,7 @@ class ForkTest {
 
   @Test
   void namesKeepTheirGapsAndGoOnAboveTheLargest() throws IOException {
-    var source = started(4, CounterRule.PN);
+    var source = started(4, Rule.PN);
     click(source, "n4", 1);
     awaitConverged(source, 1);
     source.removeNode("n2");
@@ -232,7 +232,7 @@ class ForkTest {
 
   @Test
   void aNodeWhoseActorOthersKnowBetterRenewsUnlessAmnesiaIsOn() throws IOException {
-    var source = started(3, CounterRule.PN);
+    var source = started(3, Rule.PN);
     click(source, "n1", 3);
     awaitConverged(source, 3);
     source.setAmnesia(true);
@@ -258,7 +258,7 @@ class ForkTest {
 
   @Test
   void whatIsOnItsWayIsNotTakenOverAndIsRepaired() throws IOException {
-    var source = started(2, CounterRule.PN);
+    var source = started(2, Rule.PN);
     source.time().pause();
     click(source, "n1", 2);
     eventually().until(() -> !source.journal().latest().flights().isEmpty());
@@ -272,7 +272,7 @@ class ForkTest {
 
   @Test
   void goesOnFromAnyMomentOfARecordedJournal() throws IOException {
-    var source = started(3, CounterRule.PN);
+    var source = started(3, Rule.PN);
     click(source, "n1", 1);
     awaitConverged(source, 1);
     var position = source.journal().end();
@@ -302,14 +302,14 @@ class ForkTest {
   @Test
   void aNameThatIsAPathIsNoName() {
     var journal = new Journal(() -> 0, Journal.DEFAULT_CAPACITY);
-    journal.append(new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 0, 1, false));
+    journal.append(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false));
     var evil = "../../n1";
     journal.append(
         new JournalEvent.NodeStarted(
             evil,
             new PeerAddress("127.0.0.1", 1),
             new ActorId(evil, 1),
-            RecoveredState.empty(CounterRule.PN),
+            RecoveredState.empty(Rule.PN),
             false));
 
     assertThatIllegalArgumentException()
@@ -319,7 +319,7 @@ class ForkTest {
 
   @Test
   void withoutPortsItFailsAndLeavesNothingBehind() throws IOException {
-    var source = started(3, CounterRule.PN);
+    var source = started(3, Rule.PN);
     click(source, "n1", 1);
     awaitConverged(source, 1);
     var threads = clocks();
@@ -344,7 +344,7 @@ class ForkTest {
 
   @Test
   void aForkOfAForkCountsNothingTwice() throws IOException {
-    var source = started(3, CounterRule.PN);
+    var source = started(3, Rule.PN);
     click(source, "n1", 2);
     awaitConverged(source, 2);
     var once = forked(source);

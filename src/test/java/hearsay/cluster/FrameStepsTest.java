@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.link.LinkEditor;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.net.transport.LossReason;
 import hearsay.engine.protocol.Message;
@@ -40,7 +40,7 @@ class FrameStepsTest {
     cluster.close();
   }
 
-  private void start(CounterRule rule) throws IOException {
+  private void start(Rule rule) throws IOException {
     cluster = Cluster.start(new ClusterSettings(2, rule, Topology.MESH, 0, 1));
     cluster.time().pause();
   }
@@ -77,7 +77,7 @@ class FrameStepsTest {
 
   @Test
   void aDroppedFrameIsLostByNameAndDigestsRepair() throws IOException {
-    start(CounterRule.PN);
+    start(Rule.PN);
     var frame = onItsWay();
 
     assertThat(cluster.steps().dropFrame(frame)).isTrue();
@@ -91,8 +91,8 @@ class FrameStepsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(CounterRule.class)
-  void aDropTakenBackPutsTheFrameOnItsWayAsACopy(CounterRule rule) throws IOException {
+  @EnumSource(Rule.class)
+  void aDropTakenBackPutsTheFrameOnItsWayAsACopy(Rule rule) throws IOException {
     start(rule);
     var frame = onItsWay();
     cluster.steps().dropFrame(frame);
@@ -111,7 +111,7 @@ class FrameStepsTest {
 
   @Test
   void aDropCanBeDoneAgainAndAgain() throws IOException {
-    start(CounterRule.PN);
+    start(Rule.PN);
     var frame = onItsWay();
     cluster.steps().dropFrame(frame);
     cluster.steps().undo();
@@ -128,7 +128,7 @@ class FrameStepsTest {
 
   @Test
   void aDuplicatedFrameArrivesTwice() throws IOException {
-    start(CounterRule.PN);
+    start(Rule.PN);
     var frame = onItsWay();
 
     assertThat(cluster.steps().duplicateFrame(frame)).isTrue();
@@ -142,7 +142,7 @@ class FrameStepsTest {
 
   @Test
   void aDuplicateTakenBackIsLostIfItIsStillOnItsWay() throws IOException {
-    start(CounterRule.PN);
+    start(Rule.PN);
     var frame = onItsWay();
     cluster.steps().duplicateFrame(frame);
 
@@ -163,7 +163,7 @@ class FrameStepsTest {
 
   @Test
   void aFrameThatArrivedIsTooLateAndNoStep() throws IOException {
-    start(CounterRule.PN);
+    start(Rule.PN);
     var frame = onItsWay();
     cluster.time().resume();
     awaitConverged(cluster, 1);
@@ -176,7 +176,7 @@ class FrameStepsTest {
 
   @Test
   void aDropCannotBeTakenBackOnceTheNodeCrashed() throws IOException {
-    start(CounterRule.PN);
+    start(Rule.PN);
     var frame = onItsWay();
     cluster.steps().dropFrame(frame);
     cluster.crash("n2");
@@ -187,7 +187,7 @@ class FrameStepsTest {
 
   @Test
   void stepsAgainstFramesAndLinksShareOneHistory() throws IOException {
-    start(CounterRule.PN);
+    start(Rule.PN);
     var frame = onItsWay();
     cluster.steps().duplicateFrame(frame);
     cluster.steps().sever(Set.of(LINK.reversed()), "Cut");
@@ -200,7 +200,7 @@ class FrameStepsTest {
 
   @Test
   void aFrameOfADiallerWhoHasGoneCanBePutOnItsWayAndItsFateIsTold() throws IOException {
-    start(CounterRule.PN);
+    start(Rule.PN);
     var frame = onItsWay();
     cluster.steps().dropFrame(frame);
     cluster.crash("n1");
@@ -220,7 +220,7 @@ class FrameStepsTest {
 
   @Test
   void whatAForeignNodeSaysCanBeDropped() throws IOException {
-    start(CounterRule.PART0);
+    start(Rule.VERSIONED);
     try (var stranger = new TinyForeignNode()) {
       var said = new Message.Push(new VersionedCounter(7, 7));
       stranger.say(cluster.address("n1"), said);

@@ -5,7 +5,7 @@ import static hearsay.cluster.Clusters.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
@@ -34,8 +34,8 @@ class JournalOrderTest {
   private static final int CLICKS = 150;
 
   @ParameterizedTest(name = "{0} over {1}, logged: {2}")
-  @CsvSource({"PN,false", "PN,true", "PART0,false", "PART0,true"})
-  void everyFrameCarriesOnlyWhatItsSenderHadToldBefore(CounterRule rule, boolean isLogged)
+  @CsvSource({"PN,false", "PN,true", "VERSIONED,false", "VERSIONED,true"})
+  void everyFrameCarriesOnlyWhatItsSenderHadToldBefore(Rule rule, boolean isLogged)
       throws IOException {
     var settings = new ClusterSettings(NODES, rule, Topology.MESH, 0, 1);
     try (var cluster = Cluster.start(settings.withLog(isLogged))) {
@@ -97,7 +97,7 @@ class JournalOrderTest {
         }
         case JournalEvent.FrameDelivered delivered -> {
           assertThat(underWay).as("sent before %s", entry).contains(delivered.frame());
-          if (delivered.reception() == Reception.TAUGHT) {
+          if (delivered.reception() == Reception.CHANGED) {
             told.put(delivered.link().to(), delivered.after());
           }
         }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.link.Partitions;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Topology;
@@ -23,7 +23,7 @@ class MistakeTest {
   private Cluster cluster;
 
   private void start(InjectedBug mistake, int nodes, Topology topology) throws IOException {
-    var settings = new ClusterSettings(nodes, CounterRule.PN, topology, 0, 1);
+    var settings = new ClusterSettings(nodes, Rule.PN, topology, 0, 1);
     cluster = Cluster.start(settings.withBug(mistake));
     assertThat(cluster.journal().latest().environment().bug()).isEqualTo(mistake);
   }
@@ -91,7 +91,7 @@ class MistakeTest {
 
   @Test
   void whatIsAcknowledgedBeforeItIsOnDiskDiesWithTheNode() throws IOException {
-    start(InjectedBug.HASTE, 2, Topology.MESH);
+    start(InjectedBug.EARLY_ACK, 2, Topology.MESH);
     cluster.steps().sever(Partitions.isolate("n1", cluster.links()).links(), "Isolated n1");
 
     cluster.operate("n1", 1).join();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class OpenFilesTest {
   @Test
   void aThousandNodesWithEightLinksNeedSeventeenThousandSockets() {
-    var settings = new ClusterSettings(1_000, CounterRule.PN, Topology.RANDOM, 0, 1);
+    var settings = new ClusterSettings(1_000, Rule.PN, Topology.RANDOM, 0, 1);
 
     assertThat(OpenFiles.needed(settings, 1_000, Topology.RANDOM)).isBetween(16_300L, 17_000L);
   }

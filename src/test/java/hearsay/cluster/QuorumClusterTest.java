@@ -6,7 +6,7 @@ import static hearsay.cluster.Clusters.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.Journal;
 import hearsay.journal.analysis.RequestText;
@@ -85,7 +85,7 @@ class QuorumClusterTest {
 
   @ParameterizedTest
   @EnumSource
-  void aLocalReadIsStaleIfItLacksAnEarlierWrite(CounterRule rule) throws Exception {
+  void aLocalReadIsStaleIfItLacksAnEarlierWrite(Rule rule) throws Exception {
     try (var cluster = Cluster.start(Clusters.settings(3).withRule(rule))) {
       cluster.time().pause();
       cluster.operate("n1", 1).join();
@@ -213,7 +213,7 @@ class QuorumClusterTest {
 
   @Test
   void theVersionedCounterRefusesQuorums() throws Exception {
-    try (var cluster = Cluster.start(Clusters.settings(1).withRule(CounterRule.PART0))) {
+    try (var cluster = Cluster.start(Clusters.settings(1).withRule(Rule.VERSIONED))) {
       assertThatIllegalArgumentException()
           .isThrownBy(() -> cluster.setConsistency(Consistency.MAJORITY));
       assertThat(cluster.consistency()).isEqualTo(Consistency.EVENTUAL);

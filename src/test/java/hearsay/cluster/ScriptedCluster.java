@@ -7,7 +7,7 @@ import hearsay.cluster.observe.NodeAddresses;
 import hearsay.cluster.observe.NodeJournaler;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.net.transport.FrameId;
 import hearsay.engine.net.transport.LossReason;
@@ -46,7 +46,7 @@ final class ScriptedCluster {
 
   private static final int FIRST_PORT = 7_000;
 
-  private final CounterRule rule;
+  private final Rule rule;
   private final boolean isLogged;
   private final Map<String, Life> lives = new LinkedHashMap<>();
   private final Map<String, SimulatedDisk> disks = new HashMap<>();
@@ -64,7 +64,7 @@ final class ScriptedCluster {
   /// One node from its start to its crash.
   private record Life(String name, NodeCore core, NodeJournaler watch) {}
 
-  ScriptedCluster(int nodes, CounterRule rule, boolean isLogged) {
+  ScriptedCluster(int nodes, Rule rule, boolean isLogged) {
     this.rule = rule;
     this.isLogged = isLogged;
     this.foreign = new ExternalNodes(addresses, journal, RecoveredState.empty(rule));

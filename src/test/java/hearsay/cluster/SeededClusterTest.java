@@ -3,7 +3,7 @@ package hearsay.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -26,7 +26,7 @@ class SeededClusterTest {
   /// The jitter drawn for the first message after a restart, which resets the link's sequence.
   private static long firstDelayDays(long seed) throws IOException {
     try (var cluster =
-        Cluster.start(new ClusterSettings(2, CounterRule.PN, Topology.MESH, 0, seed))) {
+        Cluster.start(new ClusterSettings(2, Rule.PN, Topology.MESH, 0, seed))) {
       cluster.crash("n2");
       cluster
           .steps()

@@ -2,7 +2,7 @@ package hearsay.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -72,7 +72,7 @@ class TranscriptTest {
     var cluster =
         new ScriptedCluster(
             Integer.parseInt(words.get(2)),
-            words.contains("part0") ? CounterRule.PART0 : CounterRule.PN,
+            words.contains("part0") ? Rule.VERSIONED : Rule.PN,
             words.contains("logs"));
     cluster.run(50 * ScriptedCluster.HOP_NANOS);
     return cluster;

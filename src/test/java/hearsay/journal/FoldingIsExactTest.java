@@ -2,7 +2,7 @@ package hearsay.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
 import java.util.Random;
@@ -17,9 +17,9 @@ class FoldingIsExactTest {
   private static final int QUESTIONS = 25;
 
   @ParameterizedTest(name = "{0}, seed {1}")
-  @CsvSource({"PN,21", "PN,22", "PN,23", "PART0,24", "PART0,25", "PART0,26"})
+  @CsvSource({"PN,21", "PN,22", "PN,23", "VERSIONED,24", "VERSIONED,25", "VERSIONED,26"})
   @Tag("long")
-  void whileTheJournalGrowsAndForgets(CounterRule rule, long seed) {
+  void whileTheJournalGrowsAndForgets(Rule rule, long seed) {
     var entries = RandomStory.withStrangersAndForks(rule, seed, STEPS).entries();
     var fresh = new FreshFold(entries);
     var clock = new AtomicLong();
@@ -38,8 +38,8 @@ class FoldingIsExactTest {
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")
-  @CsvSource({"PN,31", "PN,32", "PART0,33", "PART0,34"})
-  void inARecordingThatBeginsAnywhere(CounterRule rule, long seed) {
+  @CsvSource({"PN,31", "PN,32", "VERSIONED,33", "VERSIONED,34"})
+  void inARecordingThatBeginsAnywhere(Rule rule, long seed) {
     var entries = RandomStory.withStrangersAndForks(rule, seed, STEPS).entries();
     var fresh = new FreshFold(entries);
     var random = new Random(seed);

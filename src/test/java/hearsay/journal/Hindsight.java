@@ -1,6 +1,6 @@
 package hearsay.journal;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.InjectedBug;
@@ -71,7 +71,7 @@ public final class Hindsight {
   /// that are added up grow over any gap.
   private void noFrameBringsBackWhatWasLost(ClusterSnapshot after) {
     var mistake = before.environment().bug();
-    if (mistake != InjectedBug.HASTE && mistake != InjectedBug.ADDITION) {
+    if (mistake != InjectedBug.EARLY_ACK && mistake != InjectedBug.ADDITION) {
       for (var node : before.nodes().values()) {
         var still = after.node(node.name()).orElseThrow().lost();
         expect(still.covers(node.lost()), "the loss of " + node.name() + " came back");
@@ -95,7 +95,7 @@ public final class Hindsight {
 
   /// The fold looks for losses only after events that may change them.
   private void cardsNameWhatIsLostByNow(ClusterSnapshot now, JournalEvent last) {
-    if (now.rule() == CounterRule.PN) {
+    if (now.rule() == Rule.PN) {
       var lost = PnOperations.byNode(PnOperations.lost(now));
       for (var node : now.nodes().values()) {
         var its = lost.getOrDefault(node.name(), Tally.ZERO);

@@ -2,7 +2,7 @@ package hearsay.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -40,7 +40,7 @@ class JournalCursorTest {
   @Tag("long")
   void aReaderAlwaysKnowsWhatTheJournalKnewAtItsPlace(long seed) {
     var random = new Random(seed);
-    var story = RandomStory.of(CounterRule.PN, seed, 12_000);
+    var story = RandomStory.of(Rule.PN, seed, 12_000);
     var journal = new Journal(() -> 0, 2_048);
 
     for (var entry : story.entries()) {

@@ -3,7 +3,7 @@ package hearsay.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ class JournalStressTest {
 
   @Test
   void whoLooksSeesOneHistoryWhoeverWritesAndHoweverMuchIsForgotten() throws Exception {
-    journal.append(new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 0, 1, false));
+    journal.append(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false));
     List<Future<?>> writers = new ArrayList<>();
     List<Future<?>> readers = new ArrayList<>();
 

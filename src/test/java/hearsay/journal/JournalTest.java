@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.JournalEntry;
@@ -70,8 +70,8 @@ class JournalTest {
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")
-  @CsvSource({"PN,5", "PART0,6"})
-  void foldingOneByOneEqualsFoldingAllAtOnce(CounterRule rule, long seed) {
+  @CsvSource({"PN,5", "VERSIONED,6"})
+  void foldingOneByOneEqualsFoldingAllAtOnce(Rule rule, long seed) {
     var story = RandomStory.of(rule, seed, 2_000);
 
     var snapshot = ClusterSnapshot.EMPTY;
@@ -84,7 +84,7 @@ class JournalTest {
 
   @Test
   void aSnapshotStaysAsItIsWhileTheJournalGoesOn() {
-    var story = RandomStory.of(CounterRule.PN, 7, 3_000);
+    var story = RandomStory.of(Rule.PN, 7, 3_000);
     var journal = journalOf(story, 100_000);
     var before = journal.latest();
     var textBefore = before.toString();
@@ -100,7 +100,7 @@ class JournalTest {
   @ValueSource(booleans = {true, false})
   @Tag("long")
   void aFullJournalForgetsTheOldestEntriesAndStillShowsEveryPositionItKeeps(boolean isLookedAt) {
-    var story = RandomStory.of(CounterRule.PN, 8, 8_000);
+    var story = RandomStory.of(Rule.PN, 8, 8_000);
     var fresh = new FreshFold(story.entries());
     var journal = new Journal(clock(), 2_048);
     for (var entry : story.entries()) {
@@ -179,7 +179,7 @@ class JournalTest {
   @Test
   void anEventThatCantBeFoldedHidesNothingThatComesAfterIt() {
     var journal = new Journal(() -> 0);
-    Story.of(CounterRule.PN, "n1").entries().forEach(entry -> journal.append(entry.event()));
+    Story.of(Rule.PN, "n1").entries().forEach(entry -> journal.append(entry.event()));
     var state = journal.latest().node("n1").orElseThrow().state();
     journal.append(new JournalEvent.OperationsApplied("n1", -1, 0, state, state));
     journal.append(new JournalEvent.Paused());

@@ -2,7 +2,7 @@ package hearsay.journal;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.protocol.MessageKind;
@@ -26,23 +26,23 @@ public final class RandomStory {
   private final Story story;
   private final List<FrameKey> underWay = new ArrayList<>();
 
-  private RandomStory(CounterRule rule, long seed, int kinds) {
+  private RandomStory(Rule rule, long seed, int kinds) {
     this.kinds = kinds;
     this.random = new Random(seed);
     this.story = Story.of(rule, NODES);
   }
 
   /// One cluster that nobody from outside joins.
-  public static Story of(CounterRule rule, long seed, int steps) {
+  public static Story of(Rule rule, long seed, int steps) {
     return of(rule, seed, steps, KINDS_OF_ONE_CLUSTER);
   }
 
   /// Strangers come and go too, and clusters go on from another's past.
-  public static Story withStrangersAndForks(CounterRule rule, long seed, int steps) {
+  public static Story withStrangersAndForks(Rule rule, long seed, int steps) {
     return of(rule, seed, steps, KINDS);
   }
 
-  private static Story of(CounterRule rule, long seed, int steps, int kinds) {
+  private static Story of(Rule rule, long seed, int steps, int kinds) {
     var random = new RandomStory(rule, seed, kinds);
     for (int step = 0; step < steps; step++) {
       random.step();

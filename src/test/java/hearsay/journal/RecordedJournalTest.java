@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.contract.ContractViolation;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -25,9 +25,9 @@ class RecordedJournalTest {
   }
 
   @ParameterizedTest(name = "{0}, seed {1}, from {2}")
-  @CsvSource({"PN,11,0", "PN,12,1024", "PART0,13,1500", "PART0,14,2047", "PN,15,5000"})
+  @CsvSource({"PN,11,0", "PN,12,1024", "VERSIONED,13,1500", "VERSIONED,14,2047", "PN,15,5000"})
   @Tag("long")
-  void everyPositionShowsWhatAFreshFoldShows(CounterRule rule, long seed, int first) {
+  void everyPositionShowsWhatAFreshFoldShows(Rule rule, long seed, int first) {
     var entries = RandomStory.of(rule, seed, 5_000).entries();
     var fresh = new FreshFold(entries);
     var journal = recordedFrom(first, entries);
@@ -50,7 +50,7 @@ class RecordedJournalTest {
 
   @Test
   void nothingIsAppendedToARecording() {
-    var journal = recordedFrom(0, RandomStory.of(CounterRule.PN, 1, 10).entries());
+    var journal = recordedFrom(0, RandomStory.of(Rule.PN, 1, 10).entries());
 
     assertThatThrownBy(() -> journal.append(new JournalEvent.Paused()))
         .isInstanceOf(ContractViolation.class);
@@ -58,7 +58,7 @@ class RecordedJournalTest {
 
   @Test
   void anEmptyRecordingShowsItsBase() {
-    var base = RandomStory.of(CounterRule.PN, 1, 100).snapshot();
+    var base = RandomStory.of(Rule.PN, 1, 100).snapshot();
 
     var journal = Journal.recorded(base, List.of());
 
@@ -69,7 +69,7 @@ class RecordedJournalTest {
 
   @Test
   void aGapIsRefused() {
-    var entries = RandomStory.of(CounterRule.PN, 1, 10).entries();
+    var entries = RandomStory.of(Rule.PN, 1, 10).entries();
 
     assertThatIllegalArgumentException()
         .isThrownBy(

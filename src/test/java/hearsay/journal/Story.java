@@ -2,7 +2,7 @@ package hearsay.journal;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
@@ -33,7 +33,7 @@ import java.util.Set;
 public final class Story {
   private static final long MILLISECOND_NANOS = 1_000_000L;
 
-  private final CounterRule rule;
+  private final Rule rule;
   private final List<JournalEntry> entries = new ArrayList<>();
   private final Map<String, CounterState> states = new HashMap<>();
   private final Map<String, ActorId> actors = new HashMap<>();
@@ -46,25 +46,25 @@ public final class Story {
   /// Folded on from where it was asked for last: a long story asks often.
   private ClusterSnapshot latest = ClusterSnapshot.EMPTY;
 
-  private Story(CounterRule rule) {
+  private Story(Rule rule) {
     this.rule = rule;
   }
 
   /// A full mesh of empty nodes.
-  public static Story of(CounterRule rule, String... nodes) {
+  public static Story of(Rule rule, String... nodes) {
     return of(rule, mesh(nodes), nodes);
   }
 
   /// A full mesh of empty nodes that keep logs.
-  public static Story logged(CounterRule rule, String... nodes) {
+  public static Story logged(Rule rule, String... nodes) {
     return of(rule, mesh(nodes), true, nodes);
   }
 
   /// A full mesh that is said to break a law; its nodes merge rightly all the same.
   public static Story mistaken(InjectedBug mistake, String... nodes) {
-    var story = new Story(CounterRule.PN);
+    var story = new Story(Rule.PN);
     story.happens(
-        new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 0, 1, false, mistake, null));
+        new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false, mistake, null));
     List.of(nodes).forEach(story::start);
     return story.happens(new JournalEvent.TopologyChanged("mesh", mesh(nodes)));
   }
@@ -82,11 +82,11 @@ public final class Story {
     return links;
   }
 
-  public static Story of(CounterRule rule, Set<Link> links, String... nodes) {
+  public static Story of(Rule rule, Set<Link> links, String... nodes) {
     return of(rule, links, false, nodes);
   }
 
-  private static Story of(CounterRule rule, Set<Link> links, boolean isLogged, String... nodes) {
+  private static Story of(Rule rule, Set<Link> links, boolean isLogged, String... nodes) {
     var story = new Story(rule);
     story.happens(new JournalEvent.ClusterStarted(rule, "mesh", 0, 1, isLogged));
     for (var node : nodes) {
@@ -235,7 +235,7 @@ public final class Story {
 
   /// What a node holds that knows nothing.
   CounterState nothing() {
-    return rule == CounterRule.PN ? PnCounter.empty() : VersionedCounter.ZERO;
+    return rule == Rule.PN ? PnCounter.empty() : VersionedCounter.ZERO;
   }
 
   /// A foreign node tells a state of its own, one ahead of the receiver's; it never arrives.
@@ -270,11 +270,11 @@ public final class Story {
     states.put(event.link().to(), after);
     var reception =
         !after.equals(before)
-            ? Reception.TAUGHT
-            : message(before).equals(event.message()) || rule == CounterRule.PN
+            ? Reception.CHANGED
+            : message(before).equals(event.message()) || rule == Rule.PN
                 ? Reception.KNEW
                 : Reception.REFUSED;
-    var said = reception == Reception.TAUGHT ? after : before;
+    var said = reception == Reception.CHANGED ? after : before;
     return happens(
         new JournalEvent.FrameDelivered(
             key, event.link(), event.message().kind(), reception, Detail.NONE, before, said));

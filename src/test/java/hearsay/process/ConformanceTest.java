@@ -2,7 +2,7 @@ package hearsay.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.tls.TestAuthority;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.verify.conformance.CaseResult;
@@ -37,7 +37,7 @@ class ConformanceTest {
   @Test
   @Tag("long")
   void ourOwnNodePassesAllHundredCases() throws Exception {
-    var examination = examine(CounterRule.PN);
+    var examination = examine(Rule.PN);
 
     assertThat(examination.results())
         .as("%s", examination.lines(false))
@@ -48,7 +48,7 @@ class ConformanceTest {
   @Test
   @Tag("long")
   void underThePart0RuleToo() throws Exception {
-    var examination = examine(CounterRule.PART0);
+    var examination = examine(Rule.VERSIONED);
 
     assertThat(examination.results())
         .as("%s", examination.lines(false))
@@ -58,7 +58,7 @@ class ConformanceTest {
 
   @Test
   void theCommandShowsWhatWasSaidAndGivesMarks() throws Exception {
-    start("127.0.0.1:0", CounterRule.PN, null);
+    start("127.0.0.1:0", Rule.PN, null);
 
     var check =
         children.start(
@@ -93,7 +93,7 @@ class ConformanceTest {
     return children.start(name, arguments);
   }
 
-  private ConformanceReport examine(CounterRule rule) throws Exception {
+  private ConformanceReport examine(Rule rule) throws Exception {
     var discovery = children.discovery("--ttl", "5s").discovery();
     start("127.0.0.1:0", rule, discovery);
     var address = node.address();
@@ -112,7 +112,7 @@ class ConformanceTest {
   }
 
   /// Returns when the node has counted something.
-  private void start(String listen, CounterRule rule, URI discovery)
+  private void start(String listen, Rule rule, URI discovery)
       throws IOException, InterruptedException {
     var arguments =
         new ArrayList<>(

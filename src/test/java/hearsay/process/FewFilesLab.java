@@ -2,7 +2,7 @@ package hearsay.process;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.transport.LossReason;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Topology;
@@ -26,7 +26,7 @@ final class FewFilesLab {
       twins();
       return;
     }
-    var settings = new ClusterSettings(CROWD, CounterRule.PART0, Topology.RING, HOP_NANOS, 1);
+    var settings = new ClusterSettings(CROWD, Rule.VERSIONED, Topology.RING, HOP_NANOS, 1);
     try (var cluster = Cluster.start(settings)) {
       try {
         if (arguments[0].equals("grow")) {
@@ -45,7 +45,7 @@ final class FewFilesLab {
 
   private static void twins() throws IOException {
     try (var lab =
-        new PulsedLab(new ClusterSettings(12, CounterRule.PN, Topology.MESH, HOP_NANOS, 1))) {
+        new PulsedLab(new ClusterSettings(12, Rule.PN, Topology.MESH, HOP_NANOS, 1))) {
       var choice = lab.model().choice();
       tell(lab, "beside", () -> choice.askFor(lab.model().twin().variants().getFirst()));
       tell(lab, "twenty", () -> choice.shape().setNodes(20));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.discovery.DiscoveryServer;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.verify.conformance.CaseResult;
@@ -94,7 +94,7 @@ class ForeignNodeTest {
           ConformanceSuite.run(
               new NodeUnderTest(
                   address,
-                  language == Language.PYTHON_PART0 ? CounterRule.PART0 : CounterRule.PN,
+                  language == Language.PYTHON_PART0 ? Rule.VERSIONED : Rule.PN,
                   discovery.url(),
                   () -> {
                     running.get().kill();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.discovery.DiscoveryServer;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.verify.conformance.CaseResult;
@@ -110,7 +110,7 @@ class PlantedWireBugsTest {
       var subject =
           new NodeUnderTest(
               address,
-              CounterRule.PN,
+              Rule.PN,
               discovery.url(),
               () -> {},
               null,

@@ -1,6 +1,6 @@
 package hearsay.ui;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.ClientRequest.Status;
@@ -12,7 +12,7 @@ public final class QuorumStory {
   private QuorumStory() {}
 
   public static Story waiting() {
-    return Story.of(CounterRule.PN, "n1", "n2", "n3")
+    return Story.of(Rule.PN, "n1", "n2", "n3")
         .happens(new JournalEvent.ConsistencyChanged(Consistency.MAJORITY))
         .clicked("n3", 1)
         .happens(new JournalEvent.RequestStarted(write(Status.WAITING)))

@@ -1,7 +1,7 @@
 package hearsay.engine.runtime;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.node.Event;
@@ -51,7 +51,7 @@ class GroupCommitInterleavingTest {
       var actor = new ActorId("n1", 1);
       var clock = new SteppedClock();
       var settings =
-          NodeSettings.of(actor, RecordingTransport.ADDRESS, CounterRule.PN)
+          NodeSettings.of(actor, RecordingTransport.ADDRESS, Rule.PN)
               .with(new RecoveredState(PnCounter.empty(), RecoveredState.Kind.LOG));
       var core = new NodeCore(settings, new SplittableRandom(1), clock.nowNanos());
       var log =
@@ -65,7 +65,7 @@ class GroupCommitInterleavingTest {
               writes::add);
       operations =
           new OperationQueue(
-              CounterRule.PN,
+              Rule.PN,
               new EffectExecutor(core, new RecordingTransport(), clock, NodeObserver.NONE, log));
     }
 
@@ -77,7 +77,7 @@ class GroupCommitInterleavingTest {
               durablyAcknowledged.incrementAndGet();
             }
           });
-      if (operations.put(new Operation(1, 0, answer))) {
+      if (operations.put(new QueuedOperation(1, 0, answer))) {
         loop.run();
       }
     }

@@ -1,7 +1,8 @@
 package hearsay.cli.option;
 
+import java.util.Optional;
 import hearsay.cli.support.CommandTexts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -16,27 +17,21 @@ public final class EnumConverters {
   /// Registers the converters with the command and its existing subcommands.
   public static CommandLine register(CommandLine command) {
     return command
-        .registerConverter(CounterRule.class, EnumConverters::toRule)
+        .registerConverter(Rule.class, EnumConverters::toRule)
         .registerConverter(InjectedBug.class, EnumConverters::toBug);
   }
 
-  /// Returns the value of the `--bug` option that selects `bug`.
-  public static String keyword(InjectedBug bug) {
-    return bug == InjectedBug.HASTE ? "early-ack" : bug.name().toLowerCase(Locale.ROOT);
-  }
-
-  private static CounterRule toRule(String text) {
-    return CounterRule.parse(text)
+  private static Rule toRule(String text) {
+    return Rule.parse(text)
         .orElseThrow(
-            () -> unknown(text, Stream.of(CounterRule.values()).map(CounterRule::keyword)));
+            () -> unknown(text, Stream.of(Rule.values()).map(Rule::keyword)));
   }
 
   private static InjectedBug toBug(String text) {
     return Stream.of(InjectedBug.values())
-        .filter(bug -> keyword(bug).equalsIgnoreCase(text) || bug.name().equalsIgnoreCase(text))
-        .findFirst()
+        .filter(bug -> bug.keyword().equalsIgnoreCase(text)).findFirst().or(() -> Optional.of(InjectedBug.EARLY_ACK).filter(_ -> text.equalsIgnoreCase("haste")))
         .orElseThrow(
-            () -> unknown(text, Stream.of(InjectedBug.values()).map(EnumConverters::keyword)));
+            () -> unknown(text, Stream.of(InjectedBug.values()).map(InjectedBug::keyword)));
   }
 
   private static TypeConversionException unknown(String text, Stream<String> choices) {

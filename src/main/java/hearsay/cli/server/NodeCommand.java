@@ -10,7 +10,7 @@ import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.StopSignal;
 import hearsay.cli.support.Usage;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.discovery.DnsClient;
 import hearsay.engine.net.discovery.DnsName;
 import hearsay.engine.net.http.BearerToken;
@@ -101,7 +101,7 @@ public final class NodeCommand implements Callable<Integer> {
   private boolean isRepairing;
 
   @Option(names = "--rule", paramLabel = "RULE")
-  private CounterRule rule = CounterRule.PN;
+  private Rule rule = Rule.PN;
 
   @Option(
       names = {"--bug", "--mistake"},
@@ -191,12 +191,12 @@ public final class NodeCommand implements Callable<Integer> {
         "name.invisible",
         "--cluster",
         Introduction.MAX_NAME_BYTES);
-    check(bug == InjectedBug.NONE || rule == CounterRule.PN, "mistake.rule");
-    check(bug != InjectedBug.HASTE || dataDirectory != null, "mistake.haste");
+    check(bug == InjectedBug.NONE || rule == Rule.PN, "mistake.rule");
+    check(bug != InjectedBug.EARLY_ACK || dataDirectory != null, "mistake.haste");
     check(
         bug.appliesTo(rule, dataDirectory != null),
         "mistake.unlogged",
-        bug.name().toLowerCase(Locale.ROOT));
+        bug.keyword());
     check(!isRepairing || dataDirectory != null, "repair.log");
     check(dataDirectory == null || !dataDirectory.toString().isEmpty(), "directory.empty");
     check(dataDirectory == null || name != null || listen.port() != 0, "directory.name");
@@ -206,7 +206,7 @@ public final class NodeCommand implements Callable<Integer> {
   }
 
   private void validateReplicas() {
-    check(rule == CounterRule.PN, "replicas.rule");
+    check(rule == Rule.PN, "replicas.rule");
     var advertised = advertise == null ? listen : advertise;
     int port = advertised.port() == 0 ? listen.port() : advertised.port();
     check(port != 0, "replicas.port");

@@ -12,7 +12,7 @@ import hearsay.cli.support.LogConfiguration;
 import hearsay.cli.support.Usage;
 import hearsay.cli.support.Version;
 import hearsay.cli.window.LabLauncher;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.http.Json;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.server.ShutdownHooks;
@@ -64,7 +64,7 @@ final class CampaignOptions {
   private @Nullable Long schedules;
 
   @Option(names = "--rule", paramLabel = "RULE")
-  private @Nullable CounterRule rule;
+  private @Nullable Rule rule;
 
   @Option(
       names = {"--bug", "--mistake"},
@@ -105,7 +105,7 @@ final class CampaignOptions {
     boolean isRandom = schedules != null || seed != null || nodes != null || hasQuorums;
     long count = schedules != null ? schedules : seed != null ? 1 : DEFAULT_SCHEDULES;
     check(count, nodes);
-    if (isMinimal && (isRandom || (bug == InjectedBug.NONE && rule != CounterRule.PART0))) {
+    if (isMinimal && (isRandom || (bug == InjectedBug.NONE && rule != Rule.VERSIONED))) {
       throw Usage.error(spec, "simulate.least");
     }
     if (isMinimal || (bug != InjectedBug.NONE && !isRandom)) {
@@ -220,10 +220,10 @@ final class CampaignOptions {
     if (nodes != null && !nodes.isWithin(1, SimulationSettings.MAX_NODES)) {
       throw Usage.error(spec, "range.lies", "--nodes", 1, SimulationSettings.MAX_NODES, nodes);
     }
-    if (bug != InjectedBug.NONE && rule == CounterRule.PART0) {
+    if (bug != InjectedBug.NONE && rule == Rule.VERSIONED) {
       throw Usage.error(spec, "mistake.rule");
     }
-    if (hasQuorums && (isMinimal || rule == CounterRule.PART0 || bug.affectsReplication())) {
+    if (hasQuorums && (isMinimal || rule == Rule.VERSIONED || bug.affectsReplication())) {
       throw Usage.error(spec, "simulate.quorums");
     }
     if (save != null) {
@@ -285,7 +285,7 @@ final class CampaignOptions {
         + (nodes == null ? "" : " --nodes " + nodes)
         + (hasQuorums ? " --quorums" : "")
         + (rule == null ? "" : " --rule " + rule.keyword())
-        + (bug == InjectedBug.NONE ? "" : " --bug " + EnumConverters.keyword(bug));
+        + (bug == InjectedBug.NONE ? "" : " --bug " + bug.keyword());
   }
 
   /// Handles `--real`, `--json`, `--save` and `--open`. `--open` is handled last because it blocks.
@@ -341,10 +341,10 @@ final class CampaignOptions {
   }
 
   private static List<Bookmark> bookmarks(
-      Optional<Violation> violation, CounterRule rule, long end) {
+      Optional<Violation> violation, Rule rule, long end) {
     if (violation.isEmpty()) {
       var held =
-          rule == CounterRule.PN ? "All invariants held" : "Replicas agree; updates may be lost";
+          rule == Rule.PN ? "All invariants held" : "Replicas agree; updates may be lost";
       return List.of(new Bookmark(end, held));
     }
     var text = "Invariant violated: " + violation.get().invariant().text();

@@ -8,7 +8,7 @@ import hearsay.cli.option.TlsOptions;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.ConsoleWriter;
 import hearsay.cli.support.Usage;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.verify.conformance.ConformanceReport;
 import hearsay.verify.conformance.ConformanceSuite;
@@ -39,7 +39,7 @@ public final class CheckNodeCommand implements Callable<Integer> {
   private PeerAddress node;
 
   @Option(names = "--rule", paramLabel = "RULE")
-  private CounterRule rule = CounterRule.PN;
+  private Rule rule = Rule.PN;
 
   @Option(names = "--discovery", paramLabel = "URL", converter = HttpUrlConverter.class)
   private @Nullable URI discovery;

@@ -6,7 +6,7 @@ import hearsay.cli.support.Display;
 import hearsay.cli.support.LogConfiguration;
 import hearsay.cli.support.StopSignal;
 import hearsay.cluster.settings.ListenConfig;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.runtime.Outcome;
 import hearsay.engine.server.StandaloneNode;
@@ -125,7 +125,7 @@ public final class JoinCommand implements Callable<Integer> {
         host,
         0,
         "",
-        CounterRule.PN,
+        Rule.PN,
         SYNC_NANOS,
         3,
         2,

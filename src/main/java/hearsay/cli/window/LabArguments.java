@@ -12,7 +12,7 @@ import hearsay.cli.support.Usage;
 import hearsay.cluster.process.EngineHome;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.ListenConfig;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Topology;
@@ -46,7 +46,7 @@ public final class LabArguments {
   private @Nullable Integer nodes;
 
   @Option(names = "--rule", paramLabel = "RULE")
-  private @Nullable CounterRule rule;
+  private @Nullable Rule rule;
 
   @Option(
       names = {"--bug", "--mistake"},
@@ -129,7 +129,7 @@ public final class LabArguments {
     if (discoveryPort != null && discovery != null) {
       throw Usage.error(spec, "discovery.port");
     }
-    if (bug != InjectedBug.NONE && (rule == CounterRule.PART0 || lesson != null)) {
+    if (bug != InjectedBug.NONE && (rule == Rule.VERSIONED || lesson != null)) {
       throw Usage.error(spec, "mistake.lesson");
     }
     if (session != null && !Files.isRegularFile(session)) {
@@ -138,7 +138,7 @@ public final class LabArguments {
     var home = engine.find(spec);
     checkConsistency(spec);
     var hasOwnScenario =
-        rule == CounterRule.PART0
+        rule == Rule.VERSIONED
             || bug != InjectedBug.NONE
             || discovery != null
             || seats != null
@@ -164,7 +164,7 @@ public final class LabArguments {
   }
 
   private void checkConsistency(CommandSpec spec) {
-    var isUnsupported = rule == CounterRule.PART0 || bug.affectsReplication();
+    var isUnsupported = rule == Rule.VERSIONED || bug.affectsReplication();
     if (!consistency.isEventual()
         && (isUnsupported || lesson != null || session != null || isKiosk)) {
       throw Usage.error(spec, "consistency.only");

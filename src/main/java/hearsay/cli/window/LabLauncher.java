@@ -5,7 +5,7 @@ import hearsay.cli.support.Console;
 import hearsay.cli.support.Display;
 import hearsay.cli.support.SelfLauncher;
 import hearsay.cli.support.StopSignal;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.shell.LabApplication;
 import hearsay.ui.shell.LabWindow;
@@ -56,7 +56,7 @@ public record LabLauncher(LabOptions options, PrintWriter out, PrintWriter err) 
       throw new IOException(CommandTexts.get("display.session", options.session().file()));
     }
     warnNoDisplay();
-    return TourCommand.play(out, TOUR_DIRECTORY, null, tourNodes(), List.of(CounterRule.values()));
+    return TourCommand.play(out, TOUR_DIRECTORY, null, tourNodes(), List.of(Rule.values()));
   }
 
   /// Runs the tour in a new process, because JavaFX cannot be started again after a failed start.

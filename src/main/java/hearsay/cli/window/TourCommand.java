@@ -3,7 +3,7 @@ package hearsay.cli.window;
 import hearsay.cli.option.OutputExtension;
 import hearsay.cli.support.Display;
 import hearsay.cli.support.Usage;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.file.SessionFile;
 import hearsay.ui.tour.LessonTour;
 import hearsay.ui.tour.Tour;
@@ -30,7 +30,7 @@ public final class TourCommand implements Callable<Integer> {
   private int nodes;
 
   @Option(names = "--rule", paramLabel = "RULE")
-  private @Nullable CounterRule rule;
+  private @Nullable Rule rule;
 
   @Option(names = "--save", paramLabel = "FILE.hearsay")
   private @Nullable Path save;
@@ -61,7 +61,7 @@ public final class TourCommand implements Callable<Integer> {
       Display.useHeadless();
       return new LessonTour(out, spec.commandLine().getOut()::println).play() ? 0 : 1;
     }
-    var rules = rule == null ? List.of(CounterRule.values()) : List.of(rule);
+    var rules = rule == null ? List.of(Rule.values()) : List.of(rule);
     return play(spec.commandLine().getOut(), out, save, nodes, rules);
   }
 
@@ -71,7 +71,7 @@ public final class TourCommand implements Callable<Integer> {
       Path directory,
       @Nullable Path recording,
       int nodes,
-      List<CounterRule> rules)
+      List<Rule> rules)
       throws IOException {
     Display.useHeadless();
     var isAsExpected = new Tour(nodes, directory, recording, table::println).play(rules);

@@ -6,7 +6,7 @@ import hearsay.cluster.clock.Pace;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
@@ -70,7 +70,7 @@ public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSn
 
   /// Gives every node a new replica ID if the cluster uses the PN-counter without an injected bug.
   public static ClusterSnapshot withNewIncarnations(ClusterSnapshot snapshot) {
-    if (snapshot.rule() != CounterRule.PN || snapshot.environment().bug() != InjectedBug.NONE) {
+    if (snapshot.rule() != Rule.PN || snapshot.environment().bug() != InjectedBug.NONE) {
       return snapshot;
     }
     var incarnations = new SecureRandom();

@@ -1,6 +1,6 @@
 package hearsay.cluster.member;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.wal.WalException;
 import hearsay.engine.wal.WalSettings;
 import hearsay.engine.wal.WriteAheadLog;
@@ -23,10 +23,10 @@ public final class LogDirectory {
   /// Size of a write-ahead log segment, small enough that a thousand nodes need only 64 MiB.
   static final int SEGMENT_BYTES = 64 << 10;
 
-  private final CounterRule rule;
+  private final Rule rule;
   private @Nullable Path root;
 
-  public LogDirectory(CounterRule rule) {
+  public LogDirectory(Rule rule) {
     this.rule = rule;
   }
 

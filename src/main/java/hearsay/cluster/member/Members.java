@@ -8,7 +8,7 @@ import hearsay.cluster.observe.NodeJournaler;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandRefusal;
 import hearsay.cluster.settings.ListenConfig;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.transport.FaultyTransport;
 import hearsay.engine.net.transport.TcpTransport;
 import hearsay.engine.net.transport.Transport;
@@ -38,7 +38,7 @@ import java.util.function.Consumer;
 /// Registry that starts, crashes, restarts and removes the local nodes. Reading the registry is
 /// thread-safe, but changing it requires the `CommandLock`.
 public final class Members {
-  private final CounterRule rule;
+  private final Rule rule;
   private final ListenConfig listenConfig;
   private final GossipSettings gossip;
   private final InjectedBug bug;

@@ -3,7 +3,7 @@ package hearsay.cluster.member;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.ListenConfig;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.node.RecoveredState;
 import hearsay.engine.wal.WalException;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// state from its log. A node without a log starts empty and gets a new ID, unless the amnesia bug
 /// is enabled. Callers must hold the `CommandLock`.
 public final class NodeRecovery {
-  private final CounterRule rule;
+  private final Rule rule;
   private final ListenConfig listenConfig;
   private final Journal journal;
   private final @Nullable LogDirectory logs;

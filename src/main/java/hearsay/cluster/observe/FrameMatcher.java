@@ -93,7 +93,7 @@ public final class FrameMatcher {
             observation.reason(),
             observation.before(),
             observation.after()));
-    if (observation.reception() == Reception.TAUGHT) {
+    if (observation.reception() == Reception.CHANGED) {
       stateChanges.incrementAndGet();
     }
   }

@@ -11,7 +11,7 @@ import hearsay.cluster.settings.Capabilities;
 import hearsay.cluster.settings.Capability;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandRefusal;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.net.http.HttpCaller;
 import hearsay.engine.node.InjectedBug;
@@ -76,10 +76,10 @@ final class ProcessCluster implements Engine {
   private ProcessCluster(EngineHome home, ClusterSettings wanted) {
     this.home = home;
     settings =
-        new ClusterSettings(wanted.nodes(), CounterRule.PN, Topology.MESH, 0, wanted.seed())
+        new ClusterSettings(wanted.nodes(), Rule.PN, Topology.MESH, 0, wanted.seed())
             .withLog(wanted.isLogged())
             .withConsistency(hasQuorums() ? wanted.consistency() : Consistency.EVENTUAL);
-    data = settings.isLogged() ? new LogDirectory(CounterRule.PN) : null;
+    data = settings.isLogged() ? new LogDirectory(Rule.PN) : null;
   }
 
   /// Starts the nodes in parallel and joins them into one cluster.
@@ -87,7 +87,7 @@ final class ProcessCluster implements Engine {
   /// @throws IOException if a node cannot be started or the settings are not supported
   static ProcessCluster start(EngineHome home, ClusterSettings settings) throws IOException {
     var name = home.capabilities().name();
-    if (settings.rule() != CounterRule.PN || settings.bug() != InjectedBug.NONE) {
+    if (settings.rule() != Rule.PN || settings.bug() != InjectedBug.NONE) {
       throw new IOException(TEXTS.get("rule", name));
     }
     if (settings.topology() != Topology.MESH) {
@@ -112,7 +112,7 @@ final class ProcessCluster implements Engine {
   private synchronized void begin() throws IOException {
     journal.append(
         new JournalEvent.ClusterStarted(
-            CounterRule.PN, Topology.MESH.text(), 0, settings.seed(), settings.isLogged()));
+            Rule.PN, Topology.MESH.text(), 0, settings.seed(), settings.isLogged()));
     setConsistency(settings.consistency());
     var starting = new LinkedHashMap<String, Future<NodeProcess>>();
     for (var i = 0; i < settings.nodes(); i++) {

@@ -190,7 +190,7 @@ final class ProcessJournaler {
             receipt.frame(),
             receipt.link(),
             receipt.kind(),
-            instance.visible == before ? Reception.KNEW : Reception.TAUGHT,
+            instance.visible == before ? Reception.KNEW : Reception.CHANGED,
             Detail.NONE,
             before,
             instance.visible));

@@ -2,7 +2,7 @@ package hearsay.cluster.settings;
 
 import static hearsay.base.contract.Contract.require;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.GossipSettings;
@@ -18,7 +18,7 @@ import hearsay.journal.event.Topology;
 /// @param consistency the initial levels; always eventual unless [#supportsQuorums]
 public record ClusterSettings(
     int nodes,
-    CounterRule rule,
+    Rule rule,
     Topology topology,
     long hopNanos,
     long seed,
@@ -34,7 +34,7 @@ public record ClusterSettings(
   public static final int MAX_NODES = 1_000;
 
   /// Creates settings for loopback nodes with default gossip, no log and no discovery.
-  public ClusterSettings(int nodes, CounterRule rule, Topology topology, long hopNanos, long seed) {
+  public ClusterSettings(int nodes, Rule rule, Topology topology, long hopNanos, long seed) {
     this(
         nodes,
         rule,
@@ -50,7 +50,7 @@ public record ClusterSettings(
 
   public ClusterSettings(
       int nodes,
-      CounterRule rule,
+      Rule rule,
       Topology topology,
       long hopNanos,
       long seed,
@@ -88,7 +88,7 @@ public record ClusterSettings(
         other);
   }
 
-  public ClusterSettings withRule(CounterRule other) {
+  public ClusterSettings withRule(Rule other) {
     return new ClusterSettings(
         nodes,
         other,
@@ -186,10 +186,10 @@ public record ClusterSettings(
   /// Returns a copy with the given bug injected. If the bug requires a particular counter type or
   /// write-ahead log setting, the copy uses it.
   public ClusterSettings withBug(InjectedBug other) {
-    boolean needsLog = other.appliesTo(CounterRule.PN, isLogged) ? isLogged : !isLogged;
+    boolean needsLog = other.appliesTo(Rule.PN, isLogged) ? isLogged : !isLogged;
     return new ClusterSettings(
         nodes,
-        other == InjectedBug.NONE ? rule : CounterRule.PN,
+        other == InjectedBug.NONE ? rule : Rule.PN,
         topology,
         hopNanos,
         seed,
@@ -206,8 +206,8 @@ public record ClusterSettings(
     return supportsQuorums(rule, bug);
   }
 
-  private static boolean supportsQuorums(CounterRule rule, InjectedBug bug) {
-    return rule == CounterRule.PN && !bug.affectsReplication();
+  private static boolean supportsQuorums(Rule rule, InjectedBug bug) {
+    return rule == Rule.PN && !bug.affectsReplication();
   }
 
   public ClusterSettings {
@@ -219,6 +219,6 @@ public record ClusterSettings(
   }
 
   public static ClusterSettings of(int nodes) {
-    return new ClusterSettings(nodes, CounterRule.PN, Topology.MESH, 0, 1);
+    return new ClusterSettings(nodes, Rule.PN, Topology.MESH, 0, 1);
   }
 }

@@ -13,5 +13,5 @@ public sealed interface CounterState permits PnCounter, VersionedCounter {
   /// Returns a 128-bit fingerprint of the state. The result is the same on every node and platform.
   StateHash hash();
 
-  CounterRule rule();
+  Rule rule();
 }

@@ -273,8 +273,8 @@ public final class PnCounter implements CounterState {
   }
 
   @Override
-  public CounterRule rule() {
-    return CounterRule.PN;
+  public Rule rule() {
+    return Rule.PN;
   }
 
   @Override

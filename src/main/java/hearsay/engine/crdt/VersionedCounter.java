@@ -55,8 +55,8 @@ public record VersionedCounter(int versionBits, long counter) implements Counter
   }
 
   @Override
-  public CounterRule rule() {
-    return CounterRule.PART0;
+  public Rule rule() {
+    return Rule.VERSIONED;
   }
 
   @Override

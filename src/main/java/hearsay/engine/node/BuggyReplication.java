@@ -2,7 +2,7 @@ package hearsay.engine.node;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.node.peer.Peer;
 import hearsay.engine.node.peer.ReceiveResult;
@@ -88,7 +88,7 @@ final class BuggyReplication implements Replication {
       case Message.Quorum _ -> ReceiveResult.ignored(Detail.of("quorum.unsupported"));
       case Message.Prune _, Message.Graft _ -> ReceiveResult.UNCHANGED;
       case Message.Pull _, Message.Push _ ->
-          ReceiveResult.otherRule(message.kind(), CounterRule.PN);
+          ReceiveResult.otherRule(message.kind(), Rule.PN);
     };
   }
 
@@ -114,7 +114,7 @@ final class BuggyReplication implements Replication {
     return switch (bug) {
       case SILENCE -> state().only(List.of(actor));
       case CLOCK -> replica.stamped();
-      case ADDITION, SUMS, NONE, HASTE, AMNESIA -> state();
+      case ADDITION, SUMS, NONE, EARLY_ACK, AMNESIA -> state();
     };
   }
 

@@ -36,7 +36,7 @@ public record BuggyState(PnCounter counter, long writtenNanos) {
           case ADDITION -> sum(counter, theirs);
           case SUMS -> later(theirs, theirs.version().compareTo(counter.version()));
           case CLOCK -> later(theirs, Long.compare(other.writtenNanos, writtenNanos));
-          case SILENCE, NONE, HASTE, AMNESIA -> counter.merge(theirs);
+          case SILENCE, NONE, EARLY_ACK, AMNESIA -> counter.merge(theirs);
         };
     return new BuggyState(merged, Math.max(writtenNanos, other.writtenNanos));
   }

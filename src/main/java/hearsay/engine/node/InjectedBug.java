@@ -1,6 +1,7 @@
 package hearsay.engine.node;
 
-import hearsay.engine.crdt.CounterRule;
+import java.util.Locale;
+import hearsay.engine.crdt.Rule;
 
 /// A deliberate PN-counter bug that a user can enable to see why an invariant matters.
 public enum InjectedBug {
@@ -14,19 +15,24 @@ public enum InjectedBug {
   /// Nodes send only their own entry, so updates travel just one hop.
   SILENCE,
   /// Operations are acknowledged before they are durable, so a crash can lose them.
-  HASTE,
+  EARLY_ACK,
   /// A restarted node loses its state but reuses its replica ID. Its new updates are hidden by the
   /// higher totals that its peers still hold for that ID.
   AMNESIA;
 
+  /// Returns the value of the `--bug` option that selects this bug.
+  public String keyword() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
   /// Whether this injected bug has a visible effect with the given counter type and log setting.
   /// Some bugs are visible only without a log, because log recovery would restore the lost updates.
-  public boolean appliesTo(CounterRule rule, boolean isLogged) {
+  public boolean appliesTo(Rule rule, boolean isLogged) {
     return switch (this) {
       case NONE -> true;
-      case ADDITION, SILENCE -> rule == CounterRule.PN;
-      case HASTE -> rule == CounterRule.PN && isLogged;
-      case SUMS, CLOCK, AMNESIA -> rule == CounterRule.PN && !isLogged;
+      case ADDITION, SILENCE -> rule == Rule.PN;
+      case EARLY_ACK -> rule == Rule.PN && isLogged;
+      case SUMS, CLOCK, AMNESIA -> rule == Rule.PN && !isLogged;
     };
   }
 

@@ -54,11 +54,11 @@ public final class NodeCore {
               settings.bug().affectsReplication()
                   ? new BuggyReplication(settings, view, round, outbox)
                   : new PnReplication(settings, peers, view, round, outbox, random);
-          case PART0 -> new VersionedReplication(settings, peers, round, outbox);
+          case VERSIONED -> new VersionedReplication(settings, peers, round, outbox);
         };
     boolean isLogged = settings.recovered().kind() == RecoveredState.Kind.LOG;
     this.localOperations =
-        new LocalOperations(replication, outbox, isLogged && settings.bug() != InjectedBug.HASTE);
+        new LocalOperations(replication, outbox, isLogged && settings.bug() != InjectedBug.EARLY_ACK);
     this.quorums = new Quorums(settings, peers, replication, localOperations, outbox, random);
   }
 

@@ -26,7 +26,7 @@ public sealed interface NodeObservation {
       implements NodeObservation {}
 
   /// The node handled an [Event.FrameReceived]. This is published exactly once per frame. `after`
-  /// is the same object as `before` unless `reception` is [Reception#TAUGHT].
+  /// is the same object as `before` unless `reception` is [Reception#CHANGED].
   record FrameHandled(
       PeerAddress from,
       MessageKind kind,

@@ -4,7 +4,7 @@ import static hearsay.base.contract.Contract.require;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.peer.Loopback;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import java.util.Optional;
 public record NodeSettings(
     ActorId actor,
     PeerAddress address,
-    CounterRule rule,
+    Rule rule,
     long syncIntervalNanos,
     int fanout,
     int maxSyncPeers,
@@ -42,13 +42,13 @@ public record NodeSettings(
     require(maxSyncPeers >= 1, "a round must contact at least 1 peer");
     require(recovered.state().rule() == rule, "the recovered state has the wrong counter type");
     require(
-        bug == InjectedBug.NONE || rule == CounterRule.PN, "injected bugs require the PN-counter");
+        bug == InjectedBug.NONE || rule == Rule.PN, "injected bugs require the PN-counter");
   }
 
   public NodeSettings(
       ActorId actor,
       PeerAddress address,
-      CounterRule rule,
+      Rule rule,
       long syncIntervalNanos,
       int fanout,
       int maxSyncPeers,
@@ -57,7 +57,7 @@ public record NodeSettings(
         actor, address, rule, syncIntervalNanos, fanout, maxSyncPeers, recovered, InjectedBug.NONE);
   }
 
-  public static NodeSettings of(ActorId actor, PeerAddress address, CounterRule rule) {
+  public static NodeSettings of(ActorId actor, PeerAddress address, Rule rule) {
     return new NodeSettings(
         actor,
         address,

@@ -2,7 +2,7 @@ package hearsay.engine.node;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.peer.Peer;
@@ -118,7 +118,7 @@ final class PnReplication implements Replication {
         yield ReceiveResult.UNCHANGED;
       }
       case Message.Pull _, Message.Push _ ->
-          ReceiveResult.otherRule(message.kind(), CounterRule.PN);
+          ReceiveResult.otherRule(message.kind(), Rule.PN);
     };
   }
 

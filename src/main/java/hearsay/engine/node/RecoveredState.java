@@ -1,6 +1,6 @@
 package hearsay.engine.node;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
@@ -29,14 +29,14 @@ public record RecoveredState(CounterState state, Kind kind, boolean isActorNew, 
     this(state, kind, false);
   }
 
-  public static RecoveredState none(CounterRule rule) {
+  public static RecoveredState none(Rule rule) {
     return new RecoveredState(empty(rule), Kind.NONE, true);
   }
 
-  public static CounterState empty(CounterRule rule) {
+  public static CounterState empty(Rule rule) {
     return switch (rule) {
       case PN -> PnCounter.empty();
-      case PART0 -> VersionedCounter.ZERO;
+      case VERSIONED -> VersionedCounter.ZERO;
     };
   }
 }

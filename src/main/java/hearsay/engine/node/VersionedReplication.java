@@ -4,7 +4,7 @@ import static hearsay.base.contract.Contract.require;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.peer.Peer;
 import hearsay.engine.node.peer.PeerTable;
@@ -77,7 +77,7 @@ final class VersionedReplication implements Replication {
           Message.Prune _,
           Message.Graft _,
           Message.Quorum _ ->
-          ReceiveResult.otherRule(message.kind(), CounterRule.PART0);
+          ReceiveResult.otherRule(message.kind(), Rule.VERSIONED);
     };
   }
 

@@ -1,24 +1,24 @@
 package hearsay.engine.protocol;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import org.jspecify.annotations.Nullable;
 
 /// The message types, each with its wire code and counter type.
 public enum MessageKind {
-  PULL(0x01, CounterRule.PART0),
-  PUSH(0x02, CounterRule.PART0),
-  DIGEST(0x10, CounterRule.PN),
-  DIGEST_ACK(0x11, CounterRule.PN),
-  REQUEST(0x12, CounterRule.PN),
-  DELTA(0x13, CounterRule.PN),
-  STATE(0x14, CounterRule.PN),
-  PRUNE(0x15, CounterRule.PN),
-  GRAFT(0x16, CounterRule.PN),
-  WRITE(0x30, CounterRule.PN),
-  WRITE_ACK(0x31, CounterRule.PN),
-  READ(0x32, CounterRule.PN),
-  READ_REPLY(0x33, CounterRule.PN),
-  READ_REPAIR(0x34, CounterRule.PN);
+  PULL(0x01, Rule.VERSIONED),
+  PUSH(0x02, Rule.VERSIONED),
+  DIGEST(0x10, Rule.PN),
+  DIGEST_ACK(0x11, Rule.PN),
+  REQUEST(0x12, Rule.PN),
+  DELTA(0x13, Rule.PN),
+  STATE(0x14, Rule.PN),
+  PRUNE(0x15, Rule.PN),
+  GRAFT(0x16, Rule.PN),
+  WRITE(0x30, Rule.PN),
+  WRITE_ACK(0x31, Rule.PN),
+  READ(0x32, Rule.PN),
+  READ_REPLY(0x33, Rule.PN),
+  READ_REPAIR(0x34, Rule.PN);
 
   private static final @Nullable MessageKind[] BY_CODE = new MessageKind[256];
 
@@ -29,9 +29,9 @@ public enum MessageKind {
   }
 
   private final int code;
-  private final CounterRule rule;
+  private final Rule rule;
 
-  MessageKind(int code, CounterRule rule) {
+  MessageKind(int code, Rule rule) {
     this.code = code;
     this.rule = rule;
   }
@@ -50,7 +50,7 @@ public enum MessageKind {
     return code >= WRITE.code && code <= READ_REPAIR.code;
   }
 
-  public CounterRule rule() {
+  public Rule rule() {
     return rule;
   }
 }

@@ -29,7 +29,7 @@ final class LogWriter {
   /// need not be made durable immediately.
   static final long REMOTE_DELAY_NANOS = 1_000_000_000L;
 
-  /// The write delay under `InjectedBug.HASTE`. It gives the user time to crash the node first.
+  /// The write delay under `InjectedBug.EARLY_ACK`. It gives the user time to crash the node first.
   static final long EARLY_ACK_DELAY_NANOS = 5_000_000_000L;
 
   /// Maximum wait for the disk at shutdown. Even a slow write normally takes under a second.

@@ -78,7 +78,7 @@ public final class NodeRunner implements AutoCloseable {
             settings.actor(),
             recovered.state(),
             SystemClock.shared(),
-            settings.bug() == InjectedBug.HASTE
+            settings.bug() == InjectedBug.EARLY_ACK
                 ? LogWriter.EARLY_ACK_DELAY_NANOS
                 : LogWriter.REMOTE_DELAY_NANOS,
             new LogOwner(),
@@ -143,7 +143,7 @@ public final class NodeRunner implements AutoCloseable {
   CompletableFuture<Outcome> submit(long increments, long decrements) {
     require(increments >= 0 && decrements >= 0, "operation counts must not be negative");
     var answer = new CompletableFuture<Outcome>();
-    if (operations.put(new Operation(increments, decrements, answer))) {
+    if (operations.put(new QueuedOperation(increments, decrements, answer))) {
       loop.run();
     }
     return answer;

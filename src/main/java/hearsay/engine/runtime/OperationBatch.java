@@ -16,7 +16,7 @@ sealed interface OperationBatch {
   void fail(Throwable cause);
 
   /// A batch of PN-counter operations, which are summed into one event and share its outcome.
-  record Batch(List<Operation> operations, Event.Operate event) implements OperationBatch {
+  record Batch(List<QueuedOperation> operations, Event.Operate event) implements OperationBatch {
     @Override
     public boolean take(Outcome outcome) {
       operations.forEach(operation -> operation.answer().complete(outcome));
@@ -31,10 +31,10 @@ sealed interface OperationBatch {
 
   /// A batch of versioned-counter operations, which are applied one at a time until one fails.
   final class Series implements OperationBatch {
-    private final Operation operation;
+    private final QueuedOperation operation;
     private long done;
 
-    Series(Operation operation) {
+    Series(QueuedOperation operation) {
       this.operation = operation;
     }
 

@@ -1,7 +1,7 @@
 package hearsay.engine.runtime;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.Event;
@@ -37,23 +37,23 @@ final class OperationQueue {
 
   private static final long FINISH_CHECK_NANOS = 20_000;
 
-  private final CounterRule rule;
+  private final Rule rule;
   private final EffectExecutor executor;
 
-  private final Queue<Operation> waiting = new ConcurrentLinkedQueue<>();
+  private final Queue<QueuedOperation> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicInteger waitingCount = new AtomicInteger();
 
   private volatile @Nullable OperationBatch activeBatch;
   private volatile boolean isClosing;
 
-  OperationQueue(CounterRule rule, EffectExecutor executor) {
+  OperationQueue(Rule rule, EffectExecutor executor) {
     this.rule = rule;
     this.executor = executor;
   }
 
   /// Queues an operation, or refuses it if the queue is full. Returns whether the caller must run
   /// the node's event loop.
-  boolean put(Operation operation) {
+  boolean put(QueuedOperation operation) {
     if (waitingCount.incrementAndGet() > MAX_WAITING) {
       waitingCount.decrementAndGet();
       operation.answer().complete(new Outcome.Refused(Outcome.Cause.QUEUE_FULL, QUEUE_FULL));
@@ -63,7 +63,7 @@ final class OperationQueue {
     return activeBatch == null;
   }
 
-  private @Nullable Operation take() {
+  private @Nullable QueuedOperation take() {
     var next = waiting.poll();
     if (next != null) {
       waitingCount.decrementAndGet();
@@ -95,7 +95,7 @@ final class OperationQueue {
     }
     switch (rule) {
       case PN -> start(batch(first));
-      case PART0 -> startSeries(first);
+      case VERSIONED -> startSeries(first);
     }
     return true;
   }
@@ -127,7 +127,7 @@ final class OperationQueue {
     }
   }
 
-  private void refuse(Operation operation, Outcome.Cause cause, Detail reason) {
+  private void refuse(QueuedOperation operation, Outcome.Cause cause, Detail reason) {
     executor.publish(
         new NodeObservation.OperationsRefused(
             operation.increments(), operation.decrements(), reason));
@@ -157,7 +157,7 @@ final class OperationQueue {
     }
   }
 
-  private OperationBatch batch(Operation first) {
+  private OperationBatch batch(QueuedOperation first) {
     var own = ownTally();
     var batch = new ArrayList<>(List.of(first));
     var increments = first.increments();
@@ -184,7 +184,7 @@ final class OperationQueue {
     return ((PnCounter) executor.state()).tally(executor.actor());
   }
 
-  private void startSeries(Operation operation) {
+  private void startSeries(QueuedOperation operation) {
     if (operation.increments() > MAX_VERSIONED_OPERATIONS
         || operation.decrements() > MAX_VERSIONED_OPERATIONS) {
       refuse(

@@ -29,7 +29,7 @@ record QuorumHost(EffectExecutor executor, OperationQueue operations, Clock cloc
         local
             .exceptionally(failure -> new Outcome.Unknown(Detail.messageOf(failure)))
             .thenAccept(onOutcome);
-    operations.put(new Operation(write.increments(), write.decrements(), local));
+    operations.put(new QueuedOperation(write.increments(), write.decrements(), local));
   }
 
   @Override

@@ -54,7 +54,7 @@ record MetricsPage(
                 Map.of(
                     "node", settings.actor().name(),
                     "address", settings.address().toString(),
-                    "rule", NodeApi.nameOf(settings.rule()))))
+                    "rule", settings.rule().storedName())))
         .secondsGauge(
             "hearsay_uptime_seconds",
             "Seconds since the node started.",

@@ -1,6 +1,6 @@
 package hearsay.engine.server;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.net.http.HttpService;
 import hearsay.engine.net.http.HttpSettings;
@@ -89,18 +89,13 @@ public final class NodeApi implements AutoCloseable {
     executor.shutdownNow();
   }
 
-  /// Returns the name that the API and the metrics use for a counter type: `pn` or `part0`.
-  static String nameOf(CounterRule rule) {
-    return rule.name().toLowerCase(Locale.ROOT);
-  }
-
   static Response counter(NodeRunner node, CounterState state) {
     return Response.ok(
         Json.object()
             .put("node", node.settings().actor().name())
             .put("value", state.value())
             .put("version", state.version())
-            .put("rule", nameOf(state.rule())));
+            .put("rule", state.rule().storedName()));
   }
 
   private boolean isServing() {

@@ -79,7 +79,7 @@ public final class NodeMetrics implements NodeObserver, TransportObserver {
         case NodeObservation.OperationsInDoubt _ -> unknownOutcomes.increment();
         case NodeObservation.FrameHandled frame -> {
           count(handled, frame.reception());
-          if (frame.reception() == Reception.TAUGHT
+          if (frame.reception() == Reception.CHANGED
               && frame.kind() != MessageKind.DELTA
               && !frame.kind().isQuorum()) {
             repairs.increment();

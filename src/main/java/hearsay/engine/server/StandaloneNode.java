@@ -117,9 +117,7 @@ public final class StandaloneNode implements AutoCloseable {
     if (settings.bug() != InjectedBug.NONE) {
       output.accept(
           "injected bug: "
-              + (settings.bug() == InjectedBug.HASTE
-                  ? "early-ack"
-                  : settings.bug().name().toLowerCase(Locale.ROOT)));
+              + settings.bug().keyword());
     }
     var reporter = new NodeReporter(metrics, output, ended);
     meter = log == null ? null : log.meter();

@@ -2,7 +2,7 @@ package hearsay.engine.server;
 
 import static hearsay.base.contract.Contract.require;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.discovery.DnsName;
 import hearsay.engine.net.http.BearerToken;
 import hearsay.engine.net.tls.Identity;
@@ -34,7 +34,7 @@ public record StandaloneSettings(
     String advertisedHost,
     int advertisedPort,
     String cluster,
-    CounterRule rule,
+    Rule rule,
     long syncIntervalNanos,
     int fanout,
     int maxSyncPeers,

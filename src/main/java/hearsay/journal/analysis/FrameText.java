@@ -40,7 +40,7 @@ public final class FrameText {
     var to = delivered.link().to();
     var kind = label(delivered.frame(), delivered.kind());
     return switch (delivered.reception()) {
-      case TAUGHT ->
+      case CHANGED ->
           TEXTS.get("frame.taught", to, from, kind, NodeNames.number(delivered.after().value()));
       case KNEW -> TEXTS.get("frame.knew", to, from, kind);
       case REFUSED ->

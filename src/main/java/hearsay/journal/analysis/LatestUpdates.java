@@ -112,7 +112,7 @@ public final class LatestUpdates {
 
   static boolean isExternalUpdate(JournalEvent event) {
     return event instanceof JournalEvent.FrameDelivered delivered
-        && delivered.reception() == Reception.TAUGHT
+        && delivered.reception() == Reception.CHANGED
         && delivered.note() == null
         && NodeNames.isAddress(delivered.link().from());
   }

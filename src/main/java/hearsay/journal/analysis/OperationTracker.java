@@ -35,7 +35,7 @@ sealed interface OperationTracker {
         var entry = new ByTotals(PnOperations.totals(applied));
         var bug = then.environment().bug();
         var isRenumbered =
-            (bug == InjectedBug.AMNESIA || bug == InjectedBug.HASTE)
+            (bug == InjectedBug.AMNESIA || bug == InjectedBug.EARLY_ACK)
                 && others.anyMatch(node -> entry.isHeldBy(node.state()));
         yield isRenumbered || bug.affectsMerge()
             ? new ByPath(applied.node(), entry, bug.affectsMerge())
@@ -96,7 +96,7 @@ sealed interface OperationTracker {
       } else if (event instanceof JournalEvent.FrameDelivered delivered
           && carrying.contains(delivered.frame().original())
           && (isTakenWhole
-              ? delivered.reception() == Reception.TAUGHT
+              ? delivered.reception() == Reception.CHANGED
               : !entry.isHeldBy(delivered.before()))
           && entry.isHeldAfter(delivered)) {
         holding.add(delivered.link().to());
@@ -143,7 +143,7 @@ sealed interface OperationTracker {
             add(applied.node(), after);
         case JournalEvent.FrameSent sent -> sent(sent);
         case JournalEvent.FrameDelivered delivered
-            when delivered.reception() == Reception.TAUGHT
+            when delivered.reception() == Reception.CHANGED
                 && carrying.contains(delivered.frame().original())
                 && delivered.after() instanceof VersionedCounter after ->
             add(delivered.link().to(), after);

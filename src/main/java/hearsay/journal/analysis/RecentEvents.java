@@ -56,7 +56,7 @@ public final class RecentEvents {
       case JournalEvent.RequestEvent changed -> accept(entry, changed.request());
       case JournalEvent.OperationClicked _ -> request = null;
       case JournalEvent.OperationsApplied _ -> updated();
-      case FrameDelivered delivered when delivered.reception() == Reception.TAUGHT ->
+      case FrameDelivered delivered when delivered.reception() == Reception.CHANGED ->
           merged(delivered);
       case JournalEvent.NodeCrashed(var node) -> changed(event, down.add(node));
       case JournalEvent.NodeFailed(var node, _) -> changed(event, down.add(node));

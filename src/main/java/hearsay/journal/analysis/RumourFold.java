@@ -42,7 +42,7 @@ final class RumourFold {
     switch (entry.event()) {
       case JournalEvent.FrameSent sent when tracker.isCarried(sent) -> sent(entry, sent);
       case JournalEvent.FrameDelivered delivered
-          when delivered.reception() == Reception.TAUGHT && tracker.isHeldAfter(delivered) ->
+          when delivered.reception() == Reception.CHANGED && tracker.isHeldAfter(delivered) ->
           recordReceipt(delivered.link().to(), entry, delivered.frame(), delivered.link());
       case JournalEvent.Paused _, JournalEvent.Resumed _, JournalEvent.PaceChanged _ ->
           watch.change(entry);

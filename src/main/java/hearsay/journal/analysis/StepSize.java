@@ -35,7 +35,7 @@ public enum StepSize {
               || event instanceof JournalEvent.NodeFailed
               || event instanceof JournalEvent.NodeRemoved
               || (event instanceof JournalEvent.FrameDelivered delivered
-                  && delivered.reception() == Reception.TAUGHT);
+                  && delivered.reception() == Reception.CHANGED);
     };
   }
 

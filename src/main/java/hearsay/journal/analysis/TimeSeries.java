@@ -102,7 +102,7 @@ public final class TimeSeries implements JournalCursor.Reader {
 
   private void delivered(JournalEvent.FrameDelivered frame) {
     delivered.put(bucket, 1);
-    if (frame.reception() == Reception.TAUGHT) {
+    if (frame.reception() == Reception.CHANGED) {
       useful.put(bucket, 1);
       nodes.changed(bucket, frame.link().to(), frame.after());
     }

@@ -11,11 +11,11 @@ public final class InjectedBugText {
   private InjectedBugText() {}
 
   public static String name(InjectedBug bug) {
-    return TEXTS.get(bug.name().toLowerCase(Locale.ROOT) + ".name");
+    return TEXTS.get(bug.keyword() + ".name");
   }
 
   /// Describes which invariant the injected bug violates, and how.
   public static String invariant(InjectedBug bug) {
-    return TEXTS.get(bug.name().toLowerCase(Locale.ROOT) + ".law");
+    return TEXTS.get(bug.keyword() + ".law");
   }
 }

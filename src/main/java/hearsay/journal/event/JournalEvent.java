@@ -2,7 +2,7 @@ package hearsay.journal.event;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.fault.LinkFaults;
@@ -60,7 +60,7 @@ public sealed interface JournalEvent {
   ///
   /// @param isLogged whether the nodes have write-ahead logs
   record ClusterStarted(
-      CounterRule rule,
+      Rule rule,
       String topology,
       long hopNanos,
       long seed,
@@ -74,7 +74,7 @@ public sealed interface JournalEvent {
     }
 
     public ClusterStarted(
-        CounterRule rule, String topology, long hopNanos, long seed, boolean isLogged) {
+        Rule rule, String topology, long hopNanos, long seed, boolean isLogged) {
       this(rule, topology, hopNanos, seed, isLogged, null, null);
     }
   }

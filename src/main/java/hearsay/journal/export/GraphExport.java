@@ -1,7 +1,7 @@
 package hearsay.journal.export;
 
 import hearsay.base.text.Printable;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.analysis.FaultText;
@@ -92,7 +92,7 @@ final class GraphExport {
     var bug = snapshot.environment().bug();
     return bug != InjectedBug.NONE
         ? "injected bug: " + InjectedBugText.name(bug)
-        : snapshot.rule() == CounterRule.PART0 ? "versioned counter" : "";
+        : snapshot.rule() == Rule.VERSIONED ? "versioned counter" : "";
   }
 
   /// Adds the consistency levels and each node's latest request to the caption, if there are any.

@@ -1,6 +1,6 @@
 package hearsay.journal.file;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
@@ -25,7 +25,7 @@ record SessionHeader(
     int version,
     String saved,
     long savedMillis,
-    CounterRule rule,
+    Rule rule,
     String topology,
     int nodes,
     long begin,

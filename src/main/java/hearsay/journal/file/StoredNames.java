@@ -1,6 +1,6 @@
 package hearsay.journal.file;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
@@ -219,7 +219,7 @@ public final class StoredNames {
 
   // Enums
   static {
-    members(CounterRule.class, "PN PART0");
+    members(Rule.class, "PN PART0");
     members(InjectedBug.class, "NONE ADDITION SUMS CLOCK SILENCE HASTE AMNESIA");
     members(
         MessageKind.class,

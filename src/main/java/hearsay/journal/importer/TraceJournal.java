@@ -255,7 +255,7 @@ final class TraceJournal {
             frame.frame(),
             frame.link(),
             MessageKind.DELTA,
-            isOld ? Reception.KNEW : Reception.TAUGHT,
+            isOld ? Reception.KNEW : Reception.CHANGED,
             Detail.NONE,
             before,
             after,

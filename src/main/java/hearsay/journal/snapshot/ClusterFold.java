@@ -1,7 +1,7 @@
 package hearsay.journal.snapshot;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.InjectedBug;
@@ -22,7 +22,7 @@ final class ClusterFold {
 
   private long position;
   private long atNanos;
-  private CounterRule rule;
+  private Rule rule;
   private String topology;
   private long hopNanos;
   private double clockRate;
@@ -84,7 +84,7 @@ final class ClusterFold {
     }
     position = entry.position() + 1;
     if (flights.sweep(beforeNanos, atNanos)
-        || (rule == CounterRule.PART0 && groups != reachability.groups())) {
+        || (rule == Rule.VERSIONED && groups != reachability.groups())) {
       updateLosses();
     }
   }
@@ -244,7 +244,7 @@ final class ClusterFold {
     operations.markSettled();
     endPartitionMerge();
     partitionMerge =
-        partitionMerge == null || rule != CounterRule.PN
+        partitionMerge == null || rule != Rule.PN
             ? partitionMerge
             : partitionMerge.after(event);
     boolean wasClicked = operations.hasPendingRequest(event.node());
@@ -257,7 +257,7 @@ final class ClusterFold {
     if (bug() == InjectedBug.CLOCK) {
       nodes.wrote(node, atNanos);
     }
-    if (rule == CounterRule.PART0
+    if (rule == Rule.VERSIONED
         || bug() != InjectedBug.NONE
         || operations.isHidden(node.actor(), event.after(), nodes)) {
       updateLosses();
@@ -318,7 +318,7 @@ final class ClusterFold {
   private void frameDelivered(JournalEvent.FrameDelivered event) {
     var flight = flights.ended(event.frame());
     var to = event.link().to();
-    boolean changedState = event.reception() == Reception.TAUGHT;
+    boolean changedState = event.reception() == Reception.CHANGED;
     links.delivered(event.link(), changedState, flight, atNanos, clockRate);
     if (event.after() instanceof VersionedCounter after) {
       operations.delivered(
@@ -346,7 +346,7 @@ final class ClusterFold {
   }
 
   private boolean mayChangeLosses(JournalEvent.FrameDelivered event, boolean changedState) {
-    if (rule == CounterRule.PART0) {
+    if (rule == Rule.VERSIONED) {
       return changedState || operations.isAnyOnlyInFlight();
     }
     return bug() == InjectedBug.NONE
@@ -360,7 +360,7 @@ final class ClusterFold {
     var sender = nodes.get(event.link().from());
     var mayBeLastCopy =
         sender == null || sender.isDown() || (flight != null && flight.hasUpdatesFor(sender));
-    if (operations.isAnyOnlyInFlight() || (rule == CounterRule.PN && mayBeLastCopy)) {
+    if (operations.isAnyOnlyInFlight() || (rule == Rule.PN && mayBeLastCopy)) {
       updateLosses();
     }
   }
@@ -416,7 +416,7 @@ final class ClusterFold {
   private void updateLosses() {
     switch (rule) {
       case PN -> nodes.lost(PnOperations.byNode(PnOperations.lost(snapshot())));
-      case PART0 ->
+      case VERSIONED ->
           operations.updateLosses(
               nodes,
               flights.flights().values(),

@@ -1,6 +1,6 @@
 package hearsay.journal.snapshot;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
@@ -43,7 +43,7 @@ import org.pcollections.PVector;
 public record ClusterSnapshot(
     long position,
     long atNanos,
-    CounterRule rule,
+    Rule rule,
     String topology,
     long hopNanos,
     double clockRate,
@@ -61,7 +61,7 @@ public record ClusterSnapshot(
       new ClusterSnapshot(
           0,
           0,
-          CounterRule.PN,
+          Rule.PN,
           "",
           0,
           1,
@@ -201,7 +201,7 @@ public record ClusterSnapshot(
     if (!environment.isLogged()) {
       return List.of();
     }
-    return environment.bug() == InjectedBug.HASTE
+    return environment.bug() == InjectedBug.EARLY_ACK
         ? down().stream().map(node -> node.isDurable() ? node : node.withDurableState()).toList()
         : down();
   }
@@ -273,7 +273,7 @@ public record ClusterSnapshot(
           PnOperations.sum(
               PnOperations.missing(
                   PnOperations.stored(this), BuggyState.of(PnOperations.inFlight(this)).counter()));
-      case PART0 ->
+      case VERSIONED ->
           operations
               .lineages()
               .tally(operations.lineages().onlyInFlight().minus(lineageOf(recoverable())));
@@ -310,7 +310,7 @@ public record ClusterSnapshot(
                       .map(flight -> PnOperations.carried(flight.message()))
                       .reduce(PnOperations.join(others), PnCounter::merge),
                   PnOperations.join(holders)));
-      case PART0 -> {
+      case VERSIONED -> {
         var carried = LostUpdates.carried(operations.lineages(), others, sent);
         yield operations
             .lineages()
@@ -348,7 +348,7 @@ public record ClusterSnapshot(
     }
     return switch (rule) {
       case PN -> PnOperations.of(operations.acknowledged());
-      case PART0 ->
+      case VERSIONED ->
           inOrder(node -> !node.isExternal()).stream()
               .map(NodeSnapshot::state)
               .max(Comparator.comparing(CounterState::version))

@@ -64,7 +64,7 @@ final class NodeFold {
   void started(JournalEvent.NodeStarted event, Environment environment, Tally lost, long atNanos) {
     // With early acknowledgement the log lags behind, so keep the initial state as record 0.
     var begun =
-        environment.bug() == InjectedBug.HASTE && event.state().version().signum() > 0
+        environment.bug() == InjectedBug.EARLY_ACK && event.state().version().signum() > 0
             ? TreePVector.singleton(new LogRecord(0, event.actor(), event.state(), atNanos))
             : TreePVector.<LogRecord>empty();
     nodes.put(

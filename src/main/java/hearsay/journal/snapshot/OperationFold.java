@@ -1,7 +1,7 @@
 package hearsay.journal.snapshot;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
@@ -214,8 +214,8 @@ final class OperationFold {
     return lineage;
   }
 
-  OperationSet causalPast(String node, CounterRule rule) {
-    return rule == CounterRule.PART0 ? ledger.lineages().causalPastOf(node) : OperationSet.EMPTY;
+  OperationSet causalPast(String node, Rule rule) {
+    return rule == Rule.VERSIONED ? ledger.lineages().causalPastOf(node) : OperationSet.EMPTY;
   }
 
   /// Updates the lineage and causal past of a versioned counter that received a message.

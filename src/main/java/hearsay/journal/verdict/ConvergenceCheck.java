@@ -1,6 +1,6 @@
 package hearsay.journal.verdict;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.util.Collections;
@@ -26,13 +26,13 @@ final class ConvergenceCheck {
     if (running.isEmpty()) {
       return new Verdict.NoneRunning();
     }
-    if (snapshot.rule() == CounterRule.PART0) {
+    if (snapshot.rule() == Rule.VERSIONED) {
       return new VersionedConvergenceCheck(snapshot, running).check();
     }
     var withoutBug = new PnConvergenceCheck(snapshot, running).check();
     return switch (snapshot.environment().bug()) {
       case NONE, AMNESIA -> withoutBug;
-      case ADDITION, SUMS, CLOCK, SILENCE, HASTE ->
+      case ADDITION, SUMS, CLOCK, SILENCE, EARLY_ACK ->
           new InjectedBugConvergenceCheck(snapshot, running, withoutBug).check();
     };
   }

@@ -1,7 +1,7 @@
 package hearsay.journal.verdict;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -152,6 +152,6 @@ public record Explanation(List<Missing> missing, List<Disagreement> disagreement
   /// Whether the external node has reported its whole state, rather than only PN-counter deltas.
   private static boolean hasReportedState(NodeSnapshot node) {
     return node.reported() != null
-        || (node.state().rule() == CounterRule.PART0 && node.hasKnownValue());
+        || (node.state().rule() == Rule.VERSIONED && node.hasKnownValue());
   }
 }

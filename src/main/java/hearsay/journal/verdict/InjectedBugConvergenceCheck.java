@@ -23,7 +23,7 @@ record InjectedBugConvergenceCheck(
     // Under other bugs, an excess only means that a write became durable just before a crash.
     var bug = snapshot.environment().bug();
     boolean isOvercounted =
-        (bug == InjectedBug.ADDITION || bug == InjectedBug.HASTE)
+        (bug == InjectedBug.ADDITION || bug == InjectedBug.EARLY_ACK)
             && running.stream().anyMatch(this::isOvercounted);
     if (!snapshot.isAgreed()) {
       return isOvercounted
@@ -41,7 +41,7 @@ record InjectedBugConvergenceCheck(
           withoutBug;
       // Removing the node would have lost these updates even without early acknowledgement.
       case Verdict.LostWithCrash(var lost)
-          when bug == InjectedBug.HASTE
+          when bug == InjectedBug.EARLY_ACK
               && Collections.disjoint(lost.keySet(), snapshot.nodes().keySet()) ->
           withoutBug;
       case Verdict.Converged _, Verdict.LostWithCrash _, Verdict.LostToAmnesia _ ->

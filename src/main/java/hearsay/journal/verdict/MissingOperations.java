@@ -1,6 +1,6 @@
 package hearsay.journal.verdict;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -51,7 +51,7 @@ final class MissingOperations {
   private MissingOperations(ClusterSnapshot snapshot, Scope scope) {
     this.snapshot = snapshot;
     this.holdings =
-        snapshot.rule() == CounterRule.PN
+        snapshot.rule() == Rule.PN
             ? new PnHoldings(snapshot, scope)
             : new VersionedHoldings(snapshot, scope);
   }

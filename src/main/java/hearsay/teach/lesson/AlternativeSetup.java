@@ -1,6 +1,6 @@
 package hearsay.teach.lesson;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// A what-if scenario, which changes a lesson's cluster so that a claim fails or a different answer
 /// becomes correct. A null field means that the lesson's own setting is used.
 public record AlternativeSetup(
-    @Nullable CounterRule rule,
+    @Nullable Rule rule,
     @Nullable Boolean isLogged,
     @Nullable Topology topology,
     List<Command> commands) {

@@ -2,7 +2,7 @@ package hearsay.teach.lesson;
 
 import static java.util.stream.Collectors.joining;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
@@ -182,7 +182,7 @@ public sealed interface Command {
 
   /// Starts a fresh cluster with the current cluster's size and topology. If `rule` is null, the
   /// counter type also stays the same.
-  record StartOver(@Nullable CounterRule rule) implements Command {
+  record StartOver(@Nullable Rule rule) implements Command {
     /// The rule names that lesson files accept. `part0` is an alias of `versioned`.
     public static final List<String> RULE_NAMES = List.of("pn", "versioned", "part0");
 

@@ -1,7 +1,7 @@
 package hearsay.teach.lesson;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.event.Consistency;
@@ -185,7 +185,7 @@ final class CommandParser {
     line.expect("over");
     return new Command.StartOver(
         line.takeIf("with")
-            ? CounterRule.parse(line.oneOf(Command.StartOver.RULE_NAMES)).orElseThrow()
+            ? Rule.parse(line.oneOf(Command.StartOver.RULE_NAMES)).orElseThrow()
             : null);
   }
 

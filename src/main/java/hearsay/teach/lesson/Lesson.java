@@ -1,6 +1,6 @@
 package hearsay.teach.lesson;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.expression.Expression;
@@ -121,7 +121,7 @@ public record Lesson(
   /// The lesson's initial cluster. `hopNanos` is the message delay used when the lesson is taught,
   /// from 0 to 5 s of real time.
   public record Setup(
-      CounterRule rule, int nodes, Topology topology, boolean isLogged, long hopNanos) {}
+      Rule rule, int nodes, Topology topology, boolean isLogged, long hopNanos) {}
 
   /// A condition that must hold at the end of the lesson.
   public record Claim(String id, LocalizedText text, Expression condition) {}

@@ -3,7 +3,7 @@ package hearsay.ui.inspector;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.fault.LinkFaults;
@@ -122,7 +122,7 @@ final class EventFields {
       case LinkFaults faults -> FaultText.of(faults, context.snapshot().clockRate());
       case Collection<?> many -> list(context, many);
       case MessageKind kind -> kind.toString();
-      case CounterRule rule -> ClusterChoice.name(rule);
+      case Rule rule -> ClusterChoice.name(rule);
       case ClientRequest request -> RequestText.label(request);
       case Consistency(var write, var read) ->
           "W = %s, R = %s".formatted(level(write), level(read));

@@ -278,7 +278,7 @@ record MessageInspection(
   private static String effect(JournalEvent.FrameDelivered delivery) {
     var reason = StoredText.translate(delivery.reason());
     return switch (delivery.reception()) {
-      case TAUGHT ->
+      case CHANGED ->
           reason.isEmpty() ? TEXTS.get("effect.taught") : TEXTS.get("effect.taught.why", reason);
       case KNEW -> redundant(delivery.kind(), reason);
       case REFUSED ->

@@ -3,7 +3,7 @@ package hearsay.ui.lesson;
 import static hearsay.ui.lesson.PageParts.label;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.teach.lesson.AlternativeSetup;
 import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Page.Option;
@@ -25,7 +25,7 @@ record WhatIfView(Lessons lessons, Option shown) {
             label(TEXTS.get("world"), "lesson-world"),
             label(TEXTS.get("world.differs", differences(shown.scenario())), "lesson-say"));
     var parts = column.getChildren();
-    if (shown.scenario().rule() == CounterRule.PART0) {
+    if (shown.scenario().rule() == Rule.VERSIONED) {
       parts.add(label(TEXTS.get("world.versioned"), "lesson-say"));
     }
     if (!shown.feedback().isEmpty()) {

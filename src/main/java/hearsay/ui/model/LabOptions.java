@@ -6,7 +6,7 @@ import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.cluster.settings.ListenConfig;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.GossipSettings;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// @param engine a third-party engine; null for the built-in one
 public record LabOptions(
     @Nullable Integer nodes,
-    @Nullable CounterRule rule,
+    @Nullable Rule rule,
     @Nullable Topology topology,
     @Nullable Long seed,
     @Nullable URI discovery,
@@ -101,7 +101,7 @@ public record LabOptions(
 
   public LabOptions(
       @Nullable Integer nodes,
-      @Nullable CounterRule rule,
+      @Nullable Rule rule,
       @Nullable Topology topology,
       @Nullable Long seed,
       @Nullable URI discovery,
@@ -157,7 +157,7 @@ public record LabOptions(
     var settings =
         new ClusterSettings(
             nodes != null ? nodes : discovery == null ? defaults.count() : 1,
-            rule != null ? rule : consistency.isEventual() ? defaults.rule() : CounterRule.PN,
+            rule != null ? rule : consistency.isEventual() ? defaults.rule() : Rule.PN,
             topology != null
                 ? topology
                 : nodes == null ? defaults.topology() : defaults.topology().grownTo(nodes),

@@ -1,7 +1,7 @@
 package hearsay.ui.tour;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.DiscoverySnapshot;
@@ -26,8 +26,8 @@ record DurabilityChapter(TourDriver driver) {
   private void enableLogs() {
     driver.robot().type(KeyCode.E);
     var shell = Texts.of(LabWindow.class);
-    if (!driver.isRule(CounterRule.PN)) {
-      driver.robot().choose("rule", shell.get("rule.pn", ClusterChoice.name(CounterRule.PN)));
+    if (!driver.isRule(Rule.PN)) {
+      driver.robot().choose("rule", shell.get("rule.pn", ClusterChoice.name(Rule.PN)));
       driver.robot().click("restart");
       driver.until("the new cluster uses the PN-counter", now -> isFresh(now));
     }
@@ -38,7 +38,7 @@ record DurabilityChapter(TourDriver driver) {
   }
 
   private static boolean isFresh(ClusterSnapshot now) {
-    return now.rule() == CounterRule.PN && TourDriver.isConverged(now, 0);
+    return now.rule() == Rule.PN && TourDriver.isConverged(now, 0);
   }
 
   private void crashAndRestart() {

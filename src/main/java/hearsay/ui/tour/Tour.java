@@ -4,7 +4,7 @@ import hearsay.base.file.AtomicFile;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.journal.file.SessionFile;
 import hearsay.ui.export.picture.FxThread;
@@ -52,14 +52,14 @@ public final class Tour {
   /// Plays the tour, exits JavaFX and returns whether all checks passed. One chapter is played for
   /// each counter type in `rules`. The remaining chapters are played only if `rules` lists every
   /// type. Call this method only once per process, and not on the JavaFX application thread.
-  public boolean play(List<CounterRule> rules) throws IOException {
+  public boolean play(List<Rule> rules) throws IOException {
     return play(rules.getFirst(), (driver, window) -> playAll(rules, driver, window.viewModel()));
   }
 
   /// Plays only the [AppearanceChapter], with the same contract as [#play(List)].
   public boolean playAppearances() throws IOException {
     return play(
-        CounterRule.PN,
+        Rule.PN,
         (driver, window) -> {
           new AppearanceChapter(
                   driver,
@@ -74,7 +74,7 @@ public final class Tour {
     void play(TourDriver driver, LabWindow window) throws IOException;
   }
 
-  private boolean play(CounterRule first, Chapters chapters) throws IOException {
+  private boolean play(Rule first, Chapters chapters) throws IOException {
     Screenshots.prepare(directory);
     if (recording != null) {
       AtomicFile.checkDestination(recording);
@@ -98,18 +98,18 @@ public final class Tour {
     }
   }
 
-  private void playAll(List<CounterRule> rules, TourDriver driver, LabViewModel viewModel)
+  private void playAll(List<Rule> rules, TourDriver driver, LabViewModel viewModel)
       throws IOException {
     for (var rule : rules) {
       switch (rule) {
         case PN -> new PnChapter(driver).play();
-        case PART0 -> new VersionedChapter(driver).play();
+        case VERSIONED -> new VersionedChapter(driver).play();
       }
       if (rule == rules.getFirst()) {
         record(viewModel);
       }
     }
-    if (rules.size() == CounterRule.values().length) {
+    if (rules.size() == Rule.values().length) {
       new DurabilityChapter(driver).play();
       new HistoryChapter(driver).play();
       new TwinChapter(driver, viewModel).play();
@@ -131,7 +131,7 @@ public final class Tour {
     return window;
   }
 
-  private ClusterSettings cluster(CounterRule rule) {
+  private ClusterSettings cluster(Rule rule) {
     return new ClusterSettings(nodes, rule, Topology.MESH, PaceScale.LECTURE_NANOS, SEED)
         .withDiscovery(new DiscoveryChoice.Embedded(0));
   }

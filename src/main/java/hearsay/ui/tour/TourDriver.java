@@ -1,6 +1,6 @@
 package hearsay.ui.tour;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -198,7 +198,7 @@ final class TourDriver {
     return FxThread.get(() -> viewModel().partitions().leftToRight().getLast());
   }
 
-  boolean isRule(CounterRule rule) {
+  boolean isRule(Rule rule) {
     return FxThread.get(() -> viewModel().snapshotProperty().get().rule() == rule);
   }
 

@@ -1,6 +1,6 @@
 package hearsay.ui.tour;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
@@ -18,7 +18,7 @@ record TwinChapter(TourDriver driver, LabViewModel viewModel) {
     FxThread.run(
         () -> {
           viewModel.appearance().levelProperty().set(DetailLevel.LECTURE);
-          viewModel.choice().askFor(TwinVariant.of(CounterRule.PART0));
+          viewModel.choice().askFor(TwinVariant.of(Rule.VERSIONED));
         });
     driver.robot().click("restart");
     driver.until(

@@ -1,7 +1,7 @@
 package hearsay.ui.tour;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.setup.ClusterChoice;
@@ -19,14 +19,14 @@ record VersionedChapter(TourDriver driver) {
 
   private void chooseRule() {
     driver.robot().type(KeyCode.E);
-    if (!driver.isRule(CounterRule.PART0)) {
-      var name = ClusterChoice.name(CounterRule.PART0);
-      driver.robot().choose("rule", Texts.of(LabWindow.class).get("rule.part0", name));
+    if (!driver.isRule(Rule.VERSIONED)) {
+      var name = ClusterChoice.name(Rule.VERSIONED);
+      driver.robot().choose("rule", Texts.of(LabWindow.class).get("rule.versioned", name));
       driver.robot().click("restart");
     }
     driver.until(
         "the new cluster uses the versioned counter",
-        now -> now.rule() == CounterRule.PART0 && TourDriver.isConverged(now, 0));
+        now -> now.rule() == Rule.VERSIONED && TourDriver.isConverged(now, 0));
     driver.robot().type(KeyCode.L);
     driver.clearCaption();
   }

@@ -1,6 +1,6 @@
 package hearsay.verify.conformance;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.http.HttpCaller;
 import hearsay.engine.protocol.PeerAddress;
 import java.io.Closeable;
@@ -96,7 +96,7 @@ final class CaseContext implements Closeable {
 
   Oracle oracle(FakePeer listener, TestConnection dialled)
       throws IOException, InterruptedException {
-    return target.rule() == CounterRule.PN
+    return target.rule() == Rule.PN
         ? pn(listener, dialled)
         : new VersionedOracle(listener, dialled, target.timeout().toNanos());
   }

@@ -1,7 +1,7 @@
 package hearsay.verify.conformance;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.http.HttpCaller;
 import hearsay.engine.net.tls.TlsRejection;
 import hearsay.verify.conformance.CaseResult.Outcome;
@@ -43,7 +43,7 @@ public final class ConformanceSuite {
     this.caller = new HttpCaller(Thread::startVirtualThread, target.identity());
   }
 
-  static List<Case> cases(CounterRule rule) {
+  static List<Case> cases(Rule rule) {
     var common =
         Stream.of(
             FramingCases.all(),
@@ -64,7 +64,7 @@ public final class ConformanceSuite {
                   MalformedInputCases.queries(),
                   DiscoveryCases.pn(),
                   RestartCases.pn());
-          case PART0 -> Stream.of(VersionedCases.all());
+          case VERSIONED -> Stream.of(VersionedCases.all());
         };
     return Stream.concat(common, own)
         .flatMap(List::stream)
@@ -104,7 +104,7 @@ public final class ConformanceSuite {
 
   private ConformanceReport run(List<Case> wanted) throws InterruptedException {
     var results = new ArrayList<CaseResult>();
-    boolean isOneByOne = target.rule() == CounterRule.PART0;
+    boolean isOneByOne = target.rule() == Rule.VERSIONED;
     try (var together = Executors.newFixedThreadPool(PARALLELISM, Thread.ofVirtual().factory());
         var alone = Executors.newSingleThreadExecutor(Thread.ofVirtual().factory())) {
       var underWay = new ArrayList<Future<CaseResult>>();

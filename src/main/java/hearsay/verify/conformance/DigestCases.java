@@ -22,24 +22,24 @@ final class DigestCases {
         new Case(
             DIGESTS,
             "full-state",
-            Rule.DIGEST_DIFFERS,
+            Requirement.DIGEST_DIFFERS,
             context -> context.pn().synchronize(PnCounter.empty())),
         new Case(
-            DIGESTS, "missed-updates", Rule.DIGEST_DIFFERS, DigestCases::fetchesMissingEntries),
+            DIGESTS, "missed-updates", Requirement.DIGEST_DIFFERS, DigestCases::fetchesMissingEntries),
         new Case(
             DIGESTS,
             "summary-value",
-            Rule.SUMMARY,
+            Requirement.SUMMARY,
             context -> expectReported(context, PnCounter::value, StateDigest::value)),
         new Case(
             DIGESTS,
             "summary-version",
-            Rule.SUMMARY,
+            Requirement.SUMMARY,
             context -> expectReported(context, PnCounter::version, StateDigest::version)),
-        new Case(DIGESTS, "negative-value", Rule.SUMMARY, DigestCases::reportsNegativeValue),
-        new Case(DIGESTS, "digest-ack", Rule.DIGEST_MATCHES, DigestCases::acknowledges),
-        new Case(DIGESTS, "own-fingerprint", Rule.SUMMARY, DigestCases::repliesWithOwnFingerprint),
-        new Case(DIGESTS, "same-replica-id", Rule.SAME_REPLICA_ID, DigestCases::keepsItsActor));
+        new Case(DIGESTS, "negative-value", Requirement.SUMMARY, DigestCases::reportsNegativeValue),
+        new Case(DIGESTS, "digest-ack", Requirement.DIGEST_MATCHES, DigestCases::acknowledges),
+        new Case(DIGESTS, "own-fingerprint", Requirement.SUMMARY, DigestCases::repliesWithOwnFingerprint),
+        new Case(DIGESTS, "same-replica-id", Requirement.SAME_REPLICA_ID, DigestCases::keepsItsActor));
   }
 
   private static void fetchesMissingEntries(CaseContext context)

@@ -33,14 +33,14 @@ final class DiscoveryCases {
 
   static List<Case> common() {
     return List.of(
-        new Case(DISCOVERY, "registers", Rule.REGISTRATION, DiscoveryCases::awaitListed),
-        new Case(DISCOVERY, "heartbeats", Rule.REGISTRATION, DiscoveryCases::staysOnTheList),
+        new Case(DISCOVERY, "registers", Requirement.REGISTRATION, DiscoveryCases::awaitListed),
+        new Case(DISCOVERY, "heartbeats", Requirement.REGISTRATION, DiscoveryCases::staysOnTheList),
         new Case(
-            DISCOVERY, "contacts-listed-peer", Rule.GOSSIP, DiscoveryCases::contactsListedPeer),
+            DISCOVERY, "contacts-listed-peer", Requirement.GOSSIP, DiscoveryCases::contactsListedPeer),
         new Case(
             DISCOVERY,
             "unreachable-listed-peers",
-            Rule.FAULTY_PEERS,
+            Requirement.FAULTY_PEERS,
             DiscoveryCases::toleratesDeadPeers));
   }
 
@@ -49,7 +49,7 @@ final class DiscoveryCases {
         new Case(
             DISCOVERY,
             "fetches-from-listed-peer",
-            Rule.GOSSIP,
+            Requirement.GOSSIP,
             context -> {
               register(context, context.peer().address());
               var pn = context.pn();

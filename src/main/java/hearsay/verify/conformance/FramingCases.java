@@ -2,7 +2,7 @@ package hearsay.verify.conformance;
 
 import static hearsay.verify.conformance.Topic.FRAMING;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Codec;
@@ -22,35 +22,35 @@ final class FramingCases {
 
   static List<Case> all() {
     return List.of(
-        new Case(FRAMING, "applies-update", Rule.STREAM, CaseContext::expectNewUpdateApplied),
-        new Case(FRAMING, "replies-to-sender", Rule.SENDER, FramingCases::answersToTheAddress),
-        new Case(FRAMING, "two-senders", Rule.SENDER, FramingCases::tellsSendersApart),
+        new Case(FRAMING, "applies-update", Requirement.STREAM, CaseContext::expectNewUpdateApplied),
+        new Case(FRAMING, "replies-to-sender", Requirement.SENDER, FramingCases::answersToTheAddress),
+        new Case(FRAMING, "two-senders", Requirement.SENDER, FramingCases::tellsSendersApart),
         new Case(
             FRAMING,
             "hostname-sender",
-            Rule.HOSTS,
+            Requirement.HOSTS,
             context ->
                 acceptsSender(
                     context, new PeerAddress("localhost", context.newPeer().address().port()))),
         new Case(
             FRAMING,
             "ipv6-sender",
-            Rule.HOSTS,
+            Requirement.HOSTS,
             context ->
                 acceptsSender(context, new PeerAddress("::1", context.peer().address().port()))),
-        new Case(FRAMING, "advertised-address", Rule.SENDER, FramingCases::listensOnSenderAddress),
+        new Case(FRAMING, "advertised-address", Requirement.SENDER, FramingCases::listensOnSenderAddress),
         new Case(
             FRAMING,
             "skips-other-counter",
-            Rule.OTHER_COUNTER,
+            Requirement.OTHER_COUNTER,
             FramingCases::skipsOtherCounterType),
         new Case(
             FRAMING,
             "connection-per-frame",
-            Rule.CONNECTIONS,
+            Requirement.CONNECTIONS,
             FramingCases::takesAConnectionForEachFrame),
         new Case(
-            FRAMING, "many-connections", Rule.CONNECTIONS, FramingCases::readsManyConnections));
+            FRAMING, "many-connections", Requirement.CONNECTIONS, FramingCases::readsManyConnections));
   }
 
   private static void answersToTheAddress(CaseContext context)
@@ -93,7 +93,7 @@ final class FramingCases {
   private static void skipsOtherCounterType(CaseContext context)
       throws IOException, InterruptedException {
     var other =
-        context.target().rule() == CounterRule.PN
+        context.target().rule() == Rule.PN
             ? new Message.Push(new VersionedCounter(7, 7))
             : new Message.Delta(PnCounter.empty());
     var update = context.nextUpdate();

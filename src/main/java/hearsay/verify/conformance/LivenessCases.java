@@ -2,7 +2,7 @@ package hearsay.verify.conformance;
 
 import static hearsay.verify.conformance.Topic.LIVENESS;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Codec;
 import hearsay.engine.protocol.Frame;
@@ -51,14 +51,14 @@ final class LivenessCases {
             }),
         survives("peer-does-not-read", LivenessCases::queryWithoutReading),
         survives("own-address", context -> sendQueries(context, context.target().address())),
-        new Case(LIVENESS, "burst", Rule.BURST, LivenessCases::handlesBurst));
+        new Case(LIVENESS, "burst", Requirement.BURST, LivenessCases::handlesBurst));
   }
 
   private static Case survives(String id, Case.Check trouble) {
     return new Case(
         LIVENESS,
         id,
-        Rule.FAULTY_PEERS,
+        Requirement.FAULTY_PEERS,
         context -> {
           trouble.on(context);
           context.expectNewUpdateApplied();
@@ -68,7 +68,7 @@ final class LivenessCases {
   private static void sendQueries(CaseContext context, PeerAddress sender)
       throws IOException, InterruptedException {
     var query =
-        context.target().rule() == CounterRule.PN
+        context.target().rule() == Rule.PN
             ? new Message.Digest(context.pn().digestOf(context.pn().replica()))
             : new Message.Pull(VersionedCounter.ZERO);
     var connection = context.dial();

@@ -24,31 +24,31 @@ final class MalformedInputCases {
 
   static List<Case> common() {
     return List.of(
-        badAddress("missing-address", Rule.ADDRESS, ""),
-        badAddress("missing-port", Rule.ADDRESS, "127.0.0.1"),
-        badAddress("port-zero", Rule.ADDRESS, "127.0.0.1:0"),
-        badAddress("port-too-large", Rule.ADDRESS, "127.0.0.1:65536"),
-        badAddress("invalid-address-characters", Rule.ADDRESS, "127.0.0.1\n:7001"),
+        badAddress("missing-address", Requirement.ADDRESS, ""),
+        badAddress("missing-port", Requirement.ADDRESS, "127.0.0.1"),
+        badAddress("port-zero", Requirement.ADDRESS, "127.0.0.1:0"),
+        badAddress("port-too-large", Requirement.ADDRESS, "127.0.0.1:65536"),
+        badAddress("invalid-address-characters", Requirement.ADDRESS, "127.0.0.1\n:7001"),
         refuses(
             "unknown-kind",
-            Rule.KIND,
+            Requirement.KIND,
             context -> new RawFrame().of(context.peer().address(), 0x03)),
         refuses(
             "http-request",
-            Rule.KIND,
+            Requirement.KIND,
             _ ->
                 "GET / HTTP/1.1\r\nHost: node\r\n\r\n"
                     .repeat(9)
                     .getBytes(StandardCharsets.US_ASCII)),
-        refuses("random-bytes", Rule.KIND, _ -> random()),
+        refuses("random-bytes", Requirement.KIND, _ -> random()),
         refuses(
             "other-cluster",
-            Rule.CLUSTER_NAME,
+            Requirement.CLUSTER_NAME,
             context -> Codec.encode(new Introduction(context.peer().address(), "another"))),
         new Case(
             HOSTILE,
             "incomplete-frame",
-            Rule.COMPLETE_FRAME,
+            Requirement.COMPLETE_FRAME,
             MalformedInputCases::dropsHalfAFrame));
   }
 
@@ -56,44 +56,44 @@ final class MalformedInputCases {
     return List.of(
         refuses(
             "body-too-large",
-            Rule.BODY_LENGTH,
+            Requirement.BODY_LENGTH,
             context ->
                 new RawFrame().of(context.peer().address(), DELTA, Codec.MAX_BODY_BYTES + 1)),
         refuses(
             "body-of-4-gib",
-            Rule.BODY_LENGTH,
+            Requirement.BODY_LENGTH,
             context -> new RawFrame().of(context.peer().address(), DELTA, -1)),
-        delta("truncated-body", Rule.BODY_END, (body, a, _) -> body.u8(1).actor(a).u8(1)),
-        delta("trailing-byte", Rule.BODY_END, (body, a, _) -> body.u8(1).entry(a, 1, 0).u8(0)),
+        delta("truncated-body", Requirement.BODY_END, (body, a, _) -> body.u8(1).actor(a).u8(1)),
+        delta("trailing-byte", Requirement.BODY_END, (body, a, _) -> body.u8(1).entry(a, 1, 0).u8(0)),
         delta(
-            "count-too-large", Rule.BODY_END, (body, a, _) -> body.varint(1L << 40).entry(a, 1, 0)),
+            "count-too-large", Requirement.BODY_END, (body, a, _) -> body.varint(1L << 40).entry(a, 1, 0)),
         delta(
             "overlong-varint",
-            Rule.VARINT,
+            Requirement.VARINT,
             (body, a, _) -> body.u8(1).actor(a).u8(0x81).u8(0).u8(0)),
         delta(
             "unterminated-varint",
-            Rule.VARINT,
+            Requirement.VARINT,
             (body, a, _) -> body.u8(1).actor(a).bytes(filled(12, 0x81)).u8(1)),
         delta(
-            "total-too-large", Rule.TOTALS, (body, a, _) -> body.u8(1).entry(a, Tally.MAX + 1, 0)),
-        delta("zero-totals", Rule.TOTALS, (body, a, b) -> body.u8(2).entry(a, 1, 0).entry(b, 0, 0)),
+            "total-too-large", Requirement.TOTALS, (body, a, _) -> body.u8(1).entry(a, Tally.MAX + 1, 0)),
+        delta("zero-totals", Requirement.TOTALS, (body, a, b) -> body.u8(2).entry(a, 1, 0).entry(b, 0, 0)),
         delta(
             "descending-replica-ids",
-            Rule.ORDER,
+            Requirement.ORDER,
             (body, a, b) -> body.u8(2).entry(b, 1, 0).entry(a, 1, 0)),
         delta(
             "duplicate-replica-id",
-            Rule.ORDER,
+            Requirement.ORDER,
             (body, a, _) -> body.u8(2).entry(a, 1, 0).entry(a, 2, 0)),
-        delta("empty-name", Rule.NAME, (body, _, _) -> body.u8(1).u8(0).u64(1).u8(1).u8(0)),
+        delta("empty-name", Requirement.NAME, (body, _, _) -> body.u8(1).u8(0).u64(1).u8(1).u8(0)),
         delta(
             "invalid-utf-8",
-            Rule.NAME,
+            Requirement.NAME,
             (body, a, _) -> body.u8(2).entry(a, 1, 0).name(filled(4, 0xff)).u64(1).u8(1).u8(0)),
         delta(
             "surrogate-in-name",
-            Rule.NAME,
+            Requirement.NAME,
             (body, _, _) ->
                 body.u8(1).name((byte) 0xed, (byte) 0xa0, (byte) 0x80).u64(1).u8(1).u8(0)));
   }
@@ -101,28 +101,28 @@ final class MalformedInputCases {
   static List<Case> queries() {
     return List.of(
         request(
-            "unknown-flags", Rule.REQUEST_RANGE, (body, a, _) -> body.u8(4).u8(1).entry(a, 1, 0)),
+            "unknown-flags", Requirement.REQUEST_RANGE, (body, a, _) -> body.u8(4).u8(1).entry(a, 1, 0)),
         request(
             "reversed-bounds",
-            Rule.REQUEST_RANGE,
+            Requirement.REQUEST_RANGE,
             (body, a, b) -> body.u8(3).actor(b).actor(a).u8(0)),
         request(
             "entry-at-lower-bound",
-            Rule.REQUEST_RANGE,
+            Requirement.REQUEST_RANGE,
             (body, a, _) -> body.u8(1).actor(a).u8(1).entry(a, 1, 0)),
         request(
             "entry-above-upper-bound",
-            Rule.REQUEST_RANGE,
+            Requirement.REQUEST_RANGE,
             (body, a, b) -> body.u8(2).actor(a).u8(1).entry(b, 1, 0)),
         malformed(
             "negative-version",
-            Rule.SUMMARY_VERSION,
+            Requirement.SUMMARY_VERSION,
             MessageKind.DIGEST.code(),
             (body, a, _) ->
                 body.actor(a).bytes(new byte[16]).bytes(filled(16, 0xff)).bytes(new byte[16])),
         malformed(
             "missing-fingerprint",
-            Rule.BODY_END,
+            Requirement.BODY_END,
             MessageKind.DIGEST.code(),
             (body, a, _) -> body.actor(a).bytes(new byte[32])));
   }
@@ -138,7 +138,7 @@ final class MalformedInputCases {
     RawFrame of(RawFrame body, ActorId a, ActorId b);
   }
 
-  private static Case badAddress(String id, Rule rule, String sender) {
+  private static Case badAddress(String id, Requirement rule, String sender) {
     return refuses(
         id,
         rule,
@@ -150,15 +150,15 @@ final class MalformedInputCases {
         });
   }
 
-  private static Case delta(String id, Rule rule, Body body) {
+  private static Case delta(String id, Requirement rule, Body body) {
     return malformed(id, rule, DELTA, body);
   }
 
-  private static Case request(String id, Rule rule, Body body) {
+  private static Case request(String id, Requirement rule, Body body) {
     return malformed(id, rule, REQUEST, body);
   }
 
-  private static Case malformed(String id, Rule rule, int kind, Body body) {
+  private static Case malformed(String id, Requirement rule, int kind, Body body) {
     return refuses(
         id,
         rule,
@@ -168,7 +168,7 @@ final class MalformedInputCases {
   }
 
   /// Creates a case in which the node must reject `bytes` and ignore the valid frame that follows.
-  private static Case refuses(String id, Rule rule, Bytes bytes) {
+  private static Case refuses(String id, Requirement rule, Bytes bytes) {
     return new Case(
         HOSTILE,
         id,

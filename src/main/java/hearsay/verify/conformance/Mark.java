@@ -1,6 +1,6 @@
 package hearsay.verify.conformance;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.verify.conformance.CaseResult.Outcome;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +18,7 @@ enum Mark {
 
   /// Returns the highest mark earned, or nothing unless `results` has every PN-counter case.
   static Optional<Mark> of(List<CaseResult> results) {
-    var all = ConformanceSuite.cases(CounterRule.PN).stream().map(Case::id).toList();
+    var all = ConformanceSuite.cases(Rule.PN).stream().map(Case::id).toList();
     if (!results.stream().map(CaseResult::id).toList().containsAll(all)) {
       return Optional.empty();
     }

@@ -2,7 +2,7 @@ package hearsay.verify.conformance;
 
 import static hearsay.base.contract.Contract.require;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.tls.Identity;
 import hearsay.engine.protocol.PeerAddress;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param timeout how long the node may take to reply or to close a connection
 public record NodeUnderTest(
     PeerAddress address,
-    CounterRule rule,
+    Rule rule,
     @Nullable URI discovery,
     @Nullable Restart restart,
     @Nullable Identity identity,

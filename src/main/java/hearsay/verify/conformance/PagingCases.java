@@ -31,22 +31,22 @@ final class PagingCases {
 
   static List<Case> all() {
     return List.of(
-        page("lower-bound", Rule.REQUEST_REPLY, 1, OPEN, NONE, 2, 5),
-        page("upper-bound", Rule.REQUEST_REPLY, OPEN, 2, NONE, 0, 3),
-        page("both-bounds", Rule.REQUEST_REPLY, 0, 3, NONE, 1, 4),
-        page("omits-known-entries", Rule.REQUEST_REPLY, OPEN, OPEN, 3, 3, 5),
-        new Case(PAGING, "unsigned-incarnations", Rule.ORDER, PagingCases::ordersIncarnations),
-        new Case(PAGING, "outdated-entry", Rule.REQUEST_REPLY, PagingCases::sendsLargerTotals),
+        page("lower-bound", Requirement.REQUEST_REPLY, 1, OPEN, NONE, 2, 5),
+        page("upper-bound", Requirement.REQUEST_REPLY, OPEN, 2, NONE, 0, 3),
+        page("both-bounds", Requirement.REQUEST_REPLY, 0, 3, NONE, 1, 4),
+        page("omits-known-entries", Requirement.REQUEST_REPLY, OPEN, OPEN, 3, 3, 5),
+        new Case(PAGING, "unsigned-incarnations", Requirement.ORDER, PagingCases::ordersIncarnations),
+        new Case(PAGING, "outdated-entry", Requirement.REQUEST_REPLY, PagingCases::sendsLargerTotals),
         new Case(
             PAGING,
             "large-body",
-            Rule.BODY_LENGTH,
+            Requirement.BODY_LENGTH,
             context -> {
               var many = many(0, LARGEST);
               context.pn().sendDelta(many);
               context.pn().synchronize(many);
             }),
-        new Case(PAGING, "large-state", Rule.PAGES, PagingCases::splitsLargeState));
+        new Case(PAGING, "large-state", Requirement.PAGES, PagingCases::splitsLargeState));
   }
 
   /// Creates a case that sends five entries and then requests a range of them.
@@ -56,7 +56,7 @@ final class PagingCases {
   /// @param shown how many of the five entries the request already contains
   /// @param from index of the first expected entry
   /// @param to index after the last expected entry
-  private static Case page(String id, Rule rule, int after, int upTo, int shown, int from, int to) {
+  private static Case page(String id, Requirement rule, int after, int upTo, int shown, int from, int to) {
     return new Case(
         PAGING,
         id,

@@ -25,25 +25,25 @@ final class PnFrameCases {
         new Case(
             FRAMING,
             "empty-delta",
-            Rule.EMPTY_LIST,
+            Requirement.EMPTY_LIST,
             context -> continuesAfter(context, new Message.Delta(PnCounter.empty()))),
         new Case(
             FRAMING,
             "reads-prune",
-            Rule.TREE,
+            Requirement.TREE,
             context -> continuesAfter(context, new Message.Prune(List.of(context.pn().actor())))),
         new Case(
             FRAMING,
             "reads-graft",
-            Rule.TREE,
+            Requirement.TREE,
             context -> continuesAfter(context, new Message.Graft(List.of(context.pn().actor())))),
-        new Case(PACKING, "mixed-frames", Rule.STREAM, PnFrameCases::differentKinds),
+        new Case(PACKING, "mixed-frames", Requirement.STREAM, PnFrameCases::differentKinds),
         new Case(
-            OPTIONAL, "omitted-address", Rule.OMITTED_ADDRESS, PnFrameCases::allowsOmittedAddress),
+            OPTIONAL, "omitted-address", Requirement.OMITTED_ADDRESS, PnFrameCases::allowsOmittedAddress),
         new Case(
             OPTIONAL,
             "introduction-reply",
-            Rule.INTRODUCTION_REPLY,
+            Requirement.INTRODUCTION_REPLY,
             PnFrameCases::introducesItself));
   }
 

@@ -25,23 +25,23 @@ final class PnMergeCases {
         merge("separate-totals", new long[][] {{7, 1}, {2, 6}}, 7, 6),
         merge("only-decrements", new long[][] {{0, 9}}, 0, 9),
         merge("largest-total", new long[][] {{Tally.MAX, Tally.MAX}}, Tally.MAX, Tally.MAX),
-        new Case(COUNTING, "varint-lengths", Rule.VARINT, PnMergeCases::readsAllLengths),
+        new Case(COUNTING, "varint-lengths", Requirement.VARINT, PnMergeCases::readsAllLengths),
         new Case(
             COUNTING,
             "separate-incarnations",
-            Rule.INCARNATIONS,
+            Requirement.INCARNATIONS,
             PnMergeCases::keepsIncarnationsApart),
         name("non-ascii-name", "/a-Zoë-λ-木-🐟"),
         name("longest-name", "/" + "x".repeat(ActorId.MAX_NAME_BYTES - 19)),
         new Case(
             COUNTING,
             "merges-state",
-            Rule.MERGE,
+            Requirement.MERGE,
             context -> mergesFrom(context, Message.State::new)),
         new Case(
             COUNTING,
             "merges-request",
-            Rule.MERGE,
+            Requirement.MERGE,
             context -> mergesFrom(context, entries -> new Message.Request(null, null, entries))));
   }
 
@@ -49,7 +49,7 @@ final class PnMergeCases {
     return new Case(
         COUNTING,
         id,
-        Rule.MERGE,
+        Requirement.MERGE,
         context -> {
           var actor = context.pn().actor();
           for (var totals : sent) {
@@ -63,7 +63,7 @@ final class PnMergeCases {
     return new Case(
         COUNTING,
         id,
-        Rule.NAME,
+        Requirement.NAME,
         context -> {
           var actor = context.pn().actor(rest);
           context.pn().sendDelta(actor, 1, 0);

@@ -22,7 +22,7 @@ final class RestartCases {
         new Case(
             RESTART,
             "same-address",
-            Rule.RESTART,
+            Requirement.RESTART,
             context -> {
               restart(context);
               context.expectNewUpdateApplied();
@@ -32,11 +32,11 @@ final class RestartCases {
   static List<Case> pn() {
     return List.of(
         new Case(
-            RESTART, "new-incarnation", Rule.NEW_INCARNATION, RestartCases::doesNotForgetItself),
+            RESTART, "new-incarnation", Requirement.NEW_INCARNATION, RestartCases::doesNotForgetItself),
         new Case(
             RESTART,
             "recovers-state",
-            Rule.DIGEST_DIFFERS,
+            Requirement.DIGEST_DIFFERS,
             context -> {
               needsRestart(context);
               var known = known(context);

@@ -80,7 +80,7 @@ final class SilenceDetector {
     var actor = new ActorId("check-probe", 0);
     var empty = PnCounter.empty();
     return switch (target.rule()) {
-      case PART0 -> List.of(new Message.Pull(VersionedCounter.ZERO));
+      case VERSIONED -> List.of(new Message.Pull(VersionedCounter.ZERO));
       case PN ->
           List.of(
               new Message.Delta(PnCounter.of(actor, new Tally(1, 0))),

@@ -18,24 +18,24 @@ final class StreamCases {
 
   static List<Case> all() {
     return List.of(
-        new Case(PACKING, "two-frames", Rule.STREAM, context -> packed(context, 2)),
-        new Case(PACKING, "many-frames", Rule.STREAM, context -> packed(context, MANY)),
-        new Case(PACKING, "frame-and-a-half", Rule.STREAM, StreamCases::oneAndAHalf),
+        new Case(PACKING, "two-frames", Requirement.STREAM, context -> packed(context, 2)),
+        new Case(PACKING, "many-frames", Requirement.STREAM, context -> packed(context, MANY)),
+        new Case(PACKING, "frame-and-a-half", Requirement.STREAM, StreamCases::oneAndAHalf),
         cut("split-after-address-length", frame -> 1),
         cut("split-in-address", frame -> 1 + frame[0] / 2),
         cut("split-after-address", frame -> 1 + frame[0]),
         cut("split-after-kind", frame -> 2 + frame[0]),
         cut("split-in-integer", frame -> 4 + frame[0]),
-        new Case(TRICKLING, "byte-by-byte", Rule.STREAM, StreamCases::byteByByte),
-        new Case(TRICKLING, "delayed-rest", Rule.STREAM, StreamCases::waitsForTheRest),
-        new Case(TRICKLING, "interleaved-connections", Rule.CONNECTIONS, StreamCases::interleaved));
+        new Case(TRICKLING, "byte-by-byte", Requirement.STREAM, StreamCases::byteByByte),
+        new Case(TRICKLING, "delayed-rest", Requirement.STREAM, StreamCases::waitsForTheRest),
+        new Case(TRICKLING, "interleaved-connections", Requirement.CONNECTIONS, StreamCases::interleaved));
   }
 
   private static Case cut(String id, ToIntFunction<byte[]> at) {
     return new Case(
         TRICKLING,
         id,
-        Rule.STREAM,
+        Requirement.STREAM,
         context -> {
           var update = context.nextUpdate();
           var frame = update.frame();

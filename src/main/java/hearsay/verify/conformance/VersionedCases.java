@@ -16,17 +16,17 @@ final class VersionedCases {
 
   static List<Case> all() {
     return List.of(
-        adopts("next-version", Rule.HIGHER_VERSION, 1),
-        adopts("much-higher-version", Rule.HIGHER_VERSION, 1_000),
+        adopts("next-version", Requirement.HIGHER_VERSION, 1),
+        adopts("much-higher-version", Requirement.HIGHER_VERSION, 1_000),
         refuses("lower-version", -1),
         refuses("same-version", 0),
-        new Case(COUNTING, "lower-value", Rule.HIGHER_VERSION, context -> adoptsValue(context, 0)),
-        new Case(COUNTING, "largest-value", Rule.UNSIGNED, context -> adoptsValue(context, -1)),
-        new Case(COUNTING, "adopts-pull", Rule.HIGHER_VERSION, VersionedCases::adoptsPullState),
-        new Case(COUNTING, "unsigned-version", Rule.UNSIGNED, VersionedCases::comparesUnsigned));
+        new Case(COUNTING, "lower-value", Requirement.HIGHER_VERSION, context -> adoptsValue(context, 0)),
+        new Case(COUNTING, "largest-value", Requirement.UNSIGNED, context -> adoptsValue(context, -1)),
+        new Case(COUNTING, "adopts-pull", Requirement.HIGHER_VERSION, VersionedCases::adoptsPullState),
+        new Case(COUNTING, "unsigned-version", Requirement.UNSIGNED, VersionedCases::comparesUnsigned));
   }
 
-  private static Case adopts(String id, Rule rule, int versions) {
+  private static Case adopts(String id, Requirement rule, int versions) {
     return new Case(
         COUNTING,
         id,
@@ -51,7 +51,7 @@ final class VersionedCases {
     return new Case(
         COUNTING,
         id,
-        Rule.HIGHER_VERSION,
+        Requirement.HIGHER_VERSION,
         context -> {
           var before = VersionedOracle.after(context.versioned().state(), 2);
           expectAdopted(context, before);

@@ -1,7 +1,7 @@
 package hearsay.verify.maelstrom;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.wal.WalSettings;
 import hearsay.engine.wal.WriteAheadLog;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ public final class MaelstromStorage {
     if (!dataDirectory.isAbsolute()) {
       warnings.accept(TEXTS.get("data.relative", directory.toString()));
     }
-    var log = WriteAheadLog.open(WalSettings.of(directory, node, CounterRule.PN));
+    var log = WriteAheadLog.open(WalSettings.of(directory, node, Rule.PN));
     if (log.recovery().actor().isPresent()) {
       warnings.accept(TEXTS.get("data.reused", directory.toString()));
     }

@@ -1,7 +1,7 @@
 package hearsay.verify.maelstrom;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.node.Effect;
 import hearsay.engine.node.Event;
@@ -36,7 +36,7 @@ final class Replica {
       Consumer<String> out,
       long nowNanos) {
     var actor = new ActorId(address.host(), random.nextLong());
-    var recovered = RecoveredState.none(CounterRule.PN);
+    var recovered = RecoveredState.none(Rule.PN);
     if (log != null) {
       var recovery = log.recovery();
       actor = recovery.actor().orElse(actor);
@@ -48,7 +48,7 @@ final class Replica {
         new NodeSettings(
             actor,
             address,
-            CounterRule.PN,
+            Rule.PN,
             gossip.syncIntervalNanos(),
             NodeSettings.DEFAULT_FANOUT,
             NodeSettings.DEFAULT_MAX_SYNC_PEERS,

@@ -1,7 +1,7 @@
 package hearsay.verify.simulation;
 
 import hearsay.base.text.Language;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.Topology;
@@ -43,7 +43,7 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
   public List<String> lines() {
     var settings = schedule.settings();
     var lines = new ArrayList<String>();
-    if (settings.rule() == CounterRule.PART0) {
+    if (settings.rule() == Rule.VERSIONED) {
       lines.add("Versioned counter");
       lines.add("Merge must preserve both states' updates, but here the highest version wins.");
     } else {
@@ -57,7 +57,7 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
     for (var step : steps) {
       lines.add("  " + (lines.size() - 2) + ". " + step);
     }
-    var then = settings.rule() == CounterRule.PART0 ? "Final status: " : "Result: ";
+    var then = settings.rule() == Rule.VERSIONED ? "Final status: " : "Result: ";
     // Incarnation numbers are irrelevant to these examples.
     lines.add(then + violation.text().replaceAll("#[0-9a-f]+", "") + ".");
     return lines;
@@ -67,14 +67,14 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
   public static Optional<Counterexample> find(InjectedBug bug) {
     return find(
         nodes ->
-            SimulationSettings.of(nodes, CounterRule.PN, bug == InjectedBug.HASTE, 1)
+            SimulationSettings.of(nodes, Rule.PN, bug == InjectedBug.EARLY_ACK, 1)
                 .with(Topology.MESH, bug));
   }
 
   /// Finds a minimal schedule in which the versioned counter loses an update even though the nodes
   /// are durable.
   public static Optional<Counterexample> ofVersioned() {
-    return find(nodes -> SimulationSettings.of(nodes, CounterRule.PART0, true, 1));
+    return find(nodes -> SimulationSettings.of(nodes, Rule.VERSIONED, true, 1));
   }
 
   private static Optional<Counterexample> find(IntFunction<SimulationSettings> settings) {
@@ -130,7 +130,7 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
       }
     }
     var schedule = new Schedule(settings, actions);
-    return (settings.rule() == CounterRule.PN
+    return (settings.rule() == Rule.PN
             ? Simulation.run(schedule).violation()
             : loss(schedule))
         .map(

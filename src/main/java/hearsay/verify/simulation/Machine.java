@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.Effect;
@@ -240,7 +240,7 @@ final class Machine {
   ///
   /// @param onReply receives the local outcome, which does not involve other replicas
   private void submit(long increments, long decrements, Consumer<Outcome> onReply) {
-    if (world.settings().rule() == CounterRule.PN) {
+    if (world.settings().rule() == Rule.PN) {
       pendingOperations.add(new Operation(new Tally(increments, decrements), onReply));
     } else {
       for (long i = 0; i < increments + decrements; i++) {
@@ -375,7 +375,7 @@ final class Machine {
   }
 
   private boolean persistsBeforeAck() {
-    return world.settings().isLogged() && world.settings().bug() != InjectedBug.HASTE;
+    return world.settings().isLogged() && world.settings().bug() != InjectedBug.EARLY_ACK;
   }
 
   private void observe(NodeObservation observation) {

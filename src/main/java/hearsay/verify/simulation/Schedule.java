@@ -1,6 +1,6 @@
 package hearsay.verify.simulation;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import java.util.Comparator;
 import java.util.List;
@@ -33,12 +33,12 @@ public record Schedule(SimulationSettings settings, List<Planned> actions) {
   /// @param rule the counter type, or null for a random one
   /// @param hasQuorums whether clients make quorum writes and reads, which need the PN-counter
   public record Constraints(
-      int minNodes, int maxNodes, @Nullable CounterRule rule, InjectedBug bug, boolean hasQuorums) {
+      int minNodes, int maxNodes, @Nullable Rule rule, InjectedBug bug, boolean hasQuorums) {
     public static final Constraints NONE = new Constraints(0, 0, null, InjectedBug.NONE);
     public static final Constraints QUORUMS = new Constraints(0, 0, null, InjectedBug.NONE, true);
 
     /// Creates constraints for schedules without quorum requests.
-    public Constraints(int minNodes, int maxNodes, @Nullable CounterRule rule, InjectedBug bug) {
+    public Constraints(int minNodes, int maxNodes, @Nullable Rule rule, InjectedBug bug) {
       this(minNodes, maxNodes, rule, bug, false);
     }
   }

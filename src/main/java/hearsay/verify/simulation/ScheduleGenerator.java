@@ -1,6 +1,6 @@
 package hearsay.verify.simulation;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Link;
@@ -52,10 +52,10 @@ final class ScheduleGenerator {
       count = random.nextInt(constraints.minNodes(), constraints.maxNodes() + 1);
     }
     var bug = constraints.bug();
-    var drawn = random.nextInt(8) == 0 ? CounterRule.PART0 : CounterRule.PN;
+    var drawn = random.nextInt(8) == 0 ? Rule.VERSIONED : Rule.PN;
     var rule = constraints.rule() != null ? constraints.rule() : drawn;
     if (bug != InjectedBug.NONE || constraints.hasQuorums()) {
-      rule = CounterRule.PN;
+      rule = Rule.PN;
     }
     boolean isLogged = random.nextBoolean();
     isLogged = bug.appliesTo(rule, isLogged) ? isLogged : !isLogged;
@@ -116,7 +116,7 @@ final class ScheduleGenerator {
   }
 
   private ScheduledAction operation() {
-    boolean isSingle = settings.rule() == CounterRule.PART0 || random.nextInt(4) > 0;
+    boolean isSingle = settings.rule() == Rule.VERSIONED || random.nextInt(4) > 0;
     long most = isSingle ? 1 : random.nextLong(1, 1_000_000_000);
     return random.nextInt(3) > 0
         ? new ScheduledAction.Operate(node(), most, 0)

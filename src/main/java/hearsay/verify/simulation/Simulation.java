@@ -1,7 +1,7 @@
 package hearsay.verify.simulation;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
@@ -129,7 +129,7 @@ public final class Simulation {
       if (links.size() < present * (present - 1)) {
         world.coverage().hit(CoveragePoint.FAR_APART);
       }
-      if (schedule.settings().rule() == CounterRule.PN) {
+      if (schedule.settings().rule() == Rule.PN) {
         lost = world.invariants().checkTotal(known, world.network().mergedState());
         world.quorums().checkConverged(world.network().mergedState().value().longValue());
         if (lost > 0) {
@@ -166,7 +166,7 @@ public final class Simulation {
 
   private void start() {
     var settings = schedule.settings();
-    if (settings.historicalActors() > 0 && settings.rule() == CounterRule.PN) {
+    if (settings.historicalActors() > 0 && settings.rule() == Rule.PN) {
       var historicalActors = new TreeMap<ActorId, Tally>();
       for (int i = 0; i < settings.historicalActors(); i++) {
         historicalActors.put(new ActorId("n0", i), new Tally(i + 1, i % 3));

@@ -2,7 +2,7 @@ package hearsay.verify.simulation;
 
 import static hearsay.base.contract.Contract.require;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
 import hearsay.journal.event.Topology;
@@ -21,7 +21,7 @@ public record SimulationSettings(
     long seed,
     int nodes,
     Topology topology,
-    CounterRule rule,
+    Rule rule,
     boolean isLogged,
     long hopNanos,
     long syncIntervalNanos,
@@ -39,7 +39,7 @@ public record SimulationSettings(
   }
 
   /// Returns settings for a fault-free mesh with the default gossip interval.
-  public static SimulationSettings of(int nodes, CounterRule rule, boolean isLogged, long seed) {
+  public static SimulationSettings of(int nodes, Rule rule, boolean isLogged, long seed) {
     return new SimulationSettings(
         seed,
         nodes,

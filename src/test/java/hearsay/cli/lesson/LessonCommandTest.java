@@ -9,7 +9,7 @@ import hearsay.cli.RootCommand;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.process.TinyEngine;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionFile;
@@ -131,7 +131,7 @@ class LessonCommandTest {
   void recordedSessionBecomesALessonThatRuns() throws IOException {
     var session = directory.resolve("done.hearsay");
     var file = directory.resolve("done.yaml").toString();
-    try (var cluster = Cluster.start(new ClusterSettings(2, CounterRule.PN, Topology.MESH, 0, 1))) {
+    try (var cluster = Cluster.start(new ClusterSettings(2, Rule.PN, Topology.MESH, 0, 1))) {
       cluster.operate("n1", 2).join();
       SessionFile.write(
           session, new Session(cluster.journal(), List.of(), Map.of(), 0), progress -> {});

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cli.RootCommand;
 import hearsay.cli.support.CommandTexts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionFile;
@@ -21,7 +21,7 @@ class AnimationOptionsTest {
   @Test
   void onlyAnimationsWarnThatAtDoesNotApply(@TempDir Path directory) throws IOException {
     var file = directory.resolve("run.hearsay");
-    var journal = Story.of(CounterRule.PN, "n1").spread(1);
+    var journal = Story.of(Rule.PN, "n1").spread(1);
     SessionFile.write(file, new Session(journal, List.of(), Map.of(), 0), _ -> {});
 
     for (var format : List.of("gif", "apng", "png")) {

@@ -12,7 +12,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import hearsay.cli.ExpectedText;
 import hearsay.cli.RootCommand;
 import hearsay.cli.support.CommandTexts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.RandomStory;
 import hearsay.journal.file.Session;
@@ -42,7 +42,7 @@ class ExportCommandTest {
   void record() throws IOException {
     var clock = new AtomicLong();
     var journal = new Journal(() -> clock.getAndAdd(1_000_000));
-    RandomStory.of(CounterRule.PN, 1, 300)
+    RandomStory.of(Rule.PN, 1, 300)
         .entries()
         .forEach(entry -> journal.append(entry.event()));
     session = directory.resolve("lesson.hearsay");

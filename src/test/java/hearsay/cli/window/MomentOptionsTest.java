@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.cli.ExpectedText;
 import hearsay.cli.RootCommand;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.RandomStory;
 import hearsay.journal.event.Topology;
@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
 /// A link to a moment is a command line.
 class MomentOptionsTest {
   private static final ClusterSettings USUAL =
-      new ClusterSettings(3, CounterRule.PN, Topology.MESH, 0, 1);
+      new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1);
 
   @TempDir private Path directory;
   private Path file;
@@ -56,7 +56,7 @@ class MomentOptionsTest {
   void record() throws IOException {
     file = directory.resolve("Ada's 1st lesson.hearsay");
     var journal = new Journal(System::nanoTime);
-    RandomStory.of(CounterRule.PN, 1, 300)
+    RandomStory.of(Rule.PN, 1, 300)
         .entries()
         .forEach(entry -> journal.append(entry.event()));
     SessionFile.write(file, new Session(journal, List.of(), Map.of(), 0), part -> {});

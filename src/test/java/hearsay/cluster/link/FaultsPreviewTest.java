@@ -5,7 +5,7 @@ import static hearsay.base.text.Wording.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.RecoveredState;
 import hearsay.engine.protocol.Message;
@@ -31,7 +31,7 @@ class FaultsPreviewTest {
     var names = new String[nodes];
     var snapshot =
         ClusterSnapshot.EMPTY.with(
-            entry(new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 0, 1, false)));
+            entry(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false)));
     for (var i = 0; i < nodes; i++) {
       names[i] = "n" + (i + 1);
       snapshot =
@@ -41,7 +41,7 @@ class FaultsPreviewTest {
                       names[i],
                       new PeerAddress("127.0.0.1", i + 1),
                       new ActorId(names[i], 1),
-                      RecoveredState.empty(CounterRule.PN),
+                      RecoveredState.empty(Rule.PN),
                       false)));
     }
     return snapshot.with(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
 import java.io.IOException;
@@ -61,7 +61,7 @@ class PartitionRewiringTest {
 
   private static Cluster partitioned(String topology) throws IOException {
     var cluster =
-        Cluster.start(new ClusterSettings(5, CounterRule.PN, Topology.parse(topology), 0, 1));
+        Cluster.start(new ClusterSettings(5, Rule.PN, Topology.parse(topology), 0, 1));
     cluster.steps().partition(List.of(Set.of("n1", "n2")), "Halves");
     return cluster;
   }

@@ -13,7 +13,7 @@ import hearsay.cluster.clock.Pace;
 import hearsay.cluster.link.Partitions;
 import hearsay.cluster.observe.FrameMatcher;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -96,7 +96,7 @@ class ClusterCommandsTest {
 
   @Test
   void nodesThatListenAndNeverStartedEndWithTheOthers() throws IOException {
-    var settings = new ClusterSettings(3, CounterRule.PN, Topology.MESH, 0, 1);
+    var settings = new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1);
     try (var clock = new ClusterClock(new Pace(0), Runnable::run)) {
       var journal = new Journal(clock::nowNanos);
       var members = new Members(settings, clock, journal, new FrameMatcher(journal));
@@ -115,7 +115,7 @@ class ClusterCommandsTest {
 
   @Test
   void theEndsOfANewLinkMeetWithoutWaitingForARound() throws IOException {
-    var line = new ClusterSettings(3, CounterRule.PN, Topology.LINE, 0, 1);
+    var line = new ClusterSettings(3, Rule.PN, Topology.LINE, 0, 1);
     try (var cluster = Cluster.start(line)) {
       cluster.time().pause();
 

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.io.IOException;
@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Test;
 class GuestTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
-  private static ClusterSettings settings(CounterRule rule) {
+  private static ClusterSettings settings(Rule rule) {
     return new ClusterSettings(2, rule, Topology.MESH, 0, 1)
         .withDiscovery(new DiscoveryChoice.Embedded(0));
   }
 
   @Test
   void aGuestIsSeenAsAStrangerAndHearsWhatAllHear() throws IOException {
-    try (var cluster = Cluster.start(settings(CounterRule.PART0))) {
+    try (var cluster = Cluster.start(settings(Rule.VERSIONED))) {
       cluster.startExternalNode();
       cluster.operate("n1", 3).join();
 
@@ -42,7 +42,7 @@ class GuestTest {
 
   @Test
   void aGuestIsNotAskedWhereItsRuleDoesNotCount() throws IOException {
-    try (var cluster = Cluster.start(settings(CounterRule.PN))) {
+    try (var cluster = Cluster.start(settings(Rule.PN))) {
       assertThatThrownBy(cluster::startExternalNode)
           .hasMessageContaining(CLUSTER.text("refused.rule"));
       assertThat(cluster.journal().latest().nodes()).hasSize(2);

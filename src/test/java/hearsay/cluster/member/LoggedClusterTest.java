@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import hearsay.base.text.Detail;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.runtime.Outcome;
 import hearsay.journal.event.JournalEvent;
@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LoggedClusterTest {
   private Cluster cluster;
 
-  private void start(int nodes, CounterRule rule) throws IOException {
+  private void start(int nodes, Rule rule) throws IOException {
     cluster = Cluster.start(new ClusterSettings(nodes, rule, Topology.MESH, 0, 1).withLog(true));
   }
 
@@ -73,7 +73,7 @@ class LoggedClusterTest {
 
   @ParameterizedTest
   @EnumSource
-  void whatAllAcknowledgedIsThereAfterAllCrashedAtOnce(CounterRule rule) throws IOException {
+  void whatAllAcknowledgedIsThereAfterAllCrashedAtOnce(Rule rule) throws IOException {
     start(3, rule);
     click("n1", 3);
     awaitConverged(cluster, 3);
@@ -91,7 +91,7 @@ class LoggedClusterTest {
 
   @Test
   void aNodeComesBackAsWhoItWasWithWhatItHadCounted() throws IOException {
-    start(3, CounterRule.PN);
+    start(3, Rule.PN);
     cluster.steps().sever(Set.copyOf(cluster.links()), "Cut all");
     click("n1", 4);
     var before = node("n1").actor();
@@ -116,7 +116,7 @@ class LoggedClusterTest {
 
   @Test
   void theCardOfARestartedNodeSaysWhatItsLogHeld() throws IOException {
-    start(1, CounterRule.PN);
+    start(1, Rule.PN);
     click("n1", 5);
 
     cluster.crash("n1");
@@ -128,7 +128,7 @@ class LoggedClusterTest {
 
   @ParameterizedTest
   @EnumSource
-  void aTornWriteIsDroppedAndNothingElse(CounterRule rule) throws IOException {
+  void aTornWriteIsDroppedAndNothingElse(Rule rule) throws IOException {
     start(1, rule);
     var segment = segment("n1");
     var empty = Files.readAllBytes(segment);
@@ -168,7 +168,7 @@ class LoggedClusterTest {
 
   @Test
   void aDamagedLogKeepsItsNodeDownAndDisturbsNobody() throws IOException {
-    start(2, CounterRule.PN);
+    start(2, Rule.PN);
     click("n1", 1);
     click("n1", 1);
     click("n1", 1);
@@ -191,7 +191,7 @@ class LoggedClusterTest {
 
   @Test
   void clicksFiredTogetherAreConcurrentAlthoughTheyWaitForTheDisk() throws IOException {
-    start(4, CounterRule.PN);
+    start(4, Rule.PN);
     click("n1", 1);
     awaitConverged(cluster, 1);
     var amounts = new LinkedHashMap<String, Long>();
@@ -209,7 +209,7 @@ class LoggedClusterTest {
 
   @Test
   void aRemovedNodesLogIsDeletedAndSoAreAllWhenTheClusterCloses() throws IOException {
-    start(3, CounterRule.PN);
+    start(3, Rule.PN);
     click("n2", 1);
     awaitConverged(cluster, 1);
     var root = log("n1").getParent();
@@ -227,7 +227,7 @@ class LoggedClusterTest {
 
   @Test
   void whatARemovedNodeAloneKnewIsLost() throws IOException {
-    start(2, CounterRule.PN);
+    start(2, Rule.PN);
     cluster.steps().sever(Set.of(new Link("n1", "n2"), new Link("n2", "n1")), "Cut");
     click("n2", 2);
 
@@ -242,7 +242,7 @@ class LoggedClusterTest {
 
   @Test
   void logsTakeAHundredNodesNoTimeToClose() throws IOException {
-    start(100, CounterRule.PN);
+    start(100, Rule.PN);
     List.copyOf(cluster.nodes()).forEach(name -> click(name, 1));
     awaitConverged(cluster, 100);
 
@@ -255,7 +255,7 @@ class LoggedClusterTest {
 
   @Test
   void namesOfLogsAreNamesOfNodes() throws IOException {
-    start(2, CounterRule.PN);
+    start(2, Rule.PN);
 
     try (var directories = Files.list(log("n1").getParent())) {
       assertThat(directories.map(path -> path.getFileName().toString()).collect(Collectors.toSet()))
@@ -265,7 +265,7 @@ class LoggedClusterTest {
 
   @ParameterizedTest
   @EnumSource
-  void theJournalTellsOfEveryRecordBeforeTheNodeShowsIt(CounterRule rule) throws IOException {
+  void theJournalTellsOfEveryRecordBeforeTheNodeShowsIt(Rule rule) throws IOException {
     start(2, rule);
 
     click("n1", 2);

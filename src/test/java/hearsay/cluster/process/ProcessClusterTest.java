@@ -10,7 +10,7 @@ import static org.awaitility.Awaitility.await;
 import hearsay.cluster.Engine;
 import hearsay.cluster.link.LinkEditor;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.runtime.Outcome;
@@ -110,7 +110,7 @@ class ProcessClusterTest {
     assertThatThrownBy(() -> cluster.asCluster().time())
         .hasMessage(CLUSTER.text("refused.engine", "Tiny 1"));
     assertThatThrownBy(
-            () -> cluster.startAnother(ClusterSettings.of(1).withRule(CounterRule.PART0)))
+            () -> cluster.startAnother(ClusterSettings.of(1).withRule(Rule.VERSIONED)))
         .hasMessage(PROCESS.text("rule", "Tiny 1"));
     assertThatThrownBy(() -> cluster.withOptions(Map.of("speed", "high")))
         .hasMessage("Tiny 1 has no setting 'speed'; available settings: mood");
@@ -155,7 +155,7 @@ class ProcessClusterTest {
         .map(entry -> entry.event())
         .filter(JournalEvent.FrameDelivered.class::isInstance)
         .map(JournalEvent.FrameDelivered.class::cast)
-        .filter(frame -> frame.reception() == Reception.TAUGHT)
+        .filter(frame -> frame.reception() == Reception.CHANGED)
         .collect(Collectors.toList());
   }
 }

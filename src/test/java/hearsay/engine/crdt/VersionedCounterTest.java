@@ -13,7 +13,7 @@ class VersionedCounterTest {
     var state = VersionedCounter.ZERO.increment().increment().decrement();
 
     assertThat(state).isEqualTo(new VersionedCounter(3, 1));
-    assertThat(state.rule()).isEqualTo(CounterRule.PART0);
+    assertThat(state.rule()).isEqualTo(Rule.VERSIONED);
   }
 
   @Test

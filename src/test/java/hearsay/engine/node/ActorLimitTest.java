@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.peer.Reception;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ActorLimitTest {
   private static final ActorId LATE = new ActorId("late", 1);
 
-  private final NodeCore node = Nodes.node(CounterRule.PN, 2);
+  private final NodeCore node = Nodes.node(Rule.PN, 2);
 
   @BeforeEach
   void fillWithInventedActors() {
@@ -48,7 +48,7 @@ class ActorLimitTest {
 
     var fact = hear(sent);
 
-    assertThat(fact.reception()).isEqualTo(Reception.TAUGHT);
+    assertThat(fact.reception()).isEqualTo(Reception.CHANGED);
     assertThat(fact.reason()).isEqualTo(Detail.of("full", 16384));
     assertThat(state().tally(known)).isEqualTo(new Tally(9, 9));
     assertThat(state().tally(LATE)).isEqualTo(Tally.ZERO);

@@ -6,7 +6,7 @@ import static hearsay.engine.node.Nodes.sentTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.PnCounterBuilder;
 import hearsay.engine.crdt.Tally;
@@ -81,7 +81,7 @@ class AgreementsTest {
   /// Node 1, which knows this much, as its peer 2 does.
   private static NodeCore nodeThatAgreed(PnCounter state) {
     var memory = new RecoveredState(state, RecoveredState.Kind.NONE);
-    var node = new NodeCore(Nodes.settings(1, CounterRule.PN).with(memory), new Random(7), 0);
+    var node = new NodeCore(Nodes.settings(1, Rule.PN).with(memory), new Random(7), 0);
     node.step(new Event.PeersLearned(List.of(address(2))), 0);
     node.step(digest(state), 0);
     return node;

@@ -4,7 +4,7 @@ import static hearsay.engine.node.Nodes.INTERVAL;
 import static hearsay.engine.node.Nodes.MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.protocol.Codec;
 import hearsay.engine.protocol.Frame;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BigClusterTest {
   @Test
   void aHundredNodesInAMeshAgreeWithinRoundsAndThenByATree() {
-    var cluster = new SimulatedCluster(CounterRule.PN, 100, 1);
+    var cluster = new SimulatedCluster(Rule.PN, 100, 1);
     cluster.run(10 * INTERVAL);
 
     cluster.operate(5, 1, 0);
@@ -47,7 +47,7 @@ class BigClusterTest {
     var links = randomLinks(1_000, 4_000, 3);
     var cluster =
         new SimulatedCluster(
-            CounterRule.PN, 1_000, 2, (a, b) -> links.contains(new Link(a, b).sorted()));
+            Rule.PN, 1_000, 2, (a, b) -> links.contains(new Link(a, b).sorted()));
     cluster.run(10 * INTERVAL);
 
     cluster.operate(5, 1, 0);
@@ -94,7 +94,7 @@ class BigClusterTest {
     var links = randomLinks(300, 1_200, seed);
     var cluster =
         new SimulatedCluster(
-            CounterRule.PN, 300, seed, (a, b) -> links.contains(new Link(a, b).sorted()));
+            Rule.PN, 300, seed, (a, b) -> links.contains(new Link(a, b).sorted()));
     cluster.run(10 * INTERVAL);
     cluster.resetCounts();
     return cluster;
@@ -115,7 +115,7 @@ class BigClusterTest {
   @Test
   @Tag("long")
   void aThousandNodesInAMeshAgreeThroughTheirViews() {
-    var cluster = new SimulatedCluster(CounterRule.PN, 1_000, 4);
+    var cluster = new SimulatedCluster(Rule.PN, 1_000, 4);
     cluster.run(10 * INTERVAL);
 
     for (int i = 1; i <= 10; i++) {
@@ -131,7 +131,7 @@ class BigClusterTest {
   @ValueSource(longs = {1, 2, 3})
   @Tag("long")
   void whileEverybodyClicksNobodySpeaksToMorePeersThanItHasConnections(long seed) {
-    var cluster = new SimulatedCluster(CounterRule.PN, 100, seed);
+    var cluster = new SimulatedCluster(Rule.PN, 100, seed);
     cluster.run(10 * INTERVAL);
     cluster.resetCounts();
 
@@ -152,7 +152,7 @@ class BigClusterTest {
   @ValueSource(longs = {1, 2, 3})
   @Tag("long")
   void everyPairMeetsInTime(long seed) {
-    var cluster = new SimulatedCluster(CounterRule.PN, 30, seed);
+    var cluster = new SimulatedCluster(Rule.PN, 30, seed);
 
     cluster.run(8_000 * INTERVAL);
 
@@ -164,7 +164,7 @@ class BigClusterTest {
   @ParameterizedTest(name = "links are announced: {0}")
   @ValueSource(booleans = {true, false})
   void halvesWhoseViewsFellApartMeetAgain(boolean isAnnounced) {
-    var cluster = new SimulatedCluster(CounterRule.PN, 60, 5);
+    var cluster = new SimulatedCluster(Rule.PN, 60, 5);
     cluster.announcesOpenedLinks = isAnnounced;
     cluster.run(5 * INTERVAL);
     cluster.split(30);
@@ -188,7 +188,7 @@ class BigClusterTest {
   @Tag("long")
   void whomNewsMissedOnItsSideOfACutLearnsItByItsNextRound(int intervals) {
     for (long seed = 1; seed <= 15; seed++) {
-      var cluster = new SimulatedCluster(CounterRule.PN, 60, seed);
+      var cluster = new SimulatedCluster(Rule.PN, 60, seed);
       cluster.run(40 * INTERVAL);
       cluster.split(30);
       cluster.run(intervals * INTERVAL);
@@ -204,7 +204,7 @@ class BigClusterTest {
 
   @Test
   void aHealedLinkOfManyDoesNotMakeEverybodySpeakToEverybody() {
-    var cluster = new SimulatedCluster(CounterRule.PN, 100, 6);
+    var cluster = new SimulatedCluster(Rule.PN, 100, 6);
     cluster.run(5 * INTERVAL);
     cluster.split(50);
     cluster.run(20 * INTERVAL);

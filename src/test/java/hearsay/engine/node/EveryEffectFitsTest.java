@@ -7,7 +7,7 @@ import static hearsay.engine.node.Nodes.addresses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.PnCounterBuilder;
 import hearsay.engine.crdt.Tally;
@@ -44,7 +44,7 @@ class EveryEffectFitsTest {
   void everyMessageThatANodeSendsFitsInAFrameAndComesBack(long seed) {
     random = new Random(seed);
     names = names(seed % 3 == 0 ? "x" : "x".repeat(ActorId.MAX_NAME_BYTES));
-    var core = Nodes.node(CounterRule.PN, 5);
+    var core = Nodes.node(Rule.PN, 5);
 
     long nowNanos = 0;
     for (int i = 0; i < EVENTS; i++) {

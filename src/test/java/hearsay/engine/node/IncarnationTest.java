@@ -10,7 +10,7 @@ import static hearsay.engine.node.Nodes.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.protocol.Message;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /// Nodes that hear more of their own actor than they know.
 class IncarnationTest {
   private static NodeCore node(PnCounter remembered, RecoveredState.Kind kind) {
-    var settings = settings(1, CounterRule.PN).with(new RecoveredState(remembered, kind));
+    var settings = settings(1, Rule.PN).with(new RecoveredState(remembered, kind));
     var core = new NodeCore(settings, new Random(7), 0);
     core.step(new Event.PeersLearned(addresses(2, 3)), 0);
     return core;

@@ -13,7 +13,7 @@ import static hearsay.engine.node.Nodes.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /// One node under the PN rule, and what both rules share.
 class NodeCoreTest {
-  private final NodeCore core = node(CounterRule.PN, 4);
+  private final NodeCore core = node(Rule.PN, 4);
 
   @Test
   void anOperationIsPublishedThenSentThenAcknowledged() {
@@ -83,7 +83,7 @@ class NodeCoreTest {
     var echo = receive(2, delta);
 
     assertThat(sends(first)).extracting(Effect.Send::to).containsExactly(address(3), address(4));
-    assertThat(reception(first)).isEqualTo(Reception.TAUGHT);
+    assertThat(reception(first)).isEqualTo(Reception.CHANGED);
     assertThat(sends(repeat))
         .containsExactly(new Effect.Send(address(3), new Message.Prune(List.of(actor(2)))));
     assertThat(reception(repeat)).isEqualTo(Reception.KNEW);
@@ -163,7 +163,7 @@ class NodeCoreTest {
         .containsExactly(
             new Message.State(PnCounter.of(actor(1), new Tally(1, 0))),
             new Message.Graft(List.of(actor(4))));
-    assertThat(reception(effects)).isEqualTo(Reception.TAUGHT);
+    assertThat(reception(effects)).isEqualTo(Reception.CHANGED);
     assertThat(facts(NodeObservation.TreeChanged.class, effects))
         .contains(new NodeObservation.TreeChanged(address(4), List.of(actor(1)), true));
     assertThat(core.state().value()).isEqualTo(BigInteger.valueOf(6));
@@ -223,7 +223,7 @@ class NodeCoreTest {
         List.of(
             new Event.ConnectionLost(address(9)),
             new Event.PeerUnreachable(address(9), "refused"))) {
-      var alone = node(CounterRule.PN, 1);
+      var alone = node(Rule.PN, 1);
       var hello = new Event.FrameReceived(address(9), new Message.Graft(List.of()));
       alone.step(hello, 0);
       alone.step(hello, 0);
@@ -263,7 +263,7 @@ class NodeCoreTest {
 
   @Test
   void aStartingNodeAsksOnePeerAtOnceAndRoundsSoon() {
-    var fresh = new NodeCore(settings(1, CounterRule.PN), new Random(1), 0);
+    var fresh = new NodeCore(settings(1, Rule.PN), new Random(1), 0);
 
     var effects = fresh.step(new Event.PeersLearned(addresses(1, 5)), 0);
 
@@ -275,7 +275,7 @@ class NodeCoreTest {
 
   @Test
   void aNodeWithoutPeersNeverWakes() {
-    assertThat(node(CounterRule.PN, 1).nextWakeNanos()).isEqualTo(Long.MAX_VALUE);
+    assertThat(node(Rule.PN, 1).nextWakeNanos()).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test
@@ -331,7 +331,7 @@ class NodeCoreTest {
 
   @Test
   void whoTakesThePlaceOfALostPeerIsAskedWhetherItLacksWhatThatOneMissed() {
-    var large = node(CounterRule.PN, 40);
+    var large = node(Rule.PN, 40);
     var told = sends(large.step(new Event.Operate(1, 0), MILLIS)).stream().map(Effect.Send::to);
 
     var effects =

@@ -1,7 +1,7 @@
 package hearsay.engine.node;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.peer.Peer;
 import hearsay.engine.node.peer.PeerTable;
 import hearsay.engine.node.peer.Provenance;
@@ -39,12 +39,12 @@ public final class Nodes {
     return new ActorId("n" + i, i);
   }
 
-  public static NodeSettings settings(int i, CounterRule rule) {
+  public static NodeSettings settings(int i, Rule rule) {
     return NodeSettings.of(actor(i), address(i), rule);
   }
 
   /// Node 1 at time 0, with peers 2 to `size`, as quiet as a node is after its start.
-  public static NodeCore node(CounterRule rule, int size) {
+  public static NodeCore node(Rule rule, int size) {
     var core = new NodeCore(settings(1, rule), new Random(7), 0);
     if (size > 1) {
       core.step(new Event.PeersLearned(addresses(2, size)), 0);

@@ -4,7 +4,7 @@ import static hearsay.engine.node.Nodes.INTERVAL;
 import static hearsay.engine.node.Nodes.MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.protocol.MessageKind;
 import java.math.BigInteger;
@@ -34,7 +34,7 @@ class OneWayTest {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
   void newsHeardFromOthersIsPassedOnOverALinkOpenOneWay(long seed) {
     // 3 and 1 hear each other; 2 hears 1 only, and nobody hears 2.
-    var cluster = new SimulatedCluster(CounterRule.PN, 3, seed, (a, b) -> a + b != 5);
+    var cluster = new SimulatedCluster(Rule.PN, 3, seed, (a, b) -> a + b != 5);
     cluster.loss = 0.3;
     cluster.cut(2, 1);
     cluster.run(10 * SECOND);
@@ -48,7 +48,7 @@ class OneWayTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
   void aLinkThatLosesAllOneWayUnnoticedIsNoHindrance(long seed) {
-    var cluster = new SimulatedCluster(CounterRule.PN, 2, seed);
+    var cluster = new SimulatedCluster(Rule.PN, 2, seed);
     cluster.announcesUnreachablePeers = false;
     cluster.announcesOpenedLinks = false;
     cluster.cut(1, 2);
@@ -82,7 +82,7 @@ class OneWayTest {
 
   @Test
   void aPeerThatAnswersIsToldNothingUnasked() {
-    var cluster = new SimulatedCluster(CounterRule.PN, 4, 12);
+    var cluster = new SimulatedCluster(Rule.PN, 4, 12);
     cluster.run(SECOND);
 
     cluster.operate(1, 2, 0);
@@ -93,7 +93,7 @@ class OneWayTest {
 
   /// Node 1 is cut off from all others, both ways, for so long that they gave each other up.
   private static SimulatedCluster isolated(int size, long seed) {
-    var cluster = new SimulatedCluster(CounterRule.PN, size, seed);
+    var cluster = new SimulatedCluster(Rule.PN, size, seed);
     cluster.run(SECOND);
     cluster.split(1);
     cluster.run(10 * SECOND);

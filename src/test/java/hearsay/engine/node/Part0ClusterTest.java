@@ -3,7 +3,7 @@ package hearsay.engine.node;
 import static hearsay.engine.node.Nodes.MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ class Part0ClusterTest {
 
   @Test
   void operationsOneAfterTheOtherAreAllCounted() {
-    var cluster = new SimulatedCluster(CounterRule.PART0, 5, 1);
+    var cluster = new SimulatedCluster(Rule.VERSIONED, 5, 1);
 
     for (int i = 0; i < 10; i++) {
       cluster.operate(1 + i % 5, 1, 0);
@@ -29,7 +29,7 @@ class Part0ClusterTest {
 
   @Test
   void ofTwoConcurrentIncrementsOneIsLost() {
-    var cluster = new SimulatedCluster(CounterRule.PART0, 5, 2);
+    var cluster = new SimulatedCluster(Rule.VERSIONED, 5, 2);
 
     cluster.operate(1, 1, 0);
     cluster.operate(2, 1, 0);
@@ -41,7 +41,7 @@ class Part0ClusterTest {
 
   @Test
   void aConcurrentIncrementAndDecrementLeaveOneVersionWithTwoCountersForGood() {
-    var cluster = new SimulatedCluster(CounterRule.PART0, 2, 3);
+    var cluster = new SimulatedCluster(Rule.VERSIONED, 2, 3);
     cluster.operate(1, 1, 0);
     cluster.run(SECOND);
 
@@ -57,7 +57,7 @@ class Part0ClusterTest {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
   void afterAHealAllNodesReachTheHighestVersion(long seed) {
     var random = new Random(seed);
-    var cluster = new SimulatedCluster(CounterRule.PART0, 6, seed);
+    var cluster = new SimulatedCluster(Rule.VERSIONED, 6, seed);
     cluster.loss = 0.2;
     cluster.announcesOpenedLinks = random.nextBoolean();
 

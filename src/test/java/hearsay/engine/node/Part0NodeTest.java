@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.contract.ContractViolation;
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.peer.Reception;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /// One node under the Part 0 rule.
 class Part0NodeTest {
-  private final NodeCore core = node(CounterRule.PART0, 3);
+  private final NodeCore core = node(Rule.VERSIONED, 3);
 
   @Test
   void anOperationIsPushedToAllPeersThenAcknowledged() {
@@ -57,7 +57,7 @@ class Part0NodeTest {
     var push = new Message.Push(new VersionedCounter(5, 9));
     assertThat(sends(effects))
         .containsExactly(new Effect.Send(address(2), push), new Effect.Send(address(3), push));
-    assertThat(handled(effects).reception()).isEqualTo(Reception.TAUGHT);
+    assertThat(handled(effects).reception()).isEqualTo(Reception.CHANGED);
   }
 
   @Test
@@ -109,7 +109,7 @@ class Part0NodeTest {
 
     var effects = receive(new Message.Push(new VersionedCounter(Integer.MIN_VALUE, 2)));
 
-    assertThat(handled(effects).reception()).isEqualTo(Reception.TAUGHT);
+    assertThat(handled(effects).reception()).isEqualTo(Reception.CHANGED);
   }
 
   @Test

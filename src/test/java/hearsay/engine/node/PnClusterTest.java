@@ -4,7 +4,7 @@ import static hearsay.engine.node.Nodes.INTERVAL;
 import static hearsay.engine.node.Nodes.MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.protocol.MessageKind;
 import java.math.BigInteger;
@@ -16,7 +16,7 @@ class PnClusterTest {
 
   @Test
   void oneOperationReachesAllWithoutARound() {
-    var cluster = new SimulatedCluster(CounterRule.PN, 10, 1);
+    var cluster = new SimulatedCluster(Rule.PN, 10, 1);
     cluster.run(SECOND);
 
     cluster.operate(3, 1, 0);
@@ -28,7 +28,7 @@ class PnClusterTest {
 
   @Test
   void aWarmTreeCarriesAnOperationWithOneDeltaForEachOtherNode() {
-    var cluster = new SimulatedCluster(CounterRule.PN, 10, 2);
+    var cluster = new SimulatedCluster(Rule.PN, 10, 2);
     warmUp(cluster);
 
     cluster.resetCounts();
@@ -42,7 +42,7 @@ class PnClusterTest {
 
   @Test
   void aCutTreeFindsAWayAroundAndIsLeanAgain() {
-    var cluster = new SimulatedCluster(CounterRule.PN, 10, 3);
+    var cluster = new SimulatedCluster(Rule.PN, 10, 3);
     warmUp(cluster);
 
     cluster.cut(1, 4);
@@ -69,7 +69,7 @@ class PnClusterTest {
   }
 
   private static void assertRepairedAndGrafted(int deaf) {
-    var cluster = new SimulatedCluster(CounterRule.PN, 10, 4);
+    var cluster = new SimulatedCluster(Rule.PN, 10, 4);
     warmUp(cluster);
 
     cluster.cut(1, deaf);
@@ -108,7 +108,7 @@ class PnClusterTest {
 
   @Test
   void silentLinksAreFoundOutByUnansweredDigests() {
-    var cluster = new SimulatedCluster(CounterRule.PN, 4, 7);
+    var cluster = new SimulatedCluster(Rule.PN, 4, 7);
     cluster.announcesUnreachablePeers = false;
     cluster.run(SECOND);
 
@@ -120,7 +120,7 @@ class PnClusterTest {
 
   @Test
   void anIdleClusterGrowsQuietAndStaysWhole() {
-    var cluster = new SimulatedCluster(CounterRule.PN, 10, 8);
+    var cluster = new SimulatedCluster(Rule.PN, 10, 8);
     warmUp(cluster);
     cluster.run(10 * SECOND);
 
@@ -135,7 +135,7 @@ class PnClusterTest {
 
   @Test
   void aSustainedStreamOfOneWriterIsCheap() {
-    var cluster = new SimulatedCluster(CounterRule.PN, 10, 9);
+    var cluster = new SimulatedCluster(Rule.PN, 10, 9);
     warmUp(cluster);
 
     cluster.resetCounts();
@@ -149,7 +149,7 @@ class PnClusterTest {
 
   @Test
   void aSustainedStreamOfAllWritersIsCheap() {
-    var cluster = new SimulatedCluster(CounterRule.PN, 10, 10);
+    var cluster = new SimulatedCluster(Rule.PN, 10, 10);
     warmUp(cluster);
 
     cluster.resetCounts();
@@ -163,7 +163,7 @@ class PnClusterTest {
 
   @Test
   void aBurstOnAllNodesIsOverSoon() {
-    var cluster = new SimulatedCluster(CounterRule.PN, 10, 12);
+    var cluster = new SimulatedCluster(Rule.PN, 10, 12);
     cluster.run(SECOND);
 
     long startNanos = cluster.nowNanos;
@@ -181,7 +181,7 @@ class PnClusterTest {
 
   @Test
   void oneWayLinksStillCarryNewsTheirWay() {
-    var cluster = new SimulatedCluster(CounterRule.PN, 2, 13);
+    var cluster = new SimulatedCluster(Rule.PN, 2, 13);
     cluster.run(SECOND);
 
     cluster.cut(1, 2);
@@ -197,7 +197,7 @@ class PnClusterTest {
 
   @Test
   void aRestartedNodeIsFilledAtOnce() {
-    var cluster = new SimulatedCluster(CounterRule.PN, 5, 11);
+    var cluster = new SimulatedCluster(Rule.PN, 5, 11);
     warmUp(cluster);
 
     cluster.crash(2);
@@ -222,7 +222,7 @@ class PnClusterTest {
   /// Ten nodes in two halves with an operation in each, kept apart until each half gave the other
   /// up.
   private static SimulatedCluster apart(long seed) {
-    var cluster = new SimulatedCluster(CounterRule.PN, 10, seed);
+    var cluster = new SimulatedCluster(Rule.PN, 10, seed);
     cluster.run(SECOND);
     cluster.split(5);
     cluster.operate(1, 1, 0);

@@ -3,7 +3,7 @@ package hearsay.engine.node;
 import static hearsay.engine.node.Nodes.MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import java.util.List;
@@ -21,7 +21,7 @@ class PnConvergenceTest {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
   void whateverHappenedAHealedClusterEndsAtTheAcknowledgedTotal(long seed) {
     var random = new Random(seed);
-    var cluster = new SimulatedCluster(CounterRule.PN, 2 + random.nextInt(9), seed);
+    var cluster = new SimulatedCluster(Rule.PN, 2 + random.nextInt(9), seed);
     cluster.announcesOpenedLinks = random.nextBoolean();
     cluster.announcesUnreachablePeers = random.nextBoolean();
     cluster.loss = random.nextInt(4) * 0.15;
@@ -49,7 +49,7 @@ class PnConvergenceTest {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
   void crashesLoseOnlyWhatNoSurvivorHadHeard(long seed) {
     var random = new Random(seed);
-    var cluster = new SimulatedCluster(CounterRule.PN, 3 + random.nextInt(6), seed);
+    var cluster = new SimulatedCluster(Rule.PN, 3 + random.nextInt(6), seed);
 
     for (int i = 0; i < 200; i++) {
       int node = 1 + random.nextInt(cluster.size());
@@ -84,7 +84,7 @@ class PnConvergenceTest {
 
   private static List<String> traceOf(long seed) {
     var random = new Random(seed);
-    var cluster = new SimulatedCluster(CounterRule.PN, 6, seed);
+    var cluster = new SimulatedCluster(Rule.PN, 6, seed);
     cluster.isTracing = true;
     cluster.loss = 0.1;
     for (int i = 0; i < 100; i++) {

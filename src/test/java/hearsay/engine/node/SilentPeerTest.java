@@ -5,7 +5,7 @@ import static hearsay.engine.node.Nodes.node;
 import static hearsay.engine.node.Nodes.sends;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.node.peer.PeerStatus;
 import hearsay.engine.protocol.Message;
@@ -28,7 +28,7 @@ class SilentPeerTest {
   /// A one-way cut must not make the other way dial for ever.
   @ParameterizedTest
   @EnumSource
-  void theConnectionToAPeerThatStoppedAnsweringIsClosedOnce(CounterRule rule) {
+  void theConnectionToAPeerThatStoppedAnsweringIsClosedOnce(Rule rule) {
     var core = node(rule, 3);
 
     assertThat(silence(core, 200))
@@ -40,7 +40,7 @@ class SilentPeerTest {
   /// Who is silent may still hear; where no dial gets through, nobody does.
   @Test
   void onlyASilentPeerThatCanBeReachedIsToldTheStateUnasked() {
-    var core = node(CounterRule.PN, 3);
+    var core = node(Rule.PN, 3);
     core.step(new Event.Operate(1, 0), 0);
     core.step(new Event.PeerUnreachable(address(2), "refused"), 0);
     var told = new ArrayList<Effect.Send>();
@@ -57,7 +57,7 @@ class SilentPeerTest {
 
   @Test
   void whoHasNobodyLeftAsksInEachRoundWhetherSomebodyIsBack() {
-    var core = node(CounterRule.PN, 3);
+    var core = node(Rule.PN, 3);
     silence(core, 100);
 
     assertThat(sends(silence(core, 10))).hasSizeGreaterThanOrEqualTo(10);
@@ -65,7 +65,7 @@ class SilentPeerTest {
 
   @Test
   void twoNamesOfOnePeerAreOneUnlessBothSpeak() {
-    var core = node(CounterRule.PN, 3);
+    var core = node(Rule.PN, 3);
 
     core.step(new Event.PeerRenamed(address(2), address(9)), 0);
     core.step(new Event.PeerRenamed(address(3), address(1)), 0);

@@ -3,7 +3,7 @@ package hearsay.engine.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
@@ -69,7 +69,7 @@ public final class SimulatedCluster {
 
   private record Hop(int from, int to) {}
 
-  private final CounterRule rule;
+  private final Rule rule;
   private final Random random;
   private final Map<Integer, SimulatedNode> alive = new HashMap<>();
   private final Map<Integer, List<PeerAddress>> neighbours = new HashMap<>();
@@ -85,22 +85,22 @@ public final class SimulatedCluster {
   private final Agenda agenda = new Agenda();
 
   /// A full mesh of `size` nodes, started at time 0.
-  public SimulatedCluster(CounterRule rule, int size, long seed) {
+  public SimulatedCluster(Rule rule, int size, long seed) {
     this(rule, size, seed, (a, b) -> true);
   }
 
   /// A full mesh of nodes with logs.
   static SimulatedCluster logged(int size, long seed) {
-    return new SimulatedCluster(CounterRule.PN, size, seed, (a, b) -> true, true);
+    return new SimulatedCluster(Rule.PN, size, seed, (a, b) -> true, true);
   }
 
   /// Nodes 1 to `size`, started at time 0; the peers of a node are those it is linked to.
-  SimulatedCluster(CounterRule rule, int size, long seed, BiPredicate<Integer, Integer> isLinked) {
+  SimulatedCluster(Rule rule, int size, long seed, BiPredicate<Integer, Integer> isLinked) {
     this(rule, size, seed, isLinked, false);
   }
 
   private SimulatedCluster(
-      CounterRule rule,
+      Rule rule,
       int size,
       long seed,
       BiPredicate<Integer, Integer> isLinked,

@@ -7,7 +7,7 @@ import static hearsay.engine.node.Nodes.sends;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.PnCounterBuilder;
 import hearsay.engine.crdt.Tally;
@@ -26,7 +26,7 @@ class StalemateTest {
   private int entriesSent;
 
   private static NodeCore full(int node) {
-    var core = new NodeCore(Nodes.settings(node, CounterRule.PN), new Random(node), 0);
+    var core = new NodeCore(Nodes.settings(node, Rule.PN), new Random(node), 0);
     var invented = new PnCounterBuilder(ActorLimit.MAX_ACTORS);
     invented.add(SHARED, 1, 0);
     for (int i = 1; i < ActorLimit.MAX_ACTORS; i++) {

@@ -20,7 +20,7 @@ final class StepInvariants {
     for (var fact : handled) {
       assertThat(fact.before()).isSameAs(before);
       assertThat(fact.after()).isSameAs(after);
-      assertThat(fact.reception() == Reception.TAUGHT).isEqualTo(before != after);
+      assertThat(fact.reception() == Reception.CHANGED).isEqualTo(before != after);
     }
     assertThat(after.version())
         .as("the version never falls")

@@ -4,7 +4,7 @@ import static hearsay.engine.node.Nodes.INTERVAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.protocol.Message;
@@ -57,7 +57,7 @@ class StrangersClaimsTest {
     var memory = new RecoveredState(PnCounter.empty(), kind, true);
     var nodes =
         IntStream.rangeClosed(1, NODES)
-            .mapToObj(i -> Nodes.settings(i, CounterRule.PN).with(memory))
+            .mapToObj(i -> Nodes.settings(i, Rule.PN).with(memory))
             .map(settings -> new NodeCore(settings, new Random(random.nextLong()), 0))
             .toList();
     var cluster = new Neighbours(nodes, (node, effects) -> {});

@@ -4,7 +4,7 @@ import static hearsay.engine.node.Nodes.INTERVAL;
 import static hearsay.engine.node.Nodes.MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,7 +67,7 @@ class ToldOneWayTest {
   }
 
   private static SimulatedCluster toldOfTheFirst(int size, long seed) {
-    return new SimulatedCluster(CounterRule.PN, size, seed, (node, other) -> other == 1);
+    return new SimulatedCluster(Rule.PN, size, seed, (node, other) -> other == 1);
   }
 
   private static boolean isAlike(SimulatedCluster cluster, int one, int other) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.node.NodeSettings;
 import hearsay.engine.node.RecoveredState;
@@ -18,7 +18,7 @@ class ClosedLogTest {
     var log = new StubLog();
     log.answer = Log.Appended.NotWritten.CLOSED;
     var settings =
-        NodeSettings.of(new ActorId("n1", 1), RecordingTransport.ADDRESS, CounterRule.PN)
+        NodeSettings.of(new ActorId("n1", 1), RecordingTransport.ADDRESS, Rule.PN)
             .with(new RecoveredState(PnCounter.empty(), RecoveredState.Kind.LOG));
     try (var runner =
         NodeRunner.start(

@@ -3,7 +3,7 @@ package hearsay.engine.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.net.transport.FrameId;
@@ -43,7 +43,7 @@ class FloodedNodeTest {
     var transport = new RecordingTransport();
     var watch = new Watch();
     var settings =
-        NodeSettings.of(new ActorId("n1", 1), RecordingTransport.ADDRESS, CounterRule.PN);
+        NodeSettings.of(new ActorId("n1", 1), RecordingTransport.ADDRESS, Rule.PN);
     try (var runner =
         NodeRunner.start(settings, List.of(), transport, new SteppedClock(), watch, 1)) {
       Thread.startVirtualThread(() -> transport.bring(1, NEWS));

@@ -3,7 +3,7 @@ package hearsay.engine.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.node.Effect;
 import hearsay.engine.node.Event;
@@ -154,13 +154,13 @@ class LogStormTest {
     private void start() {
       log =
           WriteAheadLog.open(
-              new WalSettings(home, name, CounterRule.PN, WalSettings.MIN_SEGMENT_BYTES), disk);
+              new WalSettings(home, name, Rule.PN, WalSettings.MIN_SEGMENT_BYTES), disk);
       var recovery = log.recovery();
       var actor = recovery.actor().orElseGet(() -> new ActorId(name, random.nextLong()));
       log.begin(actor, recovery.state());
       content = new LogContent(actor, recovery.state());
       var settings =
-          NodeSettings.of(actor, address, CounterRule.PN)
+          NodeSettings.of(actor, address, Rule.PN)
               .with(new RecoveredState(recovery.state(), RecoveredState.Kind.LOG));
       core = new NodeCore(settings, random.split(), nowNanos);
       handle(new Event.PeersLearned(nodes.stream().map(node -> node.address).toList()));

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
@@ -341,6 +341,6 @@ class LoggedNodeTest {
 
     assertThatThrownBy(() -> runner.offer(new Event.Persisted()))
         .hasMessageContaining("log results are internal");
-    assertThat(runner.settings().rule()).isEqualTo(CounterRule.PN);
+    assertThat(runner.settings().rule()).isEqualTo(Rule.PN);
   }
 }

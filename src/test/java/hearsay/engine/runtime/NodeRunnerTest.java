@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.net.transport.FrameId;
@@ -83,7 +83,7 @@ class NodeRunnerTest {
     }
   }
 
-  private NodeRunner start(CounterRule rule) {
+  private NodeRunner start(Rule rule) {
     var settings = NodeSettings.of(ACTOR, RecordingTransport.ADDRESS, rule);
     started =
         NodeRunner.start(settings, List.of(RecordingTransport.PEER), transport, clock, watch, 1);
@@ -104,7 +104,7 @@ class NodeRunnerTest {
 
   @Test
   void anOperationIsAcknowledgedWithTheStateItLeft() {
-    var runner = start(CounterRule.PN);
+    var runner = start(Rule.PN);
 
     var outcome = runner.operate(5, 2).join();
 
@@ -114,7 +114,7 @@ class NodeRunnerTest {
 
   @Test
   void factsArePublishedBeforeFramesLeaveAndUsersAreAnsweredLast() {
-    var runner = start(CounterRule.PN);
+    var runner = start(Rule.PN);
     transport.log.clear();
 
     runner.operate(1, 0).thenRun(() -> transport.log.add("answered")).join();
@@ -124,7 +124,7 @@ class NodeRunnerTest {
 
   @Test
   void operationsOfManyCallersAreAllAppliedByTheCore() throws InterruptedException {
-    var runner = start(CounterRule.PN);
+    var runner = start(Rule.PN);
     var callers = new ArrayList<Thread>();
     for (var caller = 0; caller < 4; caller++) {
       callers.add(
@@ -146,7 +146,7 @@ class NodeRunnerTest {
 
   @Test
   void everyOperationOfABurstIsAcknowledged() {
-    var runner = start(CounterRule.PN);
+    var runner = start(Rule.PN);
 
     var answers = IntStream.range(0, 1_000).mapToObj(_ -> runner.operate(1, 0)).toList();
 
@@ -163,7 +163,7 @@ class NodeRunnerTest {
 
   @Test
   void anOperationThatWouldPassTheBoundIsRefusedAlone() {
-    var runner = start(CounterRule.PN);
+    var runner = start(Rule.PN);
     runner.operate(Tally.MAX - 2, 0).join();
     watch.isHolding = true;
     var holder = Thread.ofVirtual().start(() -> runner.operate(1, 0));
@@ -183,7 +183,7 @@ class NodeRunnerTest {
 
   @Test
   void anAbsurdAmountIsRefusedAndTheNodeRunsOn() {
-    var runner = start(CounterRule.PN);
+    var runner = start(Rule.PN);
 
     assertThat(runner.operate(Long.MAX_VALUE, Long.MAX_VALUE).join())
         .isInstanceOf(Outcome.Refused.class);
@@ -194,7 +194,7 @@ class NodeRunnerTest {
 
   @Test
   void underPart0OperationsAreSteppedOneByOne() {
-    var runner = start(CounterRule.PART0);
+    var runner = start(Rule.VERSIONED);
 
     var outcome = runner.operate(3, 1).join();
 
@@ -207,7 +207,7 @@ class NodeRunnerTest {
 
   @Test
   void underPart0ADecrementAtZeroIsRefused() {
-    var runner = start(CounterRule.PART0);
+    var runner = start(Rule.VERSIONED);
 
     assertThat(runner.operate(0, 1).join()).isInstanceOf(Outcome.Refused.class);
     assertThat(watch.facts).anyMatch(NodeObservation.OperationsRefused.class::isInstance);
@@ -215,7 +215,7 @@ class NodeRunnerTest {
 
   @Test
   void framesOverTheBoundAreDroppedAndReportedAndNoOperationIs() {
-    var runner = start(CounterRule.PN);
+    var runner = start(Rule.PN);
     watch.isHolding = true;
     Thread.startVirtualThread(() -> runner.operate(1, 0));
     await().atMost(GENEROUS).until(() -> !runner.isIdle());
@@ -236,7 +236,7 @@ class NodeRunnerTest {
 
   @Test
   void whoAsksDoesNotWaitForAllFramesThatCameMeanwhile() throws Exception {
-    var runner = start(CounterRule.PN);
+    var runner = start(Rule.PN);
     var hasReturned = new CountDownLatch(1);
     var steps = new AtomicInteger();
     watch.then =
@@ -260,7 +260,7 @@ class NodeRunnerTest {
 
   @Test
   void aFrameTeachesTheNodeAndIsReportedWithItsId() {
-    var runner = start(CounterRule.PN);
+    var runner = start(Rule.PN);
 
     transport.bring(delta(4));
 
@@ -270,7 +270,7 @@ class NodeRunnerTest {
 
   @Test
   void roundsComeWithTheClock() {
-    start(CounterRule.PN);
+    start(Rule.PN);
     transport.log.clear();
 
     clock.advance(TimeUnit.SECONDS.toNanos(3));
@@ -281,7 +281,7 @@ class NodeRunnerTest {
 
   @Test
   void roundsComeWhileFramesNeverCease() {
-    var runner = start(CounterRule.PN);
+    var runner = start(Rule.PN);
     var left = new AtomicInteger(200);
     watch.then =
         () -> {
@@ -301,7 +301,7 @@ class NodeRunnerTest {
 
   @Test
   void whoReadsDoesNotWaitForALongStep() throws Exception {
-    var runner = start(CounterRule.PN);
+    var runner = start(Rule.PN);
     var before = runner.peers();
     watch.isHolding = true;
     Thread.startVirtualThread(() -> runner.operate(1, 0));
@@ -314,7 +314,7 @@ class NodeRunnerTest {
 
   @Test
   void peersAreAnsweredFromTheLoop() {
-    var runner = start(CounterRule.PN);
+    var runner = start(Rule.PN);
 
     assertThat(runner.peers()).hasSize(1);
     assertThat(runner.peers().getFirst().address()).isEqualTo(RecordingTransport.PEER);
@@ -322,7 +322,7 @@ class NodeRunnerTest {
 
   @Test
   void aBrokenContractStopsTheNodeWhereEveryoneSeesIt() {
-    var runner = start(CounterRule.PN);
+    var runner = start(Rule.PN);
     transport.isBroken = true;
 
     var unanswered = runner.operate(1, 0);
@@ -343,7 +343,7 @@ class NodeRunnerTest {
 
   @Test
   void aCrashedNodeRefusesOperationsDropsFramesAndSendsNothing() {
-    var runner = start(CounterRule.PN);
+    var runner = start(Rule.PN);
     runner.operate(1, 0).join();
     runner.crash();
     transport.log.clear();
@@ -364,7 +364,7 @@ class NodeRunnerTest {
 
   @Test
   void aCrashAnswersThoseWhoWait() throws Exception {
-    var runner = start(CounterRule.PN);
+    var runner = start(Rule.PN);
     watch.isHolding = true;
     Thread.startVirtualThread(() -> runner.operate(1, 0));
     await().atMost(GENEROUS).until(() -> !runner.isIdle());

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.NodeSettings;
@@ -33,7 +33,7 @@ class QuorumRequestsTest {
   private final SteppedClock clock = new SteppedClock();
   private final StubLog log = new StubLog();
   private final NodeSettings settings =
-      NodeSettings.of(new ActorId("a", 1), ADDRESS, CounterRule.PN)
+      NodeSettings.of(new ActorId("a", 1), ADDRESS, Rule.PN)
           .with(new RecoveredState(PnCounter.empty(), RecoveredState.Kind.LOG));
   private final NodeRunner node =
       NodeRunner.start(settings, List.of(), transport, clock, NodeObserver.NONE, 1, log);

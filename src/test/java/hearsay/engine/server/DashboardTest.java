@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.http.Json;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
@@ -133,7 +133,7 @@ class DashboardTest {
             HOST,
             0,
             "",
-            CounterRule.PN,
+            Rule.PN,
             NodeSettings.DEFAULT_SYNC_INTERVAL_NANOS,
             NodeSettings.DEFAULT_FANOUT,
             NodeSettings.DEFAULT_MAX_SYNC_PEERS,

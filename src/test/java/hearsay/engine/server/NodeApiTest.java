@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.net.http.HttpSettings;
@@ -54,7 +54,7 @@ class NodeApiTest {
 
   @Test
   void countsAndAnswersWithTheStateAfterTheAcknowledgement() throws Exception {
-    serve(CounterRule.PN);
+    serve(Rule.PN);
 
     assertThat(json(post("/increment"))).isEqualTo(counter(1, 1));
     assertThat(json(post("/increment?by=41"))).isEqualTo(json(get("/counter")));
@@ -63,7 +63,7 @@ class NodeApiTest {
 
   @Test
   void numbersAreExactFarBeyondWhatADoubleHolds() throws Exception {
-    serve(CounterRule.PN);
+    serve(Rule.PN);
 
     node.operate(Tally.MAX - 1, 0).join();
 
@@ -83,10 +83,10 @@ class NodeApiTest {
         "PN|/increment?by=1.5|by|'by' is not a whole number",
         "PN|/increment?by=1000000001|by|'by' must be at most 1000000000",
         "PN|/increment?by=99999999999999999999999|by|'by' must be at most",
-        "PART0|/increment?by=10001|by|'by' must be at most 10000",
+        "VERSIONED|/increment?by=10001|by|'by' must be at most 10000",
         "PN|/increment?times=3|times|unknown parameter 'times'",
       })
-  void whatIsWrongWithARequestIsNamed(CounterRule rule, String path, String field, String complaint)
+  void whatIsWrongWithARequestIsNamed(Rule rule, String path, String field, String complaint)
       throws Exception {
     serve(rule);
 
@@ -100,14 +100,14 @@ class NodeApiTest {
 
   @Test
   void theLongestSeriesUnderPart0IsWhatANodeTakes() throws Exception {
-    serve(CounterRule.PART0);
+    serve(Rule.VERSIONED);
 
     assertThat(json(post("/increment?by=10000")).path("value").asLong()).isEqualTo(10_000);
   }
 
   @Test
   void questionsTakeNoParameters() throws Exception {
-    serve(CounterRule.PN);
+    serve(Rule.PN);
 
     for (var path : List.of("/counter", "/peers", "/health", "/metrics")) {
       assertThat(get(path + "?x=1").statusCode()).as(path).isEqualTo(400);
@@ -116,7 +116,7 @@ class NodeApiTest {
 
   @Test
   void aBodyIsNotReadAsIfItWereAQuery() throws Exception {
-    serve(CounterRule.PN);
+    serve(Rule.PN);
 
     assertThat(post("/increment", "{\"by\":5}").statusCode()).isEqualTo(400);
     assertThat(post("/increment", "x".repeat(70_000)).statusCode()).isEqualTo(413);
@@ -125,7 +125,7 @@ class NodeApiTest {
 
   @Test
   void whatIsNotThereIs404AndTheWrongMethod405() throws Exception {
-    serve(CounterRule.PN);
+    serve(Rule.PN);
 
     assertThat(get("/count").statusCode()).isEqualTo(404);
     assertThat(get("/increment").statusCode()).isEqualTo(405);
@@ -134,7 +134,7 @@ class NodeApiTest {
 
   @Test
   void aPageOfAnotherOriginCanNotCount() throws Exception {
-    serve(CounterRule.PN);
+    serve(Rule.PN);
     var own = api.url().getAuthority();
 
     assertThat(raw("POST", own, "Origin: http://evil.example\r\n")).startsWith("HTTP/1.1 403");
@@ -145,7 +145,7 @@ class NodeApiTest {
 
   @Test
   void whatTheCounterCanNotTakeIsAConflict() throws Exception {
-    serve(CounterRule.PART0);
+    serve(Rule.VERSIONED);
 
     var answer = post("/decrement");
 
@@ -155,7 +155,7 @@ class NodeApiTest {
 
   @Test
   void aFullDiskIsInsufficientStorageAndHealthNamesIt() throws Exception {
-    serve(CounterRule.PN);
+    serve(Rule.PN);
     disk.answer = new Log.Appended.NotWritten("the disk is full");
 
     var answer = post("/increment");
@@ -171,7 +171,7 @@ class NodeApiTest {
 
   @Test
   void aNodeWhoseLogWasTakenAwayIsNotWell() throws Exception {
-    serve(CounterRule.PN);
+    serve(Rule.PN);
     disk.loss = "the log directory was taken away";
 
     assertThat(get("/health").statusCode()).isEqualTo(503);
@@ -181,7 +181,7 @@ class NodeApiTest {
 
   @Test
   void whatMayBeOnDiskOrNotIsSaidToBeUnknown() throws Exception {
-    serve(CounterRule.PN);
+    serve(Rule.PN);
     disk.answer = new Log.Appended.Unknown("the disk broke");
 
     var answer = post("/increment");
@@ -193,7 +193,7 @@ class NodeApiTest {
 
   @Test
   void aNodeThatStopsSaysSo() throws Exception {
-    serve(CounterRule.PN);
+    serve(Rule.PN);
     assertThat(json(get("/health")).path("status").asString()).isEqualTo("ok");
 
     api.beginStop();
@@ -206,7 +206,7 @@ class NodeApiTest {
 
   @Test
   void peersAreListedAsTheNodeSeesThem() throws Exception {
-    serve(CounterRule.PN);
+    serve(Rule.PN);
 
     var peers = json(get("/peers"));
 
@@ -217,7 +217,7 @@ class NodeApiTest {
 
   @Test
   void healthIsToldWhileADiskHangsAndEveryoneWaits() throws Exception {
-    serve(CounterRule.PN);
+    serve(Rule.PN);
     disk.hang = new CountDownLatch(1);
     var waiting = new ArrayList<Socket>();
     try {
@@ -246,7 +246,7 @@ class NodeApiTest {
 
   @Test
   void eachBrokenStreamIsCountedEvenWhereOneLineWarnsOfMany() throws Exception {
-    serve(CounterRule.PN);
+    serve(Rule.PN);
 
     for (var i = 0; i < 5; i++) {
       try (var stranger = new Socket("127.0.0.1", node.settings().address().port())) {
@@ -261,7 +261,7 @@ class NodeApiTest {
 
   @Test
   void metricsAreInTheFormatOfPrometheus() throws Exception {
-    serve(CounterRule.PN);
+    serve(Rule.PN);
     post("/increment?by=5");
     post("/decrement");
 
@@ -281,7 +281,7 @@ class NodeApiTest {
         .doesNotHaveDuplicates();
   }
 
-  private void serve(CounterRule rule) throws IOException {
+  private void serve(Rule rule) throws IOException {
     var metrics = new NodeMetrics();
     var transport = TcpTransport.listen("127.0.0.1", 0, metrics);
     var meter = new MeteredLog(disk);

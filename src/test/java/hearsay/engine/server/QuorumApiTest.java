@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.http.HttpSettings;
 import hearsay.engine.net.http.Json;
 import hearsay.engine.net.transport.SystemClock;
@@ -46,7 +46,7 @@ class QuorumApiTest {
     var metrics = new NodeMetrics();
     for (var name : List.of("a", "b", "c")) {
       var transport = TcpTransport.listen("127.0.0.1", 0, metrics);
-      var settings = NodeSettings.of(new ActorId(name, 1), transport.address(), CounterRule.PN);
+      var settings = NodeSettings.of(new ActorId(name, 1), transport.address(), Rule.PN);
       nodes.add(NodeRunner.start(settings, List.of(), transport, clock, metrics, 1));
     }
     var replicas = nodes.stream().map(node -> node.settings().address()).toList();

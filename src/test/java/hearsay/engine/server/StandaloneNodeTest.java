@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
@@ -202,7 +202,7 @@ class StandaloneNodeTest {
         advertisedHost,
         0,
         "",
-        CounterRule.PN,
+        Rule.PN,
         NodeSettings.DEFAULT_SYNC_INTERVAL_NANOS,
         NodeSettings.DEFAULT_FANOUT,
         NodeSettings.DEFAULT_MAX_SYNC_PEERS,

@@ -1,7 +1,7 @@
 package hearsay.engine.wal;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
@@ -20,7 +20,7 @@ final class Logs {
   private Logs() {}
 
   static WalSettings small(Path directory) {
-    return new WalSettings(directory, "n1", CounterRule.PN, WalSettings.MIN_SEGMENT_BYTES);
+    return new WalSettings(directory, "n1", Rule.PN, WalSettings.MIN_SEGMENT_BYTES);
   }
 
   static PnCounter own(long increments) {

@@ -11,7 +11,7 @@ import static hearsay.engine.wal.Logs.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -183,7 +183,7 @@ class RepairTest {
     flip(FIRST_RECORD + 20);
 
     assertThatThrownBy(
-            () -> WriteAheadLog.repair(new WalSettings(directory, "n7", CounterRule.PN, 4_096)))
+            () -> WriteAheadLog.repair(new WalSettings(directory, "n7", Rule.PN, 4_096)))
         .isInstanceOf(WalException.class)
         .hasMessageContaining("belongs to node n1");
     assertThat(directory.resolve("damaged-1")).doesNotExist();

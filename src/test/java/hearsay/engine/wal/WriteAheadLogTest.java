@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.contract.ContractViolation;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
@@ -86,7 +86,7 @@ class WriteAheadLogTest {
 
   @Test
   void theCounterOfPartZeroIsKeptWhole() {
-    var settings = new WalSettings(directory, "n1", CounterRule.PART0, 4_096);
+    var settings = new WalSettings(directory, "n1", Rule.VERSIONED, 4_096);
     var log = begun(settings);
 
     log.append(OWN, new VersionedCounter(-2, -3L));
@@ -171,7 +171,7 @@ class WriteAheadLogTest {
     begun(small(directory)).abandon();
 
     assertThatThrownBy(
-            () -> WriteAheadLog.open(new WalSettings(directory, "n2", CounterRule.PN, 4_096)))
+            () -> WriteAheadLog.open(new WalSettings(directory, "n2", Rule.PN, 4_096)))
         .isInstanceOf(WalException.class)
         .hasMessageContaining(directory.toString())
         .hasMessageContaining("belongs to node n1, not to n2");
@@ -182,7 +182,7 @@ class WriteAheadLogTest {
     begun(small(directory)).abandon();
 
     assertThatThrownBy(
-            () -> WriteAheadLog.open(new WalSettings(directory, "n1", CounterRule.PART0, 4_096)))
+            () -> WriteAheadLog.open(new WalSettings(directory, "n1", Rule.VERSIONED, 4_096)))
         .isInstanceOf(WalException.class)
         .hasMessageContaining("was written with --rule pn, not versioned");
   }

@@ -2,7 +2,7 @@ package hearsay.journal.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import org.junit.jupiter.api.Test;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class CarriedOperationTest {
   @Test
   void aDeltaLeadsBackToTheOperationItTellsOfFromAnyHop() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3");
+    var story = Story.of(Rule.PN, "n1", "n2", "n3");
     story.click("n1", 1);
     var applied = story.entries().size() - 1;
     story.deliver(story.send("n1", "n2"));
@@ -25,7 +25,7 @@ class CarriedOperationTest {
 
   @Test
   void whatCarriesMoreThanOneOperationLeadsToNone() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3");
+    var story = Story.of(Rule.PN, "n1", "n2", "n3");
     story.click("n1", 1).click("n2", 1);
     story.deliver(story.send("n1", "n2"));
     story.send("n2", "n3");

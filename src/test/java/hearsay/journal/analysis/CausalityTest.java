@@ -2,7 +2,7 @@ package hearsay.journal.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
 import hearsay.journal.analysis.Causality.Relation;
@@ -22,8 +22,8 @@ class CausalityTest {
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")
-  @CsvSource({"PN,1", "PN,2", "PN,3", "PART0,4", "PART0,5"})
-  void everyPairRelatesAsItsVectorClocksSay(CounterRule rule, long seed) {
+  @CsvSource({"PN,1", "PN,2", "PN,3", "VERSIONED,4", "VERSIONED,5"})
+  void everyPairRelatesAsItsVectorClocksSay(Rule rule, long seed) {
     var journal = Journals.of(Journals.random(rule, seed, 150));
     var entries = Journals.entries(journal);
     var clocks = PlainClocks.of(entries);
@@ -52,7 +52,7 @@ class CausalityTest {
 
   @Test
   void whoWasToldIsInTheFutureAndWhoWasNotIsConcurrent() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2", "n3").click("n1", 1);
     long picked = story.entries().size() - 1;
     story.click("n3", 1).tell("n1", "n2");
     var journal = Journals.of(story);
@@ -68,7 +68,7 @@ class CausalityTest {
 
   @Test
   void aLostFrameBringsNothingToAnybody() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
     long picked = story.entries().size() - 1;
     story.lose(story.send("n1", "n2"));
 
@@ -79,7 +79,7 @@ class CausalityTest {
 
   @Test
   void aNodeThatComesBackGoesOnOnItsLine() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
     long picked = story.entries().size() - 1;
     story.crash("n1").start("n1");
 
@@ -90,7 +90,7 @@ class CausalityTest {
 
   @Test
   void whatIsOnNoNodesLineRelatesToNothing() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
     story.happens(new JournalEvent.Paused()).click("n2", 1);
     var journal = Journals.of(story);
     long pause = Journals.last(journal, JournalEvent.Paused.class);
@@ -102,7 +102,7 @@ class CausalityTest {
 
   @Test
   void aForgottenEventHasNoPastAndNoFuture() {
-    var journal = Journals.of(Journals.random(CounterRule.PN, 6, 6_000), 2_048);
+    var journal = Journals.of(Journals.random(Rule.PN, 6, 6_000), 2_048);
     assertThat(journal.begin()).isPositive();
 
     assertThat(Answers.causality(journal, 0)).isEqualTo(new Causality(0, Map.of(), Map.of()));

@@ -2,7 +2,7 @@ package hearsay.journal.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class EventDistanceTest {
   @ParameterizedTest(name = "{0}, seed {1}")
-  @CsvSource({"PN,1", "PN,2", "PART0,3"})
-  void hopsLeadFromOneEventToAnotherIfVectorClocksSayItHappenedBefore(CounterRule rule, long seed) {
+  @CsvSource({"PN,1", "PN,2", "VERSIONED,3"})
+  void hopsLeadFromOneEventToAnotherIfVectorClocksSayItHappenedBefore(Rule rule, long seed) {
     var journal = Journals.of(Journals.random(rule, seed, 120));
     var clocks = PlainClocks.of(Journals.entries(journal));
 
@@ -35,7 +35,7 @@ class EventDistanceTest {
 
   @Test
   void aDetourCountsEachOfItsFrames() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2", "n3").click("n1", 1);
     long click = story.entries().size() - 1;
     story.tell("n1", "n2").tell("n2", "n3");
     var journal = Journals.of(story);

@@ -8,7 +8,7 @@ import hearsay.base.text.Detail;
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
@@ -147,7 +147,7 @@ class EventWordsTest {
                 "n1",
                 "n2")),
         arguments(
-            delivered(FRAME, Reception.TAUGHT, ""),
+            delivered(FRAME, Reception.CHANGED, ""),
             ANALYSIS.text("frame.taught", "n2", "n1", ANALYSIS.text("kind.delta"), "4")),
         arguments(
             delivered(COPY, Reception.KNEW, ""),
@@ -263,7 +263,7 @@ class EventWordsTest {
   private static Stream<Arguments> rest() {
     return Stream.of(
         arguments(
-            new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 0, 1, false),
+            new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false),
             ANALYSIS.text("cluster.fresh", "PN", StoredText.translate("mesh"))),
         arguments(
             new JournalEvent.Forked(12, 3, OperationLedger.EMPTY),

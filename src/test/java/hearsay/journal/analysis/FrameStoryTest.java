@@ -3,7 +3,7 @@ package hearsay.journal.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.Story;
 import hearsay.journal.event.FrameKey;
@@ -17,7 +17,7 @@ class FrameStoryTest {
 
   @Test
   void aFramesStoryTellsOfItsDuplicatesToo() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
     var frame = story.send("n1", "n2");
     var copy = new FrameKey(frame.connection(), frame.ordinal(), 1);
     long sent = story.entries().size() - 1;
@@ -39,7 +39,7 @@ class FrameStoryTest {
 
   @Test
   void whereNoFrameWasSentIsNoStory() {
-    var journal = Journals.of(Story.of(CounterRule.PN, "n1", "n2").click("n1", 1));
+    var journal = Journals.of(Story.of(Rule.PN, "n1", "n2").click("n1", 1));
 
     assertThat(FrameHistory.of(journal, 0, journal.end())).isEmpty();
     assertThat(FrameHistory.of(journal, journal.end(), journal.end())).isEmpty();

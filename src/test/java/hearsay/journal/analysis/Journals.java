@@ -1,6 +1,6 @@
 package hearsay.journal.analysis;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.RandomStory;
 import hearsay.journal.Story;
@@ -28,7 +28,7 @@ final class Journals {
   }
 
   /// Anything may happen, and in the end some frames arrive once more.
-  static Story random(CounterRule rule, long seed, int steps) {
+  static Story random(Rule rule, long seed, int steps) {
     var story = RandomStory.of(rule, seed, steps);
     var random = new Random(seed);
     var sent =

@@ -2,7 +2,7 @@ package hearsay.journal.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LatestNewsTest {
   @ParameterizedTest
   @EnumSource
-  void betweenTwoFramesOfOneStepNobodySeemsLeftOut(CounterRule rule) {
+  void betweenTwoFramesOfOneStepNobodySeemsLeftOut(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3", "n4").click("n1", 1);
     story.send("n1", "n2");
     var between = story.entries().size();

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Message;
@@ -36,9 +36,9 @@ class RumourTest {
     return Answers.rumour(journal, position, journal.end()).orElseThrow();
   }
 
-  private static Story withStranger(CounterRule rule) {
+  private static Story withStranger(Rule rule) {
     var address = new PeerAddress("127.0.0.1", 9001);
-    var state = rule == CounterRule.PN ? PnCounter.empty() : VersionedCounter.ZERO;
+    var state = rule == Rule.PN ? PnCounter.empty() : VersionedCounter.ZERO;
     var actor = new ActorId(STRANGER, 9);
     return Story.of(rule, "n1", "n2", "n3")
         .happens(new JournalEvent.NodeStarted(STRANGER, address, actor, state, true));
@@ -46,7 +46,7 @@ class RumourTest {
 
   @ParameterizedTest
   @EnumSource
-  void aRumourTravelsHopByHop(CounterRule rule) {
+  void aRumourTravelsHopByHop(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3", "n4").click("n1", 1);
     var first = story.send("n1", "n2");
     story.deliver(first).tell("n2", "n3").tell("n1", "n3");
@@ -63,7 +63,7 @@ class RumourTest {
 
   @ParameterizedTest
   @EnumSource
-  void aRumourIsFollowedNoFurtherThanAsked(CounterRule rule) {
+  void aRumourIsFollowedNoFurtherThanAsked(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).tell("n1", "n2");
     var journal = Journals.of(story);
     long applied = Journals.last(journal, JournalEvent.OperationsApplied.class);
@@ -75,7 +75,7 @@ class RumourTest {
 
   @ParameterizedTest
   @EnumSource
-  void theFirstHearingStaysTheFirstThoughMemoryIsLost(CounterRule rule) {
+  void theFirstHearingStaysTheFirstThoughMemoryIsLost(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1);
     var first = story.send("n1", "n2");
     story.deliver(first).crash("n2").start("n2").tell("n1", "n2");
@@ -85,7 +85,7 @@ class RumourTest {
 
   @Test
   void aLostUpdateIsHeardByNobodyThoughTheNumbersAreTheSame() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2", "n3", "n4").click("n1", 1).click("n2", 1);
+    var story = Story.of(Rule.VERSIONED, "n1", "n2", "n3", "n4").click("n1", 1).click("n2", 1);
     story.tell("n1", "n4").tell("n2", "n3").tell("n1", "n3").tell("n4", "n3");
 
     var rumour = firstRumour(Journals.of(story));
@@ -96,7 +96,7 @@ class RumourTest {
 
   @Test
   void underPartZeroARestartFromNothingHoldsNothing() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2", "n3").click("n1", 1);
+    var story = Story.of(Rule.VERSIONED, "n1", "n2", "n3").click("n1", 1);
     story.crash("n1").start("n1").click("n1", 1).tell("n1", "n2");
 
     assertThat(firstRumour(Journals.of(story)).receipts()).containsOnlyKeys("n1");
@@ -104,7 +104,7 @@ class RumourTest {
 
   @Test
   void aForeignNodeHasHeardOnceItShowsIt() {
-    var story = withStranger(CounterRule.PN).click("n1", 1);
+    var story = withStranger(Rule.PN).click("n1", 1);
     var state = (PnCounter) story.node("n1").state();
     var told = story.send("n1", STRANGER, new Message.Delta(state));
     var silent = lastRumour(Journals.of(story));
@@ -120,7 +120,7 @@ class RumourTest {
 
   @Test
   void underPartZeroAForeignNodeThatSaysWhatItWasToldHasHeard() {
-    var story = withStranger(CounterRule.PART0).click("n1", 1);
+    var story = withStranger(Rule.VERSIONED).click("n1", 1);
     var state = (VersionedCounter) story.node("n1").state();
     story.send("n1", STRANGER, new Message.Push(state));
     story.deliver(story.send(STRANGER, "n3", new Message.Push(state)));
@@ -130,7 +130,7 @@ class RumourTest {
 
   @Test
   void aStrangersOwnNewsNeedsNoKnownWay() {
-    var story = withStranger(CounterRule.PN).click("n1", 1);
+    var story = withStranger(Rule.PN).click("n1", 1);
     var state = (PnCounter) story.node("n1").state();
     story.deliver(story.send(STRANGER, "n3", new Message.State(state)));
 
@@ -142,7 +142,7 @@ class RumourTest {
 
   @Test
   void inARunningClusterEveryNodeHearsFromOneThatHadHeard() throws IOException {
-    var settings = new ClusterSettings(6, CounterRule.PN, Topology.RING, 0, 7);
+    var settings = new ClusterSettings(6, Rule.PN, Topology.RING, 0, 7);
     try (var cluster = Cluster.start(settings)) {
       cluster.nodes().forEach(node -> cluster.operate(node, 1).toCompletableFuture().join());
       await()
@@ -176,7 +176,7 @@ class RumourTest {
 
   @Test
   void whoHoldsAForgottenOperationOfTheSameNumberHasNotHeardOfTheNewOne() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4");
+    var story = Story.of(Rule.PN, "n1", "n2", "n3", "n4");
     story.happens(new JournalEvent.AmnesiaChanged(true));
     story.click("n1", 1).tell("n1", "n2").crash("n1").recover("n1", PnCounter.empty());
     story.click("n1", 1).tell("n1", "n2").tell("n2", "n3").tell("n1", "n4");

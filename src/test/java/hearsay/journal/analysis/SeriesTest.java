@@ -2,7 +2,7 @@ package hearsay.journal.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.JournalCursor;
 import hearsay.journal.Story;
@@ -44,9 +44,9 @@ class SeriesTest {
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")
-  @CsvSource({"PN,1", "PN,2", "PART0,3"})
+  @CsvSource({"PN,1", "PN,2", "VERSIONED,3"})
   @Tag("long")
-  void everyBucketEndsAsASnapshotShowsIt(CounterRule rule, long seed) {
+  void everyBucketEndsAsASnapshotShowsIt(Rule rule, long seed) {
     var journal = Journals.random(rule, seed, 1_500).spread(10);
     var series = whole(journal);
 
@@ -67,7 +67,7 @@ class SeriesTest {
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {4, 5, 6})
   void portionsDoNotMatter(long seed) {
-    var journal = Journals.random(CounterRule.PN, seed, 4_000).spread(37);
+    var journal = Journals.random(Rule.PN, seed, 4_000).spread(37);
     var series = new TimeSeries();
     var cursor = new JournalCursor(Integer.MAX_VALUE, series);
     var random = new Random(seed);
@@ -81,7 +81,7 @@ class SeriesTest {
 
   @Test
   void nothingIsLostWhenBucketsMerge() {
-    var journal = Journals.random(CounterRule.PN, 7, 4_000).spread(60_000);
+    var journal = Journals.random(Rule.PN, 7, 4_000).spread(60_000);
     var series = whole(journal);
     double messages = series.messages(0, series.size() - 1);
 
@@ -98,7 +98,7 @@ class SeriesTest {
 
   @Test
   void whatAJournalForgotIsMissingAndTheRestIsRight() {
-    var story = Journals.random(CounterRule.PN, 8, 6_000);
+    var story = Journals.random(Rule.PN, 8, 6_000);
     var journal = Journals.of(story, 2_048);
 
     var series = whole(journal);
@@ -112,7 +112,7 @@ class SeriesTest {
 
   @Test
   void disagreementAndTrafficAreCounted() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2", "n3").click("n1", 1);
     story.tell("n1", "n2").tell("n1", "n2").cut("n1", "n3");
     var series = whole(story.spread(0));
 
@@ -129,7 +129,7 @@ class SeriesTest {
 
   @Test
   void aMomentOfThePastHasTheSeriesUpToIt() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
     long moment = story.entries().size();
     story.click("n1", 1);
     var journal = story.spread(10);

@@ -2,7 +2,7 @@ package hearsay.journal.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ class StepSizeTest {
   @ParameterizedTest
   @EnumSource
   void stepsForwardAndBackMeetTheSameMoments(StepSize stepSize) {
-    var journal = Journals.of(Journals.random(CounterRule.PN, SEED, 4_000));
+    var journal = Journals.of(Journals.random(Rule.PN, SEED, 4_000));
     var expected = new ArrayList<Long>();
     for (var entry : Journals.entries(journal)) {
       if (stepSize.stopsAt(entry.event())) {
@@ -43,7 +43,7 @@ class StepSizeTest {
 
   @Test
   void whereNoSuchEventIsAStepGoesToTheEnds() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").happens(new JournalEvent.Paused());
+    var story = Story.of(Rule.PN, "n1", "n2").happens(new JournalEvent.Paused());
     var journal = Journals.of(story);
 
     assertThat(StepSize.OPERATION.after(journal, 0)).isEqualTo(journal.end());
@@ -54,7 +54,7 @@ class StepSizeTest {
 
   @Test
   void theForgottenPastIsNeverReached() {
-    var journal = Journals.of(Journals.random(CounterRule.PN, SEED, 6_000), 2_048);
+    var journal = Journals.of(Journals.random(Rule.PN, SEED, 6_000), 2_048);
 
     assertThat(StepSize.ENTRY.before(journal, journal.begin())).isEqualTo(journal.begin());
     assertThat(StepSize.ENTRY.after(journal, 0)).isEqualTo(journal.begin() + 1);

@@ -2,7 +2,7 @@ package hearsay.journal.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class VectorClocksTest {
   @ParameterizedTest(name = "{0}, seed {1}")
-  @CsvSource({"PN,1", "PN,2", "PART0,3"})
-  void clocksAreThoseOfTheTextbook(CounterRule rule, long seed) {
+  @CsvSource({"PN,1", "PN,2", "VERSIONED,3"})
+  void clocksAreThoseOfTheTextbook(Rule rule, long seed) {
     var entries = Journals.random(rule, seed, 3_000).entries();
     var plain = PlainClocks.of(entries);
     var clocks = new VectorClocks();
@@ -29,7 +29,7 @@ class VectorClocksTest {
 
   @Test
   void aDeliveryKnowsWhatItsSenderKnew() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
     var clocks = new VectorClocks();
 
     var last = story.entries().stream().map(clocks::take).toList().getLast().orElseThrow();

@@ -3,7 +3,7 @@ package hearsay.journal.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -16,7 +16,7 @@ class ClickTest {
 
   @ParameterizedTest
   @EnumSource
-  void clicksThatKnowNothingOfEachOtherAreConcurrent(CounterRule rule) {
+  void clicksThatKnowNothingOfEachOtherAreConcurrent(Rule rule) {
     var story = Story.of(rule, "n1", "n4").click("n1", 1).click("n4", 1);
 
     assertThat(areConcurrent(story)).isTrue();
@@ -24,7 +24,7 @@ class ClickTest {
 
   @ParameterizedTest
   @EnumSource
-  void aClickAfterTheNewsOfTheOtherIsNotConcurrent(CounterRule rule) {
+  void aClickAfterTheNewsOfTheOtherIsNotConcurrent(Rule rule) {
     var story = Story.of(rule, "n1", "n4").click("n1", 1).tell("n1", "n4").click("n4", 1);
 
     assertThat(areConcurrent(story)).isFalse();
@@ -32,7 +32,7 @@ class ClickTest {
 
   @ParameterizedTest
   @EnumSource
-  void newsOnItsWayMakesNothingKnown(CounterRule rule) {
+  void newsOnItsWayMakesNothingKnown(Rule rule) {
     var story = Story.of(rule, "n1", "n4").click("n1", 1);
     story.send("n1", "n4");
     story.click("n4", 1);
@@ -42,7 +42,7 @@ class ClickTest {
 
   @ParameterizedTest
   @EnumSource
-  void newsTravelsThroughOthers(CounterRule rule) {
+  void newsTravelsThroughOthers(Rule rule) {
     var story =
         Story.of(rule, "n1", "n2", "n4")
             .click("n1", 1)
@@ -55,13 +55,13 @@ class ClickTest {
 
   @ParameterizedTest
   @EnumSource
-  void clicksOnOneNodeAreNoPair(CounterRule rule) {
+  void clicksOnOneNodeAreNoPair(Rule rule) {
     assertThat(areConcurrent(Story.of(rule, "n1").click("n1", 1).click("n1", 1))).isFalse();
   }
 
   @ParameterizedTest
   @EnumSource
-  void aClickThatWaitsOrWasRefusedIsNoPair(CounterRule rule) {
+  void aClickThatWaitsOrWasRefusedIsNoPair(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).clicked("n2", -1);
 
     assertThat(areConcurrent(story)).isFalse();
@@ -76,7 +76,7 @@ class ClickTest {
 
   @ParameterizedTest
   @EnumSource
-  void clicksThatOneBatchAppliesAreAllApplied(CounterRule rule) {
+  void clicksThatOneBatchAppliesAreAllApplied(Rule rule) {
     var story = Story.of(rule, "n1", "n2").clicked("n1", 1).clicked("n1", 1).clicked("n1", 1);
     story.applied("n1", 2);
 
@@ -87,7 +87,7 @@ class ClickTest {
 
   @ParameterizedTest
   @EnumSource
-  void aFrameThatWasNotAdoptedStillMakesKnown(CounterRule rule) {
+  void aFrameThatWasNotAdoptedStillMakesKnown(Rule rule) {
     var story = Story.of(rule, "n1", "n4").click("n4", 3).click("n1", 1).tell("n1", "n4");
     story.click("n4", 1);
 
@@ -96,7 +96,7 @@ class ClickTest {
 
   @ParameterizedTest
   @EnumSource
-  void onlyTheLastClicksAreKept(CounterRule rule) {
+  void onlyTheLastClicksAreKept(Rule rule) {
     var story = Story.of(rule, "n1");
     for (int i = 0; i < OperationLedger.MAX_REQUESTS + 5; i++) {
       story.click("n1", 1);

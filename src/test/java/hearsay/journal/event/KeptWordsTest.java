@@ -3,7 +3,7 @@ package hearsay.journal.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Language;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.transport.LossReason;
 import hearsay.journal.RandomStory;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -32,7 +32,7 @@ class KeptWordsTest {
 
   @ParameterizedTest
   @EnumSource
-  void whatEverHappensToANodeIsKnown(CounterRule rule) {
+  void whatEverHappensToANodeIsKnown(Rule rule) {
     var happenings =
         LongStream.range(0, 50)
             .mapToObj(seed -> RandomStory.of(rule, seed, 40).snapshot())

@@ -3,7 +3,7 @@ package hearsay.journal.export;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class GraphTextLabelTest {
   @Test
   void anEntityInANameIsEscaped() throws IOException {
-    var story = Story.of(CounterRule.PN, "n1");
+    var story = Story.of(Rule.PN, "n1");
     story.happens(
         new JournalEvent.NodeStarted("x", null, new ActorId("a&lt;", 1), PnCounter.empty(), false));
     var dot = new StringBuilder();

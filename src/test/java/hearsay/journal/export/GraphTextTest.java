@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Story;
@@ -21,7 +21,7 @@ class GraphTextTest {
   private static final String AWKWARD = "a\"<&\\b";
 
   private static Story story() {
-    var story = Story.of(CounterRule.PN, "n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2");
     var address = new PeerAddress("127.0.0.1", 9_001);
     var actor = new ActorId("x", 1);
     story.happens(new JournalEvent.NodeStarted(AWKWARD, address, actor, PnCounter.empty(), false));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Journal;
@@ -94,8 +94,8 @@ class ShivizLogTest {
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")
-  @CsvSource({"PN,1", "PN,2", "PART0,3", "PART0,4"})
-  void theLogHoldsToTheRulesOfShiviz(CounterRule rule, long seed) throws IOException {
+  @CsvSource({"PN,1", "PN,2", "VERSIONED,3", "VERSIONED,4"})
+  void theLogHoldsToTheRulesOfShiviz(Rule rule, long seed) throws IOException {
     var journal = TextFormatTest.journal(RandomStory.of(rule, seed, 1_500));
 
     var events = parsed(TextFormatTest.text(TextFormat.SHIVIZ, journal, 0, Long.MAX_VALUE));
@@ -107,7 +107,7 @@ class ShivizLogTest {
   @ParameterizedTest(name = "seed {0}")
   @CsvSource({"5", "6", "7"})
   void soDoesTheLogOfAnyWindow(long seed) throws IOException {
-    var journal = TextFormatTest.journal(RandomStory.of(CounterRule.PN, seed, 1_000));
+    var journal = TextFormatTest.journal(RandomStory.of(Rule.PN, seed, 1_000));
     var random = new Random(seed);
 
     for (int round = 0; round < 20; round++) {
@@ -119,7 +119,7 @@ class ShivizLogTest {
 
   @Test
   void aDeliveryKnowsWhatItsSenderKnewAndACrashedNodeGoesOn() throws IOException {
-    var story = Story.of(CounterRule.PN, "n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2");
     story.click("n1", 1);
     story.tell("n1", "n2");
     story.crash("n2");

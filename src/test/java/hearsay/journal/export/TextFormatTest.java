@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Printable;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.protocol.Message;
@@ -50,7 +50,7 @@ public class TextFormatTest {
 
   @Test
   void theTableHasARowForEveryChangeAndEmptyCellsForNodesThatAreNotThere() throws IOException {
-    var story = Story.of(CounterRule.PN, "n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2");
     story.click("n1", 3);
     story.tell("n1", "n2");
     story.crash("n1");
@@ -77,7 +77,7 @@ public class TextFormatTest {
   @Test
   void aFileThatCanNotBeFinishedIsAsItWas(@TempDir Path directory) throws IOException {
     var file = Files.writeString(directory.resolve("values.csv"), "before");
-    var journal = journal(Story.of(CounterRule.PN, "n1", "n2"));
+    var journal = journal(Story.of(Rule.PN, "n1", "n2"));
 
     Thread.currentThread().interrupt();
     assertThatIOException()
@@ -90,7 +90,7 @@ public class TextFormatTest {
 
   @Test
   void theTableOfAWindowBeginsWithWhatWasThere() throws IOException {
-    var story = Story.of(CounterRule.PN, "n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2");
     story.click("n1", 3);
     long from = story.entries().size();
     story.click("n2", 1);
@@ -134,8 +134,8 @@ public class TextFormatTest {
   }
 
   @ParameterizedTest
-  @EnumSource(CounterRule.class)
-  void everyEventIsAnObjectOnALineThatNeedsNoOther(CounterRule rule) throws IOException {
+  @EnumSource(Rule.class)
+  void everyEventIsAnObjectOnALineThatNeedsNoOther(Rule rule) throws IOException {
     var journal = journal(RandomStory.of(rule, 5, 1_000));
     long from = 100;
 
@@ -152,7 +152,7 @@ public class TextFormatTest {
       if (entry.event() instanceof JournalEvent.OperationsApplied applied) {
         assertThat(object.get("node").stringValue()).isEqualTo(applied.node());
         var state = object.get("after");
-        assertThat(state.get(rule == CounterRule.PN ? "value" : "counter").bigIntegerValue())
+        assertThat(state.get(rule == Rule.PN ? "value" : "counter").bigIntegerValue())
             .isEqualTo(applied.after().value());
       }
     }
@@ -173,7 +173,7 @@ public class TextFormatTest {
       mode = EnumSource.Mode.EXCLUDE,
       names = {"DOT", "GRAPHML"})
   void anEmptyWindowAndAnEmptyJournalAreWrittenToo(TextFormat format) throws IOException {
-    var journal = journal(Story.of(CounterRule.PN, "n1"));
+    var journal = journal(Story.of(Rule.PN, "n1"));
 
     assertThat(text(format, journal, 2, 2).lines().count()).isLessThanOrEqualTo(2);
     assertThat(text(format, journal, 9, -9).lines().count()).isLessThanOrEqualTo(2);
@@ -186,7 +186,7 @@ public class TextFormatTest {
       mode = EnumSource.Mode.EXCLUDE,
       names = {"DOT", "GRAPHML"})
   void progressGoesUpToOne(TextFormat format) throws IOException {
-    var journal = journal(RandomStory.of(CounterRule.PN, 6, 5_000));
+    var journal = journal(RandomStory.of(Rule.PN, 6, 5_000));
     var told = new ArrayList<Double>();
 
     format.write(journal, 0, Long.MAX_VALUE, new StringBuilder(), told::add);
@@ -200,7 +200,7 @@ public class TextFormatTest {
   void aGraphNamesARuleThatGoesWrong(TextFormat format) throws IOException {
     assertThat(text(format, journal(Story.mistaken(InjectedBug.ADDITION, "n1")), 0, 99))
         .contains("injected bug: Merge by addition");
-    assertThat(text(format, journal(Story.of(CounterRule.PART0, "n1")), 0, 99))
+    assertThat(text(format, journal(Story.of(Rule.VERSIONED, "n1")), 0, 99))
         .contains("versioned counter");
   }
 
@@ -208,7 +208,7 @@ public class TextFormatTest {
   void aForeignNodeGoesByItsNameAndHasNoValueOnceItIsGone() throws IOException {
     var address = "127.0.0.1:9001";
     var zoe = new ActorId("zoe", 1);
-    var story = Story.of(CounterRule.PN, "n1");
+    var story = Story.of(Rule.PN, "n1");
     story.happens(
         new JournalEvent.NodeStarted(
             address, PeerAddress.parse(address), zoe, PnCounter.empty(), true));

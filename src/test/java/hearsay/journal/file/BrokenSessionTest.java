@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.RandomStory;
 import hearsay.journal.event.JournalEvent;
@@ -40,7 +40,7 @@ class BrokenSessionTest {
   private static final int STEPS = Integer.getInteger("hearsay.session.steps", 400);
   private static final String REFUSAL = RECORDING.pattern("line", ANY, ANY);
 
-  private static Session session(CounterRule rule, long seed) {
+  private static Session session(Rule rule, long seed) {
     return SessionFixtures.of(
         SessionFixtures.journal(RandomStory.of(rule, seed, STEPS).entries(), STEPS / 2));
   }
@@ -62,9 +62,9 @@ class BrokenSessionTest {
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")
-  @CsvSource({"PN,1", "PART0,2"})
+  @CsvSource({"PN,1", "VERSIONED,2"})
   @Tag("long")
-  void flippedBytesOfThePackedFileAreNoticed(CounterRule rule, long seed) throws Exception {
+  void flippedBytesOfThePackedFileAreNoticed(Rule rule, long seed) throws Exception {
     var file = SessionFixtures.packed(session(rule, seed));
     var lines = SessionFixtures.lines(SessionFixtures.read(file));
     var random = new Random(seed);
@@ -86,9 +86,9 @@ class BrokenSessionTest {
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")
-  @CsvSource({"PN,3", "PART0,4"})
+  @CsvSource({"PN,3", "VERSIONED,4"})
   @Tag("long")
-  void flippedBytesOfTheTextAreReadAsTheySayOrRefused(CounterRule rule, long seed)
+  void flippedBytesOfTheTextAreReadAsTheySayOrRefused(Rule rule, long seed)
       throws Exception {
     var file = text(SessionFixtures.lines(session(rule, seed)));
     var random = new Random(seed);
@@ -105,8 +105,8 @@ class BrokenSessionTest {
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")
-  @CsvSource({"PN,5", "PART0,6"})
-  void aFileThatWasCutOffAnywhereIsRefused(CounterRule rule, long seed) throws Exception {
+  @CsvSource({"PN,5", "VERSIONED,6"})
+  void aFileThatWasCutOffAnywhereIsRefused(Rule rule, long seed) throws Exception {
     var session = session(rule, seed);
     var random = new Random(seed);
 
@@ -122,8 +122,8 @@ class BrokenSessionTest {
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")
-  @CsvSource({"PN,7", "PN,8", "PART0,9", "PART0,10"})
-  void linesThatWereMovedDroppedOrRepeatedAreNoticed(CounterRule rule, long seed) throws Exception {
+  @CsvSource({"PN,7", "PN,8", "VERSIONED,9", "VERSIONED,10"})
+  void linesThatWereMovedDroppedOrRepeatedAreNoticed(Rule rule, long seed) throws Exception {
     var lines = SessionFixtures.lines(session(rule, seed));
     var random = new Random(seed);
 
@@ -145,9 +145,9 @@ class BrokenSessionTest {
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")
-  @CsvSource({"PN,11", "PN,12", "PART0,13", "PART0,14"})
+  @CsvSource({"PN,11", "PN,12", "VERSIONED,13", "VERSIONED,14"})
   @Tag("long")
-  void numbersThatNobodyCountsTo(CounterRule rule, long seed) throws Exception {
+  void numbersThatNobodyCountsTo(Rule rule, long seed) throws Exception {
     var lines = SessionFixtures.lines(session(rule, seed));
     var random = new Random(seed);
     var numbers =
@@ -292,7 +292,7 @@ class BrokenSessionTest {
   void whatCanNotHaveHappenedIsAFaultOfItsLine() throws Exception {
     var journal =
         SessionFixtures.journal(
-            new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 0, 1, false),
+            new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false),
             new JournalEvent.OperationClicked("n1", 1, 1));
     var lines = new ArrayList<>(SessionFixtures.lines(SessionFixtures.of(journal)));
     var state = "{\"state\":0,\"entries\":[[\"n1#1\",4611686018427387904,0]]}";

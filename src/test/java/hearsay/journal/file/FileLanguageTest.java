@@ -3,7 +3,7 @@ package hearsay.journal.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Language;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.RandomStory;
 import hearsay.journal.export.TextFormat;
 import hearsay.journal.export.TextFormatTest;
@@ -26,7 +26,7 @@ class FileLanguageTest {
   @ParameterizedTest
   @EnumSource
   void anExportIsEnglishWhateverLanguageIsSpoken(TextFormat format) throws IOException {
-    var journal = TextFormatTest.journal(RandomStory.of(CounterRule.PN, 1, STEPS));
+    var journal = TextFormatTest.journal(RandomStory.of(Rule.PN, 1, STEPS));
     var english = TextFormatTest.text(format, journal, 0, Long.MAX_VALUE);
 
     for (var language : List.of(Locale.GERMAN, Language.PSEUDO)) {
@@ -39,7 +39,7 @@ class FileLanguageTest {
   /// A snapshot says what happened to each node, and goes into a session's file.
   @ParameterizedTest
   @EnumSource
-  void aSnapshotIsTheSameInAllLanguages(CounterRule rule) {
+  void aSnapshotIsTheSameInAllLanguages(Rule rule) {
     var english = RandomStory.of(rule, 1, STEPS).snapshot();
 
     Language.set(Language.PSEUDO);

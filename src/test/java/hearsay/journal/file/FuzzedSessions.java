@@ -1,6 +1,6 @@
 package hearsay.journal.file;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.fuzz.FuzzedReader;
 import hearsay.journal.RandomStory;
 import java.io.ByteArrayInputStream;
@@ -32,7 +32,7 @@ public final class FuzzedSessions implements FuzzedReader {
   @Override
   public List<byte[]> examples() throws IOException {
     var examples = new ArrayList<byte[]>();
-    for (var rule : CounterRule.values()) {
+    for (var rule : Rule.values()) {
       var story = RandomStory.of(rule, 1, EVENTS).entries();
       for (var kept : List.of(EVENTS / 2, story.size())) {
         var session = SessionFixtures.of(SessionFixtures.journal(story, kept));

@@ -3,7 +3,7 @@ package hearsay.journal.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.protocol.Message;
@@ -42,7 +42,7 @@ class KeptTreesTest {
   /// A mesh over each link of which went a click of n1, and news of so many who are gone.
   private static ClusterSnapshot flooded(int size, int gone) {
     var nodes = IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toArray(String[]::new);
-    var story = Story.of(CounterRule.PN, nodes).click("n1", 1);
+    var story = Story.of(Rule.PN, nodes).click("n1", 1);
     var entries = new TreeMap<ActorId, Tally>();
     IntStream.range(0, gone).forEach(i -> entries.put(new ActorId("gone", i), new Tally(1, 0)));
     var clicked = story.snapshot();

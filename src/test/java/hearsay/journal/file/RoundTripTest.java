@@ -6,7 +6,7 @@ import hearsay.base.text.Detail;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.Tally;
@@ -45,9 +45,9 @@ class RoundTripTest {
   private static final Link LINK = new Link("n1", "127.0.0.1:7009");
 
   @ParameterizedTest(name = "{0}, seed {1}")
-  @CsvSource({"PN,1", "PN,2", "PN,3", "PART0,4", "PART0,5", "PART0,6"})
+  @CsvSource({"PN,1", "PN,2", "PN,3", "VERSIONED,4", "VERSIONED,5", "VERSIONED,6"})
   @Tag("long")
-  void whatWasRecordedIsReadBack(CounterRule rule, long seed) throws Exception {
+  void whatWasRecordedIsReadBack(Rule rule, long seed) throws Exception {
     var journal = SessionFixtures.journal(RandomStory.of(rule, seed, 3_000).entries(), 100_000);
 
     var read = SessionFixtures.read(SessionFixtures.packed(SessionFixtures.of(journal)));
@@ -58,7 +58,7 @@ class RoundTripTest {
 
   @Test
   void theLinesOfTheDiagramStayAsSomebodyArrangedThem() throws Exception {
-    var journal = SessionFixtures.journal(RandomStory.of(CounterRule.PN, 1, 50).entries(), 99);
+    var journal = SessionFixtures.journal(RandomStory.of(Rule.PN, 1, 50).entries(), 99);
     var order = new RowOrder(List.of("n2", "n1"), Set.of("n1"), Set.of("n3", "ü"));
 
     var read =
@@ -81,7 +81,7 @@ class RoundTripTest {
   void linesAreReadAsEditorsLeaveThem(String begin, String lineEnd, String end) throws Exception {
     var session =
         SessionFixtures.of(
-            SessionFixtures.journal(RandomStory.of(CounterRule.PN, 1, 50).entries(), 99));
+            SessionFixtures.journal(RandomStory.of(Rule.PN, 1, 50).entries(), 99));
     var text = String.join(lineEnd, SessionFixtures.lines(session)) + lineEnd;
 
     var read = SessionFixtures.read((begin + text + end).getBytes(StandardCharsets.UTF_8));
@@ -90,9 +90,9 @@ class RoundTripTest {
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")
-  @CsvSource({"PN,7", "PN,8", "PART0,9", "PART0,10"})
+  @CsvSource({"PN,7", "PN,8", "VERSIONED,9", "VERSIONED,10"})
   @Tag("long")
-  void aJournalThatForgotItsBeginningGoesOnFromItsBase(CounterRule rule, long seed)
+  void aJournalThatForgotItsBeginningGoesOnFromItsBase(Rule rule, long seed)
       throws Exception {
     var journal = SessionFixtures.journal(RandomStory.of(rule, seed, 4_500).entries(), 1_000);
     assertThat(journal.begin()).isPositive();
@@ -117,7 +117,7 @@ class RoundTripTest {
   @Test
   void aFileOfTheFirstVersionIsReadThoughItHadRoomForTheVerdict() throws Exception {
     var journal =
-        SessionFixtures.journal(RandomStory.of(CounterRule.PN, 7, 4_500).entries(), 1_000);
+        SessionFixtures.journal(RandomStory.of(Rule.PN, 7, 4_500).entries(), 1_000);
     var lines =
         SessionFixtures.lines(SessionFixtures.of(journal)).stream()
             .map(line -> line.replace("\"version\":6", "\"version\":1"))
@@ -136,8 +136,8 @@ class RoundTripTest {
   }
 
   @ParameterizedTest
-  @EnumSource(CounterRule.class)
-  void whatARealClusterDidIsReadBack(CounterRule rule) throws Exception {
+  @EnumSource(Rule.class)
+  void whatARealClusterDidIsReadBack(Rule rule) throws Exception {
     var settings = new ClusterSettings(4, rule, Topology.MESH, 0, 1);
     try (var cluster = Cluster.start(settings)) {
       cluster.operate("n1", 1).join();
@@ -167,7 +167,7 @@ class RoundTripTest {
     var journal =
         SessionFixtures.journal(
             new JournalEvent.ClusterStarted(
-                CounterRule.PN, "\"\\\n\t\u0000\uD800 half", -1, Long.MIN_VALUE, false),
+                Rule.PN, "\"\\\n\t\u0000\uD800 half", -1, Long.MIN_VALUE, false),
             new JournalEvent.NodeStarted("n1", new PeerAddress("::1", 1), ACTOR, state, false),
             new JournalEvent.NodeStarted(
                 "n2", new PeerAddress("h", 65_535), ACTOR, new VersionedCounter(-1, -1L), true),
@@ -242,7 +242,7 @@ class RoundTripTest {
 
   @Test
   void theLinesAreReadUnpackedToo() throws Exception {
-    var journal = SessionFixtures.journal(RandomStory.of(CounterRule.PN, 11, 100).entries(), 1_000);
+    var journal = SessionFixtures.journal(RandomStory.of(Rule.PN, 11, 100).entries(), 1_000);
 
     var read = SessionFixtures.read(SessionFixtures.lines(SessionFixtures.of(journal)));
 
@@ -279,7 +279,7 @@ class RoundTripTest {
     var address = "127.0.0.1:7009";
     var ada = new ActorId("ada", 1);
     var story =
-        Story.of(CounterRule.PN, "n1")
+        Story.of(Rule.PN, "n1")
             .happens(
                 new JournalEvent.NodeStarted(
                     address, PeerAddress.parse(address), ada, PnCounter.empty(), true))

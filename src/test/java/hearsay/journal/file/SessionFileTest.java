@@ -6,7 +6,7 @@ import static hearsay.base.text.Wording.RECORDING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.RandomStory;
 import hearsay.journal.importer.SessionLoader;
 import java.io.IOException;
@@ -23,7 +23,7 @@ class SessionFileTest {
 
   private final Session session =
       SessionFixtures.of(
-          SessionFixtures.journal(RandomStory.of(CounterRule.PN, 1, 3_000).entries(), 100_000));
+          SessionFixtures.journal(RandomStory.of(Rule.PN, 1, 3_000).entries(), 100_000));
 
   @Test
   void aFileIsWrittenAndReadWithProgressFromZeroToOne() throws Exception {

@@ -6,7 +6,7 @@ import static hearsay.base.text.Wording.RECORDING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.RandomStory;
 import hearsay.journal.analysis.EventText;
@@ -86,8 +86,8 @@ class TraceReaderTest {
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")
-  @CsvSource({"PN,1", "PN,2", "PART0,3"})
-  void aSessionsShivizLogTellsTheSameOrderWhenItIsOpenedAgain(CounterRule rule, long seed)
+  @CsvSource({"PN,1", "PN,2", "VERSIONED,3"})
+  void aSessionsShivizLogTellsTheSameOrderWhenItIsOpenedAgain(Rule rule, long seed)
       throws Exception {
     var session =
         SessionFixtures.journal(RandomStory.of(rule, seed, 260).entries(), Integer.MAX_VALUE / 2);
@@ -269,8 +269,8 @@ class TraceReaderTest {
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")
-  @CsvSource({"PN,1", "PN,2", "PART0,3"})
-  void ourOwnJsonLinesOpenAgainWithTheSameValuesAndFrames(CounterRule rule, long seed)
+  @CsvSource({"PN,1", "PN,2", "VERSIONED,3"})
+  void ourOwnJsonLinesOpenAgainWithTheSameValuesAndFrames(Rule rule, long seed)
       throws Exception {
     var own = TextFormatTest.journal(RandomStory.of(rule, seed, 300));
 

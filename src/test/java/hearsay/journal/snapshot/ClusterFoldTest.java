@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.Tally;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class ClusterFoldTest {
   private static final Link LINK = new Link("n1", "n2");
 
-  private final Story story = Story.of(CounterRule.PN, "n1", "n2");
+  private final Story story = Story.of(Rule.PN, "n1", "n2");
 
   private LinkSnapshot link() {
     return story.snapshot().link(LINK).orElseThrow();
@@ -192,7 +192,7 @@ class ClusterFoldTest {
   @Test
   void aFreshClusterForgetsTheOneBefore() {
     story.click("n1", 1).cut("n1", "n2");
-    story.happens(new JournalEvent.ClusterStarted(CounterRule.PART0, "ring", 0, 2, false));
+    story.happens(new JournalEvent.ClusterStarted(Rule.VERSIONED, "ring", 0, 2, false));
 
     var snapshot = story.snapshot();
 
@@ -200,7 +200,7 @@ class ClusterFoldTest {
     assertThat(snapshot.links()).isEmpty();
     assertThat(snapshot.groups()).isEmpty();
     assertThat(snapshot.operations()).isEqualTo(OperationLedger.EMPTY);
-    assertThat(snapshot.rule()).isEqualTo(CounterRule.PART0);
+    assertThat(snapshot.rule()).isEqualTo(Rule.VERSIONED);
   }
 
   @Test
@@ -271,7 +271,7 @@ class ClusterFoldTest {
 
   @Test
   void aStateRefusedUnderPartZeroIsToldOnTheCard() {
-    var part0 = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1);
+    var part0 = Story.of(Rule.VERSIONED, "n1", "n2").click("n1", 1);
     var before = part0.node("n1").state();
     part0.happens(
         new JournalEvent.FrameDelivered(
@@ -288,7 +288,7 @@ class ClusterFoldTest {
 
   @Test
   void clicksOnAnOldCopyOfALogAreLostOnceNobodyKnowsHigherTotals() {
-    var story = Story.logged(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var story = Story.logged(Rule.PN, "n1", "n2").click("n1", 1);
     var backup = story.node("n1").state();
     story.click("n1", 2).tell("n1", "n2").crash("n1").recover("n1", backup);
 

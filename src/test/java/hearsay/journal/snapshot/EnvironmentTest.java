@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.protocol.PeerAddress;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class EnvironmentTest {
   private static final String URL = "http://127.0.0.1:8000";
 
-  private final Story story = Story.of(CounterRule.PN, "n1", "n2");
+  private final Story story = Story.of(Rule.PN, "n1", "n2");
 
   private Environment environment() {
     return story.snapshot().environment();
@@ -46,7 +46,7 @@ class EnvironmentTest {
     story.happens(new JournalEvent.AmnesiaChanged(true));
     assertThat(environment().isAmnesiac()).isTrue();
 
-    story.happens(new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 0, 1, true));
+    story.happens(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, true));
     assertThat(environment()).isEqualTo(new Environment(true, false, null, null));
   }
 
@@ -54,10 +54,10 @@ class EnvironmentTest {
   void aClusterSaysWhichLawItBreaks() {
     story.happens(
         new JournalEvent.ClusterStarted(
-            CounterRule.PN, "mesh", 0, 1, true, InjectedBug.HASTE, null));
-    assertThat(environment().bug()).isEqualTo(InjectedBug.HASTE);
+            Rule.PN, "mesh", 0, 1, true, InjectedBug.EARLY_ACK, null));
+    assertThat(environment().bug()).isEqualTo(InjectedBug.EARLY_ACK);
 
-    story.happens(new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 0, 1, false));
+    story.happens(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false));
     assertThat(environment().bug()).isEqualTo(InjectedBug.NONE);
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
@@ -26,7 +26,7 @@ class ForeignPeersTest {
   private static final String ADA = "127.0.0.1:9001";
   private static final ActorId ACTOR = new ActorId("ada", 1);
 
-  private final Story story = Story.of(CounterRule.PN, "n1", "n2");
+  private final Story story = Story.of(Rule.PN, "n1", "n2");
 
   @BeforeEach
   void adaJoinsBoth() {
@@ -55,7 +55,7 @@ class ForeignPeersTest {
 
   @Test
   void whatAStrangerCountedBeforeAForkIsNotOurs() {
-    var forked = Story.logged(CounterRule.PN, "n1").click("n1", 1);
+    var forked = Story.logged(Rule.PN, "n1").click("n1", 1);
     assertThat(forked.snapshot().external().isAllLocal()).isTrue();
 
     forked.crash("n1").recover("n1", PnCounter.of(ACTOR, new Tally(5, 0)));
@@ -116,7 +116,7 @@ class ForeignPeersTest {
 
   @Test
   void underPart0AStrangerKeepsAClickWhileItIsAheadOfAll() {
-    var old = Story.of(CounterRule.PART0, "n1", "n2");
+    var old = Story.of(Rule.VERSIONED, "n1", "n2");
     old.happens(
         new JournalEvent.NodeStarted(
             ADA, PeerAddress.parse(ADA), ACTOR, VersionedCounter.ZERO, true));

@@ -2,7 +2,7 @@ package hearsay.journal.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class GroupsTest {
   private static Story mesh(String... nodes) {
-    return Story.of(CounterRule.PN, nodes);
+    return Story.of(Rule.PN, nodes);
   }
 
   /// "A: n1 n2 · B: n3 hears A"

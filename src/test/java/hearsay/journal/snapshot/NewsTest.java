@@ -3,7 +3,7 @@ package hearsay.journal.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class NewsTest {
   @ParameterizedTest
-  @EnumSource(CounterRule.class)
-  void aFrameIsNewsUntilItsReceiverKnows(CounterRule rule) {
+  @EnumSource(Rule.class)
+  void aFrameIsNewsUntilItsReceiverKnows(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3").click("n1", 1);
     var first = story.send("n1", "n2");
     var second = story.send("n1", "n2");
@@ -33,8 +33,8 @@ class NewsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(CounterRule.class)
-  void onceAllAgreeNothingThatStillFliesIsNews(CounterRule rule) {
+  @EnumSource(Rule.class)
+  void onceAllAgreeNothingThatStillFliesIsNews(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3").click("n1", 1).tell("n1", "n2").tell("n1", "n3");
 
     story.send("n2", "n3");
@@ -46,7 +46,7 @@ class NewsTest {
 
   @Test
   void aDigestTellsOfNoOperation() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
     var summary = StateDigest.of(new ActorId("n1", 1), story.node("n1").state());
 
     assertThat(isNews(story, story.send("n1", "n2", new Message.Digest(summary)))).isFalse();
@@ -54,14 +54,14 @@ class NewsTest {
 
   @Test
   void aStateThatWillBeRefusedIsNoNews() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1).click("n2", 1);
+    var story = Story.of(Rule.VERSIONED, "n1", "n2").click("n1", 1).click("n2", 1);
 
     assertThat(isNews(story, story.send("n1", "n2"))).isFalse();
   }
 
   @Test
   void nothingIsNewsToACrashedNode() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
     var last = story.send("n1", "n2");
 
     assertThat(isNews(story.crash("n2"), last)).isFalse();
@@ -71,7 +71,7 @@ class NewsTest {
   void nothingIsNewsToAForeignNodeThatSaysTheSame() {
     var stranger = new PeerAddress("127.0.0.1", 9001);
     var visitor = new ActorId("visitor", 1);
-    var story = Story.of(CounterRule.PN, "n1").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1").click("n1", 1);
     story.happens(
         new JournalEvent.NodeStarted(
             stranger.toString(), stranger, visitor, PnCounter.empty(), true));

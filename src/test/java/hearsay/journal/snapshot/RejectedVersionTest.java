@@ -3,7 +3,7 @@ package hearsay.journal.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.Story;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class RejectedVersionTest {
   @Test
   void aCardReportsATieButNotAnOlderVersion() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2", "n3").click("n1", 1).click("n2", 1);
+    var story = Story.of(Rule.VERSIONED, "n1", "n2", "n3").click("n1", 1).click("n2", 1);
     var tie = rejectAtN1(story, "n2", Detail.of("version.same", 1));
 
     assertThat(tie.hasKey("card.refused.version")).isTrue();

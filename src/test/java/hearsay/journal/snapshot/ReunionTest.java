@@ -2,7 +2,7 @@ package hearsay.journal.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.Story;
 import java.util.Map;
@@ -14,7 +14,7 @@ class ReunionTest {
   private static final Set<String> B = Set.of("n3");
 
   private final Story story =
-      Story.of(CounterRule.PN, "n1", "n2", "n3")
+      Story.of(Rule.PN, "n1", "n2", "n3")
           .partition(A, B)
           .click("n1", 2)
           .tell("n1", "n2")
@@ -55,7 +55,7 @@ class ReunionTest {
 
   @Test
   void threeSidesMeetAsThree() {
-    var three = Story.of(CounterRule.PN, "n1", "n2", "n3");
+    var three = Story.of(Rule.PN, "n1", "n2", "n3");
     three.cut("n1", "n2").cut("n1", "n3").cut("n2", "n3").click("n1", 1);
 
     three.heal("n1", "n2").heal("n2", "n1").heal("n1", "n3").heal("n3", "n1");

@@ -3,7 +3,7 @@ package hearsay.journal.verdict;
 import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.verdict.Explanation.Missing;
@@ -30,7 +30,7 @@ class ExplanationTest {
 
   @ParameterizedTest
   @EnumSource
-  void aLackBeginsWithTheFirstOperationNotHeardOf(CounterRule rule) {
+  void aLackBeginsWithTheFirstOperationNotHeardOf(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).tell("n1", "n2");
     int lastHeard = next(story) - 1;
     int first = next(story);
@@ -45,7 +45,7 @@ class ExplanationTest {
 
   @ParameterizedTest
   @EnumSource
-  void whoNeverHeardFromAHolderHasNoLastContact(CounterRule rule) {
+  void whoNeverHeardFromAHolderHasNoLastContact(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3").tell("n3", "n2").tell("n3", "n1");
 
     story.click("n1", 1);
@@ -57,7 +57,7 @@ class ExplanationTest {
 
   @ParameterizedTest
   @EnumSource
-  void anybodyWhoHoldsItCounts(CounterRule rule) {
+  void anybodyWhoHoldsItCounts(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3").tell("n2", "n3");
     int lastHeard = next(story) - 1;
 
@@ -70,7 +70,7 @@ class ExplanationTest {
 
   @ParameterizedTest
   @EnumSource
-  void aLackOlderThanWhatIsKeptBeganNobodyKnowsWhen(CounterRule rule) {
+  void aLackOlderThanWhatIsKeptBeganNobodyKnowsWhen(Rule rule) {
     var story = Story.of(rule, "n1", "n2");
     for (int i = 0; i <= OperationLedger.MAX_RECENT; i++) {
       story.applied("n1", 1);
@@ -82,7 +82,7 @@ class ExplanationTest {
 
   @Test
   void aLackOfTwoIncarnationsBeganWithTheOlder() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3");
+    var story = Story.of(Rule.PN, "n1", "n2", "n3");
     int first = next(story);
     story.applied("n1", 1).tell("n1", "n3").crash("n1").start("n1").applied("n1", 1);
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
@@ -31,7 +31,7 @@ class ForeignVerdictTest {
   private static final ActorId VISITOR = new ActorId("visitor", 1);
   private static final Link OUT = new Link("n1", STRANGER);
 
-  private static Story with(CounterRule rule) {
+  private static Story with(Rule rule) {
     return Story.of(rule, "n1", "n2")
         .happens(
             new JournalEvent.NodeStarted(
@@ -56,7 +56,7 @@ class ForeignVerdictTest {
 
   @Test
   void anHonestForeignNodeThatCountsIsNotAccused() {
-    var story = with(CounterRule.PART0).click("n1", 1).tell("n1", "n2");
+    var story = with(Rule.VERSIONED).click("n1", 1).tell("n1", "n2");
     story.send("n2", STRANGER);
     var heard = push(3, 3);
     story.deliver(story.send(STRANGER, "n1", heard)).deliver(story.send(STRANGER, "n2", heard));
@@ -80,7 +80,7 @@ class ForeignVerdictTest {
   void aForeignNodeKeepsItsNameUnlessOneOfOursIsCalledThat() {
     var teacher = new ActorId("n1", 7);
     var says = new Message.Digest(StateDigest.of(teacher, PnCounter.empty()));
-    var story = with(CounterRule.PN);
+    var story = with(Rule.PN);
 
     story.deliver(story.send(STRANGER, "n2", says));
 
@@ -98,7 +98,7 @@ class ForeignVerdictTest {
   @Test
   void aForeignNodeIsCalledAsItSaysAndGoneWithItsLastSocket() {
     var story =
-        with(CounterRule.PN)
+        with(Rule.PN)
             .happens(new JournalEvent.LinkFaultsChanged(OUT, LinkFaults.NONE))
             .happens(new JournalEvent.SocketOpened(OUT, 1, 7000));
 
@@ -118,7 +118,7 @@ class ForeignVerdictTest {
 
   @Test
   void whoNeverSpokeOrIsCutOffOrKeepsASocketIsNotGone() {
-    var story = with(CounterRule.PN).heal("n1", STRANGER).heal(STRANGER, "n1");
+    var story = with(Rule.PN).heal("n1", STRANGER).heal(STRANGER, "n1");
     assertThat(isGone(story)).as("never spoke").isFalse();
 
     story.deliver(story.send(STRANGER, "n1", digest(PnCounter.empty())));
@@ -135,7 +135,7 @@ class ForeignVerdictTest {
 
   @Test
   void whoLosesItsLastSocketToItsOwnSideOfAPartitionIsGone() {
-    var story = with(CounterRule.PN).heal("n1", STRANGER).heal(STRANGER, "n1");
+    var story = with(Rule.PN).heal("n1", STRANGER).heal(STRANGER, "n1");
     story.heal("n2", STRANGER).heal(STRANGER, "n2");
     story.deliver(story.send(STRANGER, "n1", digest(PnCounter.empty())));
 
@@ -150,7 +150,7 @@ class ForeignVerdictTest {
 
   @Test
   void whatAForeignNodeKeptIsNotLost() {
-    var story = with(CounterRule.PN).click("n2", 1);
+    var story = with(Rule.PN).click("n2", 1);
     var kept = new Message.State((PnCounter) story.node("n2").state());
 
     story.crash("n2");
@@ -164,7 +164,7 @@ class ForeignVerdictTest {
 
   @Test
   void aForeignNodeThatComesAndGoesRegroupsNobody() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").cut("n1", "n3").cut("n2", "n3");
+    var story = Story.of(Rule.PN, "n1", "n2", "n3").cut("n1", "n3").cut("n2", "n3");
     var before = story.snapshot().reachability();
 
     story.happens(
@@ -178,7 +178,7 @@ class ForeignVerdictTest {
 
   @Test
   void aForeignNodeThatOnlyPassesOnIsAsGoodAsOneOfOurs() {
-    var story = with(CounterRule.PART0).click("n1", 2);
+    var story = with(Rule.VERSIONED).click("n1", 2);
     story.send("n1", STRANGER);
 
     story.deliver(story.send(STRANGER, "n2", push(2, 2)));
@@ -190,7 +190,7 @@ class ForeignVerdictTest {
 
   @Test
   void ourOwnCollisionIsWrongWhoeverPassedItOn() {
-    var story = with(CounterRule.PART0).click("n1", 1).click("n2", 2);
+    var story = with(Rule.VERSIONED).click("n1", 1).click("n2", 2);
     story.send("n2", STRANGER);
 
     story.deliver(story.send(STRANGER, "n1", push(2, 2)));
@@ -201,7 +201,7 @@ class ForeignVerdictTest {
 
   @Test
   void underPnWhatForeignNodesCountedIsPartOfTheTotal() {
-    var story = with(CounterRule.PN).click("n1", 1);
+    var story = with(Rule.PN).click("n1", 1);
     var delta = new Message.State(counted(4));
     story.deliver(story.send(STRANGER, "n1", delta)).tell("n1", "n2");
 
@@ -210,7 +210,7 @@ class ForeignVerdictTest {
 
   @Test
   void aForeignNodeThatSaysSomethingElseIsNamedAndNobodyElseIsBlamed() {
-    var story = with(CounterRule.PN).click("n1", 7).tell("n1", "n2");
+    var story = with(Rule.PN).click("n1", 7).tell("n1", "n2");
     assertThat(Explanation.disagreementText(story.snapshot())).isEmpty();
 
     story.send(STRANGER, "n1", digest(counted(5)));
@@ -228,7 +228,7 @@ class ForeignVerdictTest {
 
   @Test
   void underPart0TooAForeignNodeThatDiffersIsNamed() {
-    var story = with(CounterRule.PART0).click("n1", 2).tell("n1", "n2");
+    var story = with(Rule.VERSIONED).click("n1", 2).tell("n1", "n2");
     assertThat(Explanation.disagreementText(story.snapshot())).isEmpty();
 
     story.send(STRANGER, "n1", push(1, 1));
@@ -239,7 +239,7 @@ class ForeignVerdictTest {
 
   @Test
   void aForeignCardShowsTheDigestUntilAFrameGoesBeyondIt() {
-    var story = with(CounterRule.PN);
+    var story = with(Rule.PN);
     assertThat(story.node(STRANGER).hasKnownValue()).isFalse();
     story.send(STRANGER, "n1", new Message.Delta(counted(2)));
     assertThat(story.node(STRANGER).shownValue()).isEqualTo(2);
@@ -258,7 +258,7 @@ class ForeignVerdictTest {
 
   @Test
   void aForeignNodeThatBeganAnewShowsWhatItSaysNow() {
-    var story = with(CounterRule.PN);
+    var story = with(Rule.PN);
     story.send(STRANGER, "n1", new Message.Delta(counted(9)));
     story.send(STRANGER, "n1", digest(counted(9)));
 
@@ -269,7 +269,7 @@ class ForeignVerdictTest {
 
   @Test
   void itsLinksAppearWithTheirFirstFaultsAndOutliveTheTopology() {
-    var story = with(CounterRule.PN);
+    var story = with(Rule.PN);
     story.happens(new JournalEvent.LinkFaultsChanged(OUT, LinkFaults.NONE));
     story.happens(new JournalEvent.SocketOpened(OUT, 9, 4_000));
     story.happens(new JournalEvent.TopologyChanged("line", Set.of(new Link("n1", "n2"))));
@@ -286,7 +286,7 @@ class ForeignVerdictTest {
 
   @Test
   void whoIsCutOffIsNotSaidToAgree() {
-    var story = with(CounterRule.PN).heal("n1", STRANGER).heal(STRANGER, "n1");
+    var story = with(Rule.PN).heal("n1", STRANGER).heal(STRANGER, "n1");
     story.happens(new JournalEvent.SocketOpened(OUT, 1, 7000));
     story.deliver(story.send(STRANGER, "n1", digest(PnCounter.empty())));
     assertThat(Explanation.disagreementText(story.snapshot())).isEmpty();

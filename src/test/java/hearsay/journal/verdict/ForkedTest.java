@@ -2,7 +2,7 @@ package hearsay.journal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
@@ -36,7 +36,7 @@ class ForkedTest {
 
   @ParameterizedTest
   @EnumSource
-  void whatWasConvergedIs(CounterRule rule) {
+  void whatWasConvergedIs(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 2).tell("n1", "n2");
 
     assertJudgedAlike(story);
@@ -47,7 +47,7 @@ class ForkedTest {
 
   @ParameterizedTest
   @EnumSource
-  void whatWasCutOffIs(CounterRule rule) {
+  void whatWasCutOffIs(Rule rule) {
     var story =
         Story.of(rule, "n1", "n2", "n3").partition(Set.of("n1"), Set.of("n2", "n3")).click("n2", 1);
 
@@ -57,7 +57,7 @@ class ForkedTest {
 
   @ParameterizedTest
   @EnumSource
-  void whatOnlyACrashedNodeHeldItHolds(CounterRule rule) {
+  void whatOnlyACrashedNodeHeldItHolds(Rule rule) {
     var story = Story.logged(rule, "n1", "n2", "n3").click("n1", 1).crash("n1");
 
     assertThat(story.verdict()).isInstanceOf(Verdict.HeldOnlyByCrashed.class);
@@ -67,7 +67,7 @@ class ForkedTest {
   @Test
   void whatWasLostStaysLost() {
     var story =
-        Story.of(CounterRule.PART0, "n1", "n2")
+        Story.of(Rule.VERSIONED, "n1", "n2")
             .click("n1", 1)
             .click("n2", 1)
             .click("n2", 1)
@@ -81,7 +81,7 @@ class ForkedTest {
   @Test
   void nodesThatAreStartedOneByOneDoNotAgreeBeforeAllAreThere() {
     var story =
-        Story.of(CounterRule.PART0, "n1", "n2", "n3")
+        Story.of(Rule.VERSIONED, "n1", "n2", "n3")
             .click("n1", 1)
             .click("n2", 1)
             .click("n3", 1)
@@ -99,7 +99,7 @@ class ForkedTest {
 
   @Test
   void whatOnlyAFrameHeldIsLost() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.VERSIONED, "n1", "n2").click("n1", 1);
     story.send("n1", "n2");
     story.crash("n1").start("n1");
     assertThat(story.verdict()).isInstanceOf(Verdict.Spreading.class);
@@ -114,7 +114,7 @@ class ForkedTest {
 
   @ParameterizedTest
   @EnumSource
-  void clicksThatWaitAreLeftBehind(CounterRule rule) {
+  void clicksThatWaitAreLeftBehind(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).clicked("n2", 1);
 
     story.fork();
@@ -126,7 +126,7 @@ class ForkedTest {
 
   @Test
   void whatNodesHadHeardOfStillTellsWhichClicksAreConcurrent() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1).tell("n1", "n2").fork();
+    var story = Story.of(Rule.VERSIONED, "n1", "n2").click("n1", 1).tell("n1", "n2").fork();
 
     story.click("n2", 1);
 
@@ -137,7 +137,7 @@ class ForkedTest {
 
   @Test
   void aNodeWhoseStateIsAheadOfTheLedgerBringsItsOperations() {
-    var story = Story.of(CounterRule.PN, "n1");
+    var story = Story.of(Rule.PN, "n1");
     story.apply("n1", 3);
 
     story.fork();
@@ -150,8 +150,8 @@ class ForkedTest {
   void whatMergingByAdditionMadeOfAClickIsNotAcknowledgedByARestart() {
     var started =
         new JournalEvent.ClusterStarted(
-            CounterRule.PN, "mesh", 0, 1, true, InjectedBug.ADDITION, null);
-    var story = Story.logged(CounterRule.PN).happens(started).start("n1").click("n1", 1);
+            Rule.PN, "mesh", 0, 1, true, InjectedBug.ADDITION, null);
+    var story = Story.logged(Rule.PN).happens(started).start("n1").click("n1", 1);
     var inflated = PnCounter.empty().plus(story.node("n1").actor(), 619, 0);
 
     story.crash("n1").recover("n1", inflated);

@@ -3,7 +3,7 @@ package hearsay.journal.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Story;
@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 /// Nodes that acknowledge before their disks have it.
 class HasteVerdictTest {
   private final Story story =
-      Story.of(CounterRule.PN)
+      Story.of(Rule.PN)
           .happens(
               new JournalEvent.ClusterStarted(
-                  CounterRule.PN, "mesh", 0, 1, true, InjectedBug.HASTE, null))
+                  Rule.PN, "mesh", 0, 1, true, InjectedBug.EARLY_ACK, null))
           .start("n1")
           .start("n2");
 

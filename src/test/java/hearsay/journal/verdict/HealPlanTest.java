@@ -2,7 +2,7 @@ package hearsay.journal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
@@ -22,7 +22,7 @@ class HealPlanTest {
   @ParameterizedTest(name = "{0} parts")
   @ValueSource(ints = {2, 3, 4, 5, 6, 8})
   void partsThatEachHaveNewsNeedOneLinkLessThanThereAreParts(int count) {
-    var story = Story.of(CounterRule.PN, NODES);
+    var story = Story.of(Rule.PN, NODES);
     var parts = parts(count, new Random(count));
     separate(story, parts);
     parts.forEach(part -> story.click(part.iterator().next(), 1));
@@ -38,7 +38,7 @@ class HealPlanTest {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
   void healingThePlanIsEnoughAndNoLinkOfItIsNeedless(long seed) {
     var random = new Random(seed);
-    var story = Story.of(CounterRule.PN, NODES);
+    var story = Story.of(Rule.PN, NODES);
     for (var one : NODES) {
       for (var other : NODES) {
         if (!one.equals(other) && random.nextInt(10) > 0) {

@@ -4,7 +4,7 @@ import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Message;
@@ -25,7 +25,7 @@ class PartZeroVerdictTest {
   private static final Tally ONE_UP = new Tally(1, 0);
 
   private static Story part0(String... nodes) {
-    return Story.of(CounterRule.PART0, nodes);
+    return Story.of(Rule.VERSIONED, nodes);
   }
 
   private static BigInteger number(long value) {
@@ -34,7 +34,7 @@ class PartZeroVerdictTest {
 
   @Test
   void ofTwoCountedAtOnceNobodyHasHeardBoth() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2", "n3").click("n1", 1);
+    var story = Story.of(Rule.VERSIONED, "n1", "n2", "n3").click("n1", 1);
     assertThat(story.verdict()).isEqualTo(new Verdict.Spreading(1, 3));
 
     story.click("n2", 1);
@@ -81,7 +81,7 @@ class PartZeroVerdictTest {
   /// n1 writes its +1 on top of v1, adopts n2's v2 meanwhile, and crashes before it writes again.
   @Test
   void aClickThatWasWrittenWhileAPeersStateCameCountsOnceTheLogBringsItBack() {
-    var story = Story.logged(CounterRule.PART0, "n1", "n2").click("n2", 1).tell("n2", "n1");
+    var story = Story.logged(Rule.VERSIONED, "n1", "n2").click("n2", 1).tell("n2", "n1");
     story.click("n2", -1).tell("n2", "n1").crash("n1").crash("n2");
 
     story.recover("n1", new VersionedCounter(2, 2));
@@ -94,7 +94,7 @@ class PartZeroVerdictTest {
 
   @Test
   void whatALogHoldsIsNamedBesideWhatIsLost() {
-    var story = Story.logged(CounterRule.PART0, "n1", "n2").click("n1", 1).click("n2", 1);
+    var story = Story.logged(Rule.VERSIONED, "n1", "n2").click("n1", 1).click("n2", 1);
 
     story.click("n1", 1).crash("n1");
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
@@ -34,7 +34,7 @@ class RecoveryTest {
 
   @ParameterizedTest
   @EnumSource
-  void aNodeThatComesBackWithItsHistoryCountsNothingTwice(CounterRule rule) {
+  void aNodeThatComesBackWithItsHistoryCountsNothingTwice(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 3).tell("n1", "n2");
 
     story.crash("n1").recover("n1");
@@ -46,7 +46,7 @@ class RecoveryTest {
 
   @ParameterizedTest
   @EnumSource
-  void whatOnlyItsDiskHoldsIsHeldByTheCrashedNode(CounterRule rule) {
+  void whatOnlyItsDiskHoldsIsHeldByTheCrashedNode(Rule rule) {
     var story = Story.logged(rule, "n1", "n2").click("n2", 3).crash("n2");
 
     assertThat(story.verdict()).isEqualTo(new Verdict.HeldOnlyByCrashed(Map.of("n2", THREE_UP)));
@@ -58,19 +58,19 @@ class RecoveryTest {
 
   @ParameterizedTest
   @EnumSource
-  void aCrashedNodeHoldsItsOwnOperationsBeforeOthersThatHeardThem(CounterRule rule) {
+  void aCrashedNodeHoldsItsOwnOperationsBeforeOthersThatHeardThem(Rule rule) {
     var story = Story.logged(rule, "n1", "n2", "n3").click("n3", 3).tell("n3", "n2");
 
     story.crash("n2").crash("n3");
 
-    if (rule == CounterRule.PN) {
+    if (rule == Rule.PN) {
       assertThat(story.verdict()).isEqualTo(new Verdict.HeldOnlyByCrashed(Map.of("n3", THREE_UP)));
     }
   }
 
   @ParameterizedTest
   @EnumSource
-  void whatTheLogShowsAndNobodyHeardOfIsLearntFromIt(CounterRule rule) {
+  void whatTheLogShowsAndNobodyHeardOfIsLearntFromIt(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 2).tell("n1", "n2");
     story.clicked("n1", 1).apply("n1", 1);
     story.happens(
@@ -89,7 +89,7 @@ class RecoveryTest {
 
   @ParameterizedTest
   @EnumSource
-  void whatTheLogDoesNotShowWasNeverCounted(CounterRule rule) {
+  void whatTheLogDoesNotShowWasNeverCounted(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 2).tell("n1", "n2");
     story.clicked("n1", 1);
     story.happens(
@@ -100,7 +100,7 @@ class RecoveryTest {
 
   @Test
   void underPart0AnOlderStateFromTheLogHoldsWhatItHeldThen() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.VERSIONED, "n1", "n2").click("n1", 1);
     var logged = new VersionedCounter(1, 1);
     story.tell("n1", "n2").click("n2", 1).tell("n2", "n1").crash("n1").recover("n1", logged);
 
@@ -112,7 +112,7 @@ class RecoveryTest {
 
   @Test
   void theCardSaysWhatTheLogHeldAndThatItsEndWasTorn() {
-    var story = Story.of(CounterRule.PN, "n1").click("n1", 1).crash("n1").recover("n1");
+    var story = Story.of(Rule.PN, "n1").click("n1", 1).crash("n1").recover("n1");
 
     story.happens(new JournalEvent.LogRecovered("n1", 1, Detail.NONE));
     assertThat(story.node("n1").activity()).isEqualTo(Detail.of("card.log", "v1"));
@@ -128,7 +128,7 @@ class RecoveryTest {
 
   @Test
   void whatAnAmnesiacNodeCountsBeforeItsPeersRemindItIsHiddenAndNamed() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n2", 5).tell("n2", "n1");
+    var story = Story.of(Rule.PN, "n1", "n2").click("n2", 5).tell("n2", "n1");
     story.happens(new JournalEvent.AmnesiaChanged(true)).crash("n2").recover("n2", nothing());
     assertThat(story.node("n2").activity()).isEqualTo(Detail.of("card.forgot"));
 
@@ -144,7 +144,7 @@ class RecoveryTest {
 
   @Test
   void whatWasForgottenAndWhatWasLostWithACrashAreToldApart() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").click("n2", 5).tell("n2", "n1");
+    var story = Story.of(Rule.PN, "n1", "n2", "n3").click("n2", 5).tell("n2", "n1");
     story.happens(new JournalEvent.AmnesiaChanged(true)).crash("n2").recover("n2", nothing());
     story.click("n2", 5).click("n3", 1).remove("n3");
 
@@ -155,7 +155,7 @@ class RecoveryTest {
 
   @ParameterizedTest
   @EnumSource
-  void aCrashedNodeHoldsNothingAloneUnlessItHasALog(CounterRule rule) {
+  void aCrashedNodeHoldsNothingAloneUnlessItHasALog(Rule rule) {
     var logged = Story.logged(rule, "n1", "n2").click("n2", 3).crash("n2");
     var forgetful = Story.of(rule, "n1", "n2").click("n2", 3).crash("n2");
 

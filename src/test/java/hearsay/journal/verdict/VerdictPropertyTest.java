@@ -2,7 +2,7 @@ package hearsay.journal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.RandomStory;
 import hearsay.journal.event.OperationSet;
@@ -18,7 +18,7 @@ class VerdictPropertyTest {
 
   @ParameterizedTest
   @EnumSource
-  void itIsConvergedJustWhenAllRunningNodesSayWhatWasAcknowledged(CounterRule rule) {
+  void itIsConvergedJustWhenAllRunningNodesSayWhatWasAcknowledged(Rule rule) {
     for (long seed = 1; seed <= SEEDS; seed++) {
       var snapshot = ClusterSnapshot.EMPTY;
       for (var entry : RandomStory.of(rule, seed, STEPS).entries()) {
@@ -41,8 +41,8 @@ class VerdictPropertyTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = "PART0")
-  void aLostOperationIsHeldByNoRunningNodeAndBadgesCountAllOfThem(CounterRule rule) {
+  @EnumSource(names = "VERSIONED")
+  void aLostOperationIsHeldByNoRunningNodeAndBadgesCountAllOfThem(Rule rule) {
     for (long seed = 1; seed <= SEEDS; seed++) {
       var snapshot = RandomStory.of(rule, seed, STEPS).snapshot();
       var lineages = snapshot.operations().lineages();
@@ -61,8 +61,8 @@ class VerdictPropertyTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = "PART0")
-  void aStateHoldsAsManyOperationsAsItSays(CounterRule rule) {
+  @EnumSource(names = "VERSIONED")
+  void aStateHoldsAsManyOperationsAsItSays(Rule rule) {
     for (long seed = 1; seed <= SEEDS; seed++) {
       var snapshot = ClusterSnapshot.EMPTY;
       for (var entry : RandomStory.of(rule, seed, STEPS).entries()) {

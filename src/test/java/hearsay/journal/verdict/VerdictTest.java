@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.ActorLimit;
@@ -27,7 +27,7 @@ class VerdictTest {
   private static final Tally ONE_UP = new Tally(1, 0);
 
   private static Story pn(String... nodes) {
-    return Story.of(CounterRule.PN, nodes);
+    return Story.of(Rule.PN, nodes);
   }
 
   @Test
@@ -171,7 +171,7 @@ class VerdictTest {
     var links =
         Set.of(
             new Link("n1", "n2"), new Link("n2", "n1"), new Link("n2", "n3"), new Link("n3", "n2"));
-    var story = Story.of(CounterRule.PN, links, "n1", "n2", "n3").crash("n2").click("n1", 1);
+    var story = Story.of(Rule.PN, links, "n1", "n2", "n3").crash("n2").click("n1", 1);
 
     assertThat(story.verdict())
         .isEqualTo(
@@ -181,7 +181,7 @@ class VerdictTest {
 
   @ParameterizedTest
   @EnumSource
-  void whatALogHoldsIsNotLost(CounterRule rule) {
+  void whatALogHoldsIsNotLost(Rule rule) {
     var story = Story.logged(rule, "n1", "n2", "n3").click("n2", 3).crash("n2");
 
     assertThat(story.verdict())
@@ -259,7 +259,7 @@ class VerdictTest {
 
   @Test
   void whatIsGoneForGoodIsNamedBesideWhatCrashedNodesHold() {
-    var story = Story.logged(CounterRule.PN, "n1", "n2", "n3").click("n1", 2);
+    var story = Story.logged(Rule.PN, "n1", "n2", "n3").click("n1", 2);
     story.crash("n1").start("n1");
 
     story.click("n2", 3).crash("n2");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import hearsay.base.text.Approvals;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.syntax.SyntaxException;
@@ -164,7 +164,7 @@ class CommandTest {
       case 12 -> new Command.Pause();
       case 13 -> new Command.Play();
       case 14 -> new Command.Isolate(node(random));
-      case 15 -> new Command.StartOver(random.nextBoolean() ? CounterRule.PART0 : null);
+      case 15 -> new Command.StartOver(random.nextBoolean() ? Rule.VERSIONED : null);
       case 16 -> new Command.StartExternalNode();
       case 17 -> new Command.Wait();
       default -> new Command.Remember("m" + random.nextInt(100));

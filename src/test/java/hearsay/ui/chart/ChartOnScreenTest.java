@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.OnFx;
 import hearsay.ui.model.LabViewModel;
@@ -36,7 +36,7 @@ class ChartOnScreenTest {
 
   @Start
   void start(Stage stage) throws IOException {
-    var settings = new ClusterSettings(3, CounterRule.PN, Topology.MESH, 0, 1);
+    var settings = new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1);
     model = new LabViewModel(Cluster.start(settings), LabSettings.DEFAULT);
     values =
         new ValuesChart(model.pulses(), model.timeline(), model.appearance(), model.selection());

@@ -2,7 +2,7 @@ package hearsay.ui.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.JournalCursor;
 import hearsay.journal.Story;
@@ -34,7 +34,7 @@ class RatesTest {
 
   @Test
   void ratesAreByTheSecondAndTheShareByWhatWasHandled() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
     story.tell("n1", "n2").tell("n1", "n2").tell("n1", "n2").tell("n1", "n2");
     var rates = TrafficRates.of(series(story, 0), START_MILLIS + 1_200, 0);
 
@@ -50,7 +50,7 @@ class RatesTest {
 
   @Test
   void cellsAreAsWideAsTheScreenCanTellApart() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
     var rates = TrafficRates.of(series(story, 1_000), START_MILLIS + 8_000, 2_000);
 
     assertThat(rates.cellMillis()).isEqualTo(2_000);

@@ -3,7 +3,7 @@ package hearsay.ui.chart;
 import static hearsay.base.text.Wording.CHART;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.analysis.TimeSeries;
 import hearsay.ui.draw.SvgSurface;
@@ -19,7 +19,7 @@ class ValuesDrawingTest {
 
   private static String drawn(Set<String> gone) {
     var series = new TimeSeries();
-    Story.of(CounterRule.PN, "n1", "n2", "n3").entries().forEach(series::accept);
+    Story.of(Rule.PN, "n1", "n2", "n3").entries().forEach(series::accept);
     double end = series.endMillis();
     var moment =
         new ChartState(

@@ -9,7 +9,7 @@ import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.event.JournalEvent;
@@ -48,7 +48,7 @@ class ArchitectureOnScreenTest {
   @Start
   void open(Stage stage) throws IOException {
     var settings =
-        new ClusterSettings(3, CounterRule.PN, Topology.MESH, 0, 1)
+        new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1)
             .withDiscovery(new DiscoveryChoice.Embedded(0));
     model = new LabViewModel(Cluster.start(settings), LabSettings.DEFAULT);
     model.appearance().levelProperty().set(DetailLevel.EXPLORE);

@@ -3,7 +3,7 @@ package hearsay.ui.graph;
 import hearsay.base.text.Detail;
 import hearsay.base.text.LegacyDetails;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.peer.Reception;
@@ -45,7 +45,7 @@ public final class GraphWorld {
     var world = new GraphWorld();
     var words = topology.text();
     world.journal.append(
-        new JournalEvent.ClusterStarted(CounterRule.PN, words, HOP_NANOS, 1, false));
+        new JournalEvent.ClusterStarted(Rule.PN, words, HOP_NANOS, 1, false));
     for (var i = 1; i <= nodes; i++) {
       world.start("n" + i, 20_000 + i);
     }

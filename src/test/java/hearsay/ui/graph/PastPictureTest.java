@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.ui.OnFx;
@@ -54,7 +54,7 @@ class PastPictureTest {
 
   @Test
   void replayEqualsWhatWasSeenUnderThePnRule() throws IOException {
-    open(CounterRule.PN, new DiscoveryChoice.Embedded(0));
+    open(Rule.PN, new DiscoveryChoice.Embedded(0));
 
     assertReplaysEqual(live());
   }
@@ -62,7 +62,7 @@ class PastPictureTest {
   @Test
   @Tag("long")
   void replayEqualsWhatWasSeenUnderPartZero() throws IOException {
-    open(CounterRule.PART0, new DiscoveryChoice.Embedded(0));
+    open(Rule.VERSIONED, new DiscoveryChoice.Embedded(0));
 
     assertReplaysEqual(live());
   }
@@ -71,7 +71,7 @@ class PastPictureTest {
   @Tag("long")
   void seekingToAPausedMomentShowsThePictureThatWasThere() throws IOException {
     // Heartbeats to a server go on in a pause.
-    open(CounterRule.PN, new DiscoveryChoice.None());
+    open(Rule.PN, new DiscoveryChoice.None());
     // Sockets open in a pause, too.
     until(model, () -> openLinks() == 20);
     act(() -> model.operations().operate("n1", 1));
@@ -169,7 +169,7 @@ class PastPictureTest {
     assertThat(different).as("pixels that differ: %s", seen.when()).isZero();
   }
 
-  private void open(CounterRule rule, DiscoveryChoice discovery) throws IOException {
+  private void open(Rule rule, DiscoveryChoice discovery) throws IOException {
     var settings = new ClusterSettings(5, rule, Topology.MESH, HOP_NANOS, 1);
     var cluster = Cluster.start(settings.withDiscovery(discovery));
     onFx(

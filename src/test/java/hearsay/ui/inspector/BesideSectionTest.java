@@ -3,7 +3,7 @@ package hearsay.ui.inspector;
 import static hearsay.base.text.Wording.INSPECTOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 class BesideSectionTest {
   @Test
   void onlyWhatDiffersIsToldNodeByNodeThoughAnotherRunHasOtherActors() {
-    var here = Story.of(CounterRule.PN, "n1", "n2", "n3").applied("n1", 3).applied("n2", 1);
-    var there = Story.of(CounterRule.PN, "n1", "n2", "n4").applied("n1", 1).applied("n2", 1);
+    var here = Story.of(Rule.PN, "n1", "n2", "n3").applied("n1", 3).applied("n2", 1);
+    var there = Story.of(Rule.PN, "n1", "n2", "n4").applied("n1", 1).applied("n2", 1);
 
     assertThat(told(here.snapshot(), there.snapshot()))
         .containsExactly(
@@ -36,11 +36,11 @@ class BesideSectionTest {
 
   @Test
   void nobodyLacksWhatTheOtherSideCountedTwice() {
-    var here = Story.of(CounterRule.PN, "n1").applied("n1", 1);
-    var there = Story.of(CounterRule.PN);
+    var here = Story.of(Rule.PN, "n1").applied("n1", 1);
+    var there = Story.of(Rule.PN);
     there.happens(
         new JournalEvent.ClusterStarted(
-            CounterRule.PN, "mesh", 0, 1, false, InjectedBug.ADDITION, null));
+            Rule.PN, "mesh", 0, 1, false, InjectedBug.ADDITION, null));
 
     assertThat(told(here.snapshot(), there.start("n1").applied("n1", 2).snapshot()))
         .contains(
@@ -53,7 +53,7 @@ class BesideSectionTest {
 
   @Test
   void ofEqualOnesThatIsSaid() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").applied("n1", 3);
+    var story = Story.of(Rule.PN, "n1", "n2").applied("n1", 3);
 
     assertThat(told(story.snapshot(), story.snapshot()))
         .containsExactly(INSPECTOR.text("beside.same"));

@@ -5,7 +5,7 @@ import static hearsay.base.text.Wording.INSPECTOR;
 import static hearsay.ui.inspector.InspectedStory.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Story;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ComparisonTest {
   @Test
   void aMergeTakesEachCellFromWhoeverKnowsMore() {
-    var story = InspectedStory.of(CounterRule.PN, "n1", "n2", "n3");
+    var story = InspectedStory.of(Rule.PN, "n1", "n2", "n3");
     story.click("n3").tell("n3", "n1").tell("n3", "n2").click("n1").click("n2");
 
     assertThat(rows(story.inspect("n1", "n2"), INSPECTOR.text("compare", "n1", "n2")))
@@ -30,7 +30,7 @@ class ComparisonTest {
 
   @Test
   void underPartZeroTheHigherVersionWinsWhole() {
-    var story = InspectedStory.of(CounterRule.PART0, "n1", "n2");
+    var story = InspectedStory.of(Rule.VERSIONED, "n1", "n2");
     story.click("n1").click("n2").click("n2");
 
     assertThat(rows(story.inspect("n1", "n2"), INSPECTOR.text("compare", "n1", "n2")).getLast())
@@ -39,7 +39,7 @@ class ComparisonTest {
 
   @Test
   void aWrongRuleIsNotSaidToMergeRightly() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).click("n2", 3);
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1).click("n2", 3);
 
     assertThat(
             MergeSection.of(
@@ -53,7 +53,7 @@ class ComparisonTest {
 
   @Test
   void nobodyIsComparedWithItself() {
-    var story = InspectedStory.of(CounterRule.PN, "n1", "n2");
+    var story = InspectedStory.of(Rule.PN, "n1", "n2");
 
     assertThat(story.inspect("n1", "n1").sections())
         .noneMatch(section -> section.title().matches(INSPECTOR.pattern("compare", ANY, ANY)));

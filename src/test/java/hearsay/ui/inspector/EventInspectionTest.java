@@ -5,7 +5,7 @@ import static hearsay.ui.inspector.InspectedStory.enabled;
 import static hearsay.ui.inspector.InspectedStory.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.analysis.Answers;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class EventInspectionTest {
-  private final InspectedStory story = InspectedStory.of(CounterRule.PN, "n1", "n2");
+  private final InspectedStory story = InspectedStory.of(Rule.PN, "n1", "n2");
 
   @Test
   void everyFieldOfAnEventIsNamed() {

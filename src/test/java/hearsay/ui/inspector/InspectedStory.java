@@ -2,7 +2,7 @@ package hearsay.ui.inspector;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
@@ -34,18 +34,18 @@ public final class InspectedStory {
   private static final long SECOND_NANOS = 1_000_000_000L;
 
   public final Journal journal = new Journal(() -> this.nowNanos);
-  private final CounterRule rule;
+  private final Rule rule;
   private final Map<String, CounterState> states = new HashMap<>();
   private long nowNanos;
   private long frames;
   private long incarnations;
 
-  private InspectedStory(CounterRule rule) {
+  private InspectedStory(Rule rule) {
     this.rule = rule;
   }
 
   /// A full mesh of empty nodes, as it starts at 0:00.0.
-  public static InspectedStory of(CounterRule rule, String... nodes) {
+  public static InspectedStory of(Rule rule, String... nodes) {
     var story = new InspectedStory(rule);
     story.happens(new JournalEvent.ClusterStarted(rule, "mesh", 0, 1, false));
     var links = new HashSet<Link>();
@@ -72,7 +72,7 @@ public final class InspectedStory {
 
   /// Starts a node empty, as another actor than before.
   InspectedStory start(String node) {
-    var empty = rule == CounterRule.PN ? PnCounter.empty() : VersionedCounter.ZERO;
+    var empty = rule == Rule.PN ? PnCounter.empty() : VersionedCounter.ZERO;
     states.put(node, empty);
     var port = 20_000 + Integer.parseInt(node.substring(1));
     return happens(
@@ -126,7 +126,7 @@ public final class InspectedStory {
             frame.key(),
             frame.link(),
             sent.message().kind(),
-            after.equals(before) ? Reception.KNEW : Reception.TAUGHT,
+            after.equals(before) ? Reception.KNEW : Reception.CHANGED,
             Detail.NONE,
             before,
             after.equals(before) ? before : after));

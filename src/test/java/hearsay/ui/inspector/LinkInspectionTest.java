@@ -6,7 +6,7 @@ import static hearsay.ui.inspector.InspectedStory.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class LinkInspectionTest {
   private final Link link = new Link("n1", "n2");
-  private final InspectedStory story = InspectedStory.of(CounterRule.PN, "n1", "n2");
+  private final InspectedStory story = InspectedStory.of(Rule.PN, "n1", "n2");
 
   @Test
   void bothDirectionsStandSideBySide() {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.peer.Reception;
@@ -26,7 +26,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MessageInspectionTest {
-  private final InspectedStory story = InspectedStory.of(CounterRule.PN, "n1", "n2");
+  private final InspectedStory story = InspectedStory.of(Rule.PN, "n1", "n2");
 
   @Test
   void aFrameSaysWhoLearntWhatFromIt() {
@@ -56,7 +56,7 @@ class MessageInspectionTest {
             new FrameKey(1, 1, 0),
             new Link("n1", "n2"),
             MessageKind.STATE,
-            Reception.TAUGHT,
+            Reception.CHANGED,
             Detail.NONE,
             before,
             theirs);

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.protocol.PeerAddress;
@@ -17,7 +17,7 @@ import hearsay.journal.event.Link;
 import org.junit.jupiter.api.Test;
 
 class NodeInspectionTest {
-  private final InspectedStory story = InspectedStory.of(CounterRule.PN, "n1", "n2", "n3");
+  private final InspectedStory story = InspectedStory.of(Rule.PN, "n1", "n2", "n3");
 
   @Test
   void theRowThatItsOwnClickChangedSaysWhatItWas() {

@@ -5,7 +5,7 @@ import static hearsay.ui.inspector.InspectedStory.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.protocol.PeerAddress;
@@ -19,7 +19,7 @@ class SummaryInspectionTest {
   @Test
   void framesWhoseArrivalNobodyTellsAreNotSaidToBeOnTheirWay() {
     var name = STRANGER.toString();
-    var story = InspectedStory.of(CounterRule.PN, "n1", "n2").click("n1");
+    var story = InspectedStory.of(Rule.PN, "n1", "n2").click("n1");
     story.happens(
         new JournalEvent.NodeStarted(
             name, STRANGER, new ActorId(name, 0), PnCounter.empty(), true));

@@ -3,7 +3,7 @@ package hearsay.ui.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.event.Consistency;
 import hearsay.ui.model.setup.TwinVariant;
@@ -42,7 +42,7 @@ class ConsistencyChoiceTest {
     lab.pulse();
     assertThat(model.cluster().consistency()).isEqualTo(WRITE_TWO);
 
-    model.choice().startOver(CounterRule.PART0);
+    model.choice().startOver(Rule.VERSIONED);
     lab.pulse();
     choose(Consistency.MAJORITY);
     assertThat(model.cluster().consistency()).isEqualTo(Consistency.EVENTUAL);
@@ -62,7 +62,7 @@ class ConsistencyChoiceTest {
   @Test
   void comparisonWithAVersionedCounterDiffersOnlyInCounterType() {
     choose(Consistency.MAJORITY);
-    compareWith(TwinVariant.of(CounterRule.PART0));
+    compareWith(TwinVariant.of(Rule.VERSIONED));
 
     assertThat(model.cluster().consistency()).isEqualTo(Consistency.EVENTUAL);
   }

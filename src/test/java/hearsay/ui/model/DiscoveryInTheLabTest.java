@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.DiscoverySnapshot;
 import hearsay.ui.model.settings.DetailLevel;
@@ -157,6 +157,6 @@ class DiscoveryInTheLabTest {
   }
 
   private static ClusterSettings settings(DiscoveryChoice discovery) {
-    return new ClusterSettings(3, CounterRule.PN, Topology.MESH, 0, 1).withDiscovery(discovery);
+    return new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1).withDiscovery(discovery);
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.cluster.settings.ListenConfig;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.GraphViewport;
@@ -20,7 +20,7 @@ class LabOptionsTest {
     var cluster = LabOptions.NONE.cluster(LabSettings.DEFAULT.start());
 
     assertThat(cluster.nodes()).isEqualTo(5);
-    assertThat(cluster.rule()).isEqualTo(CounterRule.PN);
+    assertThat(cluster.rule()).isEqualTo(Rule.PN);
     assertThat(cluster.isLogged()).isFalse();
     assertThat(cluster.listenConfig().host()).isEqualTo("127.0.0.1");
     assertThat(cluster.discovery())
@@ -36,13 +36,13 @@ class LabOptionsTest {
             false,
             false,
             LabSettings.DEFAULT.start().size(),
-            new LabSettings.Nodes(60, CounterRule.PART0, Topology.RING, 0, true),
+            new LabSettings.Nodes(60, Rule.VERSIONED, Topology.RING, 0, true),
             GraphViewport.ALL);
     var visit = new LabOptions(null, null, null, null, SERVER, null, null, null, false, null, null);
 
-    assertThat(LabOptions.NONE.cluster(wanted).rule()).isEqualTo(CounterRule.PART0);
+    assertThat(LabOptions.NONE.cluster(wanted).rule()).isEqualTo(Rule.VERSIONED);
     assertThat(LabOptions.NONE.cluster(wanted).nodes()).isEqualTo(60);
-    assertThat(visit.cluster(wanted).rule()).isEqualTo(CounterRule.PN);
+    assertThat(visit.cluster(wanted).rule()).isEqualTo(Rule.PN);
     assertThat(visit.cluster(wanted).nodes()).isEqualTo(1);
   }
 

@@ -6,7 +6,7 @@ import static hearsay.base.text.Wording.LAB;
 import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
@@ -224,10 +224,10 @@ class LabViewModelTest {
   @Test
   void aChangeOfRuleIsAskedFirst() {
     viewModel.operations().operate("n1", 1);
-    viewModel.choice().askFor(CounterRule.PART0);
+    viewModel.choice().askFor(Rule.VERSIONED);
 
     assertThat(viewModel.gate().confirmation().questionProperty().get())
-        .isEqualTo(LAB.text("choice.restart", LAB.text("rule.part0")));
+        .isEqualTo(LAB.text("choice.restart", LAB.text("rule.versioned")));
 
     viewModel.gate().confirmation().dismiss();
 
@@ -238,14 +238,14 @@ class LabViewModelTest {
   @Test
   void restartingWithAnotherRuleKeepsTheNumberOfNodesAndStartsAtZero() {
     viewModel.operations().operate("n1", 1);
-    viewModel.choice().askFor(CounterRule.PART0);
+    viewModel.choice().askFor(Rule.VERSIONED);
     viewModel.gate().confirmation().confirm();
 
     assertThat(viewModel.gate().progressProperty().get()).isEqualTo(LAB.text("starting", 3));
     assertThat(lab.caption().text()).as("not before it did").isEmpty();
-    lab.until(() -> viewModel.snapshotProperty().get().rule() == CounterRule.PART0);
+    lab.until(() -> viewModel.snapshotProperty().get().rule() == Rule.VERSIONED);
     assertThat(viewModel.gate().progressProperty().get()).isEmpty();
-    assertThat(lab.caption().text()).isEqualTo(LAB.text("choice.fresh", LAB.text("rule.part0"), 0));
+    assertThat(lab.caption().text()).isEqualTo(LAB.text("choice.fresh", LAB.text("rule.versioned"), 0));
     lab.until(() -> viewModel.snapshotProperty().get().nodes().size() == 3 && lab.value("n1") == 0);
   }
 
@@ -262,8 +262,8 @@ class LabViewModelTest {
 
   @Test
   void aRefusalStaysOnTheNodeUntilItsNextOperation() {
-    viewModel.choice().startOver(CounterRule.PART0);
-    lab.until(() -> viewModel.snapshotProperty().get().rule() == CounterRule.PART0);
+    viewModel.choice().startOver(Rule.VERSIONED);
+    lab.until(() -> viewModel.snapshotProperty().get().rule() == Rule.VERSIONED);
 
     viewModel.operations().operate("n1", -1);
     lab.until(() -> viewModel.operations().refusals().containsKey("n1"));
@@ -274,7 +274,7 @@ class LabViewModelTest {
 
   @Test
   void whatOnlyOneNodeHoldsIsNamedUnderBothRules() {
-    for (var rule : CounterRule.values()) {
+    for (var rule : Rule.values()) {
       viewModel.choice().startOver(rule);
       lab.until(
           () -> lab.caption().text().equals(LAB.text("choice.fresh", ClusterChoice.name(rule), 0)));
@@ -391,8 +391,8 @@ class LabViewModelTest {
 
   @Test
   void aRefusalIsSaidBelowTheGraphAsNotEveryCardHasRoomForIt() {
-    viewModel.choice().startOver(CounterRule.PART0);
-    lab.until(() -> lab.now().rule() == CounterRule.PART0 && !viewModel.isBusy());
+    viewModel.choice().startOver(Rule.VERSIONED);
+    lab.until(() -> lab.now().rule() == Rule.VERSIONED && !viewModel.isBusy());
 
     viewModel.operations().operate("n2", -1);
 

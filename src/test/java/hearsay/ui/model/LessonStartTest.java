@@ -3,7 +3,7 @@ package hearsay.ui.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Topology;
 import hearsay.journal.file.Session;
@@ -28,8 +28,8 @@ class LessonStartTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, PN", "1, PART0", "60, PART0"})
-  void itBeginsInALabOfAnySizeAndRule(int nodes, CounterRule rule) throws IOException {
+  @CsvSource({"1, PN", "1, VERSIONED", "60, VERSIONED"})
+  void itBeginsInALabOfAnySizeAndRule(int nodes, Rule rule) throws IOException {
     try (var lab = new PulsedLab(new ClusterSettings(nodes, rule, Topology.MESH, 0, 1))) {
       lab.model().lessons().start(RING);
 

@@ -5,7 +5,7 @@ import static hearsay.base.text.Wording.VERDICT;
 import static hearsay.ui.model.narration.StoryTextTest.told;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.Story;
 import hearsay.ui.model.narration.Convergence;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class LossTextTest {
   @Test
   void whatDiedWithAllWhoHadHeardItIsNotWaitingToBePassedOn() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").click("n1", 1).tell("n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2", "n3").click("n1", 1).tell("n1", "n2");
 
     story.crash("n1").crash("n2").start("n2");
 
@@ -26,14 +26,14 @@ class LossTextTest {
 
   @Test
   void whatALogHoldsIsNotCalledLost() {
-    var story = Story.logged(CounterRule.PN, "n1", "n2").click("n1", 1).crash("n1");
+    var story = Story.logged(Rule.PN, "n1", "n2").click("n1", 1).crash("n1");
 
     assertThat(told(story)).isEqualTo(LAB.text("story.alone", "n1"));
   }
 
   @Test
   void theLastFrameOfANodeThatIsBackEmptyTakesItsClickAlong() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
     var last = story.send("n1", "n2");
 
     story.crash("n1").start("n1").lose(last);
@@ -43,7 +43,7 @@ class LossTextTest {
 
   @Test
   void whatTheOnlyNodeTookAlongIsNamed() {
-    var story = Story.of(CounterRule.PN, "n1").click("n1", 1).crash("n1");
+    var story = Story.of(Rule.PN, "n1").click("n1", 1).crash("n1");
 
     assertThat(Convergence.of(story.snapshot()).wording().detail())
         .endsWith(LAB.text("verdict.lost", LAB.text("verdict.lost.of", "+1", "n1")));
@@ -52,7 +52,7 @@ class LossTextTest {
   @Test
   void underPart0ClicksThatCollideWithinASideAreLostBeforeTheHeal() {
     var story =
-        Story.of(CounterRule.PART0, "n1", "n2", "n3").partition(Set.of("n1", "n2"), Set.of("n3"));
+        Story.of(Rule.VERSIONED, "n1", "n2", "n3").partition(Set.of("n1", "n2"), Set.of("n3"));
 
     List.of("n1", "n2", "n3").forEach(node -> story.click(node, 1));
 

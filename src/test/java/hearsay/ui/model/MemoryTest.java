@@ -4,7 +4,7 @@ import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.NodeSnapshot.Lifecycle;
 import hearsay.ui.model.message.Caption;
@@ -78,12 +78,12 @@ class MemoryTest {
   void theRuleChangesWithoutTheLog() {
     startOverWithLog();
 
-    lab.model().choice().askFor(CounterRule.PART0);
+    lab.model().choice().askFor(Rule.VERSIONED);
     lab.model().gate().confirmation().confirm();
 
-    lab.until(() -> lab.now().rule() == CounterRule.PART0);
+    lab.until(() -> lab.now().rule() == Rule.VERSIONED);
     assertThat(isLogged()).isTrue();
-    assertThat(lab.caption().text()).isEqualTo(LAB.text("choice.fresh", LAB.text("rule.part0"), 1));
+    assertThat(lab.caption().text()).isEqualTo(LAB.text("choice.fresh", LAB.text("rule.versioned"), 1));
   }
 
   @Test
@@ -136,6 +136,6 @@ class MemoryTest {
   }
 
   private static ClusterSettings settings() {
-    return new ClusterSettings(3, CounterRule.PN, Topology.MESH, 0, 1);
+    return new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1);
   }
 }

@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -24,7 +24,7 @@ public final class PulsedLab implements AutoCloseable {
 
   /// Of three nodes.
   public PulsedLab() throws IOException {
-    this(new ClusterSettings(3, CounterRule.PN, Topology.MESH, 0, 1));
+    this(new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1));
   }
 
   public PulsedLab(ClusterSettings settings) throws IOException {

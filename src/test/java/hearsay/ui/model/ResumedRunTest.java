@@ -103,7 +103,7 @@ class ResumedRunTest {
 
       assertThat(lab.model().sessions().recentRuns().others())
           .map(RecentRuns.Item::text)
-          .containsExactly(LAB.text("rule.part0"));
+          .containsExactly(LAB.text("rule.versioned"));
     }
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.protocol.MessageKind;
@@ -39,7 +39,7 @@ class TwinTest {
 
   @BeforeEach
   void start() throws IOException {
-    lab = new PulsedLab(new ClusterSettings(4, CounterRule.PN, Topology.RING, 0, 1));
+    lab = new PulsedLab(new ClusterSettings(4, Rule.PN, Topology.RING, 0, 1));
     ring = lab.model();
     ring.choice().askFor(TwinVariant.of(Topology.STAR));
     ring.gate().confirmation().confirm();
@@ -54,7 +54,7 @@ class TwinTest {
 
   @Test
   void aMistakeThatNeedsALogGivesBothSidesOne() {
-    ring.choice().askFor(TwinVariant.of(InjectedBug.HASTE));
+    ring.choice().askFor(TwinVariant.of(InjectedBug.EARLY_ACK));
     ring.gate().confirmation().confirm();
 
     lab.until(() -> ring.twin().shownProperty().get() != star && !ring.isBusy());
@@ -65,16 +65,16 @@ class TwinTest {
 
   @Test
   void aTwinEndsWhenTheFirstStartsOverAsItsLike() {
-    ring.choice().askFor(TwinVariant.of(CounterRule.PART0));
+    ring.choice().askFor(TwinVariant.of(Rule.VERSIONED));
     ring.gate().confirmation().confirm();
     lab.until(() -> ring.twin().shownProperty().get() != star && !ring.isBusy());
 
-    ring.choice().askFor(CounterRule.PART0);
+    ring.choice().askFor(Rule.VERSIONED);
     assertThat(ring.gate().confirmation().questionProperty().get())
         .matches(LAB.pattern("choice.alone", ANY));
     ring.gate().confirmation().confirm();
 
-    lab.until(() -> ring.choice().ruleProperty().get() == CounterRule.PART0 && !ring.isBusy());
+    lab.until(() -> ring.choice().ruleProperty().get() == Rule.VERSIONED && !ring.isBusy());
     assertThat(ring.twin().shownProperty().get()).isNull();
   }
 

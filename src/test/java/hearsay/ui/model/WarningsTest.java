@@ -5,7 +5,7 @@ import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Topology;
@@ -37,7 +37,7 @@ class WarningsTest {
 
   @ParameterizedTest
   @EnumSource
-  void aClickThatIsInFlightOnlyIsNotLeftBehindInSilence(CounterRule rule) throws IOException {
+  void aClickThatIsInFlightOnlyIsNotLeftBehindInSilence(Rule rule) throws IOException {
     try (var lab = new PulsedLab(new ClusterSettings(2, rule, Topology.MESH, 0, 1))) {
       var choice = lab.model().choice();
       lab.until(
@@ -64,7 +64,7 @@ class WarningsTest {
     try (var lab = new PulsedLab(ClusterSettings.of(1).withLog(true))) {
       lab.model().choice().askFor(InjectedBug.CLOCK);
       assertThat(question(lab)).containsPattern(LAB.pattern("choice.break.log", ANY, 0));
-      lab.model().choice().askFor(InjectedBug.HASTE);
+      lab.model().choice().askFor(InjectedBug.EARLY_ACK);
       assertThat(question(lab)).matches(LAB.pattern("choice.break", ANY));
     }
   }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
@@ -25,14 +25,14 @@ import org.junit.jupiter.api.Test;
 /// Story and advice go by the rule that runs, however wrong that is.
 class WrongMergeTextTest {
   private static Story three(InjectedBug mistake) {
-    return Story.of(CounterRule.PN)
+    return Story.of(Rule.PN)
         .happens(
             new JournalEvent.ClusterStarted(
-                CounterRule.PN,
+                Rule.PN,
                 "mesh",
                 0,
                 1,
-                mistake.appliesTo(CounterRule.PN, true),
+                mistake.appliesTo(Rule.PN, true),
                 mistake,
                 null))
         .happens(new JournalEvent.TopologyChanged("mesh", Story.mesh("n1", "n2", "n3")))
@@ -51,7 +51,7 @@ class WrongMergeTextTest {
             story.send("n2", "n1"),
             new Link("n2", "n1"),
             MessageKind.STATE,
-            Reception.TAUGHT,
+            Reception.CHANGED,
             Detail.NONE,
             story.node("n1").state(),
             story.node("n2").state()));

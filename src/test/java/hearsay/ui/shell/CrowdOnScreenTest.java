@@ -5,7 +5,7 @@ import static hearsay.base.text.Wording.GRAPH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.settings.DetailLevel;
@@ -28,7 +28,7 @@ class CrowdOnScreenTest {
   @RegisterExtension
   private final LabOnScreen lab =
       new LabOnScreen(
-          new ClusterSettings(NODES, CounterRule.PN, Topology.RANDOM, 0, 1), DetailLevel.LECTURE);
+          new ClusterSettings(NODES, Rule.PN, Topology.RANDOM, 0, 1), DetailLevel.LECTURE);
 
   @BeforeEach
   void waitForTheCrowd() {

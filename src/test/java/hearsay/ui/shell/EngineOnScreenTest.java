@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.process.TinyEngine;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.setup.TwinVariant.OtherEngine;
@@ -20,7 +20,7 @@ class EngineOnScreenTest {
   @RegisterExtension
   private final LabOnScreen lab =
       new LabOnScreen(
-          new ClusterSettings(2, CounterRule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
+          new ClusterSettings(2, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
 
   @Test
   void whatOneOfTwoEnginesCannotDoIsNowhereUntilItIsGone(@TempDir Path directory)

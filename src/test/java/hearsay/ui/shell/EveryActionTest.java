@@ -4,7 +4,7 @@ import static hearsay.base.text.Wording.SHELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.Cluster;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.lesson.Lessons;
@@ -90,7 +90,7 @@ class EveryActionTest {
 
   /// Starts a paused ring in which n1 and n2 are cut off and a majority write waits on n1.
   private Cluster prepare() {
-    var ring = new LabSettings.Nodes(5, CounterRule.PN, Topology.RING, 0, false);
+    var ring = new LabSettings.Nodes(5, Rule.PN, Topology.RING, 0, false);
     lab.until(() -> lab.viewModel().choice().start(ring));
     settle();
     var cluster = lab.onFx(lab.viewModel()::cluster);

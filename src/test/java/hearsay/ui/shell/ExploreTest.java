@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.DiscoverySnapshot;
@@ -32,7 +32,7 @@ class ExploreTest {
   @RegisterExtension
   private final LabOnScreen lab =
       new LabOnScreen(
-          new ClusterSettings(5, CounterRule.PN, Topology.MESH, 0, 1)
+          new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1)
               .withDiscovery(new DiscoveryChoice.Embedded(0)),
           DetailLevel.EXPLORE);
 

@@ -9,7 +9,7 @@ import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.DetailLevel;
@@ -30,7 +30,7 @@ class HeardWindowTest {
   @RegisterExtension
   final LabOnScreen lab =
       new LabOnScreen(
-          new ClusterSettings(5, CounterRule.PN, Topology.MESH, 0, 1), DetailLevel.EXPERT);
+          new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPERT);
 
   @Test
   @Tag("long")

@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -61,7 +61,7 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
 
   /// In a lecture, in real time.
   public LabOnScreen() {
-    this(new ClusterSettings(5, CounterRule.PN, Topology.MESH, 0, 1), DetailLevel.LECTURE);
+    this(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.LECTURE);
   }
 
   /// @param settings of five nodes

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Language;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.analysis.StepSize;
 import hearsay.journal.event.Topology;
 import hearsay.ui.Clipped;
@@ -32,7 +32,7 @@ class LanguageOnScreenTest {
   @RegisterExtension
   final LabOnScreen lab =
       new LabOnScreen(
-          new ClusterSettings(5, CounterRule.PN, Topology.MESH, 0, 1), DetailLevel.EXPERT);
+          new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPERT);
 
   /// Words, and the view in which they were first found so.
   private final Map<String, String> clipped = new LinkedHashMap<>();
@@ -109,7 +109,7 @@ class LanguageOnScreenTest {
       see(panel, () -> press("#" + panel));
       lab.run(() -> press("#" + panel));
     }
-    see("a question", () -> model.choice().askFor(TwinVariant.of(CounterRule.PART0)));
+    see("a question", () -> model.choice().askFor(TwinVariant.of(Rule.VERSIONED)));
     lab.run(model.gate().confirmation()::dismiss);
     lab.run(model.lessons()::choose);
     lab.until(() -> lab.isShown("#lesson-one-click"));

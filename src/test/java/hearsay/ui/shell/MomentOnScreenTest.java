@@ -4,7 +4,7 @@ import static hearsay.base.text.Wording.ANY;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.RandomStory;
 import hearsay.journal.event.JournalEntry;
@@ -48,7 +48,7 @@ class MomentOnScreenTest {
 
   /// A hundred in a second.
   private static List<JournalEntry> entries() {
-    return RandomStory.of(CounterRule.PN, 1, 300).entries().stream()
+    return RandomStory.of(Rule.PN, 1, 300).entries().stream()
         .map(
             entry ->
                 new JournalEntry(

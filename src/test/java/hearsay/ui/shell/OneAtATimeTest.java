@@ -3,7 +3,7 @@ package hearsay.ui.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.journal.file.Session;
 import hearsay.ui.model.settings.DetailLevel;
@@ -19,7 +19,7 @@ class OneAtATimeTest {
   @RegisterExtension
   private final LabOnScreen lab =
       new LabOnScreen(
-          new ClusterSettings(5, CounterRule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
+          new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
 
   @Test
   void whatIsArmedWaitsWhileThePastIsShown() {

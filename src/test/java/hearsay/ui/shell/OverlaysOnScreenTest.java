@@ -3,7 +3,7 @@ package hearsay.ui.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.graph.legend.GraphSymbol;
 import hearsay.ui.model.settings.DetailLevel;
@@ -16,7 +16,7 @@ class OverlaysOnScreenTest {
   @RegisterExtension
   private final LabOnScreen lab =
       new LabOnScreen(
-          new ClusterSettings(5, CounterRule.PART0, Topology.MESH, 0, 1), DetailLevel.LECTURE);
+          new ClusterSettings(5, Rule.VERSIONED, Topology.MESH, 0, 1), DetailLevel.LECTURE);
 
   @Test
   void theMenuOfPartitionsSwallowsKeysThatAreNotItsOwn() {

@@ -3,7 +3,7 @@ package hearsay.ui.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
@@ -24,7 +24,7 @@ class PanesOnScreenTest {
   @RegisterExtension
   private final LabOnScreen lab =
       new LabOnScreen(
-          new ClusterSettings(5, CounterRule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
+          new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
 
   @Test
   void aLectureHasNoPanes() {
@@ -55,7 +55,7 @@ class PanesOnScreenTest {
 
     lab.robot().type(KeyCode.F);
     lab.until(() -> !lab.isShown("#graph"));
-    lab.run(() -> lab.viewModel().choice().askFor(CounterRule.PART0));
+    lab.run(() -> lab.viewModel().choice().askFor(Rule.VERSIONED));
     lab.until(() -> lab.isShown("#graph"));
   }
 

@@ -5,7 +5,7 @@ import static hearsay.base.text.Wording.SHELL;
 import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Link;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.DetailLevel;
@@ -257,7 +257,7 @@ class PresenterTest {
     var choice = lab.viewModel().choice();
     makeSmallest();
     lab.click("#projector");
-    lab.run(() -> choice.askFor(TwinVariant.of(CounterRule.PART0)));
+    lab.run(() -> choice.askFor(TwinVariant.of(Rule.VERSIONED)));
     lab.click("#restart");
     lab.until(() -> lab.isShown("#twin"));
 

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.LabViewModel;
@@ -70,7 +70,7 @@ class SecondLabTest {
   }
 
   private static LabViewModel lab() throws IOException {
-    var settings = new ClusterSettings(3, CounterRule.PN, Topology.MESH, 0, 1);
+    var settings = new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1);
     return new LabViewModel(Cluster.start(settings), LabSettings.DEFAULT);
   }
 

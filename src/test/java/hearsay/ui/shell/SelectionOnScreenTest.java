@@ -7,7 +7,7 @@ import static hearsay.base.text.Wording.INSPECTOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.transport.Clock.TimerKind;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
@@ -43,7 +43,7 @@ class SelectionOnScreenTest {
   @RegisterExtension
   private final LabOnScreen lab =
       new LabOnScreen(
-          new ClusterSettings(5, CounterRule.PN, Topology.MESH, SLOW_HOP_NANOS, 1),
+          new ClusterSettings(5, Rule.PN, Topology.MESH, SLOW_HOP_NANOS, 1),
           DetailLevel.EXPLORE);
 
   @Test

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.FrameKey;
@@ -44,11 +44,11 @@ class TwinOnScreenTest {
   @RegisterExtension
   private final LabOnScreen lab =
       new LabOnScreen(
-          new ClusterSettings(5, CounterRule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
+          new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
 
   @BeforeEach
   void startBesidePart0() {
-    lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(CounterRule.PART0)));
+    lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(Rule.VERSIONED)));
     lab.click("#restart");
     lab.until(() -> lab.isShown("#twin"));
   }
@@ -69,7 +69,7 @@ class TwinOnScreenTest {
   @Test
   void whatIsClickedAndCutHereIsClickedAndCutThereAndWhatDiffersIsMarked() {
     assertThat(lab.text("#twinHere")).isEqualTo(LAB.text("rule.pn"));
-    assertThat(lab.text("#twinThere")).isEqualTo(LAB.text("rule.part0"));
+    assertThat(lab.text("#twinThere")).isEqualTo(LAB.text("rule.versioned"));
 
     lab.run(
         () -> {
@@ -162,7 +162,7 @@ class TwinOnScreenTest {
 
     lab.run(() -> lab.viewModel().choice().startOver());
     lab.until(() -> lab.viewModel().twin().shownProperty().get() != before);
-    assertThat(there().rule()).isEqualTo(CounterRule.PART0);
+    assertThat(there().rule()).isEqualTo(Rule.VERSIONED);
     lab.until(() -> say(there(), 0));
 
     lab.run(() -> lab.viewModel().twin().end());
@@ -179,7 +179,7 @@ class TwinOnScreenTest {
     lab.run(() -> twin().selection().selectedNodeProperty().set("n2"));
 
     lab.until(() -> lab.isShown("#inspectedSide"));
-    assertThat(lab.text("#inspectedSide")).isEqualTo(LAB.text("rule.part0"));
+    assertThat(lab.text("#inspectedSide")).isEqualTo(LAB.text("rule.versioned"));
     lab.until(() -> lab.text("#inspectorPane .inspector-title").equals("n2"));
     assertThat(lab.onFx(() -> lab.viewModel().selection().selectedNodeProperty().get())).isEmpty();
 
@@ -205,7 +205,7 @@ class TwinOnScreenTest {
 
     lab.until(() -> !before.equals(lab.viewModel().twin().shownProperty().get()));
     assertThat(twin().cluster().settings().gossip()).isEqualTo(wanted);
-    assertThat(there().rule()).isEqualTo(CounterRule.PART0);
+    assertThat(there().rule()).isEqualTo(Rule.VERSIONED);
     assertThat(say(there(), 1)).isTrue();
   }
 
@@ -266,7 +266,7 @@ class TwinOnScreenTest {
         });
     lab.until(() -> lab.isShown("#tab-faults"));
     lab.click("#tab-faults");
-    lab.until(() -> lab.text("#faultySide").equals(LAB.text("rule.part0")));
+    lab.until(() -> lab.text("#faultySide").equals(LAB.text("rule.versioned")));
 
     lab.run(() -> lab.stage().setWidth(800));
 

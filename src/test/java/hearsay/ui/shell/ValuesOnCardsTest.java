@@ -3,7 +3,7 @@ package hearsay.ui.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.settings.DetailLevel;
@@ -25,7 +25,7 @@ class ValuesOnCardsTest {
   @RegisterExtension
   private final LabOnScreen lab =
       new LabOnScreen(
-          new ClusterSettings(5, CounterRule.PN, Topology.MESH, 0, 1), DetailLevel.LECTURE);
+          new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.LECTURE);
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({

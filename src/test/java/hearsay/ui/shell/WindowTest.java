@@ -6,7 +6,7 @@ import static hearsay.base.text.Wording.SHELL;
 import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.message.Notice;
@@ -130,13 +130,13 @@ class WindowTest {
   void partZeroLosesOneOfTwoConcurrentIncrementsAndTheVerdictNamesIt() {
     lab.run(
         () -> {
-          lab.viewModel().choice().askFor(CounterRule.PART0);
+          lab.viewModel().choice().askFor(Rule.VERSIONED);
         });
     lab.until(() -> lab.node("#keep").isFocused());
     assertThat(lab.onFx(() -> lab.node("#why").isDisabled())).as("while it asks").isTrue();
     // From the last answer Tab leads to the first.
     lab.robot().type(KeyCode.TAB).type(KeyCode.SPACE);
-    lab.untilSnapshot(now -> now.rule() == CounterRule.PART0 && now.nodes().size() == 5);
+    lab.untilSnapshot(now -> now.rule() == Rule.VERSIONED && now.nodes().size() == 5);
 
     arm("n2", 1);
     arm("n4", 1);

@@ -2,7 +2,7 @@ package hearsay.ui.spacetime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class DiagramArrowsTest {
   private final Story story =
-      Story.of(CounterRule.PN, "n1", "n2", "n3").click("n2", 1).tell("n2", "n1");
+      Story.of(Rule.PN, "n1", "n2", "n3").click("n2", 1).tell("n2", "n1");
   private final DiagramViewModel viewModel = new DiagramViewModel();
 
   @Test

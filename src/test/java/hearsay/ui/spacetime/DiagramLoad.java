@@ -2,7 +2,7 @@ package hearsay.ui.spacetime;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
@@ -36,7 +36,7 @@ public final class DiagramLoad {
     random = new Random(seed);
     journal = new Journal(() -> clockNanos, capacity);
     journal.append(
-        new JournalEvent.ClusterStarted(CounterRule.PART0, "mesh", HOP_NANOS, seed, false));
+        new JournalEvent.ClusterStarted(Rule.VERSIONED, "mesh", HOP_NANOS, seed, false));
     var links = new HashSet<Link>();
     for (var i = 1; i <= nodes; i++) {
       var address = new PeerAddress("127.0.0.1", 7_000 + i);
@@ -111,7 +111,7 @@ public final class DiagramLoad {
             frame.key(),
             frame.link(),
             frame.message().kind(),
-            isNews ? Reception.TAUGHT : Reception.KNEW,
+            isNews ? Reception.CHANGED : Reception.KNEW,
             Detail.NONE,
             VersionedCounter.ZERO,
             VersionedCounter.ZERO));

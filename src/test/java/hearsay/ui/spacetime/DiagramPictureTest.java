@@ -3,7 +3,7 @@ package hearsay.ui.spacetime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DiagramPictureTest {
-  private final Story story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+  private final Story story = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
 
   @Test
   void whatFliesAtTheEndIsNoNewsToWhoKnowsItInAPictureOfAnEarlierMoment() {

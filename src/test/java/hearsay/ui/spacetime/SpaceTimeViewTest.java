@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Language;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.Untranslated;
 import hearsay.ui.model.LabViewModel;
@@ -55,7 +55,7 @@ class SpaceTimeViewTest {
 
   @Start
   void show(Stage stage) throws IOException {
-    var settings = new ClusterSettings(3, CounterRule.PN, Topology.MESH, 0, 1);
+    var settings = new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1);
     model = new LabViewModel(Cluster.start(settings), LabSettings.DEFAULT);
     view =
         new SpaceTimeView(model.selection(), model.timeline(), model.pulses(), model.appearance());

@@ -8,7 +8,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
@@ -33,7 +33,7 @@ class EventQueryTest {
   private final Story story = story();
 
   private static Story story() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").applied("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2", "n3").applied("n1", 1);
     story.tell("n1", "n2");
     story.lose(story.send("n1", "n3"));
     return story.applied("n2", 4).crash("n3");
@@ -175,7 +175,7 @@ class EventQueryTest {
   @MethodSource("typedWords")
   void wordsAreFoundAsTheyAreTypedAndNamesWhole(String text) {
     var crowd =
-        Story.of(CounterRule.PN, "n1", "n12").applied("n1", -2).applied("n12", 12_345).logged("n1");
+        Story.of(Rule.PN, "n1", "n12").applied("n1", -2).applied("n12", 12_345).logged("n1");
 
     assertThat(crowd.entries())
         .map(entry -> new ListedEvent(entry, () -> ClusterSnapshot.EMPTY))

@@ -2,7 +2,7 @@ package hearsay.ui.timeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
@@ -24,7 +24,7 @@ class ScrubberMarksTest {
   @Test
   void aCutThatIsHealedIsABandAndOneThatIsNotLasts() {
     story(
-        at(0, new JournalEvent.ClusterStarted(CounterRule.PN, "line", 0, 1, false)),
+        at(0, new JournalEvent.ClusterStarted(Rule.PN, "line", 0, 1, false)),
         at(0, new JournalEvent.TopologyChanged("line", Set.of(LINK, LINK.reversed()))),
         at(1_000, cut(LINK)),
         at(1_000, cut(LINK.reversed())),
@@ -55,7 +55,7 @@ class ScrubberMarksTest {
   @Test
   void aPauseIsABandOfItsOwn() {
     story(
-        at(0, new JournalEvent.ClusterStarted(CounterRule.PN, "line", 0, 1, false)),
+        at(0, new JournalEvent.ClusterStarted(Rule.PN, "line", 0, 1, false)),
         at(1_000, new JournalEvent.Paused()),
         at(4_000, new JournalEvent.Resumed()));
 

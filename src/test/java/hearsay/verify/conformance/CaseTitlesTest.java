@@ -2,7 +2,7 @@ package hearsay.verify.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.PeerAddress;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class CaseTitlesTest {
   @Test
   void everyCaseHasAUniqueTitle() {
-    for (var rule : CounterRule.values()) {
+    for (var rule : Rule.values()) {
       var names = ConformanceSuite.cases(rule).stream().map(Case::id).toList();
 
       assertThat(names.stream().map(CaseTitles::of))
@@ -29,7 +29,7 @@ class CaseTitlesTest {
     try (var node = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       var address = new PeerAddress("127.0.0.1", node.getLocalPort());
       var subject =
-          new NodeUnderTest(address, CounterRule.PN, null, null, null, Duration.ofSeconds(15));
+          new NodeUnderTest(address, Rule.PN, null, null, null, Duration.ofSeconds(15));
       for (var wanted : List.of("heartbeats", name, title)) {
         var report = ConformanceSuite.run(subject, wanted::equals);
 

@@ -2,7 +2,7 @@ package hearsay.verify.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.verify.conformance.CaseResult.Outcome;
 import java.util.List;
@@ -56,7 +56,7 @@ class ExaminationTest {
 
   @Test
   void noTwoCasesHaveOneName() {
-    for (var rule : CounterRule.values()) {
+    for (var rule : Rule.values()) {
       assertThat(ConformanceSuite.cases(rule).stream().map(Case::id)).doesNotHaveDuplicates();
     }
   }

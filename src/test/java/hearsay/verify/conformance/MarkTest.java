@@ -3,7 +3,7 @@ package hearsay.verify.conformance;
 import static hearsay.base.text.Wording.CONFORMANCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.verify.conformance.CaseResult.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ class MarkTest {
   })
   void oneSkippedCaseCostsAsMuchAsOneFailure(String id, String mark) {
     for (var outcome : List.of(Outcome.SKIPPED, Outcome.FAILED)) {
-      var report = report(results(CounterRule.PN, id, outcome));
+      var report = report(results(Rule.PN, id, outcome));
 
       assertThat(report.json().path("mark").asString()).as("%s", outcome).isEqualTo(mark);
     }
@@ -35,7 +35,7 @@ class MarkTest {
 
   @Test
   void reportNamesWhatTheNextMarkNeeds() {
-    var report = report(results(CounterRule.PN, "new-incarnation", Outcome.SKIPPED));
+    var report = report(results(Rule.PN, "new-incarnation", Outcome.SKIPPED));
 
     assertThat(report.lines(false))
         .endsWith(
@@ -45,7 +45,7 @@ class MarkTest {
 
   @Test
   void skippedCaseKeepsTheExitStatusAndBothSetsOfJsonFields() {
-    var report = report(results(CounterRule.PN, "applies-update", Outcome.SKIPPED));
+    var report = report(results(Rule.PN, "applies-update", Outcome.SKIPPED));
     var json = report.json();
 
     assertThat(report.isPassed()).isTrue();
@@ -59,11 +59,11 @@ class MarkTest {
 
   @Test
   void partialRunAndVersionedCounterGetNoMark() {
-    var all = results(CounterRule.PN, "", Outcome.PASSED);
+    var all = results(Rule.PN, "", Outcome.PASSED);
 
     assertThat(Mark.of(all)).contains(Mark.EXCELLENT);
     assertThat(Mark.of(all.subList(1, all.size()))).isEmpty();
-    assertThat(Mark.of(results(CounterRule.PART0, "", Outcome.PASSED))).isEmpty();
+    assertThat(Mark.of(results(Rule.VERSIONED, "", Outcome.PASSED))).isEmpty();
   }
 
   @ParameterizedTest
@@ -83,7 +83,7 @@ class MarkTest {
   }
 
   /// Returns a full run in which every case passed, except that the case `id` has `outcome`.
-  private static List<CaseResult> results(CounterRule rule, String id, Outcome outcome) {
+  private static List<CaseResult> results(Rule rule, String id, Outcome outcome) {
     return ConformanceSuite.cases(rule).stream()
         .map(each -> result(each, each.id().equals(id) ? outcome : Outcome.PASSED))
         .toList();

@@ -2,7 +2,7 @@ package hearsay.verify.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.engine.protocol.PeerAddress;
 import java.io.IOException;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /// Ties the conformance cases to `docs/protocol.md`, in both directions.
 class ProtocolRulesTest {
   private static final List<Case> CASES =
-      Stream.of(CounterRule.values()).map(ConformanceSuite::cases).flatMap(List::stream).toList();
+      Stream.of(Rule.values()).map(ConformanceSuite::cases).flatMap(List::stream).toList();
 
   @Test
   void everyCaseQuotesItsRuleFromThePage() throws IOException {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.tls.TestAuthority;
 import hearsay.engine.protocol.Codec;
 import hearsay.engine.protocol.Frame;
@@ -31,8 +31,8 @@ class SilentNodeTest {
   private static final Duration PATIENCE = Duration.ofMillis(200);
 
   @ParameterizedTest
-  @EnumSource(CounterRule.class)
-  void stopsEarlyAndSaysWhyOnce(CounterRule rule) throws Exception {
+  @EnumSource(Rule.class)
+  void stopsEarlyAndSaysWhyOnce(Rule rule) throws Exception {
     try (var node = new ServerSocket(0, 500, LOOPBACK)) {
       var reason = TEXTS.get("silent", address(node));
 
@@ -59,7 +59,7 @@ class SilentNodeTest {
     var identity = new TestAuthority(directory).identity("checker");
     try (var node = new ServerSocket(0, 50, LOOPBACK)) {
       var subject =
-          new NodeUnderTest(address(node), CounterRule.PN, null, null, identity, PATIENCE);
+          new NodeUnderTest(address(node), Rule.PN, null, null, identity, PATIENCE);
 
       assertThatThrownBy(() -> ConformanceSuite.run(subject, _ -> true))
           .hasMessage(TEXTS.get("silent.handshake", address(node)));
@@ -71,7 +71,7 @@ class SilentNodeTest {
   void aNodeThatAnswersOnlyOneKindIsNotSilent(Class<?> kind) throws Exception {
     var patience = Duration.ofSeconds(30);
     try (var node = new FakePeer(LOOPBACK, null, new Transcript())) {
-      var subject = new NodeUnderTest(node.address(), CounterRule.PN, null, null, null, patience);
+      var subject = new NodeUnderTest(node.address(), Rule.PN, null, null, null, patience);
       var isSilent = new FutureTask<>(new SilenceDetector(subject, LOOPBACK)::ignoresProbe);
       Thread.startVirtualThread(isSilent);
 

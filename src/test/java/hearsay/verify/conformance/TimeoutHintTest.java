@@ -3,7 +3,7 @@ package hearsay.verify.conformance;
 import static hearsay.base.text.Wording.CONFORMANCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.discovery.DiscoveryServer;
 import hearsay.engine.protocol.PeerAddress;
 import java.net.InetAddress;
@@ -23,9 +23,9 @@ class TimeoutHintTest {
     "PN, registers",
     "PN, contacts-listed-peer",
     "PN, fetches-from-listed-peer",
-    "PART0, applies-update"
+    "VERSIONED, applies-update"
   })
-  void waitThatRunsOutSuggestsALongerTimeout(CounterRule rule, String id) throws Exception {
+  void waitThatRunsOutSuggestsALongerTimeout(Rule rule, String id) throws Exception {
     var loopback = InetAddress.getLoopbackAddress();
     try (var node = new ServerSocket(0, 50, loopback);
         var discovery =

@@ -1,6 +1,6 @@
 package hearsay.verify.maelstrom;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.transport.Clock;
 import hearsay.engine.wal.WalSettings;
 import hearsay.engine.wal.WriteAheadLog;
@@ -34,7 +34,7 @@ record InProcess(
                   new WalSettings(
                       directory.resolve(name),
                       name,
-                      CounterRule.PN,
+                      Rule.PN,
                       WalSettings.MIN_SEGMENT_BYTES));
       node =
           new MaelstromNode(

@@ -2,7 +2,7 @@ package hearsay.verify.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Hindsight;
 import java.util.Set;
@@ -25,10 +25,10 @@ class PictureTest {
 
   @ParameterizedTest
   @CsvSource({
-    "PN, NONE", "PART0, NONE", "PN, ADDITION", "PN, SUMS",
-    "PN, CLOCK", "PN, SILENCE", "PN, HASTE", "PN, AMNESIA"
+    "PN, NONE", "VERSIONED, NONE", "PN, ADDITION", "PN, SUMS",
+    "PN, CLOCK", "PN, SILENCE", "PN, EARLY_ACK", "PN, AMNESIA"
   })
-  void nothingThatThePictureSaysIsRefutedByWhatHappensNext(CounterRule rule, InjectedBug mistake) {
+  void nothingThatThePictureSaysIsRefutedByWhatHappensNext(Rule rule, InjectedBug mistake) {
     var most = mistake == InjectedBug.ADDITION ? 3 : 5;
     for (var seed = 0; seed < RUNS; seed++) {
       var schedule =

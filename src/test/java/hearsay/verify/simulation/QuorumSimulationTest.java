@@ -5,7 +5,7 @@ import static hearsay.engine.node.quorum.ConsistencyLevel.MAJORITY;
 import static hearsay.engine.node.quorum.ConsistencyLevel.ONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -58,7 +58,7 @@ class QuorumSimulationTest {
 
   /// Runs five healthy nodes that all make a majority write and a read at about the same time.
   private static List<Call> history(long seed, ConsistencyLevel level) {
-    var settings = SimulationSettings.of(5, CounterRule.PN, false, seed);
+    var settings = SimulationSettings.of(5, Rule.PN, false, seed);
     var actions = new ArrayList<Planned>();
     for (int i = 1; i <= settings.nodes(); i++) {
       actions.add(new Planned(settings.hopNanos(), new Write("n" + i, 1 << i, MAJORITY)));
@@ -85,7 +85,7 @@ class QuorumSimulationTest {
 
     var outcome =
         Simulation.record(
-            new Schedule(SimulationSettings.of(3, CounterRule.PN, true, 1), actions.toList()));
+            new Schedule(SimulationSettings.of(3, Rule.PN, true, 1), actions.toList()));
 
     var seen = ClusterSnapshot.EMPTY.with(outcome.entries()).requests();
     assertThat(outcome.violation()).isEmpty();
@@ -97,7 +97,7 @@ class QuorumSimulationTest {
   @Test
   @Tag("long")
   void aFailingScheduleShrinksToAFewActions() {
-    var constraints = new Constraints(3, 3, null, InjectedBug.HASTE, true);
+    var constraints = new Constraints(3, 3, null, InjectedBug.EARLY_ACK, true);
     var failing =
         LongStream.range(0, 100)
             .mapToObj(seed -> Schedule.generate(seed, constraints))

@@ -2,7 +2,7 @@ package hearsay.verify.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -31,7 +31,7 @@ class ShrinkerTest {
 
   @Test
   void nodesToWhichNothingIsDoneAreLeftOutWhereverTheyStand() {
-    var settings = SimulationSettings.of(7, CounterRule.PN, false, 1);
+    var settings = SimulationSettings.of(7, Rule.PN, false, 1);
     var failing =
         new Schedule(
             settings.with(settings.topology(), InjectedBug.SUMS),
@@ -48,7 +48,7 @@ class ShrinkerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2010, HASTE, 1", "2048, AMNESIA, 2"})
+  @CsvSource({"2010, EARLY_ACK, 1", "2048, AMNESIA, 2"})
   void neitherLuckNorNodesThatOnlyComeKeepAClusterLarge(long seed, InjectedBug mistake, int nodes) {
     var failing = Schedule.generate(seed, new Schedule.Constraints(0, 0, null, mistake));
 

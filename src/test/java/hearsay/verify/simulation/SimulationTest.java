@@ -3,7 +3,7 @@ package hearsay.verify.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Journal;
@@ -67,7 +67,7 @@ class SimulationTest {
             new Planned(3 * SECOND, new ScheduledAction.Operate("n1", 2, 0)));
 
     var outcome =
-        Simulation.record(new Schedule(SimulationSettings.of(2, CounterRule.PN, true, 1), deeds));
+        Simulation.record(new Schedule(SimulationSettings.of(2, Rule.PN, true, 1), deeds));
 
     assertThat(outcome.violation()).isEmpty();
     assertThat(outcome.coverage()).containsEntry(CoveragePoint.DISK_FULL, 1);
@@ -109,7 +109,7 @@ class SimulationTest {
 
   @Test
   void whatNobodyLeftCanKnowIsNamedAndAllElseCounts() {
-    var settings = SimulationSettings.of(3, CounterRule.PN, false, 1);
+    var settings = SimulationSettings.of(3, Rule.PN, false, 1);
     var deeds =
         List.of(
             new Planned(0, new ScheduledAction.Operate("n1", 5, 0)),
@@ -126,7 +126,7 @@ class SimulationTest {
 
   @Test
   void aRunThatIsWrittenDownIsAJournalLikeAnyOther() {
-    var settings = SimulationSettings.of(4, CounterRule.PN, true, 7);
+    var settings = SimulationSettings.of(4, Rule.PN, true, 7);
     var lossy = new LinkFaults(false, 0, 1_000_000, 0.5, 0.5, 0.5);
     var deeds =
         List.of(
@@ -145,7 +145,7 @@ class SimulationTest {
 
   @Test
   void amnesiaIsNotBlamedForWhatDiedWithTheLastNodeThatKnewIt() {
-    var plain = SimulationSettings.of(2, CounterRule.PN, false, 1);
+    var plain = SimulationSettings.of(2, Rule.PN, false, 1);
     var settings = plain.with(plain.topology(), InjectedBug.AMNESIA);
     var forgotten =
         List.of(
@@ -168,7 +168,7 @@ class SimulationTest {
 
   @Test
   void whatTheFirstNodesKnowCountsAsAcknowledgedAndWhoJoinsHasToBeTold() {
-    var plain = SimulationSettings.of(1, CounterRule.PN, false, 1).withSize(1, 3);
+    var plain = SimulationSettings.of(1, Rule.PN, false, 1).withSize(1, 3);
     var settings = plain.with(plain.topology(), InjectedBug.SUMS);
 
     var entries =
@@ -192,10 +192,10 @@ class SimulationTest {
             new Schedule.Planned(1_000_000_000, new ScheduledAction.Crash("n1")));
     var failing =
         LongStream.range(0, 100)
-            .mapToObj(seed -> SimulationSettings.of(3, CounterRule.PN, true, seed))
+            .mapToObj(seed -> SimulationSettings.of(3, Rule.PN, true, seed))
             .map(
                 settings ->
-                    new Schedule(settings.with(settings.topology(), InjectedBug.HASTE), deeds))
+                    new Schedule(settings.with(settings.topology(), InjectedBug.EARLY_ACK), deeds))
             .filter(schedule -> Simulation.run(schedule).violation().isPresent())
             .findFirst()
             .orElseThrow();

@@ -2,7 +2,7 @@ package hearsay.verify.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
 import hearsay.engine.node.quorum.ConsistencyLevel;
@@ -57,7 +57,7 @@ class SlowDiskReadTest {
                   1,
                   nodes,
                   Topology.MESH,
-                  CounterRule.PN,
+                  Rule.PN,
                   true,
                   HOP_NANOS,
                   NodeSettings.DEFAULT_SYNC_INTERVAL_NANOS,

@@ -1,13 +1,13 @@
 package hearsay.engine.node.peer;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.protocol.MessageKind;
 
 /// The result of handling a message. `reason` explains the result and may be empty.
 public record ReceiveResult(Reception reception, Detail reason) {
-  public static final ReceiveResult CHANGED = new ReceiveResult(Reception.TAUGHT, Detail.NONE);
+  public static final ReceiveResult CHANGED = new ReceiveResult(Reception.CHANGED, Detail.NONE);
   public static final ReceiveResult UNCHANGED = new ReceiveResult(Reception.KNEW, Detail.NONE);
 
   public static final ReceiveResult DIFFERED =
@@ -15,7 +15,7 @@ public record ReceiveResult(Reception reception, Detail reason) {
 
   /// Returns the result for a partly rejected message. `learned` holds the accepted updates.
   public static ReceiveResult partial(PnCounter learned, Detail reason) {
-    return learned.isEmpty() ? refused(reason) : new ReceiveResult(Reception.TAUGHT, reason);
+    return learned.isEmpty() ? refused(reason) : new ReceiveResult(Reception.CHANGED, reason);
   }
 
   /// Whether this result shows that the node now has all of the sender's updates.
@@ -34,7 +34,7 @@ public record ReceiveResult(Reception reception, Detail reason) {
     return new ReceiveResult(Reception.IGNORED, reason);
   }
 
-  public static ReceiveResult otherRule(MessageKind kind, CounterRule followed) {
+  public static ReceiveResult otherRule(MessageKind kind, Rule followed) {
     return ignored(Detail.of("rule.other", kind, followed));
   }
 }

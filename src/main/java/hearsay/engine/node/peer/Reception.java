@@ -3,7 +3,7 @@ package hearsay.engine.node.peer;
 /// The effect of a message on its receiver.
 public enum Reception {
   /// The message changed the receiver's state.
-  TAUGHT,
+  CHANGED,
   /// The message contained no new updates.
   KNEW,
   /// The received state differs from the local state but was rejected, for example because its

@@ -2,7 +2,7 @@ package hearsay.engine.wal.format;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.ActorInterner;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import java.nio.ByteBuffer;
@@ -59,7 +59,7 @@ final class BodyReader {
   }
 
   private boolean replayContent() {
-    return state.rule() == CounterRule.PN ? replayEntries() : replayVersioned();
+    return state.rule() == Rule.PN ? replayEntries() : replayVersioned();
   }
 
   private boolean replayEntries() {

@@ -1,6 +1,6 @@
 package hearsay.engine.wal.format;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -44,17 +44,17 @@ final class Layout {
     return Arrays.equals(name.getBytes(StandardCharsets.UTF_8), utf8) ? name : null;
   }
 
-  static byte snapshotType(CounterRule rule) {
+  static byte snapshotType(Rule rule) {
     return switch (rule) {
       case PN -> PN_SNAPSHOT;
-      case PART0 -> VERSIONED_SNAPSHOT;
+      case VERSIONED -> VERSIONED_SNAPSHOT;
     };
   }
 
-  static byte changeType(CounterRule rule) {
+  static byte changeType(Rule rule) {
     return switch (rule) {
       case PN -> PN_CHANGE;
-      case PART0 -> VERSIONED_CHANGE;
+      case VERSIONED -> VERSIONED_CHANGE;
     };
   }
 }

@@ -3,7 +3,7 @@ package hearsay.engine.wal.format;
 import static hearsay.base.contract.Contract.require;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.PnCounterBuilder;
@@ -21,16 +21,16 @@ public final class LoggedState {
     private long decrements;
   }
 
-  private final CounterRule rule;
+  private final Rule rule;
   private final Map<ActorId, Totals> entries = new HashMap<>();
   private VersionedCounter versioned = VersionedCounter.ZERO;
   private @Nullable ActorId own;
 
-  public LoggedState(CounterRule rule) {
+  public LoggedState(Rule rule) {
     this.rule = rule;
   }
 
-  public CounterRule rule() {
+  public Rule rule() {
     return rule;
   }
 
@@ -42,7 +42,7 @@ public final class LoggedState {
   public CounterState state() {
     return switch (rule) {
       case PN -> sorted();
-      case PART0 -> versioned;
+      case VERSIONED -> versioned;
     };
   }
 

@@ -3,14 +3,14 @@ package hearsay.engine.wal.format;
 import static hearsay.base.contract.Contract.require;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /// A segment file's header: the node name, counter type, segment number and preallocated file size.
-public record SegmentHeader(String node, CounterRule rule, long number, int fileBytes) {
+public record SegmentHeader(String node, Rule rule, long number, int fileBytes) {
   /// The format version of new segments. Segments of [#FIRST_VERSION] can still be read.
   public static final int VERSION = 2;
 
@@ -53,7 +53,7 @@ public record SegmentHeader(String node, CounterRule rule, long number, int file
         .putInt(VERSION)
         .putLong(number)
         .putInt(fileBytes)
-        .put((byte) (rule == CounterRule.PN ? PN : VERSIONED))
+        .put((byte) (rule == Rule.PN ? PN : VERSIONED))
         .put((byte) name.length)
         .put(name);
     out.putInt(Layout.HEADER_CHECKSUM_AT, checksum(out, out.capacity()));
@@ -120,7 +120,7 @@ public record SegmentHeader(String node, CounterRule rule, long number, int file
       return new Reading.Unreadable("contains invalid values");
     }
     var header =
-        new SegmentHeader(name, rule == PN ? CounterRule.PN : CounterRule.PART0, number, fileBytes);
+        new SegmentHeader(name, rule == PN ? Rule.PN : Rule.VERSIONED, number, fileBytes);
     return new Reading.Found(header, length, version, bytes.getLong(0) == Layout.SUPERSEDED_MAGIC);
   }
 

@@ -1,6 +1,6 @@
 package hearsay.teach.lesson.expression;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
@@ -77,7 +77,7 @@ final class ClusterQueries {
   }
 
   private static Map<String, Tally> lostByNode(ClusterSnapshot cluster) {
-    return cluster.rule() == CounterRule.PN
+    return cluster.rule() == Rule.PN
         ? PnOperations.byNode(PnOperations.lost(cluster))
         : cluster.operations().lineages().lostByNode();
   }

@@ -1,7 +1,7 @@
 package hearsay.teach.lesson.file;
 
 import hearsay.base.text.Quantities;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.AlternativeSetup;
 import hearsay.teach.lesson.Command;
@@ -159,7 +159,7 @@ final class LessonReader {
 
   private Lesson.Setup needs(YamlSection lesson) {
     var defaults =
-        new Lesson.Setup(CounterRule.PN, DEFAULT_NODES, Topology.MESH, false, DEFAULT_HOP_NANOS);
+        new Lesson.Setup(Rule.PN, DEFAULT_NODES, Topology.MESH, false, DEFAULT_HOP_NANOS);
     return lesson.get(
         "needs",
         defaults,
@@ -187,8 +187,8 @@ final class LessonReader {
     return DEFAULT_HOP_NANOS;
   }
 
-  private static CounterRule rule(YamlValue value) {
-    return CounterRule.parse(value.oneOf(Command.StartOver.RULE_NAMES, name -> name)).orElseThrow();
+  private static Rule rule(YamlValue value) {
+    return Rule.parse(value.oneOf(Command.StartOver.RULE_NAMES, name -> name)).orElseThrow();
   }
 
   private static Topology topology(YamlValue value) {

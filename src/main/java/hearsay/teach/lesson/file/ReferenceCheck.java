@@ -1,7 +1,7 @@
 package hearsay.teach.lesson.file;
 
 import hearsay.base.text.NearestWord;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
@@ -34,7 +34,7 @@ final class ReferenceCheck {
   private final Set<String> removedNodes = new HashSet<>();
 
   private Topology topology;
-  private CounterRule rule;
+  private Rule rule;
 
   ReferenceCheck(Lesson lesson, ParseContext context) {
     this.lesson = lesson;
@@ -132,7 +132,7 @@ final class ReferenceCheck {
   private void checkConsistency(Command command, Consistency consistency) {
     int replicas = nodes - removedNodes.size();
     int required = Math.max(consistency.write().count(), consistency.read().count());
-    if (rule != CounterRule.PN && !consistency.isEventual()) {
+    if (rule != Rule.PN && !consistency.isEventual()) {
       context.failAt(command, "the versioned counter does not support quorums: use 'rule: pn'");
     } else if (required > replicas) {
       context.failAt(

@@ -5,7 +5,7 @@ import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Engine;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.Command;
@@ -64,7 +64,7 @@ public final class HeadlessCluster implements LessonCluster, AutoCloseable {
             });
   }
 
-  private void startOver(@Nullable CounterRule rule) throws IOException {
+  private void startOver(@Nullable Rule rule) throws IOException {
     var settings = cluster.settings().withConsistency(cluster.consistency());
     var next = cluster.startAnother(rule == null ? settings : settings.withRule(rule));
     cluster.close();

@@ -1,7 +1,7 @@
 package hearsay.teach.lesson.record;
 
 import hearsay.base.text.Printable;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEvent.ClusterStarted;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -176,7 +176,7 @@ final class LessonWriter {
 
   /// Whether no update can be lost, regardless of message timing.
   private boolean isLossless() {
-    return start.rule() == CounterRule.PN
+    return start.rule() == Rule.PN
         && pages.stream()
             .flatMap(page -> page.commands().stream())
             .noneMatch(

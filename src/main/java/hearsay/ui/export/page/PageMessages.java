@@ -70,7 +70,7 @@ final class PageMessages {
           end(
               delivered.frame(),
               ticks,
-              delivered.reception() == Reception.TAUGHT || delivered.kind().isQuorum()
+              delivered.reception() == Reception.CHANGED || delivered.kind().isQuorum()
                   ? APPLIED
                   : REDUNDANT);
       case JournalEvent.FrameLost lost -> end(lost.frame(), ticks, LOST);

@@ -67,7 +67,7 @@ public final class MessageEffects {
 
   private static boolean changesState(JournalEvent event) {
     return event instanceof JournalEvent.FrameDelivered frame
-        && frame.reception() == Reception.TAUGHT;
+        && frame.reception() == Reception.CHANGED;
   }
 
   private static boolean changesCluster(JournalEvent event) {
@@ -134,7 +134,7 @@ public final class MessageEffects {
 
   private static MessageEffect.Kind kind(Reception reception) {
     return switch (reception) {
-      case TAUGHT -> MessageEffect.Kind.APPLIED;
+      case CHANGED -> MessageEffect.Kind.APPLIED;
       case KNEW -> MessageEffect.Kind.REDUNDANT;
       case REFUSED, IGNORED -> MessageEffect.Kind.REJECTED;
     };

@@ -1,7 +1,7 @@
 package hearsay.ui.graph.group;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -45,7 +45,7 @@ public final class GroupText {
   /// describes the updates that the side contributed instead.
   static String describe(ClusterSnapshot snapshot, Group group) {
     var reunion = snapshot.partitionMerge();
-    if (reunion != null && snapshot.rule() == CounterRule.PN && snapshot.groups().size() == 1) {
+    if (reunion != null && snapshot.rule() == Rule.PN && snapshot.groups().size() == 1) {
       return contribution(reunion.contributedBy(group));
     }
     return values(snapshot, group) + oneWay(snapshot.groups(), group);

@@ -1,7 +1,7 @@
 package hearsay.ui.graph.legend;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.FrameKey;
@@ -68,7 +68,7 @@ public enum GraphSymbol {
   private static final long DOT_AT = 62;
 
   /// Whether the symbol can appear in a cluster with the given counter type.
-  public boolean isUsedUnder(CounterRule rule) {
+  public boolean isUsedUnder(Rule rule) {
     return switch (this) {
       case STATE,
           CHANGED,
@@ -81,8 +81,8 @@ public enum GraphSymbol {
           REQUEST,
           REPLY,
           TREE ->
-          rule == CounterRule.PN;
-      case PAIR -> rule != CounterRule.PN;
+          rule == Rule.PN;
+      case PAIR -> rule != Rule.PN;
       case DISCS, OLD, UNCHANGED, NEWS, QUESTION, LOST, CUT, ONE_WAY, DOWN, LOSSY, ENCRYPTED ->
           true;
     };

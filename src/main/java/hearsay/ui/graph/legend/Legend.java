@@ -2,7 +2,7 @@ package hearsay.ui.graph.legend;
 
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.legend.SeenSymbols.Symbol;
 import hearsay.ui.graph.style.Styles;
@@ -68,8 +68,8 @@ public final class Legend extends Pane {
   }
 
   /// Returns null if the symbol is not drawn. `rule` is null if the counter type is not known.
-  private static @Nullable Item item(Symbol symbol, @Nullable CounterRule rule, boolean hasBadges) {
-    var isPn = rule == CounterRule.PN;
+  private static @Nullable Item item(Symbol symbol, @Nullable Rule rule, boolean hasBadges) {
+    var isPn = rule == Rule.PN;
     return switch (symbol) {
       case VERSION -> rule == null ? null : new Item(isPn ? "count" : "version", "v3");
       case MESSAGE -> {

@@ -78,7 +78,7 @@ public final class SeenSymbols {
       };
     }
     if (event instanceof JournalEvent.FrameDelivered frame) {
-      if (frame.reception() == Reception.TAUGHT) {
+      if (frame.reception() == Reception.CHANGED) {
         return List.of(Symbol.VERSION, Symbol.MESSAGE);
       }
       return frame.reception() == Reception.KNEW && MessageShape.of(frame.kind()).transfersState()

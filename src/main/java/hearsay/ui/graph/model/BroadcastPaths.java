@@ -3,7 +3,7 @@ package hearsay.ui.graph.model;
 import static java.util.Objects.requireNonNull;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
@@ -37,7 +37,7 @@ public record BroadcastPaths(String origin, Set<Link> eager, Map<String, String>
 
   public static BroadcastPaths of(ClusterSnapshot snapshot, String origin) {
     var node = snapshot.nodes().get(origin);
-    if (node == null || !node.isRunning() || snapshot.rule() != CounterRule.PN) {
+    if (node == null || !node.isRunning() || snapshot.rule() != Rule.PN) {
       return NONE;
     }
     var peers = HashMap.<String, int[]>newHashMap(snapshot.nodes().size());

@@ -38,7 +38,7 @@ final class RecoveryText {
                 .getOrDefault(node.actor().name(), Tally.ZERO);
         yield own.equals(Tally.ZERO)
             ? TEXTS.get(node.lost().equals(Tally.ZERO) ? "disk.heard" : "disk.late")
-            : environment.bug() == InjectedBug.HASTE && !node.isDurable()
+            : environment.bug() == InjectedBug.EARLY_ACK && !node.isDurable()
                 ? TEXTS.get("disk.late")
                 : TEXTS.get("disk.own", NodeNames.signed(own));
       }

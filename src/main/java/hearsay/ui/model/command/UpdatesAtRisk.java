@@ -57,7 +57,7 @@ public record UpdatesAtRisk(Tally held, boolean isTwinOnly, Durability durabilit
     if (!losing.getFirst().environment().isLogged()) {
       return Durability.UNLOGGED;
     }
-    if (losing.stream().anyMatch(its -> its.environment().bug() == InjectedBug.HASTE)) {
+    if (losing.stream().anyMatch(its -> its.environment().bug() == InjectedBug.EARLY_ACK)) {
       return Durability.LATE;
     }
     return losing.getLast().environment().isLogged() ? Durability.KEPT : Durability.UNLOGGED_BESIDE;

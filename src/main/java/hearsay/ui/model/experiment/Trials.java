@@ -2,7 +2,7 @@ package hearsay.ui.model.experiment;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.Engine;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.analysis.Rumour;
 import hearsay.journal.analysis.RumourQuery;
@@ -162,7 +162,7 @@ public final class Trials {
 
   /// Whether the measured update has stopped spreading. Always false for a bug-free PN-counter.
   private static boolean hasEnded(ClusterSnapshot now) {
-    if ((now.rule() == CounterRule.PN && now.environment().bug() == InjectedBug.NONE)
+    if ((now.rule() == Rule.PN && now.environment().bug() == InjectedBug.NONE)
         || now.flights().values().stream().anyMatch(now::wouldChangeReceiver)) {
       return false;
     }

@@ -24,7 +24,7 @@ final class ArrivalNarrator {
 
   private record Arrival(JournalEvent.FrameDelivered delivery, Message message, long atNanos) {
     boolean isChange() {
-      return delivery.reception() == Reception.TAUGHT;
+      return delivery.reception() == Reception.CHANGED;
     }
 
     /// Whether the receiver's card still shows the result of this delivery.

@@ -1,7 +1,7 @@
 package hearsay.ui.model.narration;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.NodeNames;
@@ -84,7 +84,7 @@ public record Convergence(
   private static Map<String, Tally> lost(ClusterSnapshot now) {
     var lost = new TreeMap<String, Tally>(NodeNames.ORDER);
     // A removed node has no snapshot that records its lost updates.
-    if (now.rule() == CounterRule.PN
+    if (now.rule() == Rule.PN
         && now.operations().acknowledged().keySet().stream()
             .anyMatch(actor -> !now.nodes().containsKey(actor.name()))) {
       lost.putAll(PnOperations.byNode(PnOperations.lost(now)));

@@ -68,7 +68,7 @@ public sealed interface CounterClaim extends Claim
       case Invitation(var isCrowded) -> texts.get(isCrowded ? "invite.crowd" : "invite");
       case Replicated() -> texts.get("status.replicated");
       case Setup(var bug) ->
-          bug == InjectedBug.NONE ? texts.get("rule.part0") : VerdictText.bugLabel(bug);
+          bug == InjectedBug.NONE ? texts.get("rule.versioned") : VerdictText.bugLabel(bug);
       case Explained(var convergence) -> convergence.wording().detail();
       case Total total -> VerdictText.total(total);
       case UnconfirmedLost(var updates) ->

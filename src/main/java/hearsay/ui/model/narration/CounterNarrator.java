@@ -2,7 +2,7 @@ package hearsay.ui.model.narration;
 
 import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.JournalEvent.NodeStarted;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -57,7 +57,7 @@ final class CounterNarrator {
 
   /// The arithmetic of the merge after a healed partition, or else that of a recent delivery.
   Optional<Claim> arithmetic() {
-    var isPn = now.rule() == CounterRule.PN;
+    var isPn = now.rule() == Rule.PN;
     if (merged.isPresent() && situation.recent().nodeChange().isEmpty()) {
       return isPn
           ? Optional.of(MergeText.maxima(situation.recent().merges(), now))
@@ -114,7 +114,7 @@ final class CounterNarrator {
   /// Names an injected bug, or else the versioned counter if `includesType` is set.
   static Optional<Claim> setup(ClusterSnapshot now, boolean includesType) {
     var bug = now.environment().bug();
-    return bug != InjectedBug.NONE || (includesType && now.rule() != CounterRule.PN)
+    return bug != InjectedBug.NONE || (includesType && now.rule() != Rule.PN)
         ? Optional.of(new CounterClaim.Setup(bug))
         : Optional.empty();
   }
@@ -129,7 +129,7 @@ final class CounterNarrator {
       return TEXTS.phrase("back.log", node, back.state().version());
     }
     var willCatchUp = isBehindItsPeers(node) ? 1 : 0;
-    if (now.rule() == CounterRule.PART0) {
+    if (now.rule() == Rule.VERSIONED) {
       return TEXTS.phrase("back.empty", node, willCatchUp);
     }
     if (now.environment().isAmnesiac()) {

@@ -1,7 +1,7 @@
 package hearsay.ui.model.narration;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -56,7 +56,7 @@ public final class ExternalReports {
       captions.showText(TEXTS.phrase("foreign.left", gone.size(), gone.firstEntry().getValue()));
     } else if (joined.keySet().stream().anyMatch(node -> usesOtherRule(snapshot, node))) {
       joined.keySet().removeIf(node -> !usesOtherRule(snapshot, node));
-      var rule = TEXTS.get("rule.part0");
+      var rule = TEXTS.get("rule.versioned");
       captions.showText(TEXTS.phrase("foreign.rule", joined.firstEntry().getValue(), rule));
     } else {
       captions.showLowPriority(
@@ -68,7 +68,7 @@ public final class ExternalReports {
   /// Whether an external node sends PN-counter digests while this cluster uses another counter
   /// type.
   private static boolean usesOtherRule(ClusterSnapshot snapshot, String node) {
-    return snapshot.rule() != CounterRule.PN
+    return snapshot.rule() != Rule.PN
         && snapshot.node(node).filter(it -> it.reported() != null).isPresent();
   }
 

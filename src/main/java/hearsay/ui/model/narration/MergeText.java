@@ -105,7 +105,7 @@ public final class MergeText {
       return Optional.empty();
     }
     var receiver = NodeNames.printable(now.displayName(delivery.link().to()));
-    var isChange = delivery.reception() == Reception.TAUGHT;
+    var isChange = delivery.reception() == Reception.CHANGED;
     if (isChange && delivery.before() instanceof VersionedCounter old) {
       return Optional.of(TEXTS.get("merge.overwrite", receiver, pair(old), pair(delivery.after())));
     }

@@ -49,7 +49,7 @@ public final class SpokenEvents {
       if (event instanceof JournalEvent.LinkFaultsChanged(var link, var faults)) {
         spoken.changed.computeIfAbsent(faults, _ -> new LinkedHashSet<>()).add(link);
       } else if (event instanceof JournalEvent.FrameDelivered frame
-          && frame.reception() == Reception.TAUGHT) {
+          && frame.reception() == Reception.CHANGED) {
         var update = new Update(frame.link().from(), frame.after().value());
         spoken.receivers.computeIfAbsent(update, _ -> new ArrayList<>()).add(frame.link().to());
       } else if (event instanceof JournalEvent.NodeStarted node && !node.isExternal()) {
@@ -151,7 +151,7 @@ public final class SpokenEvents {
     return switch (event) {
       case JournalEvent.FrameDelivered delivered ->
           switch (delivered.reception()) {
-            case TAUGHT, REFUSED -> true;
+            case CHANGED, REFUSED -> true;
             case KNEW, IGNORED -> false;
           };
       // Failures repeat with every heartbeat, and the graph shows them.

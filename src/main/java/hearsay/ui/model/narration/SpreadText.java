@@ -7,7 +7,7 @@ import static hearsay.ui.model.narration.StoryText.sentence;
 import static hearsay.ui.model.narration.StoryText.updateName;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.analysis.Rumour;
 import hearsay.journal.analysis.Spread;
@@ -122,7 +122,7 @@ final class SpreadText {
   private boolean isBeingReplaced() {
     var after = spread.operation().after();
     var applied = spread.request() == null ? null : spread.request().applied();
-    if (after.rule() != CounterRule.PART0 || applied == null || isLost(spread, now)) {
+    if (after.rule() != Rule.VERSIONED || applied == null || isLost(spread, now)) {
       return false;
     }
     var lineages = now.operations().lineages();
@@ -234,7 +234,7 @@ final class SpreadText {
   /// Whether a node mistakes the update for a duplicate, because the originating node lost its
   /// state and counted from zero again.
   private boolean masksUpdate(String node) {
-    return now.rule() == CounterRule.PN
+    return now.rule() == Rule.PN
         && now.node(node)
             .filter(NodeSnapshot::isRunning)
             .filter(
@@ -245,7 +245,7 @@ final class SpreadText {
   /// Whether the node ignores the update because the node's own version is at least as high.
   private boolean hasRefused(String node) {
     var after = spread.operation().after();
-    return after.rule() == CounterRule.PART0
+    return after.rule() == Rule.VERSIONED
         && !spread.directTargets().isEmpty()
         && now.node(node)
             .filter(it -> it.isRunning() && it.shownVersion().compareTo(after.version()) >= 0)

@@ -1,7 +1,7 @@
 package hearsay.ui.model.narration;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.analysis.LatestUpdates;
 import hearsay.journal.analysis.Spread;
@@ -127,7 +127,7 @@ public record StoryText(String text, String more) {
   }
 
   private static List<Spread> lost(List<Spread> updates, ClusterSnapshot now) {
-    if (now.rule() == CounterRule.PART0) {
+    if (now.rule() == Rule.VERSIONED) {
       var lost = now.operations().lineages().lost();
       return updates.stream()
           .filter(spread -> spread.request() != null && isLost(spread.request(), lost))

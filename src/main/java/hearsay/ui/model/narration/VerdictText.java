@@ -1,7 +1,7 @@
 package hearsay.ui.model.narration;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.InjectedBug;
@@ -183,7 +183,7 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     if (!(verdict instanceof Verdict.Spreading(var heard, var nodes))
         || heard > 0
         || !snapshot.operations().isLargeBatch()
-        || snapshot.rule() != CounterRule.PN) {
+        || snapshot.rule() != Rule.PN) {
       return this;
     }
     var sum =

@@ -1,7 +1,7 @@
 package hearsay.ui.model.narration;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.ActorLimit;
 import hearsay.engine.node.InjectedBug;
@@ -84,7 +84,7 @@ public record WhyText(List<String> lines) {
     }
     if (verdict instanceof Verdict.Stuck && !missing.isEmpty()) {
       lines.addFirst(TEXTS.get("why.stuck"));
-    } else if (snapshot.rule() == CounterRule.PART0 && !missing.isEmpty()) {
+    } else if (snapshot.rule() == Rule.VERSIONED && !missing.isEmpty()) {
       lines.addAll(
           verdict instanceof Verdict.AgreeButWrong ? 0 : lines.size(),
           versionedCauses(verdict, snapshot));
@@ -103,7 +103,7 @@ public record WhyText(List<String> lines) {
 
   /// Explains why a PN-counter lost updates, if the injected bug's description does not say why.
   private static List<String> causes(ClusterSnapshot snapshot) {
-    if (snapshot.rule() != CounterRule.PN || !isAnyLost(snapshot)) {
+    if (snapshot.rule() != Rule.PN || !isAnyLost(snapshot)) {
       return List.of();
     }
     var lost = PnOperations.lost(snapshot).keySet();
@@ -125,7 +125,7 @@ public record WhyText(List<String> lines) {
   private static Optional<String> remedy(Verdict.Partitioned cut, ClusterSnapshot snapshot) {
     var bug = snapshot.environment().bug();
     if (!cut.heal().isEmpty()) {
-      var isEnough = snapshot.rule() == CounterRule.PN && !bug.affectsReplication();
+      var isEnough = snapshot.rule() == Rule.PN && !bug.affectsReplication();
       return Optional.of(
           TEXTS.get(
               isEnough ? "why.heal" : "why.heal.only",

@@ -1,7 +1,7 @@
 package hearsay.ui.model.session;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Journal;
 import hearsay.journal.analysis.StepSize;
@@ -101,7 +101,7 @@ public final class Demonstration {
   }
 
   public void showVersioned() {
-    show(() -> ClusterChoice.name(CounterRule.PART0), Counterexample::ofVersioned);
+    show(() -> ClusterChoice.name(Rule.VERSIONED), Counterexample::ofVersioned);
   }
 
   private void show(Supplier<String> name, Supplier<Optional<Counterexample>> search) {

@@ -56,7 +56,7 @@ record ViolationPoint(Journal journal, long position) {
             .filter(
                 entry ->
                     entry.event() instanceof JournalEvent.FrameDelivered frame
-                        && frame.reception() == Reception.TAUGHT)
+                        && frame.reception() == Reception.CHANGED)
             .count()
         > MAX_FOLLOWING;
   }

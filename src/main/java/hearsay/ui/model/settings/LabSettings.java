@@ -2,7 +2,7 @@ package hearsay.ui.model.settings;
 
 import hearsay.base.text.Language;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.Lesson;
 import hearsay.ui.model.format.PaceScale;
@@ -41,7 +41,7 @@ public record LabSettings(
               null,
               false,
               new WindowSize(1280, 800),
-              new Nodes(5, CounterRule.PN, Topology.MESH, PaceScale.LECTURE_NANOS, false),
+              new Nodes(5, Rule.PN, Topology.MESH, PaceScale.LECTURE_NANOS, false),
               GraphViewport.ALL),
           new Looks(null, 1, "", KeyChoice.DEFAULT),
           Panes.DEFAULT,
@@ -113,7 +113,7 @@ public record LabSettings(
 
   /// The initial cluster: 1 to [ClusterSettings#MAX_NODES] nodes and a message delay of 0 to 5 s.
   public record Nodes(
-      int count, CounterRule rule, Topology topology, long hopNanos, boolean isLogged) {
+      int count, Rule rule, Topology topology, long hopNanos, boolean isLogged) {
     public static Nodes of(Lesson.Setup needs) {
       return new Nodes(
           needs.nodes(), needs.rule(), needs.topology(), needs.hopNanos(), needs.isLogged());

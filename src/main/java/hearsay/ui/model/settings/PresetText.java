@@ -5,7 +5,7 @@ import hearsay.base.text.Printable;
 import hearsay.base.text.Quantities;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.ui.model.format.PaceScale;
 import hearsay.ui.model.settings.LabSettings.Nodes;
 import hearsay.ui.model.settings.LabSettings.Panes;
@@ -72,9 +72,9 @@ record PresetText(Map<String, Line> entries) {
           .orElseGet(() -> error("preset.choice", written, String.join(", ", words)));
     }
 
-    CounterRule rule() {
-      var keywords = Stream.of(CounterRule.values()).map(CounterRule::keyword).toList();
-      return CounterRule.parse(value).orElseThrow(() -> unknown(keywords, value));
+    Rule rule() {
+      var keywords = Stream.of(Rule.values()).map(Rule::keyword).toList();
+      return Rule.parse(value).orElseThrow(() -> unknown(keywords, value));
     }
 
     int nodes() {

@@ -1,12 +1,17 @@
 package hearsay.ui.model.settings;
 
+import hearsay.engine.crdt.Rule;
+import java.util.Locale;
 import hearsay.base.text.Printable;
 import hearsay.base.text.Quantities;
 import hearsay.base.text.Texts;
 import java.util.Objects;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.DeserializationContext;
@@ -33,7 +38,7 @@ final class SettingsJson {
           .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .addModule(
               new SimpleModule()
-                  .addDeserializer(Boolean.class, new Flag())
+                  .addSerializer(Rule.class, new RuleWriter()).addDeserializer(Rule.class, new RuleReader()).addDeserializer(Boolean.class, new Flag())
                   .addDeserializer(boolean.class, new Flag()))
           .build();
 
@@ -43,6 +48,20 @@ final class SettingsJson {
     public Boolean deserialize(JsonParser parser, DeserializationContext context) {
       return Quantities.flag(parser.getString())
           .orElseThrow(() -> DatabindException.from(parser, "not a boolean"));
+    }
+  }
+
+  private static final class RuleWriter extends ValueSerializer<Rule> {
+    @Override
+    public void serialize(Rule rule, JsonGenerator out, SerializationContext context) {
+      out.writeString(rule.storedName().toUpperCase(Locale.ROOT));
+    }
+  }
+
+  private static final class RuleReader extends ValueDeserializer<Rule> {
+    @Override
+    public Rule deserialize(JsonParser parser, DeserializationContext context) {
+      return Rule.parse(parser.getString().strip()).orElseThrow(() -> DatabindException.from(parser, "not a rule"));
     }
   }
 

@@ -4,7 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.GossipSettings;
@@ -45,7 +45,7 @@ public final class ClusterChoice {
   private final Captions captions;
   private final Notices notices;
   private final PaceControl pace;
-  private final ReadOnlyObjectWrapper<CounterRule> rule = new ReadOnlyObjectWrapper<>();
+  private final ReadOnlyObjectWrapper<Rule> rule = new ReadOnlyObjectWrapper<>();
   private final ReadOnlyBooleanWrapper logged = new ReadOnlyBooleanWrapper();
   private final ReadOnlyObjectWrapper<InjectedBug> bug =
       new ReadOnlyObjectWrapper<>(InjectedBug.NONE);
@@ -54,7 +54,7 @@ public final class ClusterChoice {
   private String startCaption = "";
 
   /// The settings that can be changed only by starting a fresh cluster.
-  public record CounterSetup(CounterRule rule, boolean isLogged, InjectedBug bug) {}
+  public record CounterSetup(Rule rule, boolean isLogged, InjectedBug bug) {}
 
   public ClusterChoice(
       RunningCluster running,
@@ -79,7 +79,7 @@ public final class ClusterChoice {
     gossip.set(settings.gossip());
   }
 
-  public ReadOnlyObjectProperty<CounterRule> ruleProperty() {
+  public ReadOnlyObjectProperty<Rule> ruleProperty() {
     return rule.getReadOnlyProperty();
   }
 
@@ -114,7 +114,7 @@ public final class ClusterChoice {
   }
 
   /// Asks whether to start over with counter type `rule`, unless that type is already in use.
-  public void askFor(CounterRule rule) {
+  public void askFor(Rule rule) {
     ask(
         new CounterSetup(rule, logged.get(), InjectedBug.NONE),
         () -> TEXTS.get("choice.restart", name(rule)));
@@ -122,7 +122,7 @@ public final class ClusterChoice {
 
   /// Asks whether to start over with `nextBug` injected.
   public void askFor(InjectedBug nextBug) {
-    var wanted = new CounterSetup(CounterRule.PN, logged.get(), nextBug);
+    var wanted = new CounterSetup(Rule.PN, logged.get(), nextBug);
     var key = settings(wanted).isLogged() == logged.get() ? "choice.break" : "choice.break.log";
     ask(wanted, () -> TEXTS.get(key, InjectedBugText.name(nextBug), wanted.isLogged() ? 0 : 1));
   }
@@ -265,7 +265,7 @@ public final class ClusterChoice {
     }
   }
 
-  public void startOver(CounterRule wanted) {
+  public void startOver(Rule wanted) {
     startOver(new CounterSetup(wanted, logged.get(), InjectedBug.NONE));
   }
 
@@ -380,8 +380,8 @@ public final class ClusterChoice {
     startCaption = "";
   }
 
-  public static String name(CounterRule rule) {
-    return TEXTS.get("rule." + rule.name().toLowerCase(Locale.ROOT));
+  public static String name(Rule rule) {
+    return TEXTS.get("rule." + rule.keyword());
   }
 
   public static String name(Topology topology) {
@@ -390,7 +390,7 @@ public final class ClusterChoice {
 
   /// Appends the counter type to an export's title, because the type can explain lost updates.
   /// Nothing is appended for the PN-counter.
-  public static String titled(String title, CounterRule rule) {
-    return rule == CounterRule.PN ? title : title + " · " + name(rule);
+  public static String titled(String title, Rule rule) {
+    return rule == Rule.PN ? title : title + " · " + name(rule);
   }
 }

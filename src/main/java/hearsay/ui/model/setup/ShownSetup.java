@@ -1,6 +1,6 @@
 package hearsay.ui.model.setup;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.Topology;
@@ -13,7 +13,7 @@ import java.util.Optional;
 /// @param topology the name stored in the journal
 /// @param nodes the number of local nodes, including crashed ones
 public record ShownSetup(
-    CounterRule rule, InjectedBug bug, String topology, int nodes, boolean isLogged) {
+    Rule rule, InjectedBug bug, String topology, int nodes, boolean isLogged) {
   public static ShownSetup of(ClusterSnapshot shown) {
     return new ShownSetup(
         shown.rule(),

@@ -4,7 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Engine;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
 import hearsay.journal.event.Consistency;
@@ -110,11 +110,11 @@ public record TwinVariant(
 
   /// Reduces the settings to those that every engine supports.
   static ClusterSettings plain(ClusterSettings settings) {
-    return new ClusterSettings(settings.nodes(), CounterRule.PN, Topology.MESH, 0, settings.seed())
+    return new ClusterSettings(settings.nodes(), Rule.PN, Topology.MESH, 0, settings.seed())
         .withLog(settings.isLogged());
   }
 
-  public static TwinVariant of(CounterRule rule) {
+  public static TwinVariant of(Rule rule) {
     return new TwinVariant(
         Aspect.RULE, settings -> settings.withBug(InjectedBug.NONE).withRule(rule));
   }
@@ -145,7 +145,7 @@ public record TwinVariant(
   /// The variants available for a cluster.
   public static List<TwinVariant> offers(ClusterSettings settings, int nodes) {
     var offers = new ArrayList<TwinVariant>();
-    Stream.of(CounterRule.values()).forEach(rule -> offers.add(of(rule)));
+    Stream.of(Rule.values()).forEach(rule -> offers.add(of(rule)));
     offers.addAll(List.of(of(Consistency.EVENTUAL), of(Consistency.MAJORITY)));
     EnumSet.complementOf(EnumSet.of(InjectedBug.NONE)).forEach(bug -> offers.add(of(bug)));
     offers.add(new TwinVariant(Aspect.LOG, TwinVariant::withOtherLog));

@@ -1,7 +1,7 @@
 package hearsay.ui.shell.help;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.legend.GraphSymbol;
@@ -45,7 +45,7 @@ public final class HelpController {
   private final ActionList actions;
   private final Overlays panels;
   private final ObservableValue<Boolean> dark;
-  private final ObservableValue<CounterRule> rule;
+  private final ObservableValue<Rule> rule;
 
   @FXML private StackPane root;
   @FXML private Label title;
@@ -63,7 +63,7 @@ public final class HelpController {
       ActionList actions,
       Overlays panels,
       ObservableValue<Boolean> dark,
-      ObservableValue<CounterRule> rule) {
+      ObservableValue<Rule> rule) {
     this.actions = actions;
     this.rule = rule;
     this.panels = panels;

@@ -5,7 +5,7 @@ import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.Capability;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.NodeNames;
@@ -206,9 +206,9 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
     var current = choice.ruleProperty().get();
     var hasBug = bug != InjectedBug.NONE;
     var entries = new ArrayList<MenuEntry>();
-    for (var rule : CounterRule.values()) {
+    for (var rule : Rule.values()) {
       var text =
-          TEXTS.get("rule." + rule.name().toLowerCase(Locale.ROOT), ClusterChoice.name(rule));
+          TEXTS.get("rule." + rule.keyword(), ClusterChoice.name(rule));
       entries.add(
           Action.named(text, () -> choice.askFor(rule))
               .checkedIf(() -> !hasBug && rule == current));
@@ -222,7 +222,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
         hasBug ? () -> lab.demonstration().show(bug) : lab.demonstration()::showVersioned;
     entries.add(
         Action.of("rule.show", demonstrate)
-            .enabledIf(() -> hasBug || current == CounterRule.PART0));
+            .enabledIf(() -> hasBug || current == Rule.VERSIONED));
     return entries;
   }
 

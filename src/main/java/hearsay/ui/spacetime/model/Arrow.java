@@ -130,7 +130,7 @@ public final class Arrow {
 
   static Outcome outcome(Reception reception) {
     return switch (reception) {
-      case TAUGHT -> Outcome.CHANGED;
+      case CHANGED -> Outcome.CHANGED;
       case KNEW -> Outcome.REDUNDANT;
       case REFUSED, IGNORED -> Outcome.REFUSED;
     };

@@ -29,7 +29,7 @@ public enum FrameFilter {
           this == ALL
               || delivered.kind().isQuorum()
               || (carriesUpdate(delivered.kind()) && delivered.reception() != Reception.KNEW)
-              || delivered.reception() == Reception.TAUGHT;
+              || delivered.reception() == Reception.CHANGED;
       case JournalEvent.FrameLost _ -> this == ALL;
       case JournalEvent.Paused _, JournalEvent.Resumed _ -> true;
       case JournalEvent.ClusterEvent _,

@@ -50,7 +50,7 @@ final class IgnoredUpdates {
       track(sent);
     } else if (event instanceof JournalEvent.FrameDelivered delivered) {
       var receiver = delivered.link().to();
-      if (delivered.reception() == Reception.TAUGHT) {
+      if (delivered.reception() == Reception.CHANGED) {
         mergePositions.put(receiver, entry.position());
       }
       var update = inFlight.remove(delivered.frame());

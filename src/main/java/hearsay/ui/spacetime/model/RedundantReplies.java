@@ -39,7 +39,7 @@ final class RedundantReplies {
       if (delivered.kind() == MessageKind.PULL && delivered.reception() == Reception.KNEW) {
         expectedReplies.add(delivered.link().reversed());
       }
-      return inFlight.remove(delivered.frame()) && delivered.reception() != Reception.TAUGHT;
+      return inFlight.remove(delivered.frame()) && delivered.reception() != Reception.CHANGED;
     }
     if (event instanceof JournalEvent.FrameUnsent unsent && unsent.kind() == MessageKind.PUSH) {
       expectedReplies.remove(unsent.link());

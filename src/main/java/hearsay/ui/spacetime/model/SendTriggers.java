@@ -24,7 +24,7 @@ final class SendTriggers {
       lastChanges.compute(
           delivered.link().to(),
           (_, _) ->
-              delivered.reception() == Reception.TAUGHT || delivered.kind().isQuorum()
+              delivered.reception() == Reception.CHANGED || delivered.kind().isQuorum()
                   ? entry
                   : null);
     } else if (event instanceof JournalEvent.LinkFaultsChanged || NodeMark.isMark(event)) {

@@ -1,7 +1,7 @@
 package hearsay.verify.simulation.scale;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.Effect;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.NodeCore;
@@ -57,7 +57,7 @@ final class Shard {
   void start(PeerGraph graph) {
     for (int node = first; node < first + cores.length; node++) {
       var actor = new ActorId("n" + (node + 1), random.nextLong());
-      var settings = NodeSettings.of(actor, addresses.of(node), CounterRule.PN);
+      var settings = NodeSettings.of(actor, addresses.of(node), Rule.PN);
       var core = new NodeCore(settings, random.split(), nowNanos);
       cores[node - first] = core;
       var known = Arrays.stream(graph.of(node)).mapToObj(addresses::of).toList();

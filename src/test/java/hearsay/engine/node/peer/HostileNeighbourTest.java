@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.contract.HeldEntries;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.PnCounterBuilder;
 import hearsay.engine.crdt.Tally;
@@ -42,7 +42,7 @@ class HostileNeighbourTest {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   void besideAStrangerNewsArrivesAndAllNodesAgree(long seed) {
     var random = new Random(seed);
-    var cluster = new SimulatedCluster(CounterRule.PN, 3 + random.nextInt(4), seed);
+    var cluster = new SimulatedCluster(Rule.PN, 3 + random.nextInt(4), seed);
     var stranger = new HostileNeighbour(cluster, seed);
     cluster.loss = random.nextInt(3) * 0.15;
 
@@ -70,7 +70,7 @@ class HostileNeighbourTest {
   @Test
   @Tag("long")
   void howeverManyNamesAnswerThePeersThatWereReachedStayAndNothingGrowsBeyondItsBound() {
-    var core = Nodes.node(CounterRule.PN, 4);
+    var core = Nodes.node(Rule.PN, 4);
     int names = 2 * PeerTable.MAX_PEERS;
     core.step(new Event.FrameReceived(address(60), new Message.Graft(List.of())), 0);
     core.step(new Event.ConnectionOpened(address(60)), 0);
@@ -93,7 +93,7 @@ class HostileNeighbourTest {
 
   @Test
   void howeverManyNamesNeverAnswerNothingGrowsBeyondItsBound() {
-    var core = Nodes.node(CounterRule.PN, 4);
+    var core = Nodes.node(Rule.PN, 4);
 
     for (int name = 100; name < 100 + 2 * PeerTable.MAX_PEERS; name++) {
       core.step(new Event.FrameReceived(address(name), new Message.Graft(List.of())), name);
@@ -105,7 +105,7 @@ class HostileNeighbourTest {
   /// Each of them asks to be told of every actor, and then all actors change at once.
   @Test
   void howeverManyNamesAskForAllNewsItGoesToFew() {
-    var core = Nodes.node(CounterRule.PN, 4);
+    var core = Nodes.node(Rule.PN, 4);
     var actors = IntStream.range(0, 500).mapToObj(i -> new ActorId("planted", i)).toList();
     core.step(new Event.FrameReceived(address(2), new Message.Delta(counted(actors, 1))), 0);
     for (int name = 100; name < 1_100; name++) {
@@ -265,7 +265,7 @@ class HostileNeighbourTest {
   private static NodeCore rich(int actors) {
     var entries = new PnCounterBuilder(actors);
     IntStream.range(0, actors).forEach(i -> entries.add(new ActorId("a", i), 1, 0));
-    var core = Nodes.node(CounterRule.PN, 2);
+    var core = Nodes.node(Rule.PN, 2);
     core.step(new Event.FrameReceived(address(2), new Message.State(entries.build())), 0);
     return core;
   }

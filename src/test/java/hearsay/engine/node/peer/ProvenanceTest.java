@@ -6,7 +6,7 @@ import static hearsay.engine.node.Nodes.node;
 import static hearsay.engine.node.Nodes.sends;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.NodeCore;
 import hearsay.engine.node.Nodes;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /// How a node came to know its peers, and what that means for them.
 class ProvenanceTest {
-  private final NodeCore core = node(CounterRule.PN, 1);
+  private final NodeCore core = node(Rule.PN, 1);
 
   @Test
   void theFirmestReasonToKnowAPeerCounts() {

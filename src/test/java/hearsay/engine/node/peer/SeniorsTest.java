@@ -6,7 +6,7 @@ import static hearsay.engine.node.Nodes.addresses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.Neighbours;
@@ -97,6 +97,6 @@ class SeniorsTest {
   }
 
   private static NodeCore node(int i, long seed) {
-    return new NodeCore(Nodes.settings(i, CounterRule.PN), new Random(10 * seed + i), 0);
+    return new NodeCore(Nodes.settings(i, Rule.PN), new Random(10 * seed + i), 0);
   }
 }

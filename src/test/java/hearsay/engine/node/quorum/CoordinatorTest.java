@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.PnCounterBuilder;
 import hearsay.engine.crdt.Tally;
@@ -52,7 +52,7 @@ class CoordinatorTest {
     a.read(MAJORITY);
     cluster.deliver(packet -> packet.from() == a);
     if (isRestarted) {
-      a.start(RecoveredState.none(CounterRule.PN));
+      a.start(RecoveredState.none(Rule.PN));
     }
     var later = List.of(a.write(1, MAJORITY), a.read(MAJORITY), a.read(LINEARIZABLE));
     cluster.deliver(packet -> packet.to() == a);
@@ -177,7 +177,7 @@ class CoordinatorTest {
     assertRefused("quorum.read_only", a.confirm(LINEARIZABLE));
     a.step(new Event.ReplicasChanged(ReplicaSet.NONE));
     assertRefused("quorum.no_replicas", a.read(ALL));
-    b.start(RecoveredState.none(CounterRule.PART0));
+    b.start(RecoveredState.none(Rule.VERSIONED));
     assertRefused("quorum.unsupported", b.read(MAJORITY));
     assertEquals(0, cluster.result(b.read(ONE)));
   }

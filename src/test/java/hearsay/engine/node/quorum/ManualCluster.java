@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.node.Effect;
 import hearsay.engine.node.Event;
@@ -39,7 +39,7 @@ final class ManualCluster {
 
   ManualCluster(int size) {
     nodes = IntStream.range(0, size).mapToObj(Node::new).toList();
-    nodes.forEach(node -> node.start(RecoveredState.none(CounterRule.PN)));
+    nodes.forEach(node -> node.start(RecoveredState.none(Rule.PN)));
   }
 
   List<PeerAddress> addresses() {

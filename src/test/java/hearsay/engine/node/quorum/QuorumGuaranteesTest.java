@@ -6,7 +6,7 @@ import static hearsay.engine.node.quorum.ConsistencyLevel.ONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.RecoveredState;
 import hearsay.engine.node.quorum.QuorumStatus.Phase;
 import hearsay.engine.protocol.Message;
@@ -86,7 +86,7 @@ class QuorumGuaranteesTest {
     long write = a.write(1, MAJORITY);
     cluster.exchange(a, b);
     assertEquals(Phase.CONFIRMED, cluster.phase(write));
-    b.start(RecoveredState.none(CounterRule.PN));
+    b.start(RecoveredState.none(Rule.PN));
     long read = b.read(MAJORITY);
     cluster.exchange(b, c);
     assertEquals(0, cluster.result(read));

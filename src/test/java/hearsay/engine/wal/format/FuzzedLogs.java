@@ -3,7 +3,7 @@ package hearsay.engine.wal.format;
 import static hearsay.engine.wal.format.SegmentBytes.OWN;
 import static hearsay.engine.wal.format.SegmentBytes.own;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.fuzz.FuzzedReader;
 import java.nio.ByteBuffer;
@@ -63,7 +63,7 @@ public final class FuzzedLogs implements FuzzedReader {
   @Override
   public List<byte[]> examples() {
     var part0 =
-        new SegmentBytes(CounterRule.PART0, 7)
+        new SegmentBytes(Rule.VERSIONED, 7)
             .snapshot(OWN, VersionedCounter.ZERO)
             .change(new VersionedCounter(1, 2))
             .ended();

@@ -1,7 +1,7 @@
 package hearsay.engine.wal.format;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
@@ -18,10 +18,10 @@ final class SegmentBytes {
 
   private final RecordWriter writer = new RecordWriter();
   private final ByteBuffer bytes = ByteBuffer.allocate(SIZE);
-  private final CounterRule rule;
+  private final Rule rule;
   private long sequence;
 
-  SegmentBytes(CounterRule rule, long firstSequence) {
+  SegmentBytes(Rule rule, long firstSequence) {
     this.rule = rule;
     this.sequence = firstSequence;
     bytes.put(new SegmentHeader("n1", rule, NUMBER, SIZE).toBytes());
@@ -29,7 +29,7 @@ final class SegmentBytes {
 
   /// A PN segment whose snapshot is empty and has sequence 100.
   static SegmentBytes begun() {
-    return new SegmentBytes(CounterRule.PN, 100).snapshot(OWN, PnCounter.empty());
+    return new SegmentBytes(Rule.PN, 100).snapshot(OWN, PnCounter.empty());
   }
 
   static PnCounter own(long increments) {

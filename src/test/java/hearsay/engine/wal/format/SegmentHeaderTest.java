@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.contract.ContractViolation;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.wal.format.SegmentHeader.Reading;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SegmentHeaderTest {
   @ParameterizedTest
   @EnumSource
-  void whatWasWrittenIsReadBack(CounterRule rule) {
+  void whatWasWrittenIsReadBack(Rule rule) {
     for (var name : new String[] {"n", "n12", "łódź", "x".repeat(255)}) {
       var header = new SegmentHeader(name, rule, Long.MAX_VALUE, 4_096);
       var bytes = header.toBytes();
@@ -28,7 +28,7 @@ class SegmentHeaderTest {
 
   @Test
   void eachFlippedBitShows() {
-    var bytes = new SegmentHeader("n1", CounterRule.PN, 7, 4_096).toBytes();
+    var bytes = new SegmentHeader("n1", Rule.PN, 7, 4_096).toBytes();
     for (int bit = 0; bit < 8 * bytes.length; bit++) {
       var flipped = bytes.clone();
       flipped[bit / 8] ^= (byte) (1 << (bit % 8));
@@ -41,7 +41,7 @@ class SegmentHeaderTest {
 
   @Test
   void aHeaderCutAnywhereIsUnreadable() {
-    var bytes = new SegmentHeader("n1", CounterRule.PN, 7, 4_096).toBytes();
+    var bytes = new SegmentHeader("n1", Rule.PN, 7, 4_096).toBytes();
     for (int length = 0; length < bytes.length; length++) {
       assertThat(SegmentHeader.read(ByteBuffer.wrap(Arrays.copyOf(bytes, length))))
           .as("length %d", length)
@@ -51,9 +51,9 @@ class SegmentHeaderTest {
 
   @Test
   void aNameIsNeitherEmptyNorTooLong() {
-    assertThatThrownBy(() -> new SegmentHeader("", CounterRule.PN, 1, 8))
+    assertThatThrownBy(() -> new SegmentHeader("", Rule.PN, 1, 8))
         .isInstanceOf(ContractViolation.class);
-    assertThatThrownBy(() -> new SegmentHeader("x".repeat(256), CounterRule.PN, 1, 8))
+    assertThatThrownBy(() -> new SegmentHeader("x".repeat(256), Rule.PN, 1, 8))
         .isInstanceOf(ContractViolation.class);
   }
 }

@@ -7,7 +7,7 @@ import static hearsay.engine.wal.format.SegmentBytes.own;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
@@ -39,7 +39,7 @@ class SegmentReaderTest {
   void thePartZeroCounterIsReadBackUnsigned() {
     var last = new VersionedCounter(-1, -1);
     var segment =
-        new SegmentBytes(CounterRule.PART0, 0)
+        new SegmentBytes(Rule.VERSIONED, 0)
             .snapshot(OWN, VersionedCounter.ZERO)
             .change(last)
             .ended();
@@ -51,7 +51,7 @@ class SegmentReaderTest {
 
   @Test
   void aSnapshotOfARepairNamesNoActor() {
-    var segment = new SegmentBytes(CounterRule.PN, 0).snapshot(null, own(3)).ended();
+    var segment = new SegmentBytes(Rule.PN, 0).snapshot(null, own(3)).ended();
     var state = segment.empty();
 
     assertThat(segment.read(state).ending()).isEqualTo(new Ending.Clean(LAST));
@@ -156,7 +156,7 @@ class SegmentReaderTest {
 
   @Test
   void aSegmentBeginsWithASnapshotAndHasNoSecond() {
-    var without = new SegmentBytes(CounterRule.PN, 0).change(own(1));
+    var without = new SegmentBytes(Rule.PN, 0).change(own(1));
     var two = begun().snapshot(OWN, own(1));
 
     assertThat(without.read(without.empty()).ending()).isInstanceOf(Ending.Damaged.class);

@@ -7,7 +7,7 @@ import static hearsay.engine.wal.format.SegmentBytes.begun;
 import static hearsay.engine.wal.format.SegmentBytes.own;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.wal.format.SegmentSalvage.Salvaged;
@@ -70,7 +70,7 @@ class SegmentSalvageTest {
     for (int seed = 0; seed < 200; seed++) {
       var bytes = new byte[4_096];
       new Random(seed).nextBytes(bytes);
-      var state = new LoggedState(CounterRule.PN);
+      var state = new LoggedState(Rule.PN);
 
       var salvaged = SegmentSalvage.of(ByteBuffer.wrap(bytes), NUMBER, 0, state);
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import hearsay.base.text.Approvals;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.teach.lesson.syntax.SyntaxException;
 import java.util.List;
@@ -20,7 +20,7 @@ class ExpressionTest {
   private static final Snapshots APART = apart();
 
   private static Snapshots apart() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3");
+    var story = Story.of(Rule.PN, "n1", "n2", "n3");
     var start = story.snapshot();
     story.click("n1", 1).click("n1", 2);
     var told = story.snapshot();
@@ -263,7 +263,7 @@ class ExpressionTest {
 
   @Test
   void nodesOfOneVersionThatDifferAreStuckForGood() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2");
+    var story = Story.of(Rule.VERSIONED, "n1", "n2");
     story.click("n1", 1).click("n1", 1).click("n2", 1);
     assertThat(Expression.parse("stuck or settled").holds(now(story))).isFalse();
 

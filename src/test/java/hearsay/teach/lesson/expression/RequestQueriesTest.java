@@ -2,7 +2,7 @@ package hearsay.teach.lesson.expression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.ClientRequest.Status;
@@ -39,7 +39,7 @@ class RequestQueriesTest {
     "0, FAILED, settled failed(n1)"
   })
   void conditionsFollowTheRequestAndExplainThemselves(int amount, Status status, String expected) {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 7).tell("n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 7).tell("n1", "n2");
     var state = status == Status.FAILED ? null : story.snapshot().running().getFirst().state();
     story.happens(
         new JournalEvent.RequestStarted(

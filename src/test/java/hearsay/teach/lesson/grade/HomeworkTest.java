@@ -5,7 +5,7 @@ import static hearsay.base.text.Wording.GRADE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
 import hearsay.journal.file.Session;
@@ -92,10 +92,10 @@ class HomeworkTest {
 
   @Test
   void sessionIsMarkedByTheGoalsThatItReachedWhateverElseWasDone() throws IOException {
-    var story = Story.of(CounterRule.PN, "n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2");
     story.click("n1", many("anna")).tell("n1", "n2").click("n2", 4).tell("n2", "n1");
     record("anna", story.click("n1", 1));
-    record("bob", Story.of(CounterRule.PN, "n1", "n2").click("n1", many("bob")));
+    record("bob", Story.of(Rule.PN, "n1", "n2").click("n1", many("bob")));
 
     assertThat(mark())
         .containsExactly(

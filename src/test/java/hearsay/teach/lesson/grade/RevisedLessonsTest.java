@@ -2,7 +2,7 @@ package hearsay.teach.lesson.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
 import hearsay.journal.event.Consistency;
@@ -38,7 +38,7 @@ class RevisedLessonsTest {
   })
   void flagsRecordingsThatMayBeOlder(String lesson, boolean hasQuorums, Status expected) {
     var level = hasQuorums ? Consistency.MAJORITY : Consistency.EVENTUAL;
-    var story = Story.of(CounterRule.PN, "n1").happens(new JournalEvent.ConsistencyChanged(level));
+    var story = Story.of(Rule.PN, "n1").happens(new JournalEvent.ConsistencyChanged(level));
     var journal = Journal.recorded(story.snapshot(), List.of());
 
     assertThat(

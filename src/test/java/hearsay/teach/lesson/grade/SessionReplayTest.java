@@ -2,7 +2,7 @@ package hearsay.teach.lesson.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
 import hearsay.teach.lesson.file.LessonFile;
@@ -25,7 +25,7 @@ class SessionReplayTest {
           turn: {goal: total = 1 and groups = 2, solution: cut n1-n2}
       """;
 
-  private final Story story = Story.of(CounterRule.PN, "n1", "n2");
+  private final Story story = Story.of(Rule.PN, "n1", "n2");
 
   private List<Boolean> marks(String yaml) {
     var journal = new Journal(() -> 0);

@@ -4,7 +4,7 @@ import static hearsay.base.text.Wording.SHORTFALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Link;
 import hearsay.teach.lesson.AlternativeSetup;
 import hearsay.teach.lesson.Command;
@@ -75,7 +75,7 @@ class LessonRunTest {
 
   @Test
   void claimThatFailsUnderAnotherRuleIsNamed() throws IOException {
-    var part0 = new AlternativeSetup(CounterRule.PART0, null, null, List.of());
+    var part0 = new AlternativeSetup(Rule.VERSIONED, null, null, List.of());
 
     var report = LessonRun.play(part0.applyTo(cutAndHeal(new Command.Heal(Set.of()))), 1);
 

@@ -1,6 +1,6 @@
 package hearsay.teach.lesson.play;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
@@ -29,7 +29,7 @@ final class Lessons {
         words("The idea."),
         LocalizedText.NONE,
         LocalizedText.NONE,
-        new Lesson.Setup(CounterRule.PN, 2, Topology.MESH, false, 0),
+        new Lesson.Setup(Rule.PN, 2, Topology.MESH, false, 0),
         List.of(pages),
         List.of(),
         claims,

@@ -1,6 +1,6 @@
 package hearsay.teach.lesson.play;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -10,7 +10,7 @@ import java.util.List;
 
 /// Two nodes that count when the test says so, and never tell each other.
 final class StoryStage implements LessonCluster {
-  final Story story = Story.of(CounterRule.PN, "n1", "n2");
+  final Story story = Story.of(Rule.PN, "n1", "n2");
 
   /// All that the lesson asked for, as lesson files have it.
   final List<String> asked = new ArrayList<>();

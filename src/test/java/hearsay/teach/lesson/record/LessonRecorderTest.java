@@ -4,7 +4,7 @@ import static hearsay.base.text.Wording.LESSON_RECORD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Topology;
@@ -125,7 +125,7 @@ class LessonRecorderTest {
   @Tag("long")
   void whateverWasDoneCanBePlayedAgain(long seed) throws IOException {
     var random = new Random(seed);
-    var rule = seed % 4 == 0 ? CounterRule.PART0 : CounterRule.PN;
+    var rule = seed % 4 == 0 ? Rule.VERSIONED : Rule.PN;
     var topology = random.nextBoolean() ? Topology.MESH : Topology.RING;
     var file = directory.resolve("story-" + seed + ".yaml");
     try (var story = new RecordedStory(rule, 4, topology, random.nextBoolean(), seed)) {
@@ -172,7 +172,7 @@ class LessonRecorderTest {
     var file = folder.resolve("mine.yaml");
 
     var problems =
-        LessonRecorder.record(simulated(SimulationSettings.of(3, CounterRule.PN, false, 1)), file);
+        LessonRecorder.record(simulated(SimulationSettings.of(3, Rule.PN, false, 1)), file);
 
     assertThat(problems).isEmpty();
     assertThat(file).content().contains("nodes: 3").doesNotContain("join");

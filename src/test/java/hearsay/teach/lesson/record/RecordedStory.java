@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
@@ -28,14 +28,14 @@ final class RecordedStory implements AutoCloseable {
   private final Cluster cluster;
   private final List<Bookmark> bookmarks = new ArrayList<>();
 
-  RecordedStory(CounterRule rule, int nodes, Topology topology, boolean isLogged, long seed)
+  RecordedStory(Rule rule, int nodes, Topology topology, boolean isLogged, long seed)
       throws IOException {
     var settings = new ClusterSettings(nodes, rule, topology, 0, seed);
     cluster = Cluster.start(settings.withLog(isLogged));
   }
 
   RecordedStory() throws IOException {
-    this(CounterRule.PN, 4, Topology.MESH, false, 1);
+    this(Rule.PN, 4, Topology.MESH, false, 1);
   }
 
   /// Sets a bookmark, does it, and waits until all who can have heard.

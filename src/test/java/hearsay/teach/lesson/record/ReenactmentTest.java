@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import hearsay.base.text.Detail;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
@@ -30,7 +30,7 @@ class ReenactmentTest {
   private static final Duration GENEROUS = Duration.ofSeconds(60);
 
   private static Cluster start(long hopNanos) throws IOException {
-    return Cluster.start(new ClusterSettings(3, CounterRule.PN, Topology.MESH, hopNanos, 1));
+    return Cluster.start(new ClusterSettings(3, Rule.PN, Topology.MESH, hopNanos, 1));
   }
 
   private static Journal agreed(Cluster cluster) {
@@ -134,7 +134,7 @@ class ReenactmentTest {
   @Test
   @Tag("long")
   void whereRealNodesEndOtherwiseItIsSaidBeforeWhichDeedTheyWereLastAlike() throws Exception {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
     int refused = story.entries().size();
     story
         .clicked("n2", 5)

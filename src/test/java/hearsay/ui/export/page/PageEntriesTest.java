@@ -3,7 +3,7 @@ package hearsay.ui.export.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.file.Session;
 import hearsay.teach.vote.Phone;
@@ -23,7 +23,7 @@ class PageEntriesTest {
   void thePageOpensAtTheRequestedEventAndDrawsTheMerge(@TempDir Path directory) throws Exception {
     var browser = Phone.browser();
     assumeTrue(browser.isPresent(), "Chromium is not installed");
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n2", 2).click("n1", 3).click("n1", -1);
+    var story = Story.of(Rule.PN, "n1", "n2").click("n2", 2).click("n1", 3).click("n1", -1);
     var message = story.send("n1", "n2");
     var sent = new PointInTime(PointInTime.Unit.EVENTS, story.entries().size());
     var session = new Session(story.deliver(message).spread(1_000), List.of(), Map.of(), 0);

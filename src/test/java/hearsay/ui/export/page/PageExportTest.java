@@ -5,7 +5,7 @@ import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
@@ -130,12 +130,12 @@ class PageExportTest {
   void aLinkLeadsToItsVeryMillisecondAndAQuickRunIsSlowedDown(long hopNanos) throws Exception {
     var browser = Phone.browser();
     assumeTrue(browser.isPresent(), "no Chromium here");
-    var story = Story.of(CounterRule.PART0).happens(new JournalEvent.PaceChanged(hopNanos, 1));
+    var story = Story.of(Rule.VERSIONED).happens(new JournalEvent.PaceChanged(hopNanos, 1));
     var journal = story.start("n1").click("n1", 1).click("n1", 1).click("n1", 1).spread(1);
     var page = page(new Session(journal, List.of(), Map.of(), 0), "quick");
 
     try (var reader = new Phone(browser.get(), profile, page.toUri())) {
-      reader.awaits("document.title", "quick · " + LAB.text("rule.part0"));
+      reader.awaits("document.title", "quick · " + LAB.text("rule.versioned"));
       for (var entry : journal.read(journal.end() - 6, 6)) {
         var seconds = (entry.wallMillis() - journal.originMillis()) / 1e3;
         reader.says("(location.hash = %s, jump(asked()))".formatted(seconds));
@@ -151,7 +151,7 @@ class PageExportTest {
   void whatIsSentInAPauseIsNotSeenBeforeItsClick() throws Exception {
     var browser = Phone.browser();
     assumeTrue(browser.isPresent(), "no Chromium here");
-    var story = Story.of(CounterRule.PN, "n1", "n2").happens(new JournalEvent.Paused());
+    var story = Story.of(Rule.PN, "n1", "n2").happens(new JournalEvent.Paused());
     int paused = story.entries().size() - 1;
     var frame = story.click("n1", 1).send("n1", "n2");
     story.happens(new JournalEvent.Resumed()).deliver(frame);
@@ -226,7 +226,7 @@ class PageExportTest {
   /// So slow that each entry has a moment of its own.
   private static Session session(int events) {
     var entries =
-        RandomStory.of(CounterRule.PN, 1, events).entries().stream()
+        RandomStory.of(Rule.PN, 1, events).entries().stream()
             .map(
                 entry ->
                     new JournalEntry(

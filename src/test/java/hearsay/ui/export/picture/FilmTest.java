@@ -2,7 +2,7 @@ package hearsay.ui.export.picture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.file.Session;
@@ -28,7 +28,7 @@ class FilmTest {
   @ParameterizedTest
   @EnumSource
   void changesThatAreMillisecondsApartEachHaveTheirPictures(View view) throws IOException {
-    var story = Story.of(CounterRule.PN).happens(new JournalEvent.PaceChanged(0, 1)).start("n1");
+    var story = Story.of(Rule.PN).happens(new JournalEvent.PaceChanged(0, 1)).start("n1");
     var journal = story.click("n1", 1).crash("n1").start("n1").spread(1);
     var options = new Options(300, 200, false, 0, 0, journal.end());
 

@@ -2,7 +2,7 @@ package hearsay.ui.export.picture;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.peer.Reception;
@@ -45,7 +45,7 @@ final class RecordedStory {
   }
 
   private void begin() {
-    add(new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 200 * MILLI, 1, false));
+    add(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 200 * MILLI, 1, false));
     var links = new HashSet<Link>();
     for (var node : NODES) {
       var port = 20_000 + NODES.indexOf(node);
@@ -88,7 +88,7 @@ final class RecordedStory {
               new FrameKey(NODES.indexOf(to), 0, number),
               new Link("n1", to),
               MessageKind.DELTA,
-              Reception.TAUGHT,
+              Reception.CHANGED,
               Detail.NONE,
               before,
               after));

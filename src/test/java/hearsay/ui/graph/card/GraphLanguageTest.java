@@ -9,7 +9,7 @@ import hearsay.base.text.Language;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.ui.OnFx;
@@ -46,7 +46,7 @@ class GraphLanguageTest {
   @Start
   void open(Stage stage) throws IOException {
     var settings =
-        new ClusterSettings(4, CounterRule.PN, Topology.MESH, 0, 1)
+        new ClusterSettings(4, Rule.PN, Topology.MESH, 0, 1)
             .withDiscovery(new DiscoveryChoice.Embedded(0));
     model = new LabViewModel(Cluster.start(settings), LabSettings.DEFAULT);
     model.appearance().levelProperty().set(DetailLevel.EXPLORE);

@@ -2,7 +2,7 @@ package hearsay.ui.graph.card;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.ui.graph.model.CardMarks;
 import hearsay.ui.graph.model.CardModels;
@@ -23,7 +23,7 @@ import org.testfx.util.WaitForAsyncUtils;
 
 @ExtendWith(ApplicationExtension.class)
 class StateRowTest {
-  private final Story story = Story.of(CounterRule.PN, "n1", "n2", "n3");
+  private final Story story = Story.of(Rule.PN, "n1", "n2", "n3");
 
   @Test
   void drawnEntriesEqualTheState() {
@@ -67,7 +67,7 @@ class StateRowTest {
   @Test
   void barSegmentsAreProportionalToTheUpdates() {
     var names = IntStream.rangeClosed(1, 9).mapToObj(i -> "n" + i).toArray(String[]::new);
-    var large = Story.of(CounterRule.PN, names);
+    var large = Story.of(Rule.PN, names);
     List.of(names).forEach(name -> large.click(name, 1));
     large.click("n1", 1).tell("n2", "n1").tell("n9", "n1");
 

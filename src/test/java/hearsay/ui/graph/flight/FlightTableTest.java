@@ -2,7 +2,7 @@ package hearsay.ui.graph.flight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.Link;
 import hearsay.ui.graph.GraphWorld;
@@ -110,7 +110,7 @@ class FlightTableTest {
 
   @Test
   void inSlowMotionAFrameThatWasDueAtOnceFliesUntilItReallyArrived() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
     var frame = story.send("n1", "n2");
     var then = story.snapshot();
     var arrival = story.deliver(frame).entries().getLast();

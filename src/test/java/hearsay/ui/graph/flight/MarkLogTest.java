@@ -2,7 +2,7 @@ package hearsay.ui.graph.flight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
@@ -36,7 +36,7 @@ class MarkLogTest {
 
   @Test
   void frameEndsAsItWasReceived() {
-    assertThat(kindsAfter(Reception.TAUGHT, 1_000_000_000))
+    assertThat(kindsAfter(Reception.CHANGED, 1_000_000_000))
         .containsExactly(MessageEffect.Kind.APPLIED);
     assertThat(kindsAfter(Reception.KNEW, 1_000_000_000))
         .containsExactly(MessageEffect.Kind.REDUNDANT);
@@ -46,7 +46,7 @@ class MarkLogTest {
 
   @Test
   void frameTooQuickForADotLeavesATrace() {
-    assertThat(kindsAfter(Reception.TAUGHT, 1_000_000))
+    assertThat(kindsAfter(Reception.CHANGED, 1_000_000))
         .containsExactly(MessageEffect.Kind.FLASH, MessageEffect.Kind.APPLIED);
   }
 
@@ -59,7 +59,7 @@ class MarkLogTest {
 
   @Test
   void marksFadeAway() {
-    kindsAfter(Reception.TAUGHT, 1_000_000);
+    kindsAfter(Reception.CHANGED, 1_000_000);
 
     assertThat(log.visible(world.end(), bornNanos() + 5_000_000_000L)).isEmpty();
   }
@@ -80,8 +80,8 @@ class MarkLogTest {
   void whatIsSaidManyTimesAtOnceInOnePlaceIsOneMark() {
     var from = world.end();
     for (var i = 0; i < 200; i++) {
-      world.deliver(world.send("n1", "n2", 1), "n1", "n2", Reception.TAUGHT);
-      world.deliver(world.send("n3", "n2", 1), "n3", "n2", Reception.TAUGHT);
+      world.deliver(world.send("n1", "n2", 1), "n1", "n2", Reception.CHANGED);
+      world.deliver(world.send("n3", "n2", 1), "n3", "n2", Reception.CHANGED);
     }
     log.add(world.snapshot(), world.entriesSince(from));
 
@@ -112,7 +112,7 @@ class MarkLogTest {
 
   @Test
   void marksAreTheSameHoweverManyEntriesAPulseBrings() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4");
+    var story = Story.of(Rule.PN, "n1", "n2", "n3", "n4");
     var random = new Random(1);
     for (var deed = 0; deed < 150; deed++) {
       var from = random.nextInt(4);

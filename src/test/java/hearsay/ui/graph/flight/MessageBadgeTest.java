@@ -2,7 +2,7 @@ package hearsay.ui.graph.flight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.SvgSurface;
@@ -23,7 +23,7 @@ class MessageBadgeTest {
 
   @Test
   void drawsTheEntriesThatWereSentInTheColoursOfTheirOrigins() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3");
+    var story = Story.of(Rule.PN, "n1", "n2", "n3");
     story.click("n1", 3).tell("n1", "n2").click("n2", 2).click("n2", -1).send("n2", "n3");
     story.click("n2", 5);
 
@@ -33,7 +33,7 @@ class MessageBadgeTest {
 
   @Test
   void drawsARedundantMessageWithoutColour() {
-    var story = Story.of(CounterRule.PN, "n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2");
     story.click("n1", 3).tell("n1", "n2").send("n1", "n2");
 
     assertThat(texts(svg(story))).containsExactly("n1", "3");
@@ -42,7 +42,7 @@ class MessageBadgeTest {
 
   @Test
   void drawsTheVersionAndValueOfAVersionedCounter() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2");
+    var story = Story.of(Rule.VERSIONED, "n1", "n2");
     story.click("n1", 3).click("n1", -1).send("n1", "n2");
 
     assertThat(texts(svg(story))).containsExactly("v4", "2");
@@ -90,7 +90,7 @@ class MessageBadgeTest {
 
   @Test
   void copiesOfAStateForOneReceiverShareABadge() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n4");
+    var story = Story.of(Rule.PN, "n1", "n2", "n4");
     story.click("n1", 3).tell("n1", "n2").click("n2", 1).tell("n2", "n1");
     story.send("n1", "n4");
     story.send("n2", "n4");
@@ -113,7 +113,7 @@ class MessageBadgeTest {
   @Test
   void messagesWithoutContentLookAlikeForBothCounterTypes() {
     var pictures = new HashSet<String>();
-    for (var rule : List.of(CounterRule.PN, CounterRule.PART0)) {
+    for (var rule : List.of(Rule.PN, Rule.VERSIONED)) {
       var story = Story.of(rule, "n1", "n2").click("n1", 1);
       story.send("n1", "n2");
       pictures.add(

@@ -30,7 +30,7 @@ class RecentFlightsTest {
   void newsLands() {
     var frame = world.click("n1").send("n1", "n2", HOP_NANOS);
     clickAt(HOP_NANOS - MOMENT_NANOS, false);
-    world.deliver(frame, "n1", "n2", Reception.TAUGHT);
+    world.deliver(frame, "n1", "n2", Reception.CHANGED);
   }
 
   @Test

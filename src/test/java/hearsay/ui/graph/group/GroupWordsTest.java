@@ -3,7 +3,7 @@ package hearsay.ui.graph.group;
 import static hearsay.base.text.Wording.GRAPH;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.Link;
 import java.util.List;
@@ -15,7 +15,7 @@ class GroupWordsTest {
   @Test
   void aSideThatHasCountedSinceTheHealIsNotSaidToBringNothing() {
     var story =
-        Story.of(CounterRule.PN, "n1", "n2")
+        Story.of(Rule.PN, "n1", "n2")
             .cut("n1", "n2")
             .click("n1", 1)
             .heal("n1", "n2")
@@ -42,7 +42,7 @@ class GroupWordsTest {
 
   @Test
   void whatTwoOfThreeSidesHoldIsBroughtOnce() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").cut("n1", "n3").cut("n2", "n3");
+    var story = Story.of(Rule.PN, "n1", "n2", "n3").cut("n1", "n3").cut("n2", "n3");
     story.click("n1", 1).tell("n1", "n2").cut("n1", "n2");
 
     Story.mesh("n1", "n2", "n3").forEach(link -> story.heal(link.from(), link.to()));
@@ -54,7 +54,7 @@ class GroupWordsTest {
 
   @Test
   void whatTwoSidesHoldIsBroughtByTheOneThatCountedIt() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").cut("n1", "n3").cut("n2", "n3");
+    var story = Story.of(Rule.PN, "n1", "n2", "n3").cut("n1", "n3").cut("n2", "n3");
     story.click("n2", 1).tell("n2", "n1").cut("n1", "n2");
 
     Story.mesh("n1", "n2", "n3").forEach(link -> story.heal(link.from(), link.to()));
@@ -74,7 +74,7 @@ class GroupWordsTest {
     var star =
         Set.of(
             new Link("n1", "n2"), new Link("n2", "n1"), new Link("n1", "n3"), new Link("n3", "n1"));
-    var story = Story.of(CounterRule.PN, star, "n1", "n2", "n3").cut("n1", "n2").click("n2", 1);
+    var story = Story.of(Rule.PN, star, "n1", "n2", "n3").cut("n1", "n2").click("n2", 1);
     story.heal("n1", "n2").heal("n2", "n1");
     assertThat(story.snapshot().partitionMerge()).isNotNull();
 

@@ -2,7 +2,7 @@ package hearsay.ui.graph.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
@@ -22,7 +22,7 @@ class SideLabelPlacementTest {
   void sideLabelsLeaveRoomForRequestLabels() {
     var names = List.of("n1", "n2", "n3", "n4", "n5");
     var now =
-        Story.of(CounterRule.PN, names.toArray(String[]::new))
+        Story.of(Rule.PN, names.toArray(String[]::new))
             .happens(new JournalEvent.ConsistencyChanged(Consistency.MAJORITY))
             .partition(Set.of("n1", "n4", "n5"), Set.of("n2", "n3"))
             .snapshot();

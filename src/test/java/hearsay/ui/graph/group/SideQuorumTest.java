@@ -3,7 +3,7 @@ package hearsay.ui.graph.group;
 import static hearsay.base.text.Wording.GRAPH;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.Story;
 import hearsay.journal.event.Consistency;
@@ -50,7 +50,7 @@ class SideQuorumTest {
   }
 
   private static Story halves(Consistency consistency) {
-    return Story.of(CounterRule.PN, "n1", "n2", "n3", "n4", "n5")
+    return Story.of(Rule.PN, "n1", "n2", "n3", "n4", "n5")
         .happens(new JournalEvent.ConsistencyChanged(consistency))
         .partition(Set.of("n1", "n2", "n3"), Set.of("n4", "n5"));
   }

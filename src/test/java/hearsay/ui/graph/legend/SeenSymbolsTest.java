@@ -2,13 +2,13 @@ package hearsay.ui.graph.legend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.ui.graph.legend.SeenSymbols.Symbol;
 import org.junit.jupiter.api.Test;
 
 class SeenSymbolsTest {
-  private final Story story = Story.of(CounterRule.PN, "n1", "n2");
+  private final Story story = Story.of(Rule.PN, "n1", "n2");
   private final SeenSymbols seen = new SeenSymbols();
 
   @Test

@@ -3,7 +3,7 @@ package hearsay.ui.graph.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
@@ -17,7 +17,7 @@ class CardConvergenceTest {
     var stranger = "127.0.0.1:9001";
     var actor = new ActorId("visitor", 1);
     var counted = PnCounter.empty().plus(actor, 7, 0);
-    var story = Story.of(CounterRule.PN, "n1");
+    var story = Story.of(Rule.PN, "n1");
     story.happens(
         new JournalEvent.NodeStarted(
             stranger, PeerAddress.parse(stranger), actor, PnCounter.empty(), true));

@@ -3,7 +3,7 @@ package hearsay.ui.graph.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.Story;
 import hearsay.journal.event.ClientRequest;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CardStatesTest {
   private static final Texts STATE = Texts.of(CardModel.class, "state");
 
-  private final Story story = Story.of(CounterRule.PN, names(5));
+  private final Story story = Story.of(Rule.PN, names(5));
 
   @Test
   void updateIsUnconfirmedUntilItIsOnAWriteQuorum() {
@@ -57,7 +57,7 @@ class CardStatesTest {
   @ValueSource(booleans = {false, true})
   void crashedReplicaCountsOnlyIfItHasALog(boolean isLogged) {
     var run =
-        isLogged ? Story.logged(CounterRule.PN, names(3)) : Story.of(CounterRule.PN, names(3));
+        isLogged ? Story.logged(Rule.PN, names(3)) : Story.of(Rule.PN, names(3));
     run.happens(new JournalEvent.ConsistencyChanged(Consistency.MAJORITY));
     run.click("n1", 1).tell("n1", "n2").crash("n2");
 
@@ -78,7 +78,7 @@ class CardStatesTest {
   @ParameterizedTest
   @ValueSource(ints = {12, 30, 150})
   void differentStatesLookDifferentEvenWithEqualValues(int count) {
-    var large = Story.of(CounterRule.PN, Set.of(), names(count));
+    var large = Story.of(Rule.PN, Set.of(), names(count));
     large.click("n1", 1).click("n9", 1).click("n2", 1).click("n2", -1);
     var cards = Stream.of("n1", "n9", "n2", "n3").map(name -> card(large, name)).toList();
 
@@ -104,7 +104,7 @@ class CardStatesTest {
 
   @Test
   void slicesShowOnlyUpdatesThatSomeNodeLacks() {
-    var run = Story.of(CounterRule.PN, names(3)).click("n1", 5).tell("n1", "n2").tell("n1", "n3");
+    var run = Story.of(Rule.PN, names(3)).click("n1", 5).tell("n1", "n2").tell("n1", "n3");
     assertThat(card(run, "n1").slices()).isEmpty();
 
     run.click("n2", 1).tell("n2", "n3").click("n2", 1);
@@ -116,7 +116,7 @@ class CardStatesTest {
 
   @Test
   void versionedCardNamesTheOverwrittenPairInsteadOfRepeatingItsOwn() {
-    var versioned = Story.of(CounterRule.PART0, names(2)).click("n1", 1);
+    var versioned = Story.of(Rule.VERSIONED, names(2)).click("n1", 1);
     versioned.click("n2", 1).click("n2", -1);
     assertThat(card(versioned, "n2").slices()).containsExactly(new Slice(CardCell.NEUTRAL, 0, 1));
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
@@ -39,14 +39,14 @@ class DiskWordsTest {
     var node = GraphWorld.mesh(2).click("n1").crash("n1").snapshot().node("n1").orElseThrow();
 
     assertThat(RecoveryText.of(node, LOGGED)).matches(GRAPH.pattern("disk.own", ANY));
-    assertThat(RecoveryText.of(node, new Environment(true, false, null, InjectedBug.HASTE)))
+    assertThat(RecoveryText.of(node, new Environment(true, false, null, InjectedBug.EARLY_ACK)))
         .startsWith(GRAPH.text("disk.late"));
   }
 
   @Test
   void aLogThatIsGoneKeepsNothing() {
     var story =
-        Story.logged(CounterRule.PN, "n1", "n2")
+        Story.logged(Rule.PN, "n1", "n2")
             .click("n1", 1)
             .crash("n1")
             .happens(new JournalEvent.Warned("n1", Detail.of("card.log.gone")));
@@ -57,7 +57,7 @@ class DiskWordsTest {
 
   @Test
   void aLogKeepsWhatWasCountedUnderAnEarlierIncarnation() {
-    var story = Story.logged(CounterRule.PN, "n1").click("n1", 2);
+    var story = Story.logged(Rule.PN, "n1").click("n1", 2);
     var before = story.node("n1").actor();
 
     story
@@ -71,7 +71,7 @@ class DiskWordsTest {
 
   @Test
   void whatIsLostIsNotSaidToBeInTheLogPerhaps() {
-    var story = Story.logged(CounterRule.PN, "n1").click("n1", 1).crash("n1");
+    var story = Story.logged(Rule.PN, "n1").click("n1", 1).crash("n1");
 
     story.recover("n1", PnCounter.empty()).crash("n1");
 

@@ -3,7 +3,7 @@ package hearsay.ui.graph.model;
 import static hearsay.base.text.Wording.GRAPH;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
 import hearsay.journal.Story;
@@ -59,7 +59,7 @@ class NewsWaysTest {
 
   @Test
   void underPartZeroNobodyKnowsTheWay() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.VERSIONED, "n1", "n2").click("n1", 1);
 
     assertThat(BroadcastPaths.of(story.snapshot(), "n1")).isEqualTo(BroadcastPaths.NONE);
   }
@@ -117,10 +117,10 @@ class NewsWaysTest {
     var first = new Link("n1", "n2");
     var second = new Link("n2", "n3");
     var line =
-        Story.of(CounterRule.PN)
+        Story.of(Rule.PN)
             .happens(
                 new JournalEvent.ClusterStarted(
-                    CounterRule.PN, "line", 1, 1, false, InjectedBug.SILENCE, null))
+                    Rule.PN, "line", 1, 1, false, InjectedBug.SILENCE, null))
             .start("n1")
             .start("n2")
             .start("n3")

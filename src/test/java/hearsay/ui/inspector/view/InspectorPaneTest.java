@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Language;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -60,7 +60,7 @@ class InspectorPaneTest {
 
   @Start
   void start(Stage stage) throws IOException {
-    var settings = new ClusterSettings(3, CounterRule.PN, Topology.MESH, 0, 1);
+    var settings = new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1);
     model = new LabViewModel(Cluster.start(settings), LabSettings.DEFAULT);
     pane =
         new InspectorPane(
@@ -168,7 +168,7 @@ class InspectorPaneTest {
 
   @Test
   void whileMuchHappensTextsChangeFourTimesASecond() {
-    var story = InspectedStory.of(CounterRule.PN, "n1", "n2");
+    var story = InspectedStory.of(Rule.PN, "n1", "n2");
     var viewModel =
         new InspectorViewModel(
             model.nodes(), model.links(), model.selection(), model.timeline(), model.twin());

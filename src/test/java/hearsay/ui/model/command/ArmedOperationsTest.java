@@ -2,14 +2,14 @@ package hearsay.ui.model.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import java.util.ArrayList;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ArmedOperationsTest {
-  private final Story story = Story.of(CounterRule.PN, "n1", "n2", "n3").crash("n2");
+  private final Story story = Story.of(Rule.PN, "n1", "n2", "n3").crash("n2");
   private final ArmedOperations armed = new ArmedOperations();
 
   @Test

@@ -2,7 +2,7 @@ package hearsay.ui.model.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Link;
 import hearsay.teach.lesson.AlternativeSetup;
 import hearsay.teach.lesson.Page.Task;
@@ -55,7 +55,7 @@ class LessonRecoveryTest {
     user.model.pace().togglePause();
     user.lab.pulse();
     // The versioned counter refuses to go below 0.
-    user.model.operations().operate("n2", user.lab.now().rule() == CounterRule.PN ? -7 : 7);
+    user.model.operations().operate("n2", user.lab.now().rule() == Rule.PN ? -7 : 7);
     user.model.links().toggle(new Link("n1", "n2"));
     user.model.links().isolate("n3");
     user.model.nodes().crash("n1");
@@ -72,7 +72,7 @@ class LessonRecoveryTest {
   @ValueSource(strings = {"dead-link", "deaf-node", "mute-node", "which-rule"})
   void huntIsAnsweredAfterDecrements(String id) throws IOException {
     var signed =
-        new AlternativeSetup(CounterRule.PN, null, null, List.of()); // only this rule goes below 0
+        new AlternativeSetup(Rule.PN, null, null, List.of()); // only this rule goes below 0
     try (var user = new LessonDriver(signed.applyTo(LessonDriver.builtIn(id)))) {
       user.skipTo(0);
       user.model.operations().operate("n4", -5);

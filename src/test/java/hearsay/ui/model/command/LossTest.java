@@ -4,7 +4,7 @@ import static hearsay.base.text.Wording.ANY;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
@@ -18,9 +18,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class LossTest {
   private static ClusterSnapshot clicked(boolean isLogged, InjectedBug mistake) {
-    var story = Story.of(CounterRule.PN);
+    var story = Story.of(Rule.PN);
     story.happens(
-        new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 0, 1, isLogged, mistake, null));
+        new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, isLogged, mistake, null));
     return story.start("n1").start("n2").click("n1", 1).snapshot();
   }
 
@@ -36,12 +36,12 @@ class LossTest {
     assertThat(said(logged)).isEqualTo(LAB.text("loss.kept"));
     assertThat(said(bare, logged)).isEqualTo(LAB.text("loss.unlogged"));
     assertThat(said(logged, bare)).isEqualTo(LAB.text("loss.unlogged_beside"));
-    assertThat(said(clicked(true, InjectedBug.HASTE))).isEqualTo(LAB.text("loss.late"));
+    assertThat(said(clicked(true, InjectedBug.EARLY_ACK))).isEqualTo(LAB.text("loss.late"));
   }
 
   @ParameterizedTest
   @EnumSource
-  void whatIsSentOutlivesACrashUnlessMoreWasCountedOrItCannotArrive(CounterRule rule) {
+  void whatIsSentOutlivesACrashUnlessMoreWasCountedOrItCannotArrive(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1);
     story.send("n1", "n2");
 
@@ -54,7 +54,7 @@ class LossTest {
 
   @ParameterizedTest
   @EnumSource
-  void theLastWordsOfACrashedNodeAreToldAsSuch(CounterRule rule) {
+  void theLastWordsOfACrashedNodeAreToldAsSuch(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1);
     var last = story.send("n1", "n2");
 
@@ -65,7 +65,7 @@ class LossTest {
 
   @Test
   void aClickThatDiedWithItsNodeIsToldAsLostOnceThatIsBack() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).crash("n1").start("n1");
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1).crash("n1").start("n1");
 
     assertThat(StoryTextTest.told(story)).matches(LAB.pattern("story.lost.one", ANY));
     assertThat(StoryTextTest.told(story.click("n1", 1))).isEqualTo(LAB.text("story.counted", "n1"));
@@ -74,7 +74,7 @@ class LossTest {
   @Test
   void whatAHigherVersionReplacesIsNotSaidToBePassedOn() {
     var story =
-        Story.of(CounterRule.PART0, "n1", "n2", "n3").partition(Set.of("n1"), Set.of("n2", "n3"));
+        Story.of(Rule.VERSIONED, "n1", "n2", "n3").partition(Set.of("n1"), Set.of("n2", "n3"));
     story.click("n1", 1).click("n1", 1).click("n2", 1).tell("n2", "n3");
 
     story.heal("n1", "n2").heal("n2", "n1").tell("n1", "n2");

@@ -3,7 +3,7 @@ package hearsay.ui.model.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Journal;
@@ -27,7 +27,7 @@ class PartitionOffersTest {
   @Test
   void groupsAtRandomAreNeighboursOnTheScreen() {
     var journal = new Journal(() -> 0);
-    journal.append(new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 1, 1, false));
+    journal.append(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 1, 1, false));
     var places = new HashMap<String, Session.Position>();
     for (var node : AROUND) {
       var address = new PeerAddress("127.0.0.1", 20_000 + places.size());
@@ -67,7 +67,7 @@ class PartitionOffersTest {
 
   @Test
   void firstOfAnEvenRingIsInTheLeftHalfThoughTheOneBelowStandsAHairFurtherLeft() {
-    var offers = new PartitionOffers(Story.of(CounterRule.PN, "n1", "n2", "n3", "n4")::snapshot, 1);
+    var offers = new PartitionOffers(Story.of(Rule.PN, "n1", "n2", "n3", "n4")::snapshot, 1);
     offers.setPositionSource(
         () ->
             Map.of(
@@ -83,7 +83,7 @@ class PartitionOffersTest {
   @CsvSource({"9, false", "10, true"})
   void whoIsNotOfferedForIsolationIsHintedAt(int nodes, boolean areMore) {
     var names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toArray(String[]::new);
-    var offers = new PartitionOffers(Story.of(CounterRule.PN, names)::snapshot, 1);
+    var offers = new PartitionOffers(Story.of(Rule.PN, names)::snapshot, 1);
 
     assertThat(offers.isolations()).hasSize(9);
     assertThat(offers.areMoreToIsolate()).isEqualTo(areMore);

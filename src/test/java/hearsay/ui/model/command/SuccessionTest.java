@@ -5,14 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SuccessionTest {
   private static final ClusterSettings THREE =
-      new ClusterSettings(3, CounterRule.PN, Topology.MESH, 0, 1);
+      new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1);
 
   @Test
   void aRunEndsBeforeItsTeardownButAfterItsLastClick() throws Exception {

@@ -3,7 +3,7 @@ package hearsay.ui.model.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReplicasTest {
   @Test
   void eachRestartWithoutLogAddsAnEntryInTheSameColour() {
-    var story = Story.of(CounterRule.PN, "n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2");
     story.click("n2", 3).tell("n2", "n1").crash("n2").start("n2");
     story.click("n2", -1).tell("n2", "n1").crash("n2").start("n2");
 
@@ -25,7 +25,7 @@ class ReplicasTest {
 
   @Test
   void removedNodeKeepsItsEntryAndOthersKeepTheirColours() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3");
+    var story = Story.of(Rule.PN, "n1", "n2", "n3");
     story.click("n2", 2).tell("n2", "n3").remove("n1").remove("n2");
 
     assertThat(Replicas.of(story.snapshot()).row(story.node("n3").state()))
@@ -37,7 +37,7 @@ class ReplicasTest {
   @CsvSource({"8, 0, ROW, 8", "9, 2, ROW, 2", "9, 8, ROW, 8", "9, 9, BAR, 1", "25, 1, DOT, 0"})
   void detailDecreasesAsTheClusterGrows(int nodes, int updating, EntryStyle style, int cells) {
     var names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toArray(String[]::new);
-    var story = Story.of(CounterRule.PN, names);
+    var story = Story.of(Rule.PN, names);
     IntStream.range(0, updating).forEach(i -> story.click(names[i], 1));
 
     var replicas = Replicas.of(story.snapshot());

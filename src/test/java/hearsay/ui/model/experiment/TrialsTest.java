@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.Topology;
@@ -190,8 +190,8 @@ class TrialsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"PART0, NONE, 1", "PART0, NONE, -1", "PN, CLOCK, 1", "PN, SUMS, 5"})
-  void measuringEndsWhenItsClickIsLost(CounterRule rule, InjectedBug mistake, int other)
+  @CsvSource({"VERSIONED, NONE, 1", "VERSIONED, NONE, -1", "PN, CLOCK, 1", "PN, SUMS, 5"})
+  void measuringEndsWhenItsClickIsLost(Rule rule, InjectedBug mistake, int other)
       throws IOException {
     lab.close();
     lab = new PulsedLab(new ClusterSettings(2, rule, Topology.MESH, 0, 1).withBug(mistake));
@@ -211,8 +211,8 @@ class TrialsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"PART0, NONE", "PN, CLOCK", "PN, SUMS", "PN, SILENCE", "PN, AMNESIA"})
-  void aWrongRuleAloneEndsNoSeries(CounterRule rule, InjectedBug mistake) throws IOException {
+  @CsvSource({"VERSIONED, NONE", "PN, CLOCK", "PN, SUMS", "PN, SILENCE", "PN, AMNESIA"})
+  void aWrongRuleAloneEndsNoSeries(Rule rule, InjectedBug mistake) throws IOException {
     lab.close();
     lab = new PulsedLab(new ClusterSettings(3, rule, Topology.MESH, 0, 1).withBug(mistake));
     var trials = lab.model().trials();

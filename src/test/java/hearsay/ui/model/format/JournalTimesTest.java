@@ -3,7 +3,7 @@ package hearsay.ui.model.format;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
 import hearsay.journal.file.Session;
@@ -18,7 +18,7 @@ class JournalTimesTest {
 
   @Test
   void onlyWhatLiesBeforeAllThatIsKeptIsSaidToBeForgotten() {
-    var whole = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).spread(1_000);
+    var whole = Story.of(Rule.PN, "n1", "n2").click("n1", 1).spread(1_000);
     long origin = whole.originMillis();
     var rest = new JournalTimes(Journal.recorded(whole.snapshotAt(3), whole.read(3, 9), origin));
 
@@ -30,7 +30,7 @@ class JournalTimesTest {
   @Test
   void aTimeMeansTheSameMomentWhenTheBeginningIsForgottenAndInAFileOfThat(@TempDir Path directory)
       throws Exception {
-    var whole = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).click("n2", 1).spread(1_000);
+    var whole = Story.of(Rule.PN, "n1", "n2").click("n1", 1).click("n2", 1).spread(1_000);
     var rest = Journal.recorded(whole.snapshotAt(3), whole.read(3, 9), whole.originMillis());
     var file = directory.resolve("rest.hearsay");
     SessionFile.write(file, new Session(rest, List.of(), Map.of(), 0), progress -> {});

@@ -3,7 +3,7 @@ package hearsay.ui.model.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Language;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
 import java.io.IOException;
@@ -24,7 +24,7 @@ class LastingWordsTest {
       lab.model().verdict().whyShownProperty().set(true);
       lab.model().operations().operate("n1", 1);
       lab.until(() -> !lab.model().story().costProperty().get().text().isEmpty());
-      lab.model().choice().askFor(CounterRule.PART0);
+      lab.model().choice().askFor(Rule.VERSIONED);
 
       assertThat(words(lab.model())).noneMatch(LastingWordsTest::isPseudo);
 

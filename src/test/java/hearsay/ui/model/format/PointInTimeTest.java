@@ -4,7 +4,7 @@ import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.RandomStory;
 import hearsay.journal.event.JournalEntry;
@@ -49,7 +49,7 @@ class PointInTimeTest {
   @Test
   void everyPositionIsFoundAgainByWhatIsWrittenOfIt() {
     var entries =
-        RandomStory.of(CounterRule.PN, 1, 300).entries().stream()
+        RandomStory.of(Rule.PN, 1, 300).entries().stream()
             .map(
                 entry ->
                     new JournalEntry(

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.entry;
 
 import hearsay.cluster.process.TinyEngine;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.analysis.StepSize;
@@ -35,7 +35,7 @@ class TimelineTest {
 
   @BeforeEach
   void start() throws IOException {
-    lab = new PulsedLab(new ClusterSettings(3, CounterRule.PN, Topology.MESH, 0, 1));
+    lab = new PulsedLab(new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1));
     timeline = lab.model().timeline();
     lab.model().pulses().add(shown::add);
     lab.model().operations().operate("n1", 1);
@@ -384,7 +384,7 @@ class TimelineTest {
   @Test
   void aQuestionIsAnsweredWithNoByWhoGoesOnOrClosesWhatItIsAbout() {
     var question = lab.model().gate().confirmation().questionProperty();
-    lab.model().choice().askFor(CounterRule.PART0);
+    lab.model().choice().askFor(Rule.VERSIONED);
     assertThat(question.get()).isNotEmpty();
 
     lab.model().operations().arm("n2", 1);

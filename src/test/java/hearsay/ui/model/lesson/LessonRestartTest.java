@@ -2,7 +2,7 @@ package hearsay.ui.model.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.PlayedLesson;
 import hearsay.ui.model.SmallLesson;
@@ -24,7 +24,7 @@ class LessonRestartTest {
               """),
           Phase.READY);
 
-      assertThat(played.lab().now().rule()).isEqualTo(CounterRule.PN);
+      assertThat(played.lab().now().rule()).isEqualTo(Rule.PN);
       assertThat(played.lab().caption().text()).isEmpty();
     }
   }

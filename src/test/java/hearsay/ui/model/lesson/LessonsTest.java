@@ -3,7 +3,7 @@ package hearsay.ui.model.lesson;
 import static hearsay.base.text.Wording.SPEECH;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEntry;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.Problem;
@@ -81,7 +81,7 @@ class LessonsTest {
     play();
 
     assertThat(lab.now().nodes()).hasSize(2);
-    assertThat(lab.now().rule()).isEqualTo(CounterRule.PART0);
+    assertThat(lab.now().rule()).isEqualTo(Rule.VERSIONED);
     assertThat(lessons.missingProperty().get()).isNotEmpty();
 
     lab.model().operations().operate("n2", 1);
@@ -293,9 +293,9 @@ class LessonsTest {
     lab.pulse();
 
     var there = Objects.requireNonNull(lab.model().twin().shownProperty().get());
-    assertThat(there.snapshotProperty().get().rule()).isEqualTo(CounterRule.PN);
+    assertThat(there.snapshotProperty().get().rule()).isEqualTo(Rule.PN);
     assertThat(there.snapshotProperty().get().operations().value()).isEqualTo(BigInteger.ONE);
-    assertThat(lab.now().rule()).isEqualTo(CounterRule.PART0);
+    assertThat(lab.now().rule()).isEqualTo(Rule.VERSIONED);
     assertThat(lab.model().twin().differingProperty().get()).contains("n1");
     var glow = new ArrayList<JournalEntry>();
     there.pulses().add(showing -> glow.addAll(showing.fresh()));

@@ -5,7 +5,7 @@ import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.Story;
 import hearsay.journal.analysis.LatestUpdates;
@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CostTextTest {
   @Test
   void timeThatBusyNodesTookIsToldButNotThatOfAPause() {
-    var busy = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
-    var paused = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var busy = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
+    var paused = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
     paused.happens(new JournalEvent.Paused()).happens(new JournalEvent.Resumed());
 
     assertThat(costAtASecondAnEntry(busy.tell("n1", "n2"))).contains("2.0 s");
@@ -34,7 +34,7 @@ class CostTextTest {
 
   @Test
   void anotherPaceChangesNothingOfWhatIsOver() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
 
     story.happens(new JournalEvent.PaceChanged(1, 0.0001));
 
@@ -43,7 +43,7 @@ class CostTextTest {
 
   @Test
   void eachStretchCountsAtThePaceThatItHad() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
     var frame = story.send("n1", "n2");
 
     // The millisecond of cluster time between two entries takes ten seconds from here on.
@@ -54,7 +54,7 @@ class CostTextTest {
 
   @Test
   void framesThatWereLostAreNamed() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
 
     story.lose(story.send("n1", "n2")).tell("n1", "n2");
 
@@ -69,7 +69,7 @@ class CostTextTest {
     var rarely = GossipSettings.withInterval(10_000_000_000L);
     try (var lab =
         new PulsedLab(
-            new ClusterSettings(2, CounterRule.PN, Topology.MESH, hopNanos, 1)
+            new ClusterSettings(2, Rule.PN, Topology.MESH, hopNanos, 1)
                 .withGossip(rarely))) {
       var twice = new LinkFaults(false, 0, 0, 0, 1, 0);
       lab.model().cluster().steps().setFaults(Map.of(new Link("n1", "n2"), twice), "twice");
@@ -92,7 +92,7 @@ class CostTextTest {
 
   @Test
   void aLinkRemembersHowLongFramesTookAtAnotherPace() {
-    var story = Story.of(CounterRule.PN, "n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2");
 
     story.happens(new JournalEvent.PaceChanged(1, 0.001)).tell("n1", "n2");
     story.happens(new JournalEvent.PaceChanged(0, 1)).tell("n1", "n2");
@@ -109,7 +109,7 @@ class CostTextTest {
 
   @Test
   void whatReachedNobodyIsNotSaidToHaveReachedAll() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
 
     story.lose(story.send("n1", "n2")).remove("n2");
 
@@ -118,7 +118,7 @@ class CostTextTest {
 
   @Test
   void whatIsRepeatedLaterCostsNothing() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
     var cost = CostText.of(StoryTextTest.news(story), story.snapshot()).text();
     for (int i = 0; i < 15; i++) {
       story.happens(new JournalEvent.Paused()).happens(new JournalEvent.Resumed());

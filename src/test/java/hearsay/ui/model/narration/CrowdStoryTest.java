@@ -3,7 +3,7 @@ package hearsay.ui.model.narration;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import java.util.List;
@@ -21,9 +21,9 @@ class CrowdStoryTest {
   @CsvSource({
     "PN, story.concurrent, story.count",
     // Equal versions: it is certain at once that only one can stay.
-    "PART0, story.lost.some, story.lost.some"
+    "VERSIONED, story.lost.some, story.lost.some"
   })
-  void clicksThatWereFiredTogetherAreToldToTheirEnd(CounterRule rule, String first, String end) {
+  void clicksThatWereFiredTogetherAreToldToTheirEnd(Rule rule, String first, String end) {
     var story = Story.of(rule, NODES.toArray(String[]::new));
     NODES.forEach(node -> story.happens(new JournalEvent.OperationClicked(node, 1, 7)));
     NODES.forEach(node -> story.applied(node, 1));
@@ -37,7 +37,7 @@ class CrowdStoryTest {
 
   @Test
   void clicksOneAfterTheOtherAreNotCalledConcurrent() {
-    var story = Story.of(CounterRule.PN, "n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2");
 
     NODES.forEach(_ -> story.click("n1", 1).tell("n1", "n2"));
 

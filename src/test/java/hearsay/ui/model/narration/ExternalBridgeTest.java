@@ -4,7 +4,7 @@ import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
@@ -20,7 +20,7 @@ class ExternalBridgeTest {
   private static final String ADA = "127.0.0.1:9001";
   private static final String BOB = "127.0.0.1:9002";
 
-  private final Story story = Story.of(CounterRule.PN, "n1", "n2").cut("n1", "n2").click("n1", 1);
+  private final Story story = Story.of(Rule.PN, "n1", "n2").cut("n1", "n2").click("n1", 1);
   private int connections;
 
   @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Message;
@@ -25,7 +25,7 @@ class ForeignReportsTest {
   private final Captions captions = new Captions();
   private final ExternalReports reports = new ExternalReports(captions);
   private final Story story =
-      Story.of(CounterRule.PN, "n1")
+      Story.of(Rule.PN, "n1")
           .happens(
               new JournalEvent.NodeStarted(
                   STRANGER, PeerAddress.parse(STRANGER), VISITOR, PnCounter.empty(), true))
@@ -48,7 +48,7 @@ class ForeignReportsTest {
   @Test
   void whoCountsByAnotherRuleIsNotSaidToHaveJoined() {
     var part0 =
-        Story.of(CounterRule.PART0, "n1")
+        Story.of(Rule.VERSIONED, "n1")
             .happens(
                 new JournalEvent.NodeStarted(
                     STRANGER, PeerAddress.parse(STRANGER), VISITOR, VersionedCounter.ZERO, true))
@@ -59,7 +59,7 @@ class ForeignReportsTest {
     reports.onFrame(part0.snapshot());
 
     assertThat(captions.currentProperty().get().text())
-        .isEqualTo(LAB.text("foreign.rule", "visitor", LAB.text("rule.part0")));
+        .isEqualTo(LAB.text("foreign.rule", "visitor", LAB.text("rule.versioned")));
   }
 
   @Test
@@ -69,7 +69,7 @@ class ForeignReportsTest {
     captions.clear();
 
     reports.clusterChanged();
-    reports.onFrame(Story.of(CounterRule.PN, "n1").snapshot());
+    reports.onFrame(Story.of(Rule.PN, "n1").snapshot());
 
     assertThat(captions.currentProperty().get().isShown()).isFalse();
   }

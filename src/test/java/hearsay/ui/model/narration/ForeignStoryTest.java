@@ -5,7 +5,7 @@ import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.protocol.Message;
@@ -24,7 +24,7 @@ class ForeignStoryTest {
   private static final String ADA = "127.0.0.1:7101";
   private static final ActorId ACTOR = new ActorId("ada", 1);
 
-  private final Story story = Story.of(CounterRule.PN, "n1", "n2");
+  private final Story story = Story.of(Rule.PN, "n1", "n2");
 
   @BeforeEach
   void adaComes() {

@@ -4,7 +4,7 @@ import static hearsay.base.text.Wording.LAB;
 import static hearsay.ui.model.narration.ArrivalNarrator.READING_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class MergeNarrationTest {
-  private Story story = Story.of(CounterRule.PN, "n1", "n2");
+  private Story story = Story.of(Rule.PN, "n1", "n2");
   private final StoryLine line = new StoryLine(() -> story.spread(1));
   private ClusterSnapshot shown = ClusterSnapshot.EMPTY;
 
@@ -63,7 +63,7 @@ class MergeNarrationTest {
 
   @Test
   void theVersionedPairIsOverwritten() {
-    story = Story.of(CounterRule.PART0, "n1", "n2");
+    story = Story.of(Rule.VERSIONED, "n1", "n2");
     story.click("n2", 1).click("n1", 1).click("n1", -1).tell("n1", "n2");
 
     assertThat(frameAt(0))
@@ -105,7 +105,7 @@ class MergeNarrationTest {
 
   @Test
   void aVersionedHealShowsTheOverwriteAndThenTheLoss() {
-    story = Story.of(CounterRule.PART0, "n1", "n2").cut("n1", "n2").click("n1", 3).click("n2", 1);
+    story = Story.of(Rule.VERSIONED, "n1", "n2").cut("n1", "n2").click("n1", 3).click("n2", 1);
     heal().tell("n1", "n2");
 
     assertThat(frameAt(0)).contains(LAB.text("merge.pair", 1, 1));

@@ -3,7 +3,7 @@ package hearsay.ui.model.narration;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class PartitionStatusTest {
   @ParameterizedTest
-  @EnumSource(CounterRule.class)
-  void eachSideShowsARangeUntilItsNodesAgree(CounterRule rule) {
+  @EnumSource(Rule.class)
+  void eachSideShowsARangeUntilItsNodesAgree(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3").partition(Set.of("n1", "n2"), Set.of("n3"));
     var sideB = ", " + LAB.text("verdict.side", "B", 2);
 
@@ -29,7 +29,7 @@ class PartitionStatusTest {
 
   @Test
   void manySidesAreOnlyCounted() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4");
+    var story = Story.of(Rule.PN, "n1", "n2", "n3", "n4");
     story
         .partition(Set.of("n1", "n2"), Set.of("n3", "n4"))
         .cut("n1", "n2")

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
@@ -23,14 +23,14 @@ class RestartReportsTest {
 
   @Test
   void aFirstStartIsNoComeback() {
-    begin(CounterRule.PN, false);
+    begin(Rule.PN, false);
 
     assertThat(status().line()).contains(new CounterClaim.Replicated());
   }
 
   @Test
   void aCrashOffersARestart() {
-    begin(CounterRule.PN, false);
+    begin(Rule.PN, false);
 
     crash("n2");
 
@@ -40,7 +40,7 @@ class RestartReportsTest {
 
   @Test
   void withALogItSaysWhatTheNodeStillHolds() {
-    begin(CounterRule.PN, true);
+    begin(Rule.PN, true);
     crash("n2");
 
     start("n2", PnCounter.empty().plus(new ActorId("n2", 1), 4, 1));
@@ -50,7 +50,7 @@ class RestartReportsTest {
 
   @Test
   void withoutALogItIsEmptyAndFilledByItsPeers() {
-    begin(CounterRule.PN, false);
+    begin(Rule.PN, false);
     start("n1", PnCounter.empty().plus(new ActorId("n1", 1), 4, 1));
     crash("n2");
 
@@ -61,7 +61,7 @@ class RestartReportsTest {
 
   @Test
   void whereNobodyKnowsAnythingNobodyFillsIt() {
-    begin(CounterRule.PN, false);
+    begin(Rule.PN, false);
     crash("n2");
 
     start("n2", PnCounter.empty());
@@ -71,7 +71,7 @@ class RestartReportsTest {
 
   @Test
   void whereNobodyElseRunsNobodyFillsIt() {
-    begin(CounterRule.PN, false);
+    begin(Rule.PN, false);
     crash("n1");
     crash("n2");
 
@@ -82,7 +82,7 @@ class RestartReportsTest {
 
   @Test
   void partZeroKnowsNoIncarnations() {
-    begin(CounterRule.PART0, false);
+    begin(Rule.VERSIONED, false);
     start("n1", VersionedCounter.ZERO.increment());
     crash("n2");
 
@@ -93,7 +93,7 @@ class RestartReportsTest {
 
   @Test
   void amnesiaIsSaidAsItIs() {
-    begin(CounterRule.PN, false);
+    begin(Rule.PN, false);
     append(new JournalEvent.AmnesiaChanged(true));
     crash("n2");
 
@@ -104,7 +104,7 @@ class RestartReportsTest {
 
   @Test
   void aTornTailIsTold() {
-    begin(CounterRule.PN, true);
+    begin(Rule.PN, true);
 
     append(new JournalEvent.LogRecovered("n1", 3, Detail.literal("half a record at the end")));
 
@@ -118,9 +118,9 @@ class RestartReportsTest {
             });
   }
 
-  private void begin(CounterRule rule, boolean isLogged) {
+  private void begin(Rule rule, boolean isLogged) {
     append(new JournalEvent.ClusterStarted(rule, "mesh", 1, 1, isLogged));
-    CounterState empty = rule == CounterRule.PN ? PnCounter.empty() : VersionedCounter.ZERO;
+    CounterState empty = rule == Rule.PN ? PnCounter.empty() : VersionedCounter.ZERO;
     start("n1", empty);
     start("n2", empty);
     append(

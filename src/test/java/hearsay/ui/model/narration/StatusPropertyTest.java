@@ -2,7 +2,7 @@ package hearsay.ui.model.narration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.Journal;
@@ -30,7 +30,7 @@ class StatusPropertyTest {
     for (int seed = 0; seed < RUNS; seed++) {
       var hasQuorums = seed % 3 != 0;
       var constraints =
-          new Schedule.Constraints(3, 6, CounterRule.PN, InjectedBug.NONE, hasQuorums);
+          new Schedule.Constraints(3, 6, Rule.PN, InjectedBug.NONE, hasQuorums);
       play(Simulation.record(Schedule.generate(seed, constraints)).entries(), seed);
     }
 
@@ -93,7 +93,7 @@ class StatusPropertyTest {
 
   private static boolean isVisible(JournalEvent event) {
     return event instanceof JournalEvent.FrameDelivered delivered
-        ? delivered.reception() == Reception.TAUGHT
+        ? delivered.reception() == Reception.CHANGED
         : !(event instanceof JournalEvent.FrameEvent || event instanceof JournalEvent.GossipEvent);
   }
 }

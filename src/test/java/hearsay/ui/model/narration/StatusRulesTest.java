@@ -2,7 +2,7 @@ package hearsay.ui.model.narration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.Story;
 import hearsay.journal.event.Consistency;
@@ -25,7 +25,7 @@ class StatusRulesTest {
   private static final Audience FREE = new Audience(true, false, false, false, Optional.empty());
   private static final Audience ASKED = new Audience(false, true, true, false, Optional.empty());
 
-  private Story story = Story.of(CounterRule.PN, "n1", "n2", "n3");
+  private Story story = Story.of(Rule.PN, "n1", "n2", "n3");
   private final StoryLine line = new StoryLine(() -> story.spread(1));
   private ClusterSnapshot shown = ClusterSnapshot.EMPTY;
 
@@ -37,7 +37,7 @@ class StatusRulesTest {
 
   @Test
   void showsTheMaximumAfterAHealEvenIfAllMessagesArriveInOneFrame() {
-    story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
+    story = Story.of(Rule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
     story.cut("n1", "n2").click("n1", 2).click("n2", 1).heal("n1", "n2").heal("n2", "n1");
     assertThat(frame().line()).contains(new ClusterClaim.Reconnected());
 
@@ -85,7 +85,7 @@ class StatusRulesTest {
         Stream.of(new Link("n1", "n2"), new Link("n2", "n3"), new Link("n3", "n4"))
             .flatMap(link -> Stream.of(link, link.reversed()))
             .collect(Collectors.toSet());
-    story = Story.of(CounterRule.PN, links, "n1", "n2", "n3", "n4");
+    story = Story.of(Rule.PN, links, "n1", "n2", "n3", "n4");
     story.happens(new JournalEvent.ConsistencyChanged(Consistency.MAJORITY));
 
     var status = frame();

@@ -5,7 +5,7 @@ import static hearsay.base.text.Wording.EVENT;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
@@ -40,18 +40,18 @@ public class StoryTextTest {
     return news.spreads();
   }
 
-  private static Story five(CounterRule rule) {
+  private static Story five(Rule rule) {
     return Story.of(rule, "n1", "n2", "n3", "n4", "n5");
   }
 
   @Test
   void beforeTheFirstOperationThereIsNothingToTell() {
-    assertThat(told(five(CounterRule.PN))).isEmpty();
+    assertThat(told(five(Rule.PN))).isEmpty();
   }
 
   @ParameterizedTest
   @EnumSource
-  void whoTellsAllIsSaidToDoSo(CounterRule rule) {
+  void whoTellsAllIsSaidToDoSo(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3", "n4").click("n1", 1);
     var first = story.send("n1", "n2");
     var second = story.send("n1", "n3");
@@ -65,7 +65,7 @@ public class StoryTextTest {
 
   @Test
   void whoComesAfterAllHaveHeardIsNoPartOfTheStory() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
 
     assertThat(told(story.crash("n2").start("n2"))).isNotEmpty();
     assertThat(told(story.start("n3"))).isEmpty();
@@ -73,7 +73,7 @@ public class StoryTextTest {
 
   @Test
   void ofWhoWasRemovedUnheardNothingIsTold() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").cut("n1", "n2").click("n2", 1);
+    var story = Story.of(Rule.PN, "n1", "n2").cut("n1", "n2").click("n2", 1);
 
     assertThat(told(story)).startsWith(LAB.text("story.alone", "n2"));
     assertThat(told(story.remove("n2"))).isEmpty();
@@ -81,7 +81,7 @@ public class StoryTextTest {
 
   @Test
   void whatDiedWithACrashIsNotCalledConcurrentWithALaterClick() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1).crash("n1").start("n1");
+    var story = Story.of(Rule.VERSIONED, "n1", "n2").click("n1", 1).crash("n1").start("n1");
 
     story.click("n2", 1).tell("n2", "n1");
 
@@ -90,7 +90,7 @@ public class StoryTextTest {
 
   @Test
   void whoForgotAClickInACrashHasNotCrossedIt() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1).tell("n1", "n2");
+    var story = Story.of(Rule.VERSIONED, "n1", "n2").click("n1", 1).tell("n1", "n2");
 
     story.crash("n2").start("n2").click("n2", 1);
 
@@ -101,7 +101,7 @@ public class StoryTextTest {
 
   @Test
   void whoWasToldStaysInTheStoryWhenItCrashesOrLeaves() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2", "n3", "n4").click("n1", 1);
     story.tell("n1", "n2").tell("n1", "n3").tell("n1", "n4");
     var cost = CostText.of(news(story), story.snapshot()).text();
 
@@ -115,7 +115,7 @@ public class StoryTextTest {
 
   @ParameterizedTest
   @EnumSource
-  void whyOneDotIsEnoughIsExplained(CounterRule rule) {
+  void whyOneDotIsEnoughIsExplained(Rule rule) {
     var story = five(rule).click("n2", 1);
     var only = story.send("n2", "n1");
 
@@ -138,7 +138,7 @@ public class StoryTextTest {
 
   @ParameterizedTest
   @EnumSource
-  void whoCountedIsNotOneOfThoseWhoHeardItAgain(CounterRule rule) {
+  void whoCountedIsNotOneOfThoseWhoHeardItAgain(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3").click("n1", 1).tell("n1", "n2");
     story.tell("n2", "n3").tell("n2", "n1").tell("n3", "n2").tell("n3", "n1");
 
@@ -158,7 +158,7 @@ public class StoryTextTest {
 
   @Test
   void aLongWayIsToldByItsHops() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2", "n3", "n4").click("n1", 1);
     story.tell("n1", "n2").tell("n2", "n3").tell("n3", "n4");
 
     assertThat(told(story))
@@ -168,7 +168,7 @@ public class StoryTextTest {
 
   @ParameterizedTest
   @EnumSource
-  void whoCannotHearIsNamed(CounterRule rule) {
+  void whoCannotHearIsNamed(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3").partition(Set.of("n1", "n2"), Set.of("n3"));
     story.click("n1", 1).tell("n1", "n2");
 
@@ -180,7 +180,7 @@ public class StoryTextTest {
 
   @ParameterizedTest
   @EnumSource
-  void whoHasJustStartedIsNotCutOff(CounterRule rule) {
+  void whoHasJustStartedIsNotCutOff(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).start("n3").tell("n1", "n2");
 
     assertThat(told(story)).isEqualTo(LAB.text("story.waiting", "n1", "n2"));
@@ -188,7 +188,7 @@ public class StoryTextTest {
 
   @Test
   void clicksThatCrossedBothCount() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 5).tell("n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 5).tell("n1", "n2");
     story.click("n1", 1).click("n2", 1);
 
     assertThat(told(story))
@@ -211,7 +211,7 @@ public class StoryTextTest {
 
   @Test
   void clicksThatCrossedHaveNoSumWhereOtherClicksArePartOfIt() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4").click("n3", 4);
+    var story = Story.of(Rule.PN, "n1", "n2", "n3", "n4").click("n3", 4);
     story.tell("n3", "n4").click("n4", 1).click("n1", 1).click("n2", 1);
     story.tell("n1", "n2").tell("n2", "n1");
     story.click("n1", 1).click("n2", 1);
@@ -230,7 +230,7 @@ public class StoryTextTest {
   @ValueSource(ints = {5, 12})
   void whoJumpsBehindManyQuickClicksIsToldTheSame(int nodes) {
     var names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toArray(String[]::new);
-    var story = Story.of(CounterRule.PN, names);
+    var story = Story.of(Rule.PN, names);
     IntStream.range(0, 2 * nodes + 2).forEach(click -> story.click(names[click % nodes], 1));
     var journal = story.spread(1);
 
@@ -242,7 +242,7 @@ public class StoryTextTest {
 
   @Test
   void whoJumpsToAMomentIsToldTheSame() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").click("n1", 1).click("n2", 1);
+    var story = Story.of(Rule.PN, "n1", "n2", "n3").click("n1", 1).click("n2", 1);
     story.tell("n1", "n3");
     var journal = new Journal(() -> 0);
     story.entries().forEach(entry -> journal.append(entry.event()));
@@ -256,7 +256,7 @@ public class StoryTextTest {
 
   @Test
   void underPartZeroOneOfThemIsLost() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2", "n3").click("n3", 2).tell("n3", "n1");
+    var story = Story.of(Rule.VERSIONED, "n1", "n2", "n3").click("n3", 2).tell("n3", "n1");
     story.click("n2", 1).tell("n1", "n2");
 
     assertThat(told(story))
@@ -265,16 +265,16 @@ public class StoryTextTest {
 
   @ParameterizedTest
   @CsvSource({
-    "PART0, 20, story.lost",
-    "PART0, 40, story.lost.some",
+    "VERSIONED, 20, story.lost",
+    "VERSIONED, 40, story.lost.some",
     "PN, 20, story.count",
     "PN, 40, story.count"
   })
   void ofManyClicksNoListIsReadOutAndNoNumberThatIsNotKnown(
-      CounterRule rule, int size, String key) {
+      Rule rule, int size, String key) {
     var who = size == 20 ? "20 " + LAB.text("nodes") : LAB.text("story.many");
     var words =
-        rule == CounterRule.PN
+        rule == Rule.PN
             ? LAB.text(key, who, size) + ": 0 → " + size
             : LAB.text(key, who, LAB.text("story.clicks", 19), 19);
     var nodes = IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
@@ -290,7 +290,7 @@ public class StoryTextTest {
   @Test
   void ofManyClicksNotAllAreSaidToCountWhileTheFirstIsUnheard() {
     var nodes = IntStream.rangeClosed(1, 40).mapToObj(i -> "n" + i).toList();
-    var story = Story.of(CounterRule.PN, nodes.toArray(String[]::new));
+    var story = Story.of(Rule.PN, nodes.toArray(String[]::new));
     nodes.forEach(node -> story.click(node, 1));
 
     nodes.subList(2, 40).forEach(node -> story.tell(node, "n2"));
@@ -307,7 +307,7 @@ public class StoryTextTest {
 
   @ParameterizedTest
   @EnumSource
-  void anOrdinaryClickAfterAnotherIsNotCompared(CounterRule rule) {
+  void anOrdinaryClickAfterAnotherIsNotCompared(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).tell("n1", "n2").click("n2", 1);
 
     assertThat(told(story.tell("n2", "n1"))).isEqualTo(LAB.text("story.told", "n2", "n1", 0));
@@ -315,7 +315,7 @@ public class StoryTextTest {
 
   @ParameterizedTest
   @EnumSource
-  void whatItTookIsSaidOnceNothingOfItFlies(CounterRule rule) {
+  void whatItTookIsSaidOnceNothingOfItFlies(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3").click("n1", 1).tell("n1", "n2").tell("n2", "n3");
     var late = story.send("n1", "n3");
 
@@ -329,16 +329,16 @@ public class StoryTextTest {
 
   @Test
   void whoHasCrashedIsNotSaidToCountAlone() {
-    assertThat(told(five(CounterRule.PN).click("n1", 1).crash("n1")))
+    assertThat(told(five(Rule.PN).click("n1", 1).crash("n1")))
         .isEqualTo(LAB.text("story.lost.one", "n1’s +1"));
   }
 
   @Test
   void whoForgetsToForwardIsNotSaidToPassItOn() {
-    var story = Story.of(CounterRule.PN);
+    var story = Story.of(Rule.PN);
     story.happens(
         new JournalEvent.ClusterStarted(
-            CounterRule.PN, "mesh", 0, 1, false, InjectedBug.SILENCE, null));
+            Rule.PN, "mesh", 0, 1, false, InjectedBug.SILENCE, null));
     story.start("n1").start("n2").start("n3");
     story.happens(new JournalEvent.TopologyChanged("mesh", Story.mesh("n1", "n2", "n3")));
 
@@ -348,7 +348,7 @@ public class StoryTextTest {
 
   @Test
   void aClickThatAmnesiaHidesIsTakenForOldNews() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").happens(new JournalEvent.AmnesiaChanged(true));
+    var story = Story.of(Rule.PN, "n1", "n2").happens(new JournalEvent.AmnesiaChanged(true));
     story.click("n1", 1).tell("n1", "n2").crash("n1").recover("n1", PnCounter.empty());
 
     assertThat(told(story.click("n1", 1).tell("n1", "n2")))
@@ -357,7 +357,7 @@ public class StoryTextTest {
 
   @Test
   void ofSidesThatWereEqualForAWhileTheOneLosesThatFallsBehind() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2", "n3").cut("n1", "n2").cut("n1", "n3");
+    var story = Story.of(Rule.VERSIONED, "n1", "n2", "n3").cut("n1", "n2").cut("n1", "n3");
     story.click("n1", 1).click("n3", 1).tell("n3", "n2").click("n1", 1);
 
     story.heal("n1", "n2").heal("n1", "n3").tell("n1", "n2").tell("n1", "n3");
@@ -368,7 +368,7 @@ public class StoryTextTest {
 
   @Test
   void aClickThatIsLostIsNotSaidToBeOnItsWay() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2").cut("n1", "n2");
+    var story = Story.of(Rule.VERSIONED, "n1", "n2").cut("n1", "n2");
     story.click("n2", 1).click("n2", 1).click("n1", 1);
 
     story.heal("n1", "n2").heal("n2", "n1").tell("n2", "n1");
@@ -378,7 +378,7 @@ public class StoryTextTest {
 
   @Test
   void aClickThatIsRefusedBehindACutOfOneWayIsNotSaidToBeTold() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2").sever("n1", "n2");
+    var story = Story.of(Rule.VERSIONED, "n1", "n2").sever("n1", "n2");
 
     story.click("n1", 1).click("n1", 1).click("n2", 1).tell("n2", "n1");
 
@@ -387,7 +387,7 @@ public class StoryTextTest {
 
   @Test
   void aClickBehindACutOfOneWayIsNotLostWhileAnotherCouldSaveIt() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2").sever("n1", "n2");
+    var story = Story.of(Rule.VERSIONED, "n1", "n2").sever("n1", "n2");
 
     story.click("n1", 1).click("n2", 1).tell("n2", "n1");
 
@@ -396,7 +396,7 @@ public class StoryTextTest {
 
   @Test
   void onlyWhoPassedItOnIsSaidToHave() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3", "n4").click("n3", 1);
+    var story = Story.of(Rule.PN, "n1", "n2", "n3", "n4").click("n3", 1);
 
     story.tell("n3", "n2").tell("n3", "n4").tell("n2", "n1");
 
@@ -408,7 +408,7 @@ public class StoryTextTest {
   @Test
   void hundredsThatAreFiredTogetherAreToldOfWithoutFollowingEach() {
     var nodes = IntStream.rangeClosed(1, 201).mapToObj(i -> "n" + i).toList();
-    var story = Story.of(CounterRule.PN, Set.of(), nodes.toArray(String[]::new));
+    var story = Story.of(Rule.PN, Set.of(), nodes.toArray(String[]::new));
 
     nodes.forEach(
         node -> story.happens(new JournalEvent.OperationClicked(node, 1, 7)).applied(node, 1));

@@ -3,7 +3,7 @@ package hearsay.ui.model.narration;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import java.util.Set;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class VerdictPanelTest {
   @Test
   void whatARemovedNodeTookAlongIsNamedBeforeTheOthersAgree() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3").partition(Set.of("n1"), Set.of("n2"));
+    var story = Story.of(Rule.PN, "n1", "n2", "n3").partition(Set.of("n1"), Set.of("n2"));
 
     story.click("n1", 1).click("n3", 1).remove("n3");
 
@@ -24,7 +24,7 @@ class VerdictPanelTest {
   @Test
   void whileNobodyHasHeardAllOfACrowdItSaysHowFarTheyAre() {
     var nodes = IntStream.rangeClosed(1, 40).mapToObj(i -> "n" + i).toList();
-    var story = Story.of(CounterRule.PN, nodes.toArray(String[]::new));
+    var story = Story.of(Rule.PN, nodes.toArray(String[]::new));
     nodes.forEach(
         node -> story.happens(new JournalEvent.OperationClicked(node, 1, 7)).applied(node, 1));
 

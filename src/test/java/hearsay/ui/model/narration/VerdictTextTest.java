@@ -6,7 +6,7 @@ import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.protocol.Message;
@@ -49,7 +49,7 @@ class VerdictTextTest {
   @Test
   void whatWasAcknowledgedIsOfThisProcessAloneAlsoOnceAForeignNodeHasLeft() {
     var ada = "127.0.0.1:7001";
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
     assertThat(Convergence.of(story.snapshot()).wording().detail())
         .endsWith(LAB.text("verdict.total", 1));
 
@@ -215,7 +215,7 @@ class VerdictTextTest {
 
   @ParameterizedTest
   @EnumSource
-  void whoHasJustStartedIsJoiningAndNotCutOff(CounterRule rule) {
+  void whoHasJustStartedIsJoiningAndNotCutOff(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).tell("n1", "n2").start("n3");
 
     assertThat(text(story.verdict()).withJoining(story.snapshot().joining()).spoken())
@@ -247,7 +247,7 @@ class VerdictTextTest {
   @CsvSource({"1, verdict.outranked, 2", "2, verdict.outranked, 2", "3, verdict.restart, n1"})
   void underPart0ARestartIsAdvisedOnlyIfTheLogHoldsAHigherVersion(
       int clicks, String key, String argument) {
-    var story = Story.logged(CounterRule.PART0, "n1", "n2").click("n2", 1).click("n2", -1);
+    var story = Story.logged(Rule.VERSIONED, "n1", "n2").click("n2", 1).click("n2", -1);
     for (var i = 0; i < clicks; i++) {
       story.click("n1", 1);
     }

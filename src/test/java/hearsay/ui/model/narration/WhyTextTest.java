@@ -7,7 +7,7 @@ import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
@@ -33,7 +33,7 @@ class WhyTextTest {
 
   @Test
   void whereNobodyRunsNobodyHoldsAnything() {
-    journal.append(new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 1, 1, false));
+    journal.append(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 1, 1, false));
 
     assertThat(why().lines()).containsExactly(LAB.text("why.nobody"));
   }
@@ -48,7 +48,7 @@ class WhyTextTest {
   @Test
   void whatAllHoldBeyondWhatWasAcknowledgedIsExplained() {
     var past = PnCounter.empty().plus(new ActorId("n0", 1), 153, 0);
-    var story = Story.logged(CounterRule.PN, "n1").crash("n1").recover("n1", past);
+    var story = Story.logged(Rule.PN, "n1").crash("n1").recover("n1", past);
     story.entries().forEach(entry -> journal.append(entry.event()));
 
     assertThat(why().lines().getLast()).startsWith(LAB.text("why.beyond", 153));
@@ -75,7 +75,7 @@ class WhyTextTest {
 
   @Test
   void whereACrashedNodeLiesBetweenTheSidesItIsNamed() {
-    var story = Story.of(CounterRule.PN, "n1", "n2", "n3");
+    var story = Story.of(Rule.PN, "n1", "n2", "n3");
     var line =
         Set.of(
             new Link("n1", "n2"), new Link("n2", "n1"), new Link("n2", "n3"), new Link("n3", "n2"));
@@ -92,7 +92,7 @@ class WhyTextTest {
 
   @ParameterizedTest
   @EnumSource
-  void afterManyClicksItIsSaidFirstHowManyNodesLackSomething(CounterRule rule) {
+  void afterManyClicksItIsSaidFirstHowManyNodesLackSomething(Rule rule) {
     var nodes = IntStream.rangeClosed(1, 20).mapToObj(i -> "n" + i).toList();
     var story = Story.of(rule, nodes.toArray(String[]::new));
     nodes.forEach(node -> story.click(node, 1));
@@ -100,7 +100,7 @@ class WhyTextTest {
 
     var why = WhyText.of(story.snapshot(), new JournalTimes(story.spread(1)), 0);
 
-    var lacking = rule == CounterRule.PN ? 19 : 20;
+    var lacking = rule == Rule.PN ? 19 : 20;
     assertThat(why.lines())
         .filteredOn(
             line -> !line.equals(LAB.text("why.stuck")) && !line.equals(LAB.text("why.part0")))
@@ -113,7 +113,7 @@ class WhyTextTest {
 
   @Test
   void partZeroIsNotBlamedForWhatACrashTook() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2").tell("n2", "n1").click("n2", 1).crash("n2");
+    var story = Story.of(Rule.VERSIONED, "n1", "n2").tell("n2", "n1").click("n2", 1).crash("n2");
     story.entries().forEach(entry -> journal.append(entry.event()));
 
     assertThat(why().lines())
@@ -124,7 +124,7 @@ class WhyTextTest {
 
   @Test
   void norIsItOnceTheCrashedIsBackAndOthersHaveCountedOn() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n2", 1).crash("n2").start("n2");
+    var story = Story.of(Rule.VERSIONED, "n1", "n2").click("n2", 1).crash("n2").start("n2");
     story.click("n1", 1).tell("n1", "n2").entries().forEach(entry -> journal.append(entry.event()));
 
     assertThat(why().lines()).startsWith(LAB.text("why.gone"));
@@ -132,7 +132,7 @@ class WhyTextTest {
 
   @Test
   void whyPartZeroIsStuckIsSaidFirst() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1).tell("n1", "n2");
+    var story = Story.of(Rule.VERSIONED, "n1", "n2").click("n1", 1).tell("n1", "n2");
     story.click("n1", 1).click("n2", -1).tell("n1", "n2").tell("n2", "n1");
     story.entries().forEach(entry -> journal.append(entry.event()));
 
@@ -182,7 +182,7 @@ class WhyTextTest {
 
   private void start(int nodes, InjectedBug mistake) {
     journal.append(
-        new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 1, 1, false, mistake, null));
+        new JournalEvent.ClusterStarted(Rule.PN, "mesh", 1, 1, false, mistake, null));
     IntStream.rangeClosed(1, nodes)
         .forEach(
             i ->
@@ -202,7 +202,7 @@ class WhyTextTest {
 
   @Test
   void whatIsLostToAnOldCopyOfALogIsNotBlamedOnAnEmptyNode() {
-    var story = Story.logged(CounterRule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
+    var story = Story.logged(Rule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
     story.crash("n1").recover("n1", PnCounter.empty()).click("n1", 1);
 
     var why = WhyText.of(story.snapshot(), new JournalTimes(story.spread(1)), 0);
@@ -215,8 +215,8 @@ class WhyTextTest {
   }
 
   @ParameterizedTest
-  @EnumSource(CounterRule.class)
-  void whoLacksAsManyOfANodeNeedNotLackTheSame(CounterRule rule) {
+  @EnumSource(Rule.class)
+  void whoLacksAsManyOfANodeNeedNotLackTheSame(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).tell("n1", "n2").cut("n1", "n2");
 
     story.click("n1", 2).crash("n1").start("n1").click("n1", 1);
@@ -234,12 +234,12 @@ class WhyTextTest {
             VERDICT.text("lacks", "n2", 1, "+1", "n1"),
             LAB.text("why.lost", "+2", "n1"));
     assertThat(lines(story).getLast())
-        .isEqualTo(LAB.text(rule == CounterRule.PN ? "why.heal" : "why.heal.only", "n1–n2"));
+        .isEqualTo(LAB.text(rule == Rule.PN ? "why.heal" : "why.heal.only", "n1–n2"));
   }
 
   @Test
   void amnesiaIsBlamedOnlyForWhatHidesBelowThePeersMemory() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").happens(new JournalEvent.AmnesiaChanged(true));
+    var story = Story.of(Rule.PN, "n1", "n2").happens(new JournalEvent.AmnesiaChanged(true));
 
     story
         .click("n1", 2)
@@ -270,7 +270,7 @@ class WhyTextTest {
 
   @Test
   void whatOnlyALogHoldsIsNotLost() {
-    var story = Story.logged(CounterRule.PN, "n1", "n2").click("n2", 1).crash("n2");
+    var story = Story.logged(Rule.PN, "n1", "n2").click("n2", 1).crash("n2");
 
     assertThat(lines(story)).singleElement().asString().matches(LAB.pattern("why.unheld", ANY));
   }
@@ -288,7 +288,7 @@ class WhyTextTest {
 
   @Test
   void aClickIsNotDatedByAForgottenOneOfTheSameNumber() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").happens(new JournalEvent.AmnesiaChanged(true));
+    var story = Story.of(Rule.PN, "n1", "n2").happens(new JournalEvent.AmnesiaChanged(true));
 
     story.click("n1", 1).crash("n1").recover("n1", PnCounter.empty()).click("n1", 1);
 
@@ -299,7 +299,7 @@ class WhyTextTest {
   @Test
   void part0IsNotBlamedAloneWhereACrashHadItsPart() {
     var story =
-        Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1).click("n2", 2).tell("n2", "n1");
+        Story.of(Rule.VERSIONED, "n1", "n2").click("n1", 1).click("n2", 2).tell("n2", "n1");
     assertThat(lines(story)).noneMatch(line -> line.contains(LAB.text("why.crash.perhaps")));
 
     story.click("n1", 3).tell("n1", "n2").click("n1", 3).crash("n1").start("n1").tell("n2", "n1");
@@ -312,10 +312,10 @@ class WhyTextTest {
   @Test
   void nodesThatPassNothingOnAreNotSaidToHaveSides() {
     var story =
-        Story.of(CounterRule.PN)
+        Story.of(Rule.PN)
             .happens(
                 new JournalEvent.ClusterStarted(
-                    CounterRule.PN, "mesh", 0, 1, true, InjectedBug.SILENCE, null));
+                    Rule.PN, "mesh", 0, 1, true, InjectedBug.SILENCE, null));
     story
         .start("n1")
         .start("n2")
@@ -339,7 +339,7 @@ class WhyTextTest {
 
   @Test
   void whatIsPartlyInALogIsSaidToBePartlyLost() {
-    var story = Story.logged(CounterRule.PN, "n1", "n2").click("n1", 1).crash("n1");
+    var story = Story.logged(Rule.PN, "n1", "n2").click("n1", 1).crash("n1");
 
     story.start("n1").click("n1", 2).crash("n1");
 

@@ -3,7 +3,7 @@ package hearsay.ui.model.pulse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
@@ -19,7 +19,7 @@ class JournalReaderTest {
   @ValueSource(ints = {5, 120})
   void eachReadingLeadsToJustAfterItsEntriesWhoeverFoldsThem(int nodes) {
     var names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toArray(String[]::new);
-    var story = Story.of(CounterRule.PN, Set.of(), names);
+    var story = Story.of(Rule.PN, Set.of(), names);
     IntStream.range(0, 300).forEach(click -> story.click(names[click % nodes], 1));
     var toCome = story.entries().iterator();
     var journal = new Journal(() -> 0);

@@ -3,7 +3,7 @@ package hearsay.ui.model.pulse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PulseRateTest {
   private static final long LATER = 2 * PulseRate.FADE_NANOS;
 
-  private final Story story = Story.of(CounterRule.PN, "n1", "n2");
+  private final Story story = Story.of(Rule.PN, "n1", "n2");
   private final PulseRate rate = new PulseRate(0);
 
   private void pulse(long realNanos, JournalEvent... fresh) {
@@ -103,7 +103,7 @@ class PulseRateTest {
   void whatAFrameLeavesInThePictureFadesStepByStep() {
     story.send("n1", "n2");
     var sent = List.of(story.entries().getLast());
-    var landed = Story.of(CounterRule.PN, "n1", "n2").snapshot();
+    var landed = Story.of(Rule.PN, "n1", "n2").snapshot();
 
     rate.onFrame(new ShownMoment(landed, landed, sent, false, true, 0, LATER), false, false, LATER);
 
@@ -158,7 +158,7 @@ class PulseRateTest {
   @CsvSource({"5, true", "20, false"})
   void aSocketThatOpensIsWorthEveryFrameOnlyAmongFew(int nodes, boolean isLively) {
     var names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toArray(String[]::new);
-    var mesh = Story.of(CounterRule.PN, names);
+    var mesh = Story.of(Rule.PN, names);
     var now = mesh.happens(new JournalEvent.SocketOpened(new Link("n1", "n2"), 99, 1)).snapshot();
     var fresh = List.of(mesh.entries().getLast());
 

@@ -3,7 +3,7 @@ package hearsay.ui.model.selection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.analysis.Answers;
 import hearsay.journal.analysis.Causality;
@@ -27,7 +27,7 @@ class InsightTest {
 
   @BeforeEach
   void start() throws IOException {
-    lab = new PulsedLab(new ClusterSettings(3, CounterRule.PN, Topology.MESH, 0, 1));
+    lab = new PulsedLab(new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1));
   }
 
   @AfterEach

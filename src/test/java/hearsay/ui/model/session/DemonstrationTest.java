@@ -67,7 +67,7 @@ class DemonstrationTest {
       lab.until(() -> lab.caption().action() instanceof Caption.RepeatOnRealNodes);
 
       assertThat(lab.model().sessions().recordingProperty().get())
-          .startsWith(LAB.text("rule.part0"));
+          .startsWith(LAB.text("rule.versioned"));
       assertThat(lab.now().nodes()).hasSize(2);
       assertThat(Verdict.of(lab.now()).text()).isEqualTo(VERDICT.text("wrong", 1, 2));
 
@@ -150,7 +150,7 @@ class DemonstrationTest {
   void whatHappensWithinMicrosecondsIsPlayedChangeByChange() throws IOException {
     try (var lab = new PulsedLab()) {
       var timeline = lab.model().timeline();
-      lab.model().demonstration().show(InjectedBug.HASTE);
+      lab.model().demonstration().show(InjectedBug.EARLY_ACK);
       lab.until(() -> lab.caption().action() instanceof Caption.RepeatOnRealNodes);
       timeline.stepBack(StepSize.MESSAGE);
       lab.pulse();

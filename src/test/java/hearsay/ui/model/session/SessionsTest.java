@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Story;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Files of sessions, without any toolkit.
 class SessionsTest {
   private static final ClusterSettings SETTINGS =
-      new ClusterSettings(3, CounterRule.PN, Topology.MESH, 0, 1);
+      new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1);
 
   @TempDir private Path directory;
   private PulsedLab lab;
@@ -92,14 +92,14 @@ class SessionsTest {
     lab.model().choice().shape().setTopology(Topology.RING);
     lab.model().choice().shape().setNodes(6);
     lab.model().pace().setHopNanos(PaceScale.LIVELY_NANOS);
-    var running = new ShownSetup(CounterRule.PN, InjectedBug.NONE, "ring", 6, false);
+    var running = new ShownSetup(Rule.PN, InjectedBug.NONE, "ring", 6, false);
     lab.until(() -> lab.model().setupProperty().get().equals(running));
 
     open(file);
     lab.pulse();
 
     assertThat(lab.model().setupProperty().get())
-        .isEqualTo(new ShownSetup(CounterRule.PN, InjectedBug.NONE, "mesh", 3, false));
+        .isEqualTo(new ShownSetup(Rule.PN, InjectedBug.NONE, "mesh", 3, false));
     assertThat(lab.model().pace().textProperty().get()).isEqualTo(LAB.text("pace.real"));
     assertThat(lab.model().pace().positionProperty().get()).isZero();
     assertThat(lab.model().pace().hopNanos()).isEqualTo(PaceScale.LIVELY_NANOS);
@@ -398,7 +398,7 @@ class SessionsTest {
 
   @Test
   void aForkOfNodesThatKeptALogKeepsOne() {
-    lab.model().choice().askForFork(Story.logged(CounterRule.PN, "n1", "n2").snapshot(), "0:01");
+    lab.model().choice().askForFork(Story.logged(Rule.PN, "n1", "n2").snapshot(), "0:01");
     lab.model().gate().confirmation().confirm();
 
     lab.until(() -> lab.model().choice().loggedProperty().get());

@@ -2,7 +2,7 @@ package hearsay.ui.model.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -12,7 +12,7 @@ class PresetRuleTest {
   void versionedCounterIsReadByEitherName(String name) {
     var preset = PresetText.read("rule: " + name);
 
-    assertThat(preset.start().cluster().rule()).isEqualTo(CounterRule.PART0);
+    assertThat(preset.start().cluster().rule()).isEqualTo(Rule.VERSIONED);
     assertThat(PresetText.of(preset)).contains("rule: versioned");
   }
 }

@@ -5,7 +5,7 @@ import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.PulsedLab;
 import java.io.IOException;
@@ -29,7 +29,7 @@ class WindowPresetTest {
                 true,
                 true,
                 LabSettings.DEFAULT.start().size(),
-                new LabSettings.Nodes(7, CounterRule.PART0, Topology.RING, 150_000_000, true),
+                new LabSettings.Nodes(7, Rule.VERSIONED, Topology.RING, 150_000_000, true),
                 LabSettings.DEFAULT.start().sight()),
             new LabSettings.Panes(false, true, 344, 264, 2),
             Set.of("healAll", "file"),

@@ -5,7 +5,7 @@ import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.LabViewModel;
@@ -22,7 +22,7 @@ class ClusterShapeTest {
 
   @BeforeEach
   void start() throws IOException {
-    lab = new PulsedLab(new ClusterSettings(4, CounterRule.PN, Topology.RING, 0, 1));
+    lab = new PulsedLab(new ClusterSettings(4, Rule.PN, Topology.RING, 0, 1));
     model = lab.model();
     shape = model.choice().shape();
   }

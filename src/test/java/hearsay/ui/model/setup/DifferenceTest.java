@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DifferenceTest {
   @ParameterizedTest
-  @CsvSource({"HASTE, haste.name", "AMNESIA, amnesia.name", "ADDITION,"})
+  @CsvSource({"EARLY_ACK, early-ack.name", "AMNESIA, amnesia.name", "ADDITION,"})
   void aMistakeThatGoesWithTheLogIsNamedInItsPlace(InjectedBug mistake, String name) {
     assertThat(TwinVariant.Aspect.LOG.text(ClusterSettings.of(2).withBug(mistake)))
         .isEqualTo(

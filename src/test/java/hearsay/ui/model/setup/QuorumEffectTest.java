@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.NodeNames;
@@ -21,7 +21,7 @@ class QuorumEffectTest {
   private static final Texts TEXTS = Texts.of(LabViewModel.class, "consistency");
 
   private final PulsedLab lab =
-      new PulsedLab(new ClusterSettings(5, CounterRule.PN, Topology.MESH, 0, 1));
+      new PulsedLab(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1));
   private final ClusterChoice choice = lab.model().choice();
   private final String ends = NodeNames.joinWithAnd(List.of("n1", "n5"));
 

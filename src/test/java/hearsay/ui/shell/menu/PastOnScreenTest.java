@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import hearsay.base.text.Detail;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -49,7 +49,7 @@ class PastOnScreenTest {
   @RegisterExtension
   private final LabOnScreen lab =
       new LabOnScreen(
-          new ClusterSettings(5, CounterRule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
+          new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
 
   @Test
   void aClickOnTheScrubberShowsThePastAndThePillLeadsBack() {
@@ -337,7 +337,7 @@ class PastOnScreenTest {
   @Test
   @Tag("long")
   void aMomentFarIntoALongRecordingIsFoundInTheEvents() {
-    var story = Story.of(CounterRule.PN, "n1");
+    var story = Story.of(Rule.PN, "n1");
     IntStream.range(0, 10_000)
         .forEach(_ -> story.happens(new JournalEvent.Warned("n1", Detail.literal("again"))));
     var session = new Session(story.spread(1), List.of(), Map.of(), 0);

@@ -3,7 +3,7 @@ package hearsay.ui.spacetime.layout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
@@ -274,7 +274,7 @@ class DiagramLayoutTest {
 
   @Test
   void aQuestionThatBringsNewsIsDrawnWhileItFlies() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.VERSIONED, "n1", "n2").click("n1", 1);
     story.send("n1", "n2", new Message.Pull((VersionedCounter) story.node("n1").state()));
     story.send("n2", "n1", new Message.Pull(VersionedCounter.ZERO));
     var journal = story.spread(1);
@@ -357,7 +357,7 @@ class DiagramLayoutTest {
 
   @Test
   void inTheEvenOrderAPartitionBeginsBetweenTheClicksBeforeAndAfterIt() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").click("n1", 1).cut("n1", "n2");
+    var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1).cut("n1", "n2");
     var journal = story.click("n1", 1).spread(1_000);
     var index = DiagramReader.readAll(journal, journal.end());
 
@@ -370,7 +370,7 @@ class DiagramLayoutTest {
 
   @Test
   void inTheEvenOrderARequestThatTeachesAfterAHealSetsOutBehindThePartition() {
-    var story = Story.of(CounterRule.PN, "n1", "n2").cut("n1", "n2").click("n1", 1);
+    var story = Story.of(Rule.PN, "n1", "n2").cut("n1", "n2").click("n1", 1);
     story.heal("n1", "n2").heal("n2", "n1");
     var request = new Message.Request(null, null, (PnCounter) story.node("n1").state());
     var journal = story.deliver(story.send("n1", "n2", request)).spread(1_000);

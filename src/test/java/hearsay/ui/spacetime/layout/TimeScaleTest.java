@@ -4,7 +4,7 @@ import static hearsay.base.text.Wording.SPACETIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -29,7 +29,7 @@ class TimeScaleTest {
   private void happens(long millis, long nanos) {
     JournalEvent event =
         index.end() == 0
-            ? new JournalEvent.ClusterStarted(CounterRule.PN, "mesh", 40 * MILLI, 1, false)
+            ? new JournalEvent.ClusterStarted(Rule.PN, "mesh", 40 * MILLI, 1, false)
             : new JournalEvent.OperationsRefused("n1", 1, 0, Detail.literal("for the test"));
     index.add(new JournalEntry(index.end(), nanos, EPOCH + millis, event));
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
@@ -24,7 +24,7 @@ class DeparturesTest {
   private static final Link OUT = new Link("n1", ADA);
   private static final Link IN = new Link(ADA, "n1");
 
-  private final Story story = Story.of(CounterRule.PN, "n1", "n2");
+  private final Story story = Story.of(Rule.PN, "n1", "n2");
 
   @BeforeEach
   void adaSpeaks() {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.peer.Reception;
@@ -230,7 +230,7 @@ class DiagramIndexTest {
 
   @Test
   void underPart0TheAnswerToAnIdlePullIsNoNewsAndThePushOfAClickIs() {
-    var story = Story.of(CounterRule.PART0, "n1", "n2").click("n1", 1).tell("n1", "n2");
+    var story = Story.of(Rule.VERSIONED, "n1", "n2").click("n1", 1).tell("n1", "n2");
     long heard = story.entries().size() - 1;
     var pull = story.send("n1", "n2", new Message.Pull(new VersionedCounter(1, 1)));
     var state = story.node("n2").state();

@@ -3,4 +3,4 @@ package hearsay.engine.runtime;
 import java.util.concurrent.CompletableFuture;
 
 /// A requested update and the future for its outcome.
-record Operation(long increments, long decrements, CompletableFuture<Outcome> answer) {}
+record QueuedOperation(long increments, long decrements, CompletableFuture<Outcome> answer) {}

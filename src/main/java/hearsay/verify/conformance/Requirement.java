@@ -2,7 +2,7 @@ package hearsay.verify.conformance;
 
 /// A requirement that a conformance case tests. Each text is quoted from `docs/protocol.md`, and
 /// `ProtocolRulesTest` keeps the two the same.
-enum Rule {
+enum Requirement {
   STREAM(
       "A connection is a stream of frames without separators. TCP may deliver several"
           + " frames at once, or one frame in pieces that arrive seconds apart."),
@@ -87,7 +87,7 @@ enum Rule {
 
   private final String text;
 
-  Rule(String text) {
+  Requirement(String text) {
     this.text = text;
   }
 
