@@ -33,6 +33,7 @@ class ArchitectureTest {
   private static final List<String> PURE =
       List.of(
           "engine.crdt",
+          "engine.rule",
           "engine.protocol",
           "engine.node",
           "engine.fault",
@@ -114,7 +115,8 @@ class ArchitectureTest {
         Room.of("base.contract", "base.contract"),
         Room.of("engine.crdt", "base.contract"),
         Room.of("engine.protocol", "base.contract engine.crdt"),
-        Room.of("engine.node", "base.contract engine.crdt engine.protocol"),
+        Room.of("engine.rule", "base.contract engine.crdt"),
+        Room.of("engine.node", "base.contract engine.crdt engine.rule engine.protocol"),
         Room.of("engine.fault", "base.contract engine.protocol"),
         Room.of("base.text", "base.contract"),
         Room.of("base.concurrent", "base.contract"),

@@ -32,7 +32,7 @@ final class ClusterMesh implements Mesh {
 
   @Override
   public long value(int node) {
-    return cluster.state(names.get(node)).value().longValueExact();
+    return cluster.state(names.get(node)).asCounter().value().longValueExact();
   }
 
   @Override

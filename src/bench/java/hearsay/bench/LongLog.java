@@ -1,8 +1,8 @@
 package hearsay.bench;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.wal.Disk;
 import hearsay.engine.wal.WalSettings;
 import hearsay.engine.wal.WriteAheadLog;

@@ -58,7 +58,7 @@ final class LooseMesh implements Mesh {
 
   @Override
   public long value(int node) {
-    return runners.get(node).state().value().longValueExact();
+    return runners.get(node).state().asCounter().value().longValueExact();
   }
 
   @Override

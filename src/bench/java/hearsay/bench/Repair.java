@@ -1,9 +1,9 @@
 package hearsay.bench;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.PnCounterBuilder;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.Effect;
 import hearsay.engine.node.Event;
@@ -73,8 +73,7 @@ final class Repair implements Benchmark {
       var memory = new RecoveredState(state.build(), RecoveredState.Kind.NONE, true);
       for (var side = 0; side < 2; side++) {
         var settings =
-            NodeSettings.of(new ActorId("node", side + 1), addresses[side], Rule.PN)
-                .with(memory);
+            NodeSettings.of(new ActorId("node", side + 1), addresses[side], Rule.PN).with(memory);
         nodes[side] = new NodeCore(settings, new SplittableRandom(side), nowNanos);
       }
       for (var side = 0; side < 2; side++) {
@@ -142,6 +141,8 @@ final class Repair implements Benchmark {
                     Message.Pull _,
                     Message.Push _ ->
                     0;
+                case Message.CartPull _, Message.CartPush _ ->
+                    throw new AssertionError("not a counter");
               };
         }
       }

@@ -65,6 +65,6 @@ final class WindowRushProbe implements Probe {
 
   private static boolean isShownOnAll(LabViewModel lab, long wanted) {
     return lab.snapshotProperty().get().nodes().values().stream()
-        .allMatch(node -> node.state().value().longValue() == wanted);
+        .allMatch(node -> node.state().asCounter().value().longValue() == wanted);
   }
 }

@@ -9,6 +9,7 @@ import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Engine;
 import hearsay.cluster.process.EngineHome;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.runtime.Outcome;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.io.IOException;
@@ -78,7 +79,7 @@ class EngineLessonsTest {
   }
 
   private static void twoAtOnce(Engine cluster) {
-    cluster.operateConcurrently(Map.of("n1", 1L, "n2", 1L)).join();
+    cluster.operateConcurrently(Map.of("n1", Operation.of(1), "n2", Operation.of(1))).join();
 
     awaitAll(cluster, 3);
     held(cluster, "two at once", "both count");

@@ -1,5 +1,6 @@
 package hearsay.cluster;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.clock.Pace;
 import hearsay.cluster.link.LinkControl;
@@ -16,8 +17,9 @@ import hearsay.cluster.settings.Capabilities;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandLock;
 import hearsay.cluster.settings.CommandRefusal;
+import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Rule;
-import hearsay.engine.crdt.CounterState;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.net.transport.TcpTransport;
 import hearsay.engine.node.Event;
@@ -221,13 +223,19 @@ public final class Cluster implements Engine {
   }
 
   @Override
-  public CompletableFuture<Outcome> operate(String node, long amount) {
-    return operations.operate(node, amount);
+  public CompletableFuture<Outcome> operate(String node, Operation operation) {
+    return operations.operate(node, operation);
   }
 
   @Override
-  public CompletableFuture<Map<String, Outcome>> operateConcurrently(Map<String, Long> amounts) {
-    return operations.operateConcurrently(amounts);
+  public CompletableFuture<Map<String, Outcome>> operateConcurrently(
+      Map<String, Operation> byNode) {
+    return operations.operateConcurrently(byNode);
+  }
+
+  @Override
+  public void setClockOffset(String node, long offsetMillis) {
+    throw Unfinished.cart();
   }
 
   @Override
@@ -255,7 +263,7 @@ public final class Cluster implements Engine {
   }
 
   /// Reads a node's state directly, bypassing the journal. A crashed node reports its last state.
-  public CounterState state(String node) {
+  public ReplicaState state(String node) {
     return members.get(node).state();
   }
 

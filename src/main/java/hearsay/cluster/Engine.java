@@ -4,6 +4,7 @@ import hearsay.cluster.link.LinkEditor;
 import hearsay.cluster.settings.Capabilities;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandRefusal;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.runtime.Outcome;
 import hearsay.journal.Journal;
@@ -52,15 +53,26 @@ public interface Engine extends AutoCloseable {
 
   LinkEditor steps();
 
-  /// Journals and applies an increment (positive amount) or a decrement (negative amount). The
-  /// future completes once the node has applied it. The outcome of a quorum write follows later, in
-  /// the journal.
+  /// Journals and applies an operation. The future completes once the node has applied it. The
+  /// outcome of a quorum write follows later, in the journal.
   ///
-  /// @throws IllegalArgumentException if the amount is 0 or does not fit in 32 bits
-  CompletableFuture<Outcome> operate(String node, long amount);
+  /// @throws IllegalArgumentException if the operation does not suit the data type
+  CompletableFuture<Outcome> operate(String node, Operation operation);
+
+  /// Applies [Operation#of] the amount to a counter.
+  default CompletableFuture<Outcome> operate(String node, long amount) {
+    return operate(node, Operation.of(amount));
+  }
 
   /// Applies one operation per node. No node receives another's update until all are applied.
-  CompletableFuture<Map<String, Outcome>> operateConcurrently(Map<String, Long> amounts);
+  CompletableFuture<Map<String, Outcome>> operateConcurrently(Map<String, Operation> operations);
+
+  /// Sets a node's clock ahead of cluster time, or behind it if the offset is negative.
+  ///
+  /// @throws IllegalArgumentException if the engine or the data type has no clocks
+  default void setClockOffset(String node, long offsetMillis) {
+    throw CommandRefusal.because("refused.engine", capabilities().name());
+  }
 
   default Consistency consistency() {
     return Consistency.EVENTUAL;

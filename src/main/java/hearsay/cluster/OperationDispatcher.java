@@ -1,8 +1,10 @@
 package hearsay.cluster;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.member.Member;
 import hearsay.cluster.member.Members;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.runtime.Outcome;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
@@ -31,19 +33,18 @@ final class OperationDispatcher {
     this.client = client;
   }
 
-  CompletableFuture<Outcome> operate(String node, long amount) {
-    requireAmount(amount);
-    return operate(members.get(node), amount, batches.incrementAndGet());
+  CompletableFuture<Outcome> operate(String node, Operation operation) {
+
+    return operate(members.get(node), operation, batches.incrementAndGet());
   }
 
   /// Applies operations while the cluster clock is frozen, so that no message is delivered between
   /// the first operation and the last.
-  CompletableFuture<Map<String, Outcome>> operateConcurrently(Map<String, Long> amounts) {
-    var chosen = new LinkedHashMap<Member, Long>();
-    amounts.forEach(
-        (node, amount) -> {
-          requireAmount(amount);
-          chosen.put(members.get(node), amount);
+  CompletableFuture<Map<String, Outcome>> operateConcurrently(Map<String, Operation> operations) {
+    var chosen = new LinkedHashMap<Member, Operation>();
+    operations.forEach(
+        (node, operation) -> {
+          chosen.put(members.get(node), operation);
         });
     var batch = batches.incrementAndGet();
     var outcomes = new LinkedHashMap<String, CompletableFuture<Outcome>>();
@@ -51,7 +52,7 @@ final class OperationDispatcher {
     try {
       members.awaitFramesHandled(TimeControl.HANDLED_LIMIT_NANOS);
       chosen.forEach(
-          (member, amount) -> outcomes.put(member.name(), operate(member, amount, batch)));
+          (member, operation) -> outcomes.put(member.name(), operate(member, operation, batch)));
     } catch (RuntimeException e) {
       clock.unfreeze();
       throw e;
@@ -62,19 +63,16 @@ final class OperationDispatcher {
         .thenApply(done -> answers(outcomes));
   }
 
-  private CompletableFuture<Outcome> operate(Member member, long amount, long batch) {
-    journal.append(new JournalEvent.OperationClicked(member.name(), (int) amount, batch));
-    return client.write(member, (int) amount);
+  private CompletableFuture<Outcome> operate(Member member, Operation operation, long batch) {
+    journal.append(new JournalEvent.OperationClicked(member.name(), operation, batch));
+    return switch (operation) {
+      case Operation.OnCounter counted -> client.write(member, counted);
+      case Operation.OnCart _ -> throw Unfinished.cart();
+    };
   }
 
   private static Map<String, Outcome> answers(Map<String, CompletableFuture<Outcome>> outcomes) {
     return outcomes.entrySet().stream()
         .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, entry -> entry.getValue().join()));
-  }
-
-  private static void requireAmount(long amount) {
-    if (amount == 0 || amount != (int) amount) {
-      throw new IllegalArgumentException("invalid update amount: " + amount);
-    }
   }
 }

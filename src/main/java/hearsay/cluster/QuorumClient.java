@@ -4,6 +4,7 @@ import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.member.Member;
 import hearsay.cluster.member.Members;
 import hearsay.cluster.observe.RequestJournaler;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.runtime.ClientCall;
 import hearsay.engine.runtime.Outcome;
@@ -15,16 +16,18 @@ import java.util.concurrent.CompletableFuture;
 /// Thread-safe, and never waits for a quorum.
 record QuorumClient(Members members, ClusterClock clock, RequestJournaler requests) {
   /// Applies an operation. The future completes before other replicas have confirmed it.
-  CompletableFuture<Outcome> write(Member member, int amount) {
+  CompletableFuture<Outcome> write(Member member, Operation.OnCounter operation) {
     var runner = member.runner();
     var consistency = requests.consistency();
-    var write = ClientCall.Write.of(amount);
+    var write = ClientCall.Write.of(operation.signedAmount());
     if (!consistency.waitsForWrites()) {
       return runner.operate(write.increments(), write.decrements());
     }
     int required = consistency.writeQuorum(members.size());
     var level = capped(consistency.write(), required);
-    var call = new Call(requests.start(member.name(), amount, required), required);
+    var call =
+        new Call(
+            requests.start(member.name(), new ClientRequest.Write(operation), required), required);
     var _ = runner.call(write, level, timeoutNanos(level), call).thenAccept(call::end);
     // As with `operate`, the caller's callbacks may block, so they must not run on the node's loop.
     return call.local().isDone()
@@ -36,7 +39,8 @@ record QuorumClient(Members members, ClusterClock clock, RequestJournaler reques
     var consistency = requests.consistency();
     int required = consistency.readQuorum(members.size());
     var level = capped(consistency.read(), required);
-    var call = new Call(requests.start(member.name(), 0, required), required);
+    var call =
+        new Call(requests.start(member.name(), new ClientRequest.Read(), required), required);
     return member
         .runner()
         .call(new ClientCall.Read(), level, timeoutNanos(level), call)

@@ -1,11 +1,13 @@
 package hearsay.cluster;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.member.Members;
 import hearsay.cluster.observe.FrameMatcher;
 import hearsay.cluster.observe.RequestJournaler;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.event.Link;
 import java.util.function.BooleanSupplier;
@@ -56,11 +58,12 @@ record StepCondition(
         && hasUpdates(from.get().state(), to.get().state());
   }
 
-  private static boolean hasUpdates(CounterState sender, CounterState receiver) {
+  private static boolean hasUpdates(ReplicaState sender, ReplicaState receiver) {
     return switch (receiver) {
       case PnCounter known -> sender instanceof PnCounter update && !known.covers(update);
       case VersionedCounter known ->
           sender instanceof VersionedCounter update && known.adopts(update);
+      case CartState _ -> throw Unfinished.cart();
     };
   }
 }

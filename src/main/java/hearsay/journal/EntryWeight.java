@@ -1,7 +1,9 @@
 package hearsay.journal;
 
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
+import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.JournalEvent;
 
@@ -49,7 +51,12 @@ final class EntryWeight {
         };
   }
 
-  private static int bytes(CounterState state) {
-    return state instanceof PnCounter counter ? counter.bytes() : 0;
+  private static int bytes(ReplicaState state) {
+    return switch (state) {
+      case PnCounter counter -> counter.bytes();
+      case VersionedCounter _ -> 0;
+      // The view takes a few times as much space as the payload that it shows.
+      case CartState cart -> cart.history().bytes() + 4 * cart.payload().length();
+    };
   }
 }

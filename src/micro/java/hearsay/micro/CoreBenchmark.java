@@ -1,8 +1,8 @@
 package hearsay.micro;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.Effect;
 import hearsay.engine.node.Event;
@@ -71,9 +71,7 @@ public class CoreBenchmark {
     page = Codec.encode(new Frame(THERE, new Message.State(state)));
     decoder = new FrameDecoder();
     var self = new ActorId("self", 1);
-    node =
-        new NodeCore(
-            NodeSettings.of(self, HERE, Rule.PN), new SplittableRandom(1), nowNanos);
+    node = new NodeCore(NodeSettings.of(self, HERE, Rule.PN), new SplittableRandom(1), nowNanos);
     node.step(new Event.PeersLearned(List.of(THERE)), nowNanos);
     node.step(new Event.FrameReceived(THERE, new Message.State(state)), nowNanos);
     count = actors + 1;

@@ -91,6 +91,6 @@ record HearsayNode(StandaloneNode node, boolean isMajority) implements Engine {
 
   @Override
   public long read() {
-    return node.runner().state().value().longValueExact();
+    return node.runner().state().asCounter().value().longValueExact();
   }
 }

@@ -4,6 +4,7 @@ import static hearsay.cluster.Clusters.running;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.fault.LinkFaults;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /// Does to a cluster whatever can be done to it, at random, and keeps its own books.
 final class Chaos {
@@ -64,7 +66,10 @@ final class Chaos {
   private void fireTogether(List<String> up) {
     var amounts = new LinkedHashMap<String, Long>();
     up.forEach(node -> amounts.put(node, random.nextLong(1, 4)));
-    var outcomes = cluster.operateConcurrently(amounts);
+    var outcomes =
+        cluster.operateConcurrently(
+            up.stream()
+                .collect(Collectors.toMap(node -> node, node -> Operation.of(amounts.get(node)))));
     amounts.forEach(
         (node, amount) ->
             asked.add(new Asked(actor(node), amount, outcomes.thenApply(all -> all.get(node)))));

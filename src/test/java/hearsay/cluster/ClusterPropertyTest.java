@@ -6,8 +6,8 @@ import static hearsay.cluster.Clusters.running;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Rule;
-import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -99,7 +99,8 @@ class ClusterPropertyTest {
                 chaos.assertNothingLost();
                 assertThat(Verdict.of(cluster.journal().latest()))
                     .isEqualTo(
-                        new Verdict.Converged(cluster.nodes().size(), cluster.state("n1").value()));
+                        new Verdict.Converged(
+                            cluster.nodes().size(), cluster.state("n1").asCounter().value()));
               });
     }
     eventually().untilAsserted(() -> assertThat(openFlights(cluster)).isEmpty());
@@ -114,8 +115,7 @@ class ClusterPropertyTest {
   void underPart0HealedClustersAgreeOrAreSeenToBeStuck(long seed, boolean isLogged)
       throws IOException {
     var random = new SplittableRandom(seed);
-    var settings =
-        new ClusterSettings(4, Rule.VERSIONED, Topology.MESH, 0, seed).withLog(isLogged);
+    var settings = new ClusterSettings(4, Rule.VERSIONED, Topology.MESH, 0, seed).withLog(isLogged);
     var cluster = Cluster.start(settings);
     try (cluster) {
       var chaos = new Chaos(cluster, random);
@@ -140,8 +140,8 @@ class ClusterPropertyTest {
   private static boolean isSettledAsStatesSay(Cluster cluster) {
     var now = cluster.journal().latest();
     var states = now.running().stream().map(NodeSnapshot::state).distinct().toList();
-    var versions = states.stream().map(CounterState::version).distinct().toList();
-    var said = states.getFirst().value();
+    var versions = states.stream().map(ReplicaState::version).distinct().toList();
+    var said = states.getFirst().asCounter().value();
     var acknowledged = now.operations().value();
     boolean isWrong = !said.equals(acknowledged);
     return switch (Verdict.of(now)) {
@@ -172,6 +172,7 @@ class ClusterPropertyTest {
           Verdict.Full _,
           Verdict.StoppedByError _ ->
           false;
+      case Verdict.OfCart _ -> throw new AssertionError("not a counter");
     };
   }
 }

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.cluster.link.LinkEditor;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.runtime.Outcome;
@@ -34,7 +35,7 @@ class ClusterTest {
       assertThat(outcome).isInstanceOf(Outcome.Acknowledged.class);
       awaitConverged(cluster, 1);
       assertThat(events(cluster, JournalEvent.OperationClicked.class))
-          .containsExactly(new JournalEvent.OperationClicked("n1", 1, 1));
+          .containsExactly(new JournalEvent.OperationClicked("n1", Operation.of(1), 1));
     }
   }
 
@@ -216,7 +217,8 @@ class ClusterTest {
   void twoOperationsFiredTogetherUnderPart0LoseOne() throws IOException {
     var part0 = new ClusterSettings(3, Rule.VERSIONED, Topology.MESH, 0, 1);
     try (var cluster = Cluster.start(part0)) {
-      var outcomes = cluster.operateConcurrently(Map.of("n1", 1L, "n2", 1L)).join();
+      var outcomes =
+          cluster.operateConcurrently(Map.of("n1", Operation.of(1), "n2", Operation.of(1))).join();
 
       assertThat(outcomes.values()).hasSize(2).hasOnlyElementsOfType(Outcome.Acknowledged.class);
       awaitValue(cluster, 1);

@@ -8,6 +8,7 @@ import static hearsay.cluster.Clusters.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.MessageKind;
@@ -189,7 +190,8 @@ class ClusterTimeTest {
 
         cluster
             .operateConcurrently(
-                cluster.nodes().stream().collect(Collectors.toMap(node -> node, n -> 1L)))
+                cluster.nodes().stream()
+                    .collect(Collectors.toMap(node -> node, n -> Operation.of(1))))
             .join();
 
         var applied = 0;

@@ -65,7 +65,7 @@ public final class Clusters {
   }
 
   public static long value(Cluster cluster, String node) {
-    return cluster.state(node).value().longValueExact();
+    return cluster.state(node).asCounter().value().longValueExact();
   }
 
   public static Set<Link> both(String one, String other) {

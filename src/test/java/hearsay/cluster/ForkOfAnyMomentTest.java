@@ -80,7 +80,7 @@ class ForkOfAnyMomentTest {
     try (var fork = Cluster.fork(then, ClusterSettings.of(1).withLog(true))) {
       fork.restart("n1");
 
-      assertThat(fork.state("n1").value()).isZero();
+      assertThat(fork.state("n1").asCounter().value()).isZero();
     }
   }
 

@@ -14,8 +14,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.RecoveredState;
@@ -76,12 +76,12 @@ class ForkTest {
 
   private static Map<String, CounterState> states(ClusterSnapshot snapshot) {
     var states = new TreeMap<String, CounterState>();
-    snapshot.nodes().forEach((name, node) -> states.put(name, node.state()));
+    snapshot.nodes().forEach((name, node) -> states.put(name, node.state().asCounter()));
     return states;
   }
 
   @ParameterizedTest
-  @EnumSource(Rule.class)
+  @EnumSource(names = {"PN", "VERSIONED"})
   void looksLikeTheMomentAndThenConverges(Rule rule) throws IOException {
     var source = started(4, rule);
     source.steps().partition(List.of(Set.of("n1", "n2")), "Cut");
@@ -117,8 +117,7 @@ class ForkTest {
   @Test
   void whoWroteLastBeforeAForkWinsAfterIt() throws IOException {
     var source =
-        started(
-            new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1).withBug(InjectedBug.CLOCK));
+        started(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1).withBug(InjectedBug.CLOCK));
     source.steps().sever(source.links(), "Cut");
     for (var number : List.of(5, 1, 4, 2, 3)) {
       click(source, "n" + number, number);
@@ -163,7 +162,7 @@ class ForkTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Rule.class)
+  @EnumSource(names = {"PN", "VERSIONED"})
   void aForkOfAPartitionStaysPartitioned(Rule rule) throws IOException {
     var source = started(3, rule);
     source.steps().partition(List.of(Set.of("n1")), "Cut");

@@ -91,7 +91,7 @@ class FrameStepsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Rule.class)
+  @EnumSource(names = {"PN", "VERSIONED"})
   void aDropTakenBackPutsTheFrameOnItsWayAsACopy(Rule rule) throws IOException {
     start(rule);
     var frame = onItsWay();

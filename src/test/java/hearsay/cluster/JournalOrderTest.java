@@ -5,9 +5,9 @@ import static hearsay.cluster.Clusters.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
@@ -89,8 +89,10 @@ class JournalOrderTest {
     var underWay = new HashSet<FrameKey>();
     for (var entry : entries) {
       switch (entry.event()) {
-        case JournalEvent.NodeStarted started -> told.put(started.node(), started.state());
-        case JournalEvent.OperationsApplied applied -> told.put(applied.node(), applied.after());
+        case JournalEvent.NodeStarted started ->
+            told.put(started.node(), started.state().asCounter());
+        case JournalEvent.OperationsApplied applied ->
+            told.put(applied.node(), applied.after().asCounter());
         case JournalEvent.FrameSent frame -> {
           underWay.add(frame.frame());
           frames += check(entry, frame.message(), told.get(frame.link().from()));
@@ -98,7 +100,7 @@ class JournalOrderTest {
         case JournalEvent.FrameDelivered delivered -> {
           assertThat(underWay).as("sent before %s", entry).contains(delivered.frame());
           if (delivered.reception() == Reception.CHANGED) {
-            told.put(delivered.link().to(), delivered.after());
+            told.put(delivered.link().to(), delivered.after().asCounter());
           }
         }
         default -> {}
@@ -117,6 +119,7 @@ class JournalOrderTest {
       case Message.Digest(var summary) -> checkVersion(entry, summary, sender);
       case Message.DigestAck(var summary) -> checkVersion(entry, summary, sender);
       case Message.Prune _, Message.Graft _, Message.Quorum _ -> 0;
+      case Message.CartPull _, Message.CartPush _ -> throw new AssertionError("not a counter");
     };
   }
 

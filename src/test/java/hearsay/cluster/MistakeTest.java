@@ -49,7 +49,7 @@ class MistakeTest {
     start(InjectedBug.ADDITION, 2, Topology.MESH);
 
     cluster.operate("n1", 1).join();
-    eventually().until(() -> cluster.state("n2").value().signum() > 0);
+    eventually().until(() -> cluster.state("n2").asCounter().value().signum() > 0);
     cluster.operate("n1", 1).join();
 
     eventually().until(() -> verdict() instanceof Verdict.AgreeButWrong);
@@ -85,8 +85,8 @@ class MistakeTest {
 
     var standstill = new Verdict.Diverged(BigInteger.ZERO, BigInteger.ONE, BigInteger.ONE);
     eventually().untilAsserted(() -> assertThat(verdict()).isEqualTo(standstill));
-    assertThat(cluster.state("n2").value()).isEqualTo(BigInteger.ONE);
-    assertThat(cluster.state("n3").value()).isEqualTo(BigInteger.ZERO);
+    assertThat(cluster.state("n2").asCounter().value()).isEqualTo(BigInteger.ONE);
+    assertThat(cluster.state("n3").asCounter().value()).isEqualTo(BigInteger.ZERO);
   }
 
   @Test

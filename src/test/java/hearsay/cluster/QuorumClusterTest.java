@@ -6,6 +6,7 @@ import static hearsay.cluster.Clusters.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.Journal;
@@ -66,7 +67,9 @@ class QuorumClusterTest {
       assertThat(write(cluster, "n1").status()).isEqualTo(Status.CONFIRMED);
       var minorityRead = cluster.read("n4");
       assertThat(write(cluster, "n5"))
-          .isEqualTo(new ClientRequest(3, "n5", 1, Status.UNKNOWN, 2, 3, null));
+          .isEqualTo(
+              new ClientRequest(
+                  3, "n5", new ClientRequest.Write(Operation.of(1)), Status.UNKNOWN, 2, 3, null));
       assertThat(minorityRead.join().status()).isEqualTo(Status.FAILED);
       assertThat(cluster.read("n2").join().status()).isEqualTo(Status.CONFIRMED);
       var split = cluster.journal().latest();
@@ -84,7 +87,7 @@ class QuorumClusterTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void aLocalReadIsStaleIfItLacksAnEarlierWrite(Rule rule) throws Exception {
     try (var cluster = Cluster.start(Clusters.settings(3).withRule(rule))) {
       cluster.time().pause();
@@ -125,7 +128,7 @@ class QuorumClusterTest {
     try (var cluster = Clusters.start(3)) {
       cluster.setConsistency(new Consistency(ConsistencyLevel.of(3), ConsistencyLevel.ONE));
       cluster.time().pause();
-      cluster.operateConcurrently(Map.of("n1", 1L, "n3", 1L)).join();
+      cluster.operateConcurrently(Map.of("n1", Operation.of(1), "n3", Operation.of(1))).join();
       assertThat(requests(cluster).pending()).isEqualTo(2);
 
       cluster.crash("n3");

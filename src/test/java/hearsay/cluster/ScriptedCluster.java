@@ -7,6 +7,7 @@ import hearsay.cluster.observe.NodeAddresses;
 import hearsay.cluster.observe.NodeJournaler;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.net.transport.FrameId;
@@ -67,7 +68,7 @@ final class ScriptedCluster {
   ScriptedCluster(int nodes, Rule rule, boolean isLogged) {
     this.rule = rule;
     this.isLogged = isLogged;
-    this.foreign = new ExternalNodes(addresses, journal, RecoveredState.empty(rule));
+    this.foreign = new ExternalNodes(addresses, journal, RecoveredState.empty(rule).asCounter());
     for (var i = 1; i <= nodes; i++) {
       addresses.add(address("n" + i), "n" + i);
     }
@@ -119,7 +120,7 @@ final class ScriptedCluster {
   }
 
   void count(String node, int amount) {
-    journal.append(new JournalEvent.OperationClicked(node, amount, journal.end()));
+    journal.append(new JournalEvent.OperationClicked(node, Operation.of(amount), journal.end()));
     step(alive(node), new Event.Operate(Math.max(amount, 0), Math.max(-amount, 0)), null);
   }
 

@@ -25,8 +25,7 @@ class SeededClusterTest {
 
   /// The jitter drawn for the first message after a restart, which resets the link's sequence.
   private static long firstDelayDays(long seed) throws IOException {
-    try (var cluster =
-        Cluster.start(new ClusterSettings(2, Rule.PN, Topology.MESH, 0, seed))) {
+    try (var cluster = Cluster.start(new ClusterSettings(2, Rule.PN, Topology.MESH, 0, seed))) {
       cluster.crash("n2");
       cluster
           .steps()

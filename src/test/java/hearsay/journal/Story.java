@@ -2,9 +2,10 @@ package hearsay.journal;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
@@ -63,8 +64,7 @@ public final class Story {
   /// A full mesh that is said to break a law; its nodes merge rightly all the same.
   public static Story mistaken(InjectedBug mistake, String... nodes) {
     var story = new Story(Rule.PN);
-    story.happens(
-        new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false, mistake, null));
+    story.happens(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false, mistake, null));
     List.of(nodes).forEach(story::start);
     return story.happens(new JournalEvent.TopologyChanged("mesh", mesh(nodes)));
   }
@@ -184,7 +184,7 @@ public final class Story {
   }
 
   public Story clicked(String node, int amount) {
-    return happens(new JournalEvent.OperationClicked(node, amount, ++batches));
+    return happens(new JournalEvent.OperationClicked(node, Operation.of(amount), ++batches));
   }
 
   public Story applied(String node, int amount) {

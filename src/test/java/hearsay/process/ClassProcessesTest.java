@@ -68,7 +68,7 @@ class ClassProcessesTest {
                 assertThat(cluster.nodes())
                     .allSatisfy(
                         node ->
-                            assertThat(cluster.state(node).value())
+                            assertThat(cluster.state(node).asCounter().value())
                                 .isEqualTo(BigInteger.valueOf(value))));
   }
 

@@ -2,6 +2,7 @@ package hearsay.process;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.transport.LossReason;
 import hearsay.journal.event.JournalEvent;
@@ -44,8 +45,7 @@ final class FewFilesLab {
   }
 
   private static void twins() throws IOException {
-    try (var lab =
-        new PulsedLab(new ClusterSettings(12, Rule.PN, Topology.MESH, HOP_NANOS, 1))) {
+    try (var lab = new PulsedLab(new ClusterSettings(12, Rule.PN, Topology.MESH, HOP_NANOS, 1))) {
       var choice = lab.model().choice();
       tell(lab, "beside", () -> choice.askFor(lab.model().twin().variants().getFirst()));
       tell(lab, "twenty", () -> choice.shape().setNodes(20));
@@ -95,7 +95,7 @@ final class FewFilesLab {
   /// Each tells all others, until most of that has arrived or anything has not.
   private static void flood(Cluster cluster) {
     long next = cluster.journal().end();
-    cluster.operateConcurrently(Map.of("n1", 1L));
+    cluster.operateConcurrently(Map.of("n1", Operation.of(1)));
     for (int delivered = 0; delivered < CROWD * (CROWD - 2); LockSupport.parkNanos(LOOK_NANOS)) {
       for (var entry : cluster.journal().read(next, CROWD * CROWD)) {
         next = entry.position() + 1;

@@ -109,12 +109,7 @@ class PlantedWireBugsTest {
       var address = PeerAddress.parse(Api.listed(discovery.url()).getFirst());
       var subject =
           new NodeUnderTest(
-              address,
-              Rule.PN,
-              discovery.url(),
-              () -> {},
-              null,
-              NodeUnderTest.DEFAULT_TIMEOUT);
+              address, Rule.PN, discovery.url(), () -> {}, null, NodeUnderTest.DEFAULT_TIMEOUT);
       return ConformanceSuite.run(subject, wanted::equals).results();
     }
   }

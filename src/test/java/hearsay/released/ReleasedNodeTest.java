@@ -3,7 +3,7 @@ package hearsay.released;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
 import hearsay.engine.server.StandaloneNode;
@@ -43,7 +43,7 @@ class ReleasedNodeTest {
       }
     }
 
-    try (var node = start(name.startsWith("pn") ? CounterRule.PN : CounterRule.PART0)) {
+    try (var node = start(name.startsWith("pn") ? Rule.PN : Rule.VERSIONED)) {
       assertThat(JsonMapper.shared().readTree(get(node, "/counter"))).isEqualTo(expected);
       var metrics = get(node, "/metrics");
       assertThat(Files.readAllLines(archive.resolveSibling("metrics.txt")))
@@ -53,7 +53,7 @@ class ReleasedNodeTest {
 
   @Test
   void theCommitCountersMatchTheHistogram() throws Exception {
-    try (var node = start(CounterRule.PN)) {
+    try (var node = start(Rule.PN)) {
       node.runner().operate(1, 0).join();
       node.runner().operate(1, 0).join();
 
@@ -74,7 +74,7 @@ class ReleasedNodeTest {
     }
   }
 
-  private StandaloneNode start(CounterRule rule) throws IOException {
+  private StandaloneNode start(Rule rule) throws IOException {
     var settings =
         new StandaloneSettings(
             "a",

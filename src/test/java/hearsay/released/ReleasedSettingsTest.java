@@ -2,7 +2,7 @@ package hearsay.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterRule;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleasedSettingsTest {
   private static final Path RELEASE = Samples.ROOT.resolve("a7cb4132");
   private static final LabSettings.Nodes CLUSTER =
-      new LabSettings.Nodes(7, CounterRule.PART0, Topology.RING, 500_000_000, true);
+      new LabSettings.Nodes(7, Rule.VERSIONED, Topology.RING, 500_000_000, true);
 
   @Test
   void everySettingSurvivesLoadingAndSaving(@TempDir Path scratch) throws IOException {

@@ -1,5 +1,6 @@
 package hearsay.ui;
 
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.ClientRequest;
@@ -24,6 +25,6 @@ public final class QuorumStory {
   }
 
   public static ClientRequest write(Status status) {
-    return new ClientRequest(1, "n3", 1, status, 1, 2, null);
+    return new ClientRequest(1, "n3", new ClientRequest.Write(Operation.of(1)), status, 1, 2, null);
   }
 }

@@ -1,9 +1,9 @@
 package hearsay.engine.runtime;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.NodeCore;
 import hearsay.engine.node.NodeSettings;

@@ -1,10 +1,9 @@
 package hearsay.cli.option;
 
-import java.util.Optional;
 import hearsay.cli.support.CommandTexts;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -23,13 +22,14 @@ public final class EnumConverters {
 
   private static Rule toRule(String text) {
     return Rule.parse(text)
-        .orElseThrow(
-            () -> unknown(text, Stream.of(Rule.values()).map(Rule::keyword)));
+        .orElseThrow(() -> unknown(text, Rule.COUNTERS.stream().map(Rule::keyword)));
   }
 
   private static InjectedBug toBug(String text) {
     return Stream.of(InjectedBug.values())
-        .filter(bug -> bug.keyword().equalsIgnoreCase(text)).findFirst().or(() -> Optional.of(InjectedBug.EARLY_ACK).filter(_ -> text.equalsIgnoreCase("haste")))
+        .filter(bug -> bug.keyword().equalsIgnoreCase(text))
+        .findFirst()
+        .or(() -> Optional.of(InjectedBug.EARLY_ACK).filter(_ -> text.equalsIgnoreCase("haste")))
         .orElseThrow(
             () -> unknown(text, Stream.of(InjectedBug.values()).map(InjectedBug::keyword)));
   }

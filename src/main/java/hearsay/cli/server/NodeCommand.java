@@ -28,7 +28,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -193,10 +192,7 @@ public final class NodeCommand implements Callable<Integer> {
         Introduction.MAX_NAME_BYTES);
     check(bug == InjectedBug.NONE || rule == Rule.PN, "mistake.rule");
     check(bug != InjectedBug.EARLY_ACK || dataDirectory != null, "mistake.haste");
-    check(
-        bug.appliesTo(rule, dataDirectory != null),
-        "mistake.unlogged",
-        bug.keyword());
+    check(bug.appliesTo(rule, dataDirectory != null), "mistake.unlogged", bug.keyword());
     check(!isRepairing || dataDirectory != null, "repair.log");
     check(dataDirectory == null || !dataDirectory.toString().isEmpty(), "directory.empty");
     check(dataDirectory == null || name != null || listen.port() != 0, "directory.name");

@@ -3,7 +3,6 @@ package hearsay.cli.verify;
 import static java.util.Objects.requireNonNullElse;
 
 import hearsay.base.file.AtomicFile;
-import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.NumberRange;
 import hearsay.cli.option.OutputExtension;
 import hearsay.cli.support.CommandTexts;
@@ -340,11 +339,9 @@ final class CampaignOptions {
                 + " disk faults, so different updates may be rejected or lost in a crash.");
   }
 
-  private static List<Bookmark> bookmarks(
-      Optional<Violation> violation, Rule rule, long end) {
+  private static List<Bookmark> bookmarks(Optional<Violation> violation, Rule rule, long end) {
     if (violation.isEmpty()) {
-      var held =
-          rule == Rule.PN ? "All invariants held" : "Replicas agree; updates may be lost";
+      var held = rule == Rule.PN ? "All invariants held" : "Replicas agree; updates may be lost";
       return List.of(new Bookmark(end, held));
     }
     var text = "Invariant violated: " + violation.get().invariant().text();

@@ -104,13 +104,14 @@ public final class JoinCommand implements Callable<Integer> {
     if (!update.matches()) {
       return line.isEmpty()
           ? CommandTexts.get(
-              "join.state", node.runner().state().value(), node.runner().peers().size())
+              "join.state", node.runner().state().asCounter().value(), node.runner().peers().size())
           : CommandTexts.get("join.please");
     }
     var amount = update.group(2).isEmpty() ? 1 : Long.parseLong(update.group(2));
     var isUp = update.group(1).equals("+");
     return switch (node.runner().operate(isUp ? amount : 0, isUp ? 0 : amount).join()) {
-      case Outcome.Acknowledged(var state) -> CommandTexts.get("join.counter", state.value());
+      case Outcome.Acknowledged(var state) ->
+          CommandTexts.get("join.counter", state.asCounter().value());
       case Outcome.Refused(_, var reason) -> StoredText.translate(reason);
       case Outcome.Unknown(var reason) -> StoredText.translate(reason);
     };

@@ -56,7 +56,7 @@ public record LabLauncher(LabOptions options, PrintWriter out, PrintWriter err) 
       throw new IOException(CommandTexts.get("display.session", options.session().file()));
     }
     warnNoDisplay();
-    return TourCommand.play(out, TOUR_DIRECTORY, null, tourNodes(), List.of(Rule.values()));
+    return TourCommand.play(out, TOUR_DIRECTORY, null, tourNodes(), Rule.COUNTERS);
   }
 
   /// Runs the tour in a new process, because JavaFX cannot be started again after a failed start.

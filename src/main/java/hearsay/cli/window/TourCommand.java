@@ -61,17 +61,13 @@ public final class TourCommand implements Callable<Integer> {
       Display.useHeadless();
       return new LessonTour(out, spec.commandLine().getOut()::println).play() ? 0 : 1;
     }
-    var rules = rule == null ? List.of(Rule.values()) : List.of(rule);
+    var rules = rule == null ? Rule.COUNTERS : List.of(rule);
     return play(spec.commandLine().getOut(), out, save, nodes, rules);
   }
 
   /// Runs the tour and returns the exit code. Saves a recording unless `recording` is null.
   static int play(
-      PrintWriter table,
-      Path directory,
-      @Nullable Path recording,
-      int nodes,
-      List<Rule> rules)
+      PrintWriter table, Path directory, @Nullable Path recording, int nodes, List<Rule> rules)
       throws IOException {
     Display.useHeadless();
     var isAsExpected = new Tour(nodes, directory, recording, table::println).play(rules);

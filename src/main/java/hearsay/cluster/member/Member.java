@@ -1,7 +1,7 @@
 package hearsay.cluster.member;
 
 import hearsay.cluster.observe.NodeJournaler;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.net.transport.FaultyTransport;
 import hearsay.engine.net.transport.socket.PortReservation;
 import hearsay.engine.node.Event;
@@ -63,7 +63,7 @@ public final class Member {
     return instance.runner().isRunning();
   }
 
-  public CounterState state() {
+  public ReplicaState state() {
     return instance.runner().state();
   }
 

@@ -3,8 +3,8 @@ package hearsay.cluster.member;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.ListenConfig;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.RecoveredState;
 import hearsay.engine.wal.WalException;
 import hearsay.engine.wal.WriteAheadLog;
@@ -69,7 +69,7 @@ public final class NodeRecovery {
   /// for that ID than the node has, the node switches to a new ID.
   InitialState resume(NodeSnapshot past, ForkPoint point) throws IOException {
     if (logs != null) {
-      return begin(logs.open(past.name()), past.actor(), past.state(), false);
+      return begin(logs.open(past.name()), past.actor(), past.state().asCounterUnfinished(), false);
     }
     var kind = point.isAmnesiac() ? RecoveredState.Kind.AMNESIA : RecoveredState.Kind.NONE;
     var memory = new RecoveredState(past.state(), kind, false, point.writtenNanos(past));

@@ -78,11 +78,18 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
               var increments,
               var decrements,
               var before,
-              var after) ->
+              var after,
+              var update) ->
           journal.append(
-              new JournalEvent.OperationsApplied(name, increments, decrements, before, after));
-      case NodeObservation.OperationsRefused(var increments, var decrements, var reason) ->
-          journal.append(new JournalEvent.OperationsRefused(name, increments, decrements, reason));
+              new JournalEvent.OperationsApplied(
+                  name, increments, decrements, before, after, null, update));
+      case NodeObservation.OperationsRefused(
+              var increments,
+              var decrements,
+              var reason,
+              var operation) ->
+          journal.append(
+              new JournalEvent.OperationsRefused(name, increments, decrements, reason, operation));
       case NodeObservation.OperationsInDoubt(var increments, var decrements, var reason) ->
           journal.append(new JournalEvent.OperationsInDoubt(name, increments, decrements, reason));
       case NodeObservation.PeerChanged(var peer, var state, var reason) ->

@@ -53,12 +53,11 @@ public final class RequestJournaler {
     return changes.get();
   }
 
-  /// Journals the start of a write of `amount`, or of a read if `amount` is 0.
-  public Pending start(String node, int amount, int required) {
-    var expected = amount == 0 ? journal.latest().confirmedState() : null;
+  /// Journals the start of a write or a read.
+  public Pending start(String node, ClientRequest.Call call, int required) {
+    var expected = call instanceof ClientRequest.Read ? journal.latest().confirmedState() : null;
     var request =
-        new ClientRequest(
-            lastId.incrementAndGet(), node, amount, Status.WAITING, 1, required, null);
+        new ClientRequest(lastId.incrementAndGet(), node, call, Status.WAITING, 1, required, null);
     journal.append(new JournalEvent.RequestStarted(request));
     return new Pending(request, expected);
   }
@@ -114,7 +113,7 @@ public final class RequestJournaler {
       if (request.isWaiting()) {
         request =
             new ClientRequest(
-                request.id(), request.node(), request.amount(), status, answers, required, state);
+                request.id(), request.node(), request.call(), status, answers, required, state);
         journal.append(
             request.isWaiting()
                 ? new JournalEvent.RequestProgressed(request)

@@ -11,6 +11,7 @@ import hearsay.cluster.settings.Capabilities;
 import hearsay.cluster.settings.Capability;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandRefusal;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.net.http.HttpCaller;
@@ -241,16 +242,17 @@ final class ProcessCluster implements Engine {
   }
 
   @Override
-  public CompletableFuture<Outcome> operate(String node, long amount) {
-    return operate(node, amount, batches.incrementAndGet());
+  public CompletableFuture<Outcome> operate(String node, Operation operation) {
+    return operate(node, operation, batches.incrementAndGet());
   }
 
   /// Submits the operations in parallel, without guaranteeing that they are causally concurrent.
   @Override
-  public CompletableFuture<Map<String, Outcome>> operateConcurrently(Map<String, Long> amounts) {
+  public CompletableFuture<Map<String, Outcome>> operateConcurrently(
+      Map<String, Operation> operations) {
     var batch = batches.incrementAndGet();
     var outcomes = new LinkedHashMap<String, CompletableFuture<Outcome>>();
-    amounts.forEach((node, amount) -> outcomes.put(node, operate(node, amount, batch)));
+    operations.forEach((node, operation) -> outcomes.put(node, operate(node, operation, batch)));
     return CompletableFuture.allOf(outcomes.values().toArray(CompletableFuture<?>[]::new))
         .thenApply(
             _ -> {
@@ -260,27 +262,36 @@ final class ProcessCluster implements Engine {
             });
   }
 
-  private CompletableFuture<Outcome> operate(String node, long amount, long batch) {
-    if (amount == 0 || amount != (int) amount) {
-      throw new IllegalArgumentException("invalid update amount: " + amount);
-    }
+  private CompletableFuture<Outcome> operate(String node, Operation operation, long batch) {
+    var counted =
+        switch (operation) {
+          case Operation.OnCounter onCounter -> onCounter;
+          case Operation.OnCart _ ->
+              throw CommandRefusal.because("refused.engine", capabilities().name());
+        };
     var member = member(node);
-    journal.append(new JournalEvent.OperationClicked(node, (int) amount, batch));
+    journal.append(new JournalEvent.OperationClicked(node, operation, batch));
     var levels = consistency();
     var replicas = levels.writeQuorum(names.size());
     return member.write(
-        amount, levels.waitsForWrites() ? startRequest(node, (int) amount, replicas) : null);
+        counted.signedAmount(),
+        levels.waitsForWrites()
+            ? startRequest(node, new ClientRequest.Write(counted), replicas)
+            : null);
   }
 
   @Override
   public CompletableFuture<ClientRequest> read(String node) {
     return hasQuorums()
-        ? member(node).read(startRequest(node, 0, consistency().readQuorum(names.size())))
+        ? member(node)
+            .read(
+                startRequest(
+                    node, new ClientRequest.Read(), consistency().readQuorum(names.size())))
         : Engine.super.read(node);
   }
 
-  private ProcessRequests.Quorum startRequest(String node, int amount, int replicas) {
-    return new ProcessRequests.Quorum(replicas, requests.start(node, amount, replicas));
+  private ProcessRequests.Quorum startRequest(String node, ClientRequest.Call call, int replicas) {
+    return new ProcessRequests.Quorum(replicas, requests.start(node, call, replicas));
   }
 
   @Override

@@ -2,8 +2,8 @@ package hearsay.cluster.process;
 
 import hearsay.base.text.Detail;
 import hearsay.cluster.observe.RequestJournaler;
-import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.net.http.CallResult;
 import hearsay.engine.net.http.MalformedJsonException;
 import hearsay.engine.runtime.Outcome;
@@ -112,7 +112,7 @@ record ProcessRequests(
     return !process.process().isAlive();
   }
 
-  private CounterState state() {
+  private ReplicaState state() {
     return journal.latest().node(node).map(found -> found.state()).orElse(PnCounter.empty());
   }
 }

@@ -273,6 +273,11 @@ public final class PnCounter implements CounterState {
   }
 
   @Override
+  public PnCounter history() {
+    return this;
+  }
+
+  @Override
   public Rule rule() {
     return Rule.PN;
   }

@@ -2,8 +2,8 @@ package hearsay.engine.crdt;
 
 import java.nio.charset.StandardCharsets;
 
-/// A portable 128-bit fingerprint of a counter state. States with equal fingerprints are treated as
-/// equal. The hash is not cryptographic, so it does not resist deliberate collisions.
+/// A portable 128-bit fingerprint of a state. States with equal fingerprints are treated as equal.
+/// The hash is not cryptographic, so it does not resist deliberate collisions.
 ///
 /// The fingerprint of a PN state is the sum of its entries' fingerprints, lane by lane, modulo
 /// 2^64; an entry of two zeros counts as no entry. A reference implementation in Python:
@@ -31,6 +31,9 @@ import java.nio.charset.StandardCharsets;
 ///
 /// The fingerprint of a versioned counter is collision-free: `low = mix(counter ^
 /// 0x9e3779b97f4a7c15)`, `high = mix(version ^ low)`.
+///
+/// The fingerprint of a cart is, per lane, `mix(FNV-1a of the payload ^ the history's
+/// fingerprint)`.
 public record StateHash(long high, long low) {
   /// The fingerprint of the empty PN state.
   public static final StateHash ZERO = new StateHash(0, 0);
@@ -60,6 +63,13 @@ public record StateHash(long high, long low) {
   static StateHash of(VersionedCounter state) {
     long low = mix(state.counter() ^ LOW_BASIS);
     return new StateHash(mix(Integer.toUnsignedLong(state.versionBits()) ^ low), low);
+  }
+
+  static StateHash of(PnCounter history, String payload) {
+    var bytes = payload.getBytes(StandardCharsets.UTF_8);
+    var base = history.hash();
+    return new StateHash(
+        mix(hashName(HIGH_BASIS, bytes) ^ base.high), mix(hashName(LOW_BASIS, bytes) ^ base.low));
   }
 
   @Override

@@ -55,6 +55,11 @@ public record VersionedCounter(int versionBits, long counter) implements Counter
   }
 
   @Override
+  public PnCounter history() {
+    return PnCounter.empty();
+  }
+
+  @Override
   public Rule rule() {
     return Rule.VERSIONED;
   }

@@ -1,9 +1,10 @@
 package hearsay.engine.node;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.peer.Peer;
 import hearsay.engine.node.peer.ReceiveResult;
 import hearsay.engine.protocol.Message;
@@ -87,8 +88,8 @@ final class BuggyReplication implements Replication {
       case Message.State(var entries) -> merge(entries, from, nowNanos);
       case Message.Quorum _ -> ReceiveResult.ignored(Detail.of("quorum.unsupported"));
       case Message.Prune _, Message.Graft _ -> ReceiveResult.UNCHANGED;
-      case Message.Pull _, Message.Push _ ->
-          ReceiveResult.otherRule(message.kind(), Rule.PN);
+      case Message.Pull _, Message.Push _ -> ReceiveResult.otherRule(message.kind(), Rule.PN);
+      case Message.CartPull _, Message.CartPush _ -> throw Unfinished.cart();
     };
   }
 

@@ -3,6 +3,7 @@ package hearsay.engine.node;
 import static hearsay.base.contract.Contract.require;
 
 import hearsay.base.text.Detail;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.node.quorum.ReplicaSet;
 import hearsay.engine.protocol.Message;
@@ -23,6 +24,10 @@ public sealed interface Event {
       return increments == 0 && decrements == 0;
     }
   }
+
+  /// A request to apply one operation to a cart, at `timeMillis` on the node's clock. It is
+  /// answered like an [Operate].
+  record Apply(Operation operation, long timeMillis) implements Event {}
 
   /// A request to wait until `level` replicas have all local operations acknowledged so far.
   /// [NodeObservation.QuorumChanged] reports the progress and the result under the caller's `id`.

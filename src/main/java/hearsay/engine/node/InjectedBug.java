@@ -1,7 +1,7 @@
 package hearsay.engine.node;
 
-import java.util.Locale;
 import hearsay.engine.crdt.Rule;
+import java.util.Locale;
 
 /// A deliberate PN-counter bug that a user can enable to see why an invariant matters.
 public enum InjectedBug {

@@ -57,7 +57,7 @@ final class LocalOperations {
     this.outbox = outbox;
     this.isLogged = isLogged;
     this.lastWriter = replication.actor();
-    this.submitted = replication.state();
+    this.submitted = replication.state().asCounter();
     this.durable = submitted;
   }
 
@@ -161,7 +161,7 @@ final class LocalOperations {
   }
 
   private void persist(CounterState result) {
-    submitted = replication.state();
+    submitted = replication.state().asCounter();
     outbox.persist(replication.actor(), result);
   }
 

@@ -1,8 +1,9 @@
 package hearsay.engine.node;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.node.peer.BootstrapPeers;
 import hearsay.engine.node.peer.FailureDetector;
 import hearsay.engine.node.peer.Peer;
@@ -49,16 +50,18 @@ public final class NodeCore {
     this.bootstrap = new BootstrapPeers(peers);
     this.round = new AntiEntropyRound(settings.syncIntervalNanos(), random, outbox, nowNanos);
     this.replication =
-        switch (settings.rule()) {
+        switch (settings.rule().type()) {
           case PN ->
               settings.bug().affectsReplication()
                   ? new BuggyReplication(settings, view, round, outbox)
                   : new PnReplication(settings, peers, view, round, outbox, random);
           case VERSIONED -> new VersionedReplication(settings, peers, round, outbox);
+          case CART -> throw Unfinished.cart();
         };
     boolean isLogged = settings.recovered().kind() == RecoveredState.Kind.LOG;
     this.localOperations =
-        new LocalOperations(replication, outbox, isLogged && settings.bug() != InjectedBug.EARLY_ACK);
+        new LocalOperations(
+            replication, outbox, isLogged && settings.bug() != InjectedBug.EARLY_ACK);
     this.quorums = new Quorums(settings, peers, replication, localOperations, outbox, random);
   }
 
@@ -117,13 +120,14 @@ public final class NodeCore {
       }
       case Event.RoundRequested _ -> startRound(nowNanos);
       case Event.Tick _ -> tick(nowNanos);
+      case Event.Apply _ -> throw Unfinished.cart();
     }
     quorums.finishStep(nowNanos);
     return outbox.drain();
   }
 
   /// Returns the replica's state, excluding local operations whose log write is still pending.
-  public CounterState state() {
+  public ReplicaState state() {
     return replication.state();
   }
 
@@ -177,7 +181,7 @@ public final class NodeCore {
 
   private ReceiveResult handle(Event.FrameReceived frame, long nowNanos) {
     var kind = frame.message().kind();
-    if (kind.rule() != settings.rule()) {
+    if (kind.type() != settings.rule().type()) {
       return ReceiveResult.otherRule(kind, settings.rule());
     }
     quorums.onMessageFrom(frame.sender());

@@ -2,24 +2,43 @@ package hearsay.engine.node;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.crdt.Update;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.node.quorum.QuorumStatus;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// A report to observers of something that happened in a node.
 public sealed interface NodeObservation {
+  /// Local operations were applied. A cart reports each `update` by itself, as one increment of its
+  /// history; for a counter, `update` is null.
   record OperationsApplied(
-      long increments, long decrements, CounterState before, CounterState after)
-      implements NodeObservation {}
+      long increments,
+      long decrements,
+      ReplicaState before,
+      ReplicaState after,
+      @Nullable Update update)
+      implements NodeObservation {
+    public OperationsApplied(
+        long increments, long decrements, ReplicaState before, ReplicaState after) {
+      this(increments, decrements, before, after, null);
+    }
+  }
 
-  /// Local operations were refused; the state is unchanged.
-  record OperationsRefused(long increments, long decrements, Detail reason)
-      implements NodeObservation {}
+  /// Local operations were refused; the state is unchanged. `operation` is null for a counter.
+  record OperationsRefused(
+      long increments, long decrements, Detail reason, @Nullable Operation operation)
+      implements NodeObservation {
+    public OperationsRefused(long increments, long decrements, Detail reason) {
+      this(increments, decrements, reason, null);
+    }
+  }
 
   /// Local operations may or may not have reached the disk; the state is unchanged.
   record OperationsInDoubt(long increments, long decrements, Detail reason)
@@ -32,8 +51,8 @@ public sealed interface NodeObservation {
       MessageKind kind,
       Reception reception,
       Detail reason,
-      CounterState before,
-      CounterState after)
+      ReplicaState before,
+      ReplicaState after)
       implements NodeObservation {}
 
   /// A quorum request started, made progress or ended. Each request has one final status.

@@ -41,8 +41,7 @@ public record NodeSettings(
     require(fanout >= 1, "the fanout is at least 1");
     require(maxSyncPeers >= 1, "a round must contact at least 1 peer");
     require(recovered.state().rule() == rule, "the recovered state has the wrong counter type");
-    require(
-        bug == InjectedBug.NONE || rule == Rule.PN, "injected bugs require the PN-counter");
+    require(bug == InjectedBug.NONE || rule == Rule.PN, "injected bugs require the PN-counter");
   }
 
   public NodeSettings(

@@ -1,9 +1,10 @@
 package hearsay.engine.node;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.peer.Peer;
 import hearsay.engine.node.peer.PeerTable;
@@ -117,8 +118,8 @@ final class PnReplication implements Replication {
         }
         yield ReceiveResult.UNCHANGED;
       }
-      case Message.Pull _, Message.Push _ ->
-          ReceiveResult.otherRule(message.kind(), Rule.PN);
+      case Message.Pull _, Message.Push _ -> ReceiveResult.otherRule(message.kind(), Rule.PN);
+      case Message.CartPull _, Message.CartPush _ -> throw Unfinished.cart();
     };
   }
 

@@ -96,7 +96,16 @@ final class Quorums implements LocalReplica {
       report(new QuorumStatus(request.id(), isWrite, Phase.REFUSED, 0, required, 1, null, refusal));
     } else if (request.level().isLocal()) {
       var state = isWrite ? null : replication.state();
-      report(new QuorumStatus(request.id(), isWrite, Phase.CONFIRMED, 1, 1, 1, state, Detail.NONE));
+      report(
+          new QuorumStatus(
+              request.id(),
+              isWrite,
+              Phase.CONFIRMED,
+              1,
+              1,
+              1,
+              state.asCounterUnfinished(),
+              Detail.NONE));
     } else if (isWrite) {
       coordinator(nowNanos).startWrite(request, operations.ownEntries(), nowNanos);
     } else {

@@ -1,8 +1,9 @@
 package hearsay.engine.node;
 
-import hearsay.engine.crdt.Rule;
-import hearsay.engine.crdt.CounterState;
+import hearsay.base.contract.Unfinished;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 
 /// The initial state and persistence mode of a node.
@@ -10,7 +11,7 @@ import hearsay.engine.crdt.VersionedCounter;
 /// @param state the state from the log or from a forked cluster, otherwise empty
 /// @param isActorNew whether the replica ID was created for this start, so no peer has its entry
 /// @param writtenNanos time of the last update, used only by [InjectedBug#CLOCK]
-public record RecoveredState(CounterState state, Kind kind, boolean isActorNew, long writtenNanos) {
+public record RecoveredState(ReplicaState state, Kind kind, boolean isActorNew, long writtenNanos) {
   public enum Kind {
     /// Operations are kept in memory only, and the node takes a new replica ID on each restart.
     NONE,
@@ -20,12 +21,12 @@ public record RecoveredState(CounterState state, Kind kind, boolean isActorNew, 
     AMNESIA
   }
 
-  public RecoveredState(CounterState state, Kind kind, boolean isActorNew) {
+  public RecoveredState(ReplicaState state, Kind kind, boolean isActorNew) {
     this(state, kind, isActorNew, 0);
   }
 
   /// Creates the initial state of a node that reuses an existing replica ID.
-  public RecoveredState(CounterState state, Kind kind) {
+  public RecoveredState(ReplicaState state, Kind kind) {
     this(state, kind, false);
   }
 
@@ -33,10 +34,11 @@ public record RecoveredState(CounterState state, Kind kind, boolean isActorNew, 
     return new RecoveredState(empty(rule), Kind.NONE, true);
   }
 
-  public static CounterState empty(Rule rule) {
-    return switch (rule) {
+  public static ReplicaState empty(Rule rule) {
+    return switch (rule.type()) {
       case PN -> PnCounter.empty();
       case VERSIONED -> VersionedCounter.ZERO;
+      case CART -> throw Unfinished.cart();
     };
   }
 }

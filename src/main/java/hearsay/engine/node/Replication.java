@@ -2,13 +2,14 @@ package hearsay.engine.node;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.node.peer.Peer;
 import hearsay.engine.node.peer.ReceiveResult;
 import hearsay.engine.protocol.Message;
 
 /// The replica state and replication protocol of one counter type. Effects go to the [Outbox].
 sealed interface Replication permits PnReplication, VersionedReplication, BuggyReplication {
-  CounterState state();
+  ReplicaState state();
 
   ActorId actor();
 

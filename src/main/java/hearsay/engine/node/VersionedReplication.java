@@ -2,6 +2,7 @@ package hearsay.engine.node;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Rule;
@@ -78,6 +79,7 @@ final class VersionedReplication implements Replication {
           Message.Graft _,
           Message.Quorum _ ->
           ReceiveResult.otherRule(message.kind(), Rule.VERSIONED);
+      case Message.CartPull _, Message.CartPush _ -> throw Unfinished.cart();
     };
   }
 

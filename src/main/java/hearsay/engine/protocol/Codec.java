@@ -2,6 +2,7 @@ package hearsay.engine.protocol;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
@@ -38,6 +39,7 @@ public final class Codec {
       case Message.Quorum quorum -> inBody(out, () -> quorum(out, quorum));
       case Message.Prune(var actors) -> inBody(out, () -> actors(out, actors));
       case Message.Graft(var actors) -> inBody(out, () -> actors(out, actors));
+      case Message.CartPull _, Message.CartPush _ -> throw Unfinished.cart();
     }
     return out.toByteArray();
   }

@@ -1,5 +1,6 @@
 package hearsay.engine.protocol;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.engine.protocol.MalformedFrameException.Rule;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -66,6 +67,7 @@ final class FrameHeader {
           READ_REPLY,
           READ_REPAIR ->
           endOfBody(bytes, offset, available);
+      case CART_PULL, CART_PUSH -> throw Unfinished.cart();
     };
   }
 

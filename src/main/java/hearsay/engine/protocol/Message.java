@@ -3,13 +3,15 @@ package hearsay.engine.protocol;
 import static hearsay.base.contract.Contract.require;
 
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.VersionedCounter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A protocol message. The versioned counter uses [Pull] and [Push]; the PN-counter uses the rest.
+/// A protocol message. The versioned counter uses [Pull] and [Push], carts use [CartPull] and
+/// [CartPush], and the PN-counter uses the rest.
 public sealed interface Message {
   MessageKind kind();
 
@@ -23,6 +25,8 @@ public sealed interface Message {
       case Quorum quorum -> quorum.entries().size();
       case Prune(var actors) -> actors.size();
       case Graft(var actors) -> actors.size();
+      case CartPull(var state) -> state.history().size();
+      case CartPush(var state) -> state.history().size();
     };
   }
 
@@ -177,6 +181,22 @@ public sealed interface Message {
     @Override
     public MessageKind kind() {
       return MessageKind.READ_REPAIR;
+    }
+  }
+
+  /// A message that carries the sender's whole cart and asks for a [CartPush] in reply.
+  record CartPull(CartState state) implements Message {
+    @Override
+    public MessageKind kind() {
+      return MessageKind.CART_PULL;
+    }
+  }
+
+  /// A message that carries the sender's whole cart.
+  record CartPush(CartState state) implements Message {
+    @Override
+    public MessageKind kind() {
+      return MessageKind.CART_PUSH;
     }
   }
 

@@ -1,24 +1,26 @@
 package hearsay.engine.protocol;
 
-import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.DataType;
 import org.jspecify.annotations.Nullable;
 
-/// The message types, each with its wire code and counter type.
+/// The message types, each with its wire code and data type.
 public enum MessageKind {
-  PULL(0x01, Rule.VERSIONED),
-  PUSH(0x02, Rule.VERSIONED),
-  DIGEST(0x10, Rule.PN),
-  DIGEST_ACK(0x11, Rule.PN),
-  REQUEST(0x12, Rule.PN),
-  DELTA(0x13, Rule.PN),
-  STATE(0x14, Rule.PN),
-  PRUNE(0x15, Rule.PN),
-  GRAFT(0x16, Rule.PN),
-  WRITE(0x30, Rule.PN),
-  WRITE_ACK(0x31, Rule.PN),
-  READ(0x32, Rule.PN),
-  READ_REPLY(0x33, Rule.PN),
-  READ_REPAIR(0x34, Rule.PN);
+  PULL(0x01, DataType.VERSIONED),
+  PUSH(0x02, DataType.VERSIONED),
+  DIGEST(0x10, DataType.PN),
+  DIGEST_ACK(0x11, DataType.PN),
+  REQUEST(0x12, DataType.PN),
+  DELTA(0x13, DataType.PN),
+  STATE(0x14, DataType.PN),
+  PRUNE(0x15, DataType.PN),
+  GRAFT(0x16, DataType.PN),
+  WRITE(0x30, DataType.PN),
+  WRITE_ACK(0x31, DataType.PN),
+  READ(0x32, DataType.PN),
+  READ_REPLY(0x33, DataType.PN),
+  READ_REPAIR(0x34, DataType.PN),
+  CART_PULL(0x40, DataType.CART),
+  CART_PUSH(0x41, DataType.CART);
 
   private static final @Nullable MessageKind[] BY_CODE = new MessageKind[256];
 
@@ -29,11 +31,11 @@ public enum MessageKind {
   }
 
   private final int code;
-  private final Rule rule;
+  private final DataType type;
 
-  MessageKind(int code, Rule rule) {
+  MessageKind(int code, DataType type) {
     this.code = code;
-    this.rule = rule;
+    this.type = type;
   }
 
   /// Returns the byte that identifies this kind. In a frame, the byte follows the sender's address.
@@ -50,7 +52,7 @@ public enum MessageKind {
     return code >= WRITE.code && code <= READ_REPAIR.code;
   }
 
-  public Rule rule() {
-    return rule;
+  public DataType type() {
+    return type;
   }
 }

@@ -1,5 +1,6 @@
 package hearsay.engine.protocol;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.PnCounterBuilder;
@@ -37,6 +38,7 @@ record MessageReader(ByteReader in) {
       case READ_REPLY ->
           new Message.ReadReply(in.u64(), new StateHash(in.u64(), in.u64()), entries());
       case READ_REPAIR -> new Message.ReadRepair(entries());
+      case CART_PULL, CART_PUSH -> throw Unfinished.cart();
     };
   }
 

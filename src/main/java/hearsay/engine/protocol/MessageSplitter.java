@@ -1,5 +1,6 @@
 package hearsay.engine.protocol;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ public final class MessageSplitter {
           cut(message, actors.size(), pageSize, (i, j) -> new Message.Prune(actors.subList(i, j)));
       case Message.Graft(var actors) ->
           cut(message, actors.size(), pageSize, (i, j) -> new Message.Graft(actors.subList(i, j)));
+      case Message.CartPull _, Message.CartPush _ -> throw Unfinished.cart();
     };
   }
 

@@ -1,5 +1,6 @@
 package hearsay.engine.protocol;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class MessageWeight {
       case Message.Quorum quorum -> of(quorum.entries());
       case Message.Prune(var actors) -> of(actors);
       case Message.Graft(var actors) -> of(actors);
+      case Message.CartPull _, Message.CartPush _ -> throw Unfinished.cart();
     };
   }
 
@@ -37,6 +39,7 @@ public final class MessageWeight {
       case Message.Request _, Message.Delta _, Message.State _, Message.Graft _, Message.Quorum _ ->
           BYTES_PER_ENTRY * message.size();
       case Message.Prune _ -> received(message);
+      case Message.CartPull _, Message.CartPush _ -> throw Unfinished.cart();
     };
   }
 

@@ -2,7 +2,7 @@ package hearsay.engine.runtime;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.net.transport.Clock;
 import hearsay.engine.net.transport.FrameId;
 import hearsay.engine.net.transport.Transport;
@@ -35,7 +35,7 @@ final class EffectExecutor {
   private volatile Published published;
 
   /// An immutable copy of the node's state and replica ID for other threads to read.
-  record Published(CounterState state, ActorId actor) {}
+  record Published(ReplicaState state, ActorId actor) {}
 
   EffectExecutor(
       NodeCore core, Transport transport, Clock clock, NodeObserver observer, LogWriter log) {
@@ -58,7 +58,8 @@ final class EffectExecutor {
     var observations = new ArrayList<NodeObservation>();
     for (var effect : effects) {
       switch (effect) {
-        case Effect.Persist(var actor, var result) -> log.commit(actor, result, core.state());
+        case Effect.Persist(var actor, var result) ->
+            log.commit(actor, result, core.state().asCounterUnfinished());
         case Effect.Publish(var observation) -> observations.add(observation);
         case Effect.Send _,
             Effect.Disconnect _,
@@ -132,7 +133,7 @@ final class EffectExecutor {
     return core.peers();
   }
 
-  CounterState state() {
+  ReplicaState state() {
     return core.state();
   }
 
@@ -142,7 +143,7 @@ final class EffectExecutor {
 
   void onIdle() {
     if (!core.isPersisting()) {
-      log.scheduleFlush(core.actor(), core.state());
+      log.scheduleFlush(core.actor(), core.state().asCounterUnfinished());
     }
   }
 
@@ -150,7 +151,7 @@ final class EffectExecutor {
   void logRemoteUpdates() {
     log.cancelTimer();
     if (!core.isPersisting()) {
-      log.flush(core.actor(), core.state());
+      log.flush(core.actor(), core.state().asCounterUnfinished());
     }
   }
 

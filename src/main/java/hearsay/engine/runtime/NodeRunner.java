@@ -2,9 +2,12 @@ package hearsay.engine.runtime;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.net.transport.Clock;
 import hearsay.engine.net.transport.FrameId;
 import hearsay.engine.net.transport.LossReason;
@@ -76,7 +79,7 @@ public final class NodeRunner implements AutoCloseable {
         new LogWriter(
             log,
             settings.actor(),
-            recovered.state(),
+            recovered.state().asCounterUnfinished(),
             SystemClock.shared(),
             settings.bug() == InjectedBug.EARLY_ACK
                 ? LogWriter.EARLY_ACK_DELAY_NANOS
@@ -137,6 +140,15 @@ public final class NodeRunner implements AutoCloseable {
     return answer.isDone()
         ? answer
         : answer.whenCompleteAsync((_, _) -> {}, Thread::startVirtualThread);
+  }
+
+  /// Submits one operation, at `timeMillis` on the node's clock. Otherwise like the other overload.
+  public CompletableFuture<Outcome> operate(Operation operation, long timeMillis) {
+    return switch (operation) {
+      case Operation.OnCounter _ ->
+          operate(operation.tally().increments(), operation.tally().decrements());
+      case Operation.OnCart _ -> throw Unfinished.cart();
+    };
   }
 
   /// Like [#operate], but the future's callbacks run on the node's event loop and must not block.
@@ -210,7 +222,7 @@ public final class NodeRunner implements AutoCloseable {
   }
 
   /// Returns [NodeCore#state] as of the last step.
-  public CounterState state() {
+  public ReplicaState state() {
     return executor.published().state();
   }
 
@@ -258,7 +270,9 @@ public final class NodeRunner implements AutoCloseable {
     stop(
         Detail.of("node.has_stopped", settings.actor().name()),
         transport::close,
-        () -> log.close(executor.published().actor(), executor.published().state()));
+        () ->
+            log.close(
+                executor.published().actor(), executor.published().state().asCounterUnfinished()));
   }
 
   /// Simulates a process crash: resets the sockets and starts no further log write. Operations that

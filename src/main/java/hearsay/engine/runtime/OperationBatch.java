@@ -1,7 +1,7 @@
 package hearsay.engine.runtime;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.node.Event;
 import java.util.List;
 
@@ -46,7 +46,7 @@ sealed interface OperationBatch {
     @Override
     public boolean take(Outcome outcome) {
       return switch (outcome) {
-        case Outcome.Acknowledged(CounterState _) -> {
+        case Outcome.Acknowledged(ReplicaState _) -> {
           done++;
           yield done < operation.increments() + operation.decrements() || answer(outcome);
         }

@@ -1,8 +1,8 @@
 package hearsay.engine.runtime;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.NodeObservation;

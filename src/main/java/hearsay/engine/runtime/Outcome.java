@@ -1,12 +1,12 @@
 package hearsay.engine.runtime;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 
 /// The result of a local operation.
 public sealed interface Outcome {
   /// The operation was applied; `state` is the resulting state.
-  record Acknowledged(CounterState state) implements Outcome {}
+  record Acknowledged(ReplicaState state) implements Outcome {}
 
   /// The operation was not applied. However, it may have reached the disk, in which case it takes
   /// effect after a restart.

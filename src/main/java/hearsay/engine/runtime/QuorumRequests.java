@@ -164,9 +164,9 @@ public final class QuorumRequests {
       return;
     }
     if (request.level().isLocal()) {
-      complete(request, new QuorumOutcome.Confirmed(local.state()));
+      complete(request, new QuorumOutcome.Confirmed(local.state().asCounter()));
     } else {
-      tasks.add(new Confirm(request, local.state()));
+      tasks.add(new Confirm(request, local.state().asCounter()));
     }
     request.listener().applied(local);
   }

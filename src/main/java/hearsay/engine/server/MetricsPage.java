@@ -59,10 +59,13 @@ record MetricsPage(
             "hearsay_uptime_seconds",
             "Seconds since the node started.",
             clock.nowNanos() - startedAtNanos)
-        .gauge("hearsay_counter_value", "Current counter value on this replica.", state.value())
+        .gauge(
+            "hearsay_counter_value",
+            "Current counter value on this replica.",
+            state.asCounter().value())
         .gauge(
             "hearsay_counter_version", "Current counter version on this replica.", state.version())
-        .gauge("hearsay_actors", "Number of replica IDs in the state.", actors(state))
+        .gauge("hearsay_actors", "Number of replica IDs in the state.", actors(state.asCounter()))
         .gauge(
             "hearsay_state_full",
             "1 if the node rejected an entry at the replica ID limit and may never converge.",

@@ -1,6 +1,5 @@
 package hearsay.engine.server;
 
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.net.http.HttpService;
 import hearsay.engine.net.http.HttpSettings;

@@ -79,7 +79,7 @@ final class OperationRoutes {
     var level = QueryParameters.level(request, "r");
     var timeout = QueryParameters.timeout(request, QUORUM_TIMEOUT);
     if (level.isLocal()) {
-      return NodeApi.counter(node, node.state());
+      return NodeApi.counter(node, node.state().asCounter());
     }
     try {
       return response(
@@ -181,7 +181,7 @@ final class OperationRoutes {
 
   private Response response(Outcome outcome) {
     return switch (outcome) {
-      case Outcome.Acknowledged(var state) -> NodeApi.counter(node, state);
+      case Outcome.Acknowledged(var state) -> NodeApi.counter(node, state.asCounter());
       case Outcome.Refused(var cause, var reason) ->
           throw HttpStatusException.of(status(cause), reason.toString());
       case Outcome.Unknown(var reason) -> unknown(500, reason.toString());

@@ -22,7 +22,6 @@ import java.net.URI;
 import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -115,9 +114,7 @@ public final class StandaloneNode implements AutoCloseable {
               .formatted(identity.names().name(), node.address().host()));
     }
     if (settings.bug() != InjectedBug.NONE) {
-      output.accept(
-          "injected bug: "
-              + settings.bug().keyword());
+      output.accept("injected bug: " + settings.bug().keyword());
     }
     var reporter = new NodeReporter(metrics, output, ended);
     meter = log == null ? null : log.meter();

@@ -18,7 +18,7 @@ public final class CarriedOperation {
   private CarriedOperation() {}
 
   /// Returns the journal position of the operation that a sent message carries, or empty if it is
-  /// not found. Only delta and state messages with a single PN-counter entry are supported.
+  /// not found. Only deltas, states and carts with a single entry are supported.
   public static OptionalLong of(Journal journal, long sentPosition) {
     return journal
         .find(sentPosition)
@@ -45,9 +45,7 @@ public final class CarriedOperation {
 
   private static boolean isMade(JournalEntry entry, PnCounter entries) {
     return entry.event() instanceof JournalEvent.OperationsApplied applied
-        && applied.before() instanceof PnCounter before
-        && applied.after() instanceof PnCounter after
         && applied.node().equals(entries.actorAt(0).name())
-        && after.deltaSince(before).equals(entries);
+        && PnOperations.totals(applied).equals(entries);
   }
 }

@@ -2,8 +2,11 @@ package hearsay.journal.analysis;
 
 import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.fault.LinkFaults;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.JournalEntry;
@@ -64,12 +67,18 @@ public final class EventText {
       case JournalEvent.NodeFailed(var node, var reason) ->
           withReason(TEXTS.get("node.failed", node), reason);
       case JournalEvent.NodeRemoved removed -> TEXTS.get("node.removed", removed.node());
+      case JournalEvent.ClockChanged changed -> clock(changed);
       case JournalEvent.AmnesiaChanged(var isOn) -> TEXTS.get(isOn ? "amnesia.on" : "amnesia.off");
-      case JournalEvent.OperationClicked(var node, var amount, _) ->
-          TEXTS.get("operation.clicked", signed(Math.max(amount, 0), Math.max(-amount, 0)), node);
+      case JournalEvent.OperationClicked(var node, var operation, _) ->
+          TEXTS.get("operation.clicked", CartNames.operation(operation), node);
       case JournalEvent.OperationsApplied applied -> applied(applied);
-      case JournalEvent.OperationsRefused(var node, var up, var down, var reason) ->
-          withReason(TEXTS.get("operation.refused", node, signed(up, down)), reason);
+      case JournalEvent.OperationsRefused(var node, var up, var down, var reason, var operation) ->
+          withReason(
+              TEXTS.get(
+                  "operation.refused",
+                  node,
+                  operation == null ? signed(up, down) : CartNames.operation(operation)),
+              reason);
       case JournalEvent.OperationsInDoubt(var node, var up, var down, var reason) ->
           withReason(TEXTS.get("operation.doubt", node, signed(up, down)), reason);
       case JournalEvent.ConsistencyChanged changed -> RequestText.of(changed.consistency());
@@ -180,7 +189,7 @@ public final class EventText {
   }
 
   private static String clusterStarted(JournalEvent.ClusterStarted started) {
-    var rule = started.rule().toString();
+    var rule = started.rule().keyword().toUpperCase(Locale.ROOT);
     var topology = StoredText.translate(started.topology());
     var bug = started.bug();
     var summary =
@@ -198,13 +207,28 @@ public final class EventText {
   }
 
   private static String applied(JournalEvent.OperationsApplied applied) {
-    return applied.note() != null
-        ? TraceNoteText.localEvent(applied, applied.note())
-        : TEXTS.get(
-            "operation.counted",
-            applied.node(),
-            signed(applied.increments(), applied.decrements()),
-            NodeNames.number(applied.after().value()));
+    if (applied.note() != null) {
+      return TraceNoteText.localEvent(applied, applied.note());
+    }
+    var update = applied.update();
+    var what =
+        update == null
+            ? signed(applied.increments(), applied.decrements())
+            : CartNames.operation(update.operation());
+    return switch (applied.after()) {
+      case CounterState counter ->
+          TEXTS.get("operation.counted", applied.node(), what, NodeNames.number(counter.value()));
+      case CartState cart ->
+          TEXTS.get("operation.cart", applied.node(), what, CartNames.items(cart.items()));
+    };
+  }
+
+  private static String clock(JournalEvent.ClockChanged changed) {
+    long millis = changed.offsetMillis();
+    return TEXTS.get(
+        millis == 0 ? "clock.right" : millis > 0 ? "clock.fast" : "clock.slow",
+        changed.node(),
+        TEXTS.get("seconds", Math.abs(millis / 1e3)));
   }
 
   private static String started(JournalEvent.NodeStarted started) {
@@ -216,7 +240,14 @@ public final class EventText {
     var state = started.state();
     return state.version().signum() == 0
         ? TEXTS.get("node.started.empty", node, address.toString())
-        : TEXTS.get("node.started", node, address.toString(), NodeNames.number(state.value()));
+        : switch (state) {
+          case CounterState counter ->
+              TEXTS.get(
+                  "node.started", node, address.toString(), NodeNames.number(counter.value()));
+          case CartState cart ->
+              TEXTS.get(
+                  "node.started.cart", node, address.toString(), CartNames.items(cart.items()));
+        };
   }
 
   private static String tree(JournalEvent.TreeChanged changed) {

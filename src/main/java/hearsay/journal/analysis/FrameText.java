@@ -1,8 +1,11 @@
 package hearsay.journal.analysis;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
@@ -41,7 +44,12 @@ public final class FrameText {
     var kind = label(delivered.frame(), delivered.kind());
     return switch (delivered.reception()) {
       case CHANGED ->
-          TEXTS.get("frame.taught", to, from, kind, NodeNames.number(delivered.after().value()));
+          switch (delivered.after()) {
+            case CounterState counter ->
+                TEXTS.get("frame.taught", to, from, kind, NodeNames.number(counter.value()));
+            case CartState cart ->
+                TEXTS.get("frame.cart", to, from, kind, CartNames.items(cart.items()));
+          };
       case KNEW -> TEXTS.get("frame.knew", to, from, kind);
       case REFUSED ->
           EventText.withReason(TEXTS.get("frame.refused", to, from, kind), delivered.reason());
@@ -74,6 +82,10 @@ public final class FrameText {
       case Message.Request request -> TEXTS.get("content.request", request.entries().size());
       case Message.Delta(var entries) -> TEXTS.get("content.delta", entries.size());
       case Message.State(var entries) -> TEXTS.get("content.state", entries.size());
+      case Message.CartPull(var state) ->
+          TEXTS.get("content.cart_pull", CartNames.items(state.items()));
+      case Message.CartPush(var state) ->
+          TEXTS.get("content.cart_push", CartNames.items(state.items()));
       case Message.Prune _, Message.Graft _, Message.Quorum _ -> kind(message.kind());
     };
   }

@@ -1,6 +1,8 @@
 package hearsay.journal.analysis;
 
+import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.JournalEvent;
@@ -63,7 +65,7 @@ final class NodeSeries {
     }
   }
 
-  void changed(int bucket, String node, CounterState state) {
+  void changed(int bucket, String node, ReplicaState state) {
     if (held.containsKey(node)) {
       putState(bucket, node, state);
     }
@@ -76,8 +78,15 @@ final class NodeSeries {
     }
   }
 
-  private void putState(int bucket, String node, CounterState state) {
-    putValue(bucket, node, state.value().doubleValue());
+  private void putState(int bucket, String node, ReplicaState state) {
+    // Carts have no value to plot: equal sizes would suggest that they agree.
+    putValue(
+        bucket,
+        node,
+        switch (state) {
+          case CounterState counter -> counter.value().doubleValue();
+          case CartState _ -> Double.NaN;
+        });
     release(held.put(node, state.hash()));
     holders.merge(state.hash(), 1, Integer::sum);
     distinctStates.put(bucket, holders.size());
@@ -103,7 +112,9 @@ final class NodeSeries {
             Message.State _,
             Message.Prune _,
             Message.Graft _,
-            Message.Quorum _ -> {}
+            Message.Quorum _,
+            Message.CartPull _,
+            Message.CartPush _ -> {}
       }
     }
   }

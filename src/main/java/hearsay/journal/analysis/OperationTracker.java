@@ -1,7 +1,8 @@
 package hearsay.journal.analysis;
 
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.Reception;
@@ -41,6 +42,7 @@ sealed interface OperationTracker {
             ? new ByPath(applied.node(), entry, bug.affectsMerge())
             : entry;
       }
+      case CartState _ -> new ByTotals(PnOperations.totals(applied));
       case VersionedCounter after ->
           new ByLineage(
               applied.node(),
@@ -49,7 +51,7 @@ sealed interface OperationTracker {
     };
   }
 
-  /// A PN-counter tracker that identifies an operation by the replica totals it produced.
+  /// A tracker that identifies an operation by the totals it produced in a PN-counter or a history.
   record ByTotals(PnCounter totals) implements OperationTracker {
     @Override
     public void accept(JournalEvent event) {
@@ -66,7 +68,7 @@ sealed interface OperationTracker {
       return isHeldBy(delivered.after());
     }
 
-    boolean isHeldBy(CounterState state) {
+    boolean isHeldBy(ReplicaState state) {
       return PnOperations.of(state).covers(totals);
     }
   }
@@ -123,7 +125,7 @@ sealed interface OperationTracker {
   /// state. An external node is assumed to have adopted a received state once it sends an equal
   /// state.
   final class ByLineage implements OperationTracker {
-    private final Map<String, Set<VersionedCounter>> holding = new HashMap<>();
+    private final Map<String, Set<ReplicaState>> holding = new HashMap<>();
 
     private final Set<FrameKey> carrying = new HashSet<>();
     private final Set<String> external;
@@ -137,16 +139,13 @@ sealed interface OperationTracker {
     public void accept(JournalEvent event) {
       switch (event) {
         case JournalEvent.NodeStarted started -> started(started);
-        case JournalEvent.OperationsApplied applied
-            when holds(applied.node(), applied.before())
-                && applied.after() instanceof VersionedCounter after ->
-            add(applied.node(), after);
+        case JournalEvent.OperationsApplied applied when holds(applied.node(), applied.before()) ->
+            add(applied.node(), applied.after());
         case JournalEvent.FrameSent sent -> sent(sent);
         case JournalEvent.FrameDelivered delivered
             when delivered.reception() == Reception.CHANGED
-                && carrying.contains(delivered.frame().original())
-                && delivered.after() instanceof VersionedCounter after ->
-            add(delivered.link().to(), after);
+                && carrying.contains(delivered.frame().original()) ->
+            add(delivered.link().to(), delivered.after());
         case JournalEvent.ClusterEvent _,
             JournalEvent.NodeEvent _,
             JournalEvent.OperationEvent _,
@@ -186,11 +185,11 @@ sealed interface OperationTracker {
       return holds(delivered.link().to(), delivered.after());
     }
 
-    private boolean holds(String node, CounterState state) {
+    private boolean holds(String node, ReplicaState state) {
       return holding.getOrDefault(node, Set.of()).contains(state);
     }
 
-    private void add(String node, VersionedCounter state) {
+    private void add(String node, ReplicaState state) {
       holding.computeIfAbsent(node, _ -> new HashSet<>()).add(state);
     }
   }

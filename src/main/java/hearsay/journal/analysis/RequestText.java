@@ -1,7 +1,6 @@
 package hearsay.journal.analysis;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Consistency;
@@ -14,13 +13,13 @@ public final class RequestText {
   private RequestText() {}
 
   public static String of(ClientRequest request) {
-    long amount = request.amount();
+
     return REQUESTS.get(
         EventText.key(request.isRead() ? "read." : "write.", request.status()),
         request.node(),
         request.isRead()
             ? request.value().map(NodeNames::number).orElse("")
-            : NodeNames.signed(new Tally(Math.max(amount, 0), Math.max(-amount, 0))),
+            : NodeNames.signed(request.call().tally()),
         request.answers(),
         request.required());
   }

@@ -2,6 +2,8 @@ package hearsay.journal.analysis;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.crdt.Update;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.TraceNote;
@@ -15,21 +17,37 @@ import org.jspecify.annotations.Nullable;
 /// @param position the journal position at which the operation was applied
 /// @param receipts the first receipt at each node, including the origin
 /// @param note the description from an imported trace, if any
+/// @param update a cart's update, or null for a counter
 public record Rumour(
     long position,
     String origin,
     Tally operation,
     Map<String, Receipt> receipts,
-    @Nullable TraceNote note) {
+    @Nullable TraceNote note,
+    @Nullable Update update) {
   private static final Texts TEXTS = Texts.of(Rumour.class);
 
   public Rumour {
     receipts = Map.copyOf(receipts);
   }
 
+  public Rumour(
+      long position,
+      String origin,
+      Tally operation,
+      Map<String, Receipt> receipts,
+      @Nullable TraceNote note) {
+    this(position, origin, operation, receipts, note, null);
+  }
+
   /// Returns a label such as "+1 at n3".
   public String text() {
-    var what = note == null ? NodeNames.signed(operation) : note.text();
+    var what =
+        note != null
+            ? note.text()
+            : update != null
+                ? CartNames.operation(update.operation())
+                : NodeNames.signed(operation);
     return TEXTS.get("rumour", what, origin);
   }
 

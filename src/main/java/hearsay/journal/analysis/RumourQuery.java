@@ -47,7 +47,8 @@ public final class RumourQuery implements IncrementalQuery<Rumour> {
   @Override
   public Rumour result() {
     var operation = new Tally(event.increments(), event.decrements());
-    return new Rumour(position, event.node(), operation, fold.receipts(), event.note());
+    return new Rumour(
+        position, event.node(), operation, fold.receipts(), event.note(), event.update());
   }
 
   public boolean hasRead(long end) {

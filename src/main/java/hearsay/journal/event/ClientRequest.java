@@ -3,6 +3,8 @@ package hearsay.journal.event;
 import static hearsay.base.contract.Contract.require;
 
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.Tally;
 import java.math.BigInteger;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -10,18 +12,32 @@ import org.jspecify.annotations.Nullable;
 /// A read or a quorum write, as its client sees it at one moment.
 ///
 /// @param id a number that increases with each request in the cluster
-/// @param amount the amount of a write, or 0 for a read
 /// @param answers the number of replicas that have answered, including `node`
 /// @param state the result of a read, or the writer's state just after a confirmed write. It is
 ///   null unless the request has succeeded.
 public record ClientRequest(
     long id,
     String node,
-    int amount,
+    Call call,
     Status status,
     int answers,
     int required,
     @Nullable CounterState state) {
+  /// What the client asked for.
+  public sealed interface Call {
+    /// Returns what the call adds to the counter.
+    default Tally tally() {
+      return switch (this) {
+        case Read _ -> Tally.ZERO;
+        case Write(var operation) -> operation.tally();
+      };
+    }
+  }
+
+  public record Read() implements Call {}
+
+  public record Write(Operation.OnCounter operation) implements Call {}
+
   public enum Status {
     WAITING,
     /// The write was confirmed, or the read returned a value that is not stale.
@@ -37,15 +53,18 @@ public record ClientRequest(
   public ClientRequest {
     require(answers >= 0 && required >= 1, "a request must have a valid number of replicas");
     require(
-        status != (amount == 0 ? Status.UNKNOWN : Status.STALE),
+        status != (call instanceof Read ? Status.UNKNOWN : Status.STALE),
         "a request's status must suit its kind");
     require(
-        state != null || amount != 0 || status == Status.WAITING || status == Status.FAILED,
+        state != null
+            || call instanceof Write
+            || status == Status.WAITING
+            || status == Status.FAILED,
         "a successful read must have a result");
   }
 
   public boolean isRead() {
-    return amount == 0;
+    return call instanceof Read;
   }
 
   public boolean isWaiting() {

@@ -2,7 +2,6 @@ package hearsay.journal.event;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.node.InjectedBug;
-import java.util.Locale;
 
 /// Localized names and descriptions of injected bugs.
 public final class InjectedBugText {

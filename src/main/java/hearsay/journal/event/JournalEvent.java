@@ -2,9 +2,12 @@ package hearsay.journal.event;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.ReplicaState;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.crdt.Update;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.PeerState;
@@ -22,12 +25,12 @@ public sealed interface JournalEvent {
   /// A cluster-wide event, such as a start, a pause or a warning.
   sealed interface ClusterEvent extends JournalEvent {}
 
-  /// A change to a node's lifecycle, write-ahead log or replica ID.
+  /// A change to a node's lifecycle, write-ahead log, replica ID or clock.
   sealed interface NodeEvent extends JournalEvent {
     String node();
   }
 
-  /// The request or outcome of an increment, a decrement or a read.
+  /// The request or outcome of an update or a read.
   sealed interface OperationEvent extends JournalEvent {
     String node();
   }
@@ -73,8 +76,7 @@ public sealed interface JournalEvent {
       customGossip = GossipSettings.DEFAULT.equals(customGossip) ? null : customGossip;
     }
 
-    public ClusterStarted(
-        Rule rule, String topology, long hopNanos, long seed, boolean isLogged) {
+    public ClusterStarted(Rule rule, String topology, long hopNanos, long seed, boolean isLogged) {
       this(rule, topology, hopNanos, seed, isLogged, null, null);
     }
   }
@@ -152,7 +154,7 @@ public sealed interface JournalEvent {
       String node,
       @Nullable PeerAddress address,
       ActorId actor,
-      CounterState state,
+      ReplicaState state,
       boolean isExternal,
       @Nullable Long writtenNanos)
       implements NodeEvent {
@@ -160,7 +162,7 @@ public sealed interface JournalEvent {
         String node,
         @Nullable PeerAddress address,
         ActorId actor,
-        CounterState state,
+        ReplicaState state,
         boolean isExternal) {
       this(node, address, actor, state, isExternal, null);
     }
@@ -177,22 +179,29 @@ public sealed interface JournalEvent {
 
   record NodeRemoved(String node) implements NodeEvent {}
 
+  /// A node's clock was set ahead of cluster time, or behind it if the offset is negative.
+  record ClockChanged(String node, long offsetMillis) implements NodeEvent {}
+
   /// The user requested an operation. Operations that were submitted together share a `batch`.
-  record OperationClicked(String node, int amount, long batch) implements OperationEvent {}
+  record OperationClicked(String node, Operation operation, long batch) implements OperationEvent {}
 
   /// A node applied and acknowledged operations. A non-null `note` marks a local event from an
   /// imported trace.
+  ///
+  /// @param update a cart's update, which counts as one increment of its history; null for a
+  ///   counter
   record OperationsApplied(
       String node,
       long increments,
       long decrements,
-      CounterState before,
-      CounterState after,
-      @Nullable TraceNote note)
+      ReplicaState before,
+      ReplicaState after,
+      @Nullable TraceNote note,
+      @Nullable Update update)
       implements OperationEvent {
     public OperationsApplied(
-        String node, long increments, long decrements, CounterState before, CounterState after) {
-      this(node, increments, decrements, before, after, null);
+        String node, long increments, long decrements, ReplicaState before, ReplicaState after) {
+      this(node, increments, decrements, before, after, null, null);
     }
 
     /// Whether this event creates an update that can spread to other nodes.
@@ -201,8 +210,14 @@ public sealed interface JournalEvent {
     }
   }
 
-  record OperationsRefused(String node, long increments, long decrements, Detail reason)
-      implements OperationEvent {}
+  /// A node refused operations. `operation` is null for a counter.
+  record OperationsRefused(
+      String node, long increments, long decrements, Detail reason, @Nullable Operation operation)
+      implements OperationEvent {
+    public OperationsRefused(String node, long increments, long decrements, Detail reason) {
+      this(node, increments, decrements, reason, null);
+    }
+  }
 
   /// A frame is about to be written to a socket. If `frame.copy()` is not 0, the frame was dropped
   /// earlier and is now being injected again without its sender's involvement.
@@ -234,8 +249,8 @@ public sealed interface JournalEvent {
       MessageKind kind,
       Reception reception,
       Detail reason,
-      CounterState before,
-      CounterState after,
+      ReplicaState before,
+      ReplicaState after,
       @Nullable TraceNote note)
       implements FrameEvent {
     public FrameDelivered(
@@ -244,8 +259,8 @@ public sealed interface JournalEvent {
         MessageKind kind,
         Reception reception,
         Detail reason,
-        CounterState before,
-        CounterState after) {
+        ReplicaState before,
+        ReplicaState after) {
       this(frame, link, kind, reception, reason, before, after, null);
     }
   }

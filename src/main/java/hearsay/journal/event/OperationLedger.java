@@ -1,7 +1,7 @@
 package hearsay.journal.event;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -16,16 +16,19 @@ import org.pcollections.TreePVector;
 
 /// An immutable record of acknowledged operations, against which replica states are checked.
 ///
-/// @param lineages empty for PN-counters, whose states identify the operations they include
+/// @param lineages empty for PN-counters and carts, whose states identify the operations they
+///   include
 /// @param recentRequests the last [#MAX_REQUESTS] user requests, oldest first
 /// @param recent the last [#MAX_RECENT] acknowledgements, oldest first
 /// @param isSettling whether a fork is still starting its nodes, so losses cannot be inferred yet
+/// @param cart the adds and removes, or null for a counter
 public record OperationLedger(
     PMap<ActorId, Tally> acknowledged,
     Lineages lineages,
     PVector<OperationRequest> recentRequests,
     List<Acknowledgement> recent,
-    boolean isSettling) {
+    boolean isSettling,
+    @Nullable CartLedger cart) {
   /// The number of user requests to retain, enough for a manually queued batch of updates.
   public static final int MAX_REQUESTS = 32;
 
@@ -34,7 +37,7 @@ public record OperationLedger(
 
   public static final OperationLedger EMPTY =
       new OperationLedger(
-          HashTreePMap.empty(), Lineages.EMPTY, TreePVector.empty(), List.of(), false);
+          HashTreePMap.empty(), Lineages.EMPTY, TreePVector.empty(), List.of(), false, null);
 
   public OperationLedger {
     recent = List.copyOf(recent);
@@ -45,13 +48,13 @@ public record OperationLedger(
   public OperationLedger forked() {
     var applied = recentRequests.stream().filter(request -> request.applied() != null).toList();
     return new OperationLedger(
-        acknowledged, lineages.forked(), TreePVector.from(applied), List.of(), true);
+        acknowledged, lineages.forked(), TreePVector.from(applied), List.of(), true, cart);
   }
 
   /// Records that all nodes of a forked cluster have started.
   public OperationLedger settled() {
     return isSettling
-        ? new OperationLedger(acknowledged, lineages, recentRequests, recent, false)
+        ? new OperationLedger(acknowledged, lineages, recentRequests, recent, false, cart)
         : this;
   }
 
@@ -59,7 +62,7 @@ public record OperationLedger(
   /// Only the last [#MAX_RECENT] acknowledgements are kept.
   public OperationLedger with(List<OperationRequest> requests, List<Acknowledgement> more) {
     return new OperationLedger(
-        acknowledged, lineages, TreePVector.from(requests), lastOf(recent, more), isSettling);
+        acknowledged, lineages, TreePVector.from(requests), lastOf(recent, more), isSettling, cart);
   }
 
   /// Concatenates the lists and keeps the newest items. Copying the list once per batch is faster
@@ -88,7 +91,7 @@ public record OperationLedger(
   }
 
   /// Returns the last recent request that `node` applied while its state was `before`.
-  public Optional<OperationRequest> applied(String node, CounterState before) {
+  public Optional<OperationRequest> applied(String node, ReplicaState before) {
     return recentRequests.reversed().stream()
         .filter(request -> request.node().equals(node))
         .filter(request -> request.applied() != null && request.applied().before().equals(before))
@@ -102,13 +105,10 @@ public record OperationLedger(
     long decrementsLeft = decrements;
     var requests = recentRequests;
     for (var request : recentRequests) {
-      long left = request.amount() > 0 ? incrementsLeft : decrementsLeft;
-      if (request.applied() == null
-          && request.node().equals(node)
-          && Math.abs((long) request.amount()) <= left) {
+      if (request.isPendingAmong(node, incrementsLeft, decrementsLeft)) {
         requests = requests.minus(request);
-        incrementsLeft -= Math.max(request.amount(), 0);
-        decrementsLeft += Math.min(request.amount(), 0);
+        incrementsLeft -= request.operation().tally().increments();
+        decrementsLeft -= request.operation().tally().decrements();
       }
     }
     return withRequests(requests);
@@ -146,16 +146,20 @@ public record OperationLedger(
         .acknowledging(after, gone);
   }
 
+  public OperationLedger withCart(CartLedger changed) {
+    return new OperationLedger(acknowledged, lineages, recentRequests, recent, isSettling, changed);
+  }
+
   public OperationLedger withLineages(Lineages changed) {
-    return new OperationLedger(acknowledged, changed, recentRequests, recent, isSettling);
+    return new OperationLedger(acknowledged, changed, recentRequests, recent, isSettling, cart);
   }
 
   private OperationLedger withAcknowledged(PMap<ActorId, Tally> changed) {
-    return new OperationLedger(changed, lineages, recentRequests, recent, isSettling);
+    return new OperationLedger(changed, lineages, recentRequests, recent, isSettling, cart);
   }
 
   private OperationLedger withRequests(PVector<OperationRequest> requests) {
-    return new OperationLedger(acknowledged, lineages, requests, recent, isSettling);
+    return new OperationLedger(acknowledged, lineages, requests, recent, isSettling, cart);
   }
 
   private BigInteger sum(ToLongFunction<Tally> part) {

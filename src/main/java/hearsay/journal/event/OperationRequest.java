@@ -1,8 +1,10 @@
 package hearsay.journal.event;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import org.jspecify.annotations.Nullable;
@@ -12,23 +14,24 @@ import org.jspecify.annotations.Nullable;
 /// @param batch an ID shared by operations that were submitted together
 /// @param applied null until the node acknowledges the operation
 public record OperationRequest(
-    long position, String node, int amount, long batch, @Nullable Application applied) {
+    long position, String node, Operation operation, long batch, @Nullable Application applied) {
 
   /// The context in which a node applied an operation.
   ///
-  /// @param total the replica's totals after the operation (PN-counter only)
+  /// @param total the replica's totals after the operation (PN-counter or cart)
   /// @param numbers the sequence numbers assigned to the operation (versioned counter only)
   /// @param causalPast the operations in the node's causal past (versioned counter only)
   public record Application(
       ActorId actor,
-      CounterState before,
+      ReplicaState before,
       Tally total,
       OperationSet numbers,
       OperationSet causalPast) {
 
     boolean happenedAfter(Application other) {
       return switch (before) {
-        case PnCounter state -> state.tally(other.actor()).covers(other.total());
+        case PnCounter _, CartState _ ->
+            before.history().tally(other.actor()).covers(other.total());
         case VersionedCounter _ ->
             !other.numbers().isEmpty() && causalPast.containsAll(other.numbers());
       };
@@ -44,7 +47,15 @@ public record OperationRequest(
         && !other.applied.happenedAfter(applied);
   }
 
+  /// Whether this request is waiting at `other` and is part of the given operations.
+  public boolean isPendingAmong(String other, long increments, long decrements) {
+    return applied == null
+        && node.equals(other)
+        && operation.tally().increments() <= increments
+        && operation.tally().decrements() <= decrements;
+  }
+
   public OperationRequest withApplied(Application application) {
-    return new OperationRequest(position, node, amount, batch, application);
+    return new OperationRequest(position, node, operation, batch, application);
   }
 }

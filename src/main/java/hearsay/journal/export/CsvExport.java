@@ -82,7 +82,7 @@ final class CsvExport {
     return snapshot
         .node(name)
         .filter(node -> !node.isDown() && !snapshot.isGone(node) && node.hasKnownValue())
-        .map(node -> node.shownValue().toString())
+        .map(ExportedValue::of)
         .orElse("");
   }
 }

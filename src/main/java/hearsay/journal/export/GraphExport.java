@@ -1,7 +1,6 @@
 package hearsay.journal.export;
 
 import hearsay.base.text.Printable;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.analysis.FaultText;
@@ -37,7 +36,7 @@ final class GraphExport {
   }
 
   private static String value(NodeSnapshot node) {
-    return node.hasKnownValue() ? node.shownValue().toString() : "?";
+    return node.hasKnownValue() ? ExportedValue.of(node) : "?";
   }
 
   private static String version(NodeSnapshot node) {
@@ -86,13 +85,17 @@ final class GraphExport {
     return snapshot.node(node).map(it -> it.isDown() || snapshot.isGone(it)).orElse(true);
   }
 
-  /// Returns a caption stating that the cluster runs an injected bug or a versioned counter. The
-  /// caption is empty if the cluster runs neither.
+  /// Returns a caption stating that the cluster runs an injected bug, a versioned counter or a
+  /// cart. The caption is empty for a correct PN-counter.
   private static String rule(ClusterSnapshot snapshot) {
     var bug = snapshot.environment().bug();
     return bug != InjectedBug.NONE
         ? "injected bug: " + InjectedBugText.name(bug)
-        : snapshot.rule() == Rule.VERSIONED ? "versioned counter" : "";
+        : switch (snapshot.rule().type()) {
+          case PN -> "";
+          case VERSIONED -> "versioned counter";
+          case CART -> "cart: " + snapshot.rule().keyword();
+        };
   }
 
   /// Adds the consistency levels and each node's latest request to the caption, if there are any.

@@ -60,7 +60,8 @@ public final class JsonLinesExport {
       case "NodeCrashed", "NodeFailed", "NodeRemoved" -> line.put("event", "crash");
       case "OperationsApplied" -> {
         var sum = object.path("increments").asLong(0) - object.path("decrements").asLong(0);
-        line.put("event", object.has("increments") ? (sum < 0 ? "" : "+") + sum : "value");
+        var counted = object.has("increments") ? (sum < 0 ? "" : "+") + sum : "value";
+        line.put("event", object.path("update").path("operation").asStringOpt().orElse(counted));
       }
       case "FrameSent" ->
           line.put("event", "send")

@@ -1,7 +1,9 @@
 package hearsay.journal.file;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
@@ -23,14 +25,21 @@ final class ReplayCheck {
   private final List<JournalEntry> entries = new ArrayList<>(CHUNK);
   private final List<Long> lines = new ArrayList<>(CHUNK);
   private ClusterSnapshot snapshot;
+  private Rule rule;
 
   ReplayCheck(ClusterSnapshot base, long line) throws SessionException {
     snapshot = base;
+    rule = base.rule();
+    StoredCarts.check(base);
     check(base, line);
     explain(line);
   }
 
   void accept(JournalEntry entry, long line) throws SessionException {
+    if (entry.event() instanceof JournalEvent.ClusterStarted started) {
+      rule = started.rule();
+    }
+    StoredCarts.check(entry.event(), rule);
     entries.add(entry);
     lines.add(line);
     if (entries.size() == CHUNK) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param hearsay the file type, always [#KIND]
 /// @param saved `savedMillis` in ISO 8601 format
-/// @param rule the counter type at the end of the run
+/// @param rule the rule at the end of the run
 /// @param begin the journal position of the first entry
 /// @param lines the row order of the space-time diagram, or null for the default order
 /// @param originMillis the epoch time at which the run started, or null if the run started with the
@@ -37,7 +37,10 @@ record SessionHeader(
   static final String KIND = "session";
 
   /// The recording format version, to be increased whenever older releases cannot read new files.
-  static final int VERSION = 6;
+  static final int VERSION = 7;
+
+  /// The version of a recording without carts, which older releases can read.
+  static final int COUNTER_VERSION = 6;
 
   SessionHeader {
     bookmarks = List.copyOf(bookmarks);
@@ -51,7 +54,7 @@ record SessionHeader(
     var end = journal.latest();
     return new SessionHeader(
         KIND,
-        VERSION,
+        StoredCarts.areIn(journal) ? VERSION : COUNTER_VERSION,
         Instant.ofEpochMilli(session.savedMillis()).toString(),
         session.savedMillis(),
         end.rule(),

@@ -3,6 +3,7 @@ package hearsay.journal.file;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import hearsay.engine.crdt.Basis;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -46,6 +47,7 @@ public final class SessionJson {
           .addModule(new SessionTypes())
           .addMixIn(JournalEvent.class, TypeTagged.class)
           .addMixIn(Message.class, TypeTagged.class)
+          .addMixIn(Basis.class, TypeTagged.class)
           .withConfigOverride(
               ClusterSnapshot.class,
               type -> type.setIgnorals(JsonIgnoreProperties.Value.forIgnoredProperties(RETIRED)))

@@ -2,13 +2,18 @@ package hearsay.journal.file;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Item;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.protocol.PeerAddress;
+import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.OperationSet;
 import hearsay.journal.snapshot.Reachability;
 import java.math.BigInteger;
@@ -20,6 +25,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DatabindContext;
@@ -56,6 +62,17 @@ final class SessionTypes extends SimpleModule {
     write(PnCounter.class, SessionTypes::encode);
     read(Integer.class, PnCounter.class, (number, context) -> StateTable.of(context).get(number));
     addDeserializer(CounterState.class, new StateReader());
+    addDeserializer(ReplicaState.class, new AnyStateReader());
+    write(Operation.class, (operation, _) -> stored(operation));
+    addDeserializer(Operation.class, new OperationReader());
+    write(
+        ClientRequest.Call.class,
+        (call, _) -> call.tally().increments() - call.tally().decrements());
+    read(
+        Integer.class,
+        ClientRequest.Call.class,
+        (amount, _) ->
+            amount == 0 ? new ClientRequest.Read() : new ClientRequest.Write(Operation.of(amount)));
     write(OperationSet.class, (set, _) -> set.saved());
     read(OperationSet.Saved.class, OperationSet.class, SessionTypes::restored);
     write(Reachability.class, (reachability, _) -> reachability.saved());
@@ -133,6 +150,47 @@ final class SessionTypes extends SimpleModule {
       return in.hasToken(JsonToken.START_OBJECT)
           ? context.readValue(in, VersionedCounter.class)
           : context.readValue(in, PnCounter.class);
+    }
+  }
+
+  /// Tells a cart from a versioned counter by the object's first field.
+  private static final class AnyStateReader extends ValueDeserializer<ReplicaState> {
+    @Override
+    public ReplicaState deserialize(JsonParser in, DeserializationContext context) {
+      if (!in.hasToken(JsonToken.START_OBJECT)) {
+        return context.readValue(in, PnCounter.class);
+      }
+      var field = in.nextName();
+      return field != null && StoredNames.membersOf(CartState.class).contains(field)
+          ? StateTable.of(context).intern(context.readValue(in, CartState.class))
+          : context.readValue(in, VersionedCounter.class);
+    }
+  }
+
+  /// A counter's operation is stored as its amount, and a cart's as text such as `+milk`.
+  private static Object stored(Operation operation) {
+    return switch (operation) {
+      case Operation.OnCounter counted -> counted.signedAmount();
+      case Operation.OnCart edit -> edit.toString();
+    };
+  }
+
+  private static final class OperationReader extends ValueDeserializer<Operation> {
+    @Override
+    public Operation deserialize(JsonParser in, DeserializationContext context) {
+      if (!in.hasToken(JsonToken.VALUE_STRING)) {
+        return Operation.of(context.readValue(in, Integer.class));
+      }
+      var text = in.getString();
+      return Stream.of(Item.values())
+          .<Operation>flatMap(
+              item -> Stream.of(new Operation.Add(item), new Operation.Remove(item)))
+          .filter(operation -> operation.toString().equals(text))
+          .findFirst()
+          .orElseThrow(
+              () ->
+                  new IllegalArgumentException(
+                      "an operation must be a number or a text such as +milk"));
     }
   }
 

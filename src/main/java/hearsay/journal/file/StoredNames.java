@@ -1,7 +1,12 @@
 package hearsay.journal.file;
 
+import hearsay.engine.crdt.Basis;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CartView;
+import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.crdt.Update;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.PeerState;
@@ -12,6 +17,7 @@ import hearsay.engine.protocol.StateDigest;
 import hearsay.journal.Bookmark;
 import hearsay.journal.RowOrder;
 import hearsay.journal.event.Acknowledgement;
+import hearsay.journal.event.CartLedger;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.FrameKey;
@@ -104,11 +110,11 @@ public final class StoredNames {
     subtype(
         JournalEvent.OperationsApplied.class,
         "OperationsApplied",
-        "node increments decrements before after note");
+        "node increments decrements before after note update");
     subtype(
         JournalEvent.OperationsRefused.class,
         "OperationsRefused",
-        "node increments decrements reason");
+        "node increments decrements reason operation");
     subtype(JournalEvent.FrameSent.class, "FrameSent", "frame link message bytes note");
     subtype(JournalEvent.FrameUnsent.class, "FrameUnsent", "link kind reason");
     subtype(JournalEvent.FrameHeld.class, "FrameHeld", "frame link kind dueNanos");
@@ -154,7 +160,7 @@ public final class StoredNames {
   static {
     members(Tally.class, "increments decrements");
     members(GossipSettings.class, "fanout syncIntervalMillis maxSyncPeers");
-    members(OperationLedger.class, "acknowledged lineages recentClicks recent isSettling");
+    members(OperationLedger.class, "acknowledged lineages recentClicks recent isSettling cart");
     members(Lineages.class, "nodes made decrements next adrift lost untracked hasForeign");
     members(NodeLineage.class, "recent heardOf");
     members(NodeLineage.Revision.class, "state lineage");
@@ -187,6 +193,25 @@ public final class StoredNames {
     members(Requests.Outcomes.class, "confirmed unknown staleReads failedReads");
   }
 
+  // Carts
+  static {
+    subtype(JournalEvent.ClockChanged.class, "ClockChanged", "node offsetMillis");
+    subtype(Message.CartPull.class, "CartPull", "state");
+    subtype(Message.CartPush.class, "CartPush", "state");
+    members(Item.class, "milk eggs bread");
+    members(Update.class, "operation replica number timeMillis");
+    members(CartState.class, "rule history payload view");
+    members(CartView.class, "items basis");
+    subtype(Basis.None.class, "None", "");
+    subtype(Basis.Timestamp.class, "Timestamp", "timeMillis writer");
+    subtype(Basis.Siblings.class, "Siblings", "siblings");
+    subtype(Basis.Dots.class, "Dots", "dots seen");
+    members(Basis.Sibling.class, "items vector");
+    members(Basis.Dot.class, "item replica number");
+    members(CartLedger.class, "epochMillis entries");
+    members(CartLedger.Entry.class, "update seen");
+  }
+
   // The base snapshot
   static {
     members(
@@ -196,7 +221,7 @@ public final class StoredNames {
     members(
         NodeSnapshot.class,
         "name address actor lifecycle state told happening happenedAtNanos lastRoundAtNanos"
-            + " nextRoundAtNanos peers lost logTail writtenNanos");
+            + " nextRoundAtNanos peers lost logTail writtenNanos clockOffsetMillis");
     members(LogRecord.class, "number actor changed atNanos");
     members(LinkSnapshot.class, "link faults sockets traffic pushes");
     members(SocketSnapshot.class, "connection localPort openedAtNanos frames bytes provenPeer");
@@ -219,12 +244,12 @@ public final class StoredNames {
 
   // Enums
   static {
-    members(Rule.class, "PN PART0");
+    members(Rule.class, "PN PART0 LWW SIBLINGS OR_SET");
     members(InjectedBug.class, "NONE ADDITION SUMS CLOCK SILENCE HASTE AMNESIA");
     members(
         MessageKind.class,
         "PULL PUSH DIGEST DIGEST_ACK REQUEST DELTA STATE PRUNE GRAFT "
-            + "WRITE WRITE_ACK READ READ_REPLY READ_REPAIR");
+            + "WRITE WRITE_ACK READ READ_REPLY READ_REPAIR CART_PULL CART_PUSH");
     members(Reception.class, "TAUGHT KNEW REFUSED IGNORED");
     members(PeerState.class, "ACTIVE SUSPECT GONE");
     members(JournalEvent.DiscoveryRequest.class, "REGISTER HEARTBEAT PEERS DEREGISTER");

@@ -226,7 +226,8 @@ final class TraceJournal {
             0,
             before,
             after,
-            new TraceNote(text, event.value(), false)));
+            new TraceNote(text, event.value(), false),
+            null));
   }
 
   private void send(int number, TraceEvent event) {

@@ -1,17 +1,21 @@
 package hearsay.journal.snapshot;
 
 import hearsay.base.text.Detail;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
+import hearsay.journal.event.CartLedger;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationRequest;
 import hearsay.journal.event.Requests;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 
@@ -84,7 +88,7 @@ final class ClusterFold {
     }
     position = entry.position() + 1;
     if (flights.sweep(beforeNanos, atNanos)
-        || (rule == Rule.VERSIONED && groups != reachability.groups())) {
+        || (!rule.type().hasHistory() && groups != reachability.groups())) {
       updateLosses();
     }
   }
@@ -106,6 +110,7 @@ final class ClusterFold {
         nodes.failed(event, atNanos);
         nodeDown(event.node());
       }
+      case JournalEvent.ClockChanged event -> nodes.clockChanged(event);
       case JournalEvent.NodeRemoved event -> nodeRemoved(event.node());
       case JournalEvent.OperationClicked event -> operationClicked(entry.position(), event);
       case JournalEvent.OperationsApplied event -> operationsApplied(event);
@@ -161,7 +166,12 @@ final class ClusterFold {
     links = new LinkFold(HashTreePMap.empty());
     flights = new InFlightFold(HashTreePMap.empty());
     environment = new EnvironmentFold(Environment.of(event));
-    operations = new OperationFold(OperationLedger.EMPTY);
+    operations =
+        new OperationFold(
+            switch (rule.type()) {
+              case PN, VERSIONED -> OperationLedger.EMPTY;
+              case CART -> OperationLedger.EMPTY.withCart(CartLedger.EMPTY);
+            });
     reachability = Reachability.EMPTY;
     partitionMerge = null;
     requests = null;
@@ -169,6 +179,7 @@ final class ClusterFold {
 
   private void forked(JournalEvent.Forked event) {
     operations = new OperationFold(event.operations().forked());
+    operations.updateCart(cart -> cart.forked(event.fromNanos() / ClusterSnapshot.NANOS_PER_MILLI));
     requests = event.requests() == null ? null : new RequestFold(event.requests());
   }
 
@@ -232,8 +243,8 @@ final class ClusterFold {
   private void operationClicked(long clickPosition, JournalEvent.OperationClicked event) {
     operations.markSettled();
     operations.requested(
-        new OperationRequest(clickPosition, event.node(), event.amount(), event.batch(), null));
-    nodes.setActivity(event.node(), NodeActivityText.clicked(event.amount()), atNanos);
+        new OperationRequest(clickPosition, event.node(), event.operation(), event.batch(), null));
+    nodes.setActivity(event.node(), NodeActivityText.clicked(event.operation()), atNanos);
   }
 
   private void operationsApplied(JournalEvent.OperationsApplied event) {
@@ -244,24 +255,35 @@ final class ClusterFold {
     operations.markSettled();
     endPartitionMerge();
     partitionMerge =
-        partitionMerge == null || rule != Rule.PN
+        partitionMerge == null || !rule.type().hasHistory()
             ? partitionMerge
             : partitionMerge.after(event);
     boolean wasClicked = operations.hasPendingRequest(event.node());
     operations.applied(event, node.actor(), atNanos);
     nodes.changed(event.node(), event.after());
-    if (!wasClicked) {
+    var update = event.update();
+    if (update != null) {
+      operations.updateCart(
+          cart ->
+              cart.with(new CartLedger.Entry(update, event.before().history()), this::histories));
+    } else if (!wasClicked) {
       var counted = new Tally(event.increments(), event.decrements());
       nodes.setActivity(event.node(), NodeActivityText.counted(counted), atNanos);
     }
     if (bug() == InjectedBug.CLOCK) {
       nodes.wrote(node, atNanos);
     }
-    if (rule == Rule.VERSIONED
+    if (!rule.type().hasHistory()
         || bug() != InjectedBug.NONE
         || operations.isHidden(node.actor(), event.after(), nodes)) {
       updateLosses();
     }
+  }
+
+  private Stream<PnCounter> histories() {
+    return Stream.concat(
+        nodes.nodes().values().stream().map(node -> node.state().history()),
+        flights.flights().values().stream().map(flight -> PnOperations.carried(flight.message())));
   }
 
   private void operationsRefused(JournalEvent.OperationsRefused event) {
@@ -320,9 +342,11 @@ final class ClusterFold {
     var to = event.link().to();
     boolean changedState = event.reception() == Reception.CHANGED;
     links.delivered(event.link(), changedState, flight, atNanos, clockRate);
-    if (event.after() instanceof VersionedCounter after) {
-      operations.delivered(
-          event.link(), nodes.isUnobserved(event.link().from()), flight, changedState, after);
+    switch (event.after()) {
+      case VersionedCounter after ->
+          operations.delivered(
+              event.link(), nodes.isUnobserved(event.link().from()), flight, changedState, after);
+      case PnCounter _, CartState _ -> {} // the state itself tells what the node has seen
     }
     if (changedState) {
       // Drop the summary if only some sides have merged, or if the update is from outside.
@@ -346,7 +370,7 @@ final class ClusterFold {
   }
 
   private boolean mayChangeLosses(JournalEvent.FrameDelivered event, boolean changedState) {
-    if (rule == Rule.VERSIONED) {
+    if (!rule.type().hasHistory()) {
       return changedState || operations.isAnyOnlyInFlight();
     }
     return bug() == InjectedBug.NONE
@@ -360,7 +384,7 @@ final class ClusterFold {
     var sender = nodes.get(event.link().from());
     var mayBeLastCopy =
         sender == null || sender.isDown() || (flight != null && flight.hasUpdatesFor(sender));
-    if (operations.isAnyOnlyInFlight() || (rule == Rule.PN && mayBeLastCopy)) {
+    if (operations.isAnyOnlyInFlight() || (rule.type().hasHistory() && mayBeLastCopy)) {
       updateLosses();
     }
   }
@@ -414,8 +438,8 @@ final class ClusterFold {
   }
 
   private void updateLosses() {
-    switch (rule) {
-      case PN -> nodes.lost(PnOperations.byNode(PnOperations.lost(snapshot())));
+    switch (rule.type()) {
+      case PN, CART -> nodes.lost(PnOperations.byNode(PnOperations.lost(snapshot())));
       case VERSIONED ->
           operations.updateLosses(
               nodes,

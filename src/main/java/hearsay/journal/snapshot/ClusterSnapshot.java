@@ -1,12 +1,14 @@
 package hearsay.journal.snapshot;
 
-import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.BuggyState;
 import hearsay.engine.node.InjectedBug;
+import hearsay.journal.event.CartLedger;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -56,6 +58,8 @@ public record ClusterSnapshot(
     Reachability reachability,
     @Nullable PartitionMerge partitionMerge,
     @Nullable Requests trackedRequests) {
+
+  static final long NANOS_PER_MILLI = 1_000_000;
 
   public static final ClusterSnapshot EMPTY =
       new ClusterSnapshot(
@@ -241,9 +245,14 @@ public record ClusterSnapshot(
     if (receiver == null || receiver.isDown()) {
       return false;
     }
-    if (receiver.state() instanceof VersionedCounter own) {
-      return LostUpdates.isAbove(flight.message(), own);
-    }
+    return switch (receiver.state()) {
+      case PnCounter _ -> wouldChangeEntries(flight, receiver);
+      case VersionedCounter own -> LostUpdates.isAbove(flight.message(), own);
+      case CartState _ -> flight.hasUpdatesFor(receiver);
+    };
+  }
+
+  private boolean wouldChangeEntries(InFlightMessage flight, NodeSnapshot receiver) {
     var carried = PnOperations.carried(flight.message());
     if (receiver.isTraced() && carried.isEmpty()) {
       return true;
@@ -268,8 +277,8 @@ public record ClusterSnapshot(
 
   /// Counts the operations that exist only in in-flight messages and would be lost by forking.
   public Tally heldOnlyByFrames() {
-    return switch (rule()) {
-      case PN ->
+    return switch (rule.type()) {
+      case PN, CART ->
           PnOperations.sum(
               PnOperations.missing(
                   PnOperations.stored(this), BuggyState.of(PnOperations.inFlight(this)).counter()));
@@ -302,8 +311,8 @@ public record ClusterSnapshot(
                 external().holders().stream().filter(other -> !isGone(other)))
             .filter(other -> !names.contains(other.name()))
             .toList();
-    return switch (rule()) {
-      case PN ->
+    return switch (rule.type()) {
+      case PN, CART ->
           PnOperations.sum(
               PnOperations.missing(
                   sent.stream()
@@ -333,6 +342,17 @@ public record ClusterSnapshot(
     return reachability.groups();
   }
 
+  /// Returns the cart's adds and removes. The ledger of a counter is empty.
+  public CartLedger cartLedger() {
+    var cart = operations.cart();
+    return cart == null ? CartLedger.EMPTY : cart;
+  }
+
+  /// Returns the time on a correct clock. Unlike [#atNanos], it continues across a fork of carts.
+  public long clockMillis() {
+    return cartLedger().epochMillis() + atNanos / NANOS_PER_MILLI;
+  }
+
   public Requests requests() {
     return trackedRequests == null ? Requests.NONE : trackedRequests;
   }
@@ -346,11 +366,11 @@ public record ClusterSnapshot(
     if (trackedRequests != null) {
       return trackedRequests.confirmedState();
     }
-    return switch (rule) {
-      case PN -> PnOperations.of(operations.acknowledged());
+    return switch (rule.type()) {
+      case PN, CART -> PnOperations.of(operations.acknowledged());
       case VERSIONED ->
           inOrder(node -> !node.isExternal()).stream()
-              .map(NodeSnapshot::state)
+              .map(node -> node.state().asCounter())
               .max(Comparator.comparing(CounterState::version))
               .orElse(new VersionedCounter(0, 0));
     };

@@ -1,6 +1,5 @@
 package hearsay.journal.snapshot;
 
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Link;
@@ -21,7 +20,7 @@ public record ExternalPeers(ClusterSnapshot snapshot) {
   private List<NodeSnapshot> known() {
     return snapshot.nodes().values().stream()
         .filter(node -> node.isExternal() && node.hasKnownValue())
-        .filter(node -> snapshot.rule() == Rule.PN || node.reported() == null)
+        .filter(node -> snapshot.rule().type().hasHistory() || node.reported() == null)
         .sorted(Comparator.comparing(NodeSnapshot::name, NodeNames.ORDER))
         .toList();
   }

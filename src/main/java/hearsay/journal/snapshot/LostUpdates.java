@@ -138,7 +138,9 @@ public final class LostUpdates {
           Message.State _,
           Message.Prune _,
           Message.Graft _,
-          Message.Quorum _ ->
+          Message.Quorum _,
+          Message.CartPull _,
+          Message.CartPush _ ->
           null;
     };
   }

@@ -2,8 +2,10 @@ package hearsay.journal.snapshot;
 
 import hearsay.base.text.Detail;
 import hearsay.base.text.Language;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.protocol.Message;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +17,14 @@ final class NodeActivityText {
 
   private NodeActivityText() {}
 
-  static Detail clicked(int amount) {
-    var sign = amount >= 0 ? "+" : "−";
-    int size = Math.abs(amount);
-    return Detail.of("card.clicked", sign + (size == 1 ? "" : size));
+  static Detail clicked(Operation operation) {
+    return Detail.of(
+        "card.clicked",
+        switch (operation) {
+          case Operation.Increment(long amount) -> amount == 1 ? "+" : "+" + amount;
+          case Operation.Decrement(long amount) -> amount == 1 ? "−" : "−" + amount;
+          case Operation.OnCart edit -> CartNames.label(edit);
+        });
   }
 
   static Detail counted(Tally tally) {

@@ -2,7 +2,7 @@ package hearsay.journal.snapshot;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.protocol.PeerAddress;
@@ -17,13 +17,14 @@ final class NodeDraft {
   private final @Nullable PeerAddress address;
   ActorId actor;
   NodeSnapshot.Lifecycle lifecycle;
-  CounterState state;
+  ReplicaState state;
   @Nullable StateDigest reported;
   long lastRoundAtNanos;
   long nextRoundAtNanos;
   PMap<String, PeerState> peers;
   Tally lost;
   @Nullable Long writtenNanos;
+  @Nullable Long clockOffset;
   private Detail activity;
   private long activityAtNanos;
   private PVector<LogRecord> logTail;
@@ -43,6 +44,7 @@ final class NodeDraft {
     lost = old.lost();
     logTail = old.logTail();
     writtenNanos = old.writtenNanos();
+    clockOffset = old.clockOffset();
   }
 
   /// Sets the description of the node's latest event. A failed node instead keeps its error message
@@ -74,7 +76,8 @@ final class NodeDraft {
         peers,
         lost,
         logTail,
-        writtenNanos);
+        writtenNanos,
+        clockOffset);
   }
 
   /// Marks an external node as silent or active, without changing its activity timestamp.

@@ -1,9 +1,11 @@
 package hearsay.journal.snapshot;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.BuggyState;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.PeerState;
@@ -65,8 +67,10 @@ final class NodeFold {
     // With early acknowledgement the log lags behind, so keep the initial state as record 0.
     var begun =
         environment.bug() == InjectedBug.EARLY_ACK && event.state().version().signum() > 0
-            ? TreePVector.singleton(new LogRecord(0, event.actor(), event.state(), atNanos))
+            ? TreePVector.singleton(
+                new LogRecord(0, event.actor(), event.state().asCounterUnfinished(), atNanos))
             : TreePVector.<LogRecord>empty();
+    var before = nodes.get(event.node());
     nodes.put(
         event.node(),
         new NodeSnapshot(
@@ -83,7 +87,8 @@ final class NodeFold {
             HashTreePMap.empty(),
             lost,
             begun,
-            event.writtenNanos()));
+            event.writtenNanos(),
+            before == null ? null : before.clockOffset()));
   }
 
   private Detail startActivity(JournalEvent.NodeStarted event, boolean isAmnesiac) {
@@ -153,11 +158,17 @@ final class NodeFold {
         });
   }
 
+  void clockChanged(JournalEvent.ClockChanged event) {
+    update(
+        event.node(),
+        draft -> draft.clockOffset = event.offsetMillis() == 0 ? null : event.offsetMillis());
+  }
+
   void removed(String node) {
     nodes.remove(node);
   }
 
-  void changed(String node, CounterState state) {
+  void changed(String node, ReplicaState state) {
     update(node, draft -> draft.state = state);
   }
 
@@ -186,7 +197,7 @@ final class NodeFold {
     update(node, draft -> draft.setActivity(what, atNanos));
   }
 
-  void changed(String node, CounterState state, Detail what, long atNanos) {
+  void changed(String node, ReplicaState state, Detail what, long atNanos) {
     update(
         node,
         draft -> {
@@ -263,7 +274,7 @@ final class NodeFold {
             case Message.Delta delta -> merge(draft, delta.entries());
             case Message.State state -> merge(draft, state.entries());
             case Message.Quorum quorum -> merge(draft, quorum.entries());
-            case Message.Prune _, Message.Graft _ -> {}
+            case Message.Prune _, Message.Graft _, Message.CartPull _, Message.CartPush _ -> {}
           }
         });
   }
@@ -276,12 +287,12 @@ final class NodeFold {
         before != null
             && (summary.version().compareTo(before.version()) < 0
                 || !summary.actor().equals(before.actor()));
-    if (isNew && node.state instanceof PnCounter) {
+    if (isNew && isInferredFromEntries(node)) {
       node.state = PnCounter.empty();
     }
     node.reported = summary;
     // A fingerprint that matches a local node reveals the full state.
-    if (node.state instanceof PnCounter && !node.state.hash().equals(summary.hash())) {
+    if (isInferredFromEntries(node) && !node.state.hash().equals(summary.hash())) {
       localNodes().stream()
           .filter(own -> own.state().hash().equals(summary.hash()))
           .findAny()
@@ -300,14 +311,21 @@ final class NodeFold {
   }
 
   /// Whether the local nodes together have every operation in the given state.
-  boolean covers(CounterState state) {
+  boolean covers(ReplicaState state) {
     return PnOperations.join(localNodes()).covers(PnOperations.of(state));
   }
 
   private static void merge(NodeDraft node, PnCounter entries) {
-    if (node.state instanceof PnCounter known) {
-      node.state = known.merge(entries);
+    if (isInferredFromEntries(node)) {
+      node.state = node.state.history().merge(entries);
     }
+  }
+
+  private static boolean isInferredFromEntries(NodeDraft node) {
+    return switch (node.state) {
+      case PnCounter _ -> true;
+      case VersionedCounter _, CartState _ -> false;
+    };
   }
 
   private void update(String node, Consumer<NodeDraft> change) {

@@ -2,8 +2,10 @@ package hearsay.journal.snapshot;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.BuggyState;
@@ -27,12 +29,13 @@ import org.pcollections.PVector;
 /// @param lost operations that this node acknowledged but that no state, log or message contains
 /// @param logTail the last [#MAX_LOG_TAIL] log records since the node started, oldest first
 /// @param writtenNanos the state's timestamp under the last-writer-wins bug, if known
+/// @param clockOffset null unless the node's clock is wrong; see [#clockOffsetMillis]
 public record NodeSnapshot(
     String name,
     @Nullable PeerAddress address,
     ActorId actor,
     Lifecycle lifecycle,
-    CounterState state,
+    ReplicaState state,
     @Nullable StateDigest reported,
     Detail activity,
     long activityAtNanos,
@@ -41,7 +44,8 @@ public record NodeSnapshot(
     PMap<String, PeerState> peers,
     Tally lost,
     PVector<LogRecord> logTail,
-    @Nullable Long writtenNanos) {
+    @Nullable Long writtenNanos,
+    @Nullable Long clockOffset) {
   public static final int MAX_LOG_TAIL = 8;
 
   public enum Lifecycle {
@@ -52,6 +56,11 @@ public record NodeSnapshot(
     FOREIGN,
     /// The node is known only from an imported trace.
     TRACED
+  }
+
+  /// Returns how far the node's clock is ahead of cluster time. A slow clock has a negative offset.
+  public long clockOffsetMillis() {
+    return clockOffset == null ? 0 : clockOffset;
   }
 
   public boolean isRunning() {
@@ -122,10 +131,16 @@ public record NodeSnapshot(
   }
 
   /// Returns the counter value to display. An external node's value comes from its last digest,
-  /// unless the PN-counter entries that the node has sent are newer.
+  /// unless the PN-counter entries that the node has sent are newer. A cart has no such value and
+  /// reports its version.
   public BigInteger shownValue() {
     var digest = bestDigest();
-    return digest == null ? state.value() : digest.value();
+    return digest != null
+        ? digest.value()
+        : switch (state) {
+          case CounterState counter -> counter.value();
+          case CartState cart -> cart.version();
+        };
   }
 
   /// Returns the version to display, which is taken from the same source as [#shownValue].

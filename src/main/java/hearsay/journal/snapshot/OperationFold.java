@@ -1,14 +1,16 @@
 package hearsay.journal.snapshot;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.Acknowledgement;
+import hearsay.journal.event.CartLedger;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Lineage;
 import hearsay.journal.event.Link;
@@ -20,6 +22,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The part of [ClusterFold] that updates the [OperationLedger].
@@ -66,6 +69,7 @@ final class OperationFold {
           ledger = ledger.acknowledging(event.actor(), PnOperations.minus(own, known));
         }
       }
+      case CartState _ -> {} // a cart starts empty or in a fork, and has no log
       case VersionedCounter state -> {
         var lineages = ledger.lineages();
         var unseen = lineages.unreported(event.node(), state);
@@ -92,11 +96,17 @@ final class OperationFold {
   }
 
   /// Treats the first node's initial state as acknowledged, unless the cluster is a fork.
-  void acknowledgeInitialState(CounterState state) {
-    if (state instanceof PnCounter past
-        && !ledger.isSettling()
-        && ledger().acknowledged().isEmpty()) {
-      past.forEach((actor, tally) -> ledger = ledger.acknowledging(actor, tally));
+  void acknowledgeInitialState(ReplicaState state) {
+    if (!ledger.isSettling() && ledger().acknowledged().isEmpty()) {
+      state.history().forEach((actor, tally) -> ledger = ledger.acknowledging(actor, tally));
+    }
+  }
+
+  /// Changes the cart's ledger. Does nothing for a counter.
+  void updateCart(UnaryOperator<CartLedger> change) {
+    var cart = ledger.cart();
+    if (cart != null) {
+      ledger = ledger.withCart(change.apply(cart));
     }
   }
 
@@ -129,9 +139,9 @@ final class OperationFold {
     var total = Tally.ZERO;
     int firstNumber = ledger.lineages().next();
     switch (event.after()) {
-      case PnCounter after -> {
-        before = PnOperations.of(event.before()).tally(actor);
-        total = after.tally(actor);
+      case PnCounter _, CartState _ -> {
+        before = event.before().history().tally(actor);
+        total = event.after().history().tally(actor);
       }
       case VersionedCounter after -> {
         var lineages = ledger.lineages();
@@ -151,7 +161,7 @@ final class OperationFold {
   /// Whether `state` lacks some of the replica's acknowledged operations and no peer can restore
   /// them. This happens when a node restarts from an outdated log, and its new operations produce
   /// totals that it had already reached before.
-  boolean isHidden(ActorId actor, CounterState state, NodeFold nodes) {
+  boolean isHidden(ActorId actor, ReplicaState state, NodeFold nodes) {
     var own = PnOperations.of(state).tally(actor);
     var known = ledger.acknowledged().getOrDefault(actor, Tally.ZERO);
     return !own.covers(PnOperations.plus(known, counted.getOrDefault(actor, Tally.ZERO)))
@@ -164,13 +174,10 @@ final class OperationFold {
     long decrementsLeft = event.decrements();
     for (var each = requests().listIterator(); each.hasNext(); ) {
       var request = each.next();
-      long left = request.amount() > 0 ? incrementsLeft : decrementsLeft;
-      if (request.applied() == null
-          && request.node().equals(event.node())
-          && Math.abs((long) request.amount()) <= left) {
+      if (request.isPendingAmong(event.node(), incrementsLeft, decrementsLeft)) {
         each.set(request.withApplied(application));
-        incrementsLeft -= Math.max(request.amount(), 0);
-        decrementsLeft += Math.min(request.amount(), 0);
+        incrementsLeft -= request.operation().tally().increments();
+        decrementsLeft -= request.operation().tally().decrements();
       }
     }
   }
@@ -215,7 +222,7 @@ final class OperationFold {
   }
 
   OperationSet causalPast(String node, Rule rule) {
-    return rule == Rule.VERSIONED ? ledger.lineages().causalPastOf(node) : OperationSet.EMPTY;
+    return rule.type().hasHistory() ? OperationSet.EMPTY : ledger.lineages().causalPastOf(node);
   }
 
   /// Updates the lineage and causal past of a versioned counter that received a message.

@@ -1,8 +1,8 @@
 package hearsay.journal.snapshot;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.JournalEvent;
@@ -11,13 +11,14 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Helpers that add, subtract and compare the operation counts in PN-counter states.
+/// Helpers that add, subtract and compare the operation counts in PN-counters and in the histories
+/// of carts.
 public final class PnOperations {
   private PnOperations() {}
 
-  /// Returns `state` if it is a PN-counter, or an empty PN-counter otherwise.
-  public static PnCounter of(CounterState state) {
-    return state instanceof PnCounter pn ? pn : PnCounter.empty();
+  /// Returns [ReplicaState#history], which is empty for a versioned counter.
+  public static PnCounter of(ReplicaState state) {
+    return state.history();
   }
 
   public static PnCounter of(Map<ActorId, Tally> operations) {
@@ -41,6 +42,8 @@ public final class PnOperations {
       case Message.State state -> state.entries();
       case Message.Request request -> request.entries();
       case Message.Quorum quorum -> quorum.entries();
+      case Message.CartPull(var state) -> state.history();
+      case Message.CartPush(var state) -> state.history();
       case Message.Pull _,
           Message.Push _,
           Message.Digest _,

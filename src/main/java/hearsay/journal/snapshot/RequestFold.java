@@ -78,7 +78,7 @@ final class RequestFold {
       case JournalEvent.OperationsApplied applied when !consistency.waitsForWrites() -> {
         current = current.minus(applied.node());
         lastWrites = lastWrites.minus(applied.node());
-        confirm(nodes.get(applied.node()), applied.after());
+        confirm(nodes.get(applied.node()), applied.after().asCounterUnfinished());
       }
       case JournalEvent.NodeRemoved(var node) -> {
         current = current.minus(node);
@@ -150,9 +150,7 @@ final class RequestFold {
           PnOperations.of(confirmedState)
               .merge(PnOperations.of(Map.of(writer, counter.tally(writer))));
       case VersionedCounter counter ->
-          confirmedState instanceof VersionedCounter known && !known.adopts(counter)
-              ? known
-              : counter;
+          counter.version().compareTo(confirmedState.version()) > 0 ? counter : confirmedState;
     };
   }
 }

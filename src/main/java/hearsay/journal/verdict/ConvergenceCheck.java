@@ -1,6 +1,5 @@
 package hearsay.journal.verdict;
 
-import hearsay.engine.crdt.Rule;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.util.Collections;
@@ -26,9 +25,14 @@ final class ConvergenceCheck {
     if (running.isEmpty()) {
       return new Verdict.NoneRunning();
     }
-    if (snapshot.rule() == Rule.VERSIONED) {
-      return new VersionedConvergenceCheck(snapshot, running).check();
-    }
+    return switch (snapshot.rule().type()) {
+      case PN -> checkPn(snapshot, running);
+      case VERSIONED -> new VersionedConvergenceCheck(snapshot, running).check();
+      case CART -> CartConvergenceCheck.check(snapshot, running);
+    };
+  }
+
+  private static Verdict checkPn(ClusterSnapshot snapshot, List<NodeSnapshot> running) {
     var withoutBug = new PnConvergenceCheck(snapshot, running).check();
     return switch (snapshot.environment().bug()) {
       case NONE, AMNESIA -> withoutBug;
@@ -39,7 +43,8 @@ final class ConvergenceCheck {
 
   private static Verdict withFailedNodes(Verdict verdict, List<String> failed) {
     return switch (verdict) {
-      case Verdict.Converged _ -> new Verdict.StoppedByError(failed, Map.of(), Map.of());
+      case Verdict.Converged _, Verdict.CartConverged _, Verdict.CartLostWithCrash _ ->
+          new Verdict.StoppedByError(failed, Map.of(), Map.of());
       case Verdict.HeldOnlyByCrashed(var held, var lost)
           when !Collections.disjoint(held.keySet(), failed) ->
           new Verdict.StoppedByError(failed, held, lost);

@@ -1,8 +1,9 @@
 package hearsay.journal.verdict;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.crdt.Update;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// @param disagreements external nodes that disagree; empty until the local nodes agree
 public record Explanation(List<Missing> missing, List<Disagreement> disagreements) {
   private static final Texts TEXTS = Texts.of(Explanation.class);
+
+  private static final int MAX_NAMED_UPDATES = 3;
 
   public Explanation {
     missing = List.copyOf(missing);
@@ -49,6 +52,8 @@ public record Explanation(List<Missing> missing, List<Disagreement> disagreement
   /// Operations from one origin that some nodes are missing.
   ///
   /// @param origin the node that acknowledged the operations
+  /// @param updates a cart's missing updates, as far as the journal still names them; empty for a
+  ///   counter
   /// @param sinceNanos cluster time of the first acknowledgement, or null if unknown
   /// @param lastReceivedNanos cluster time of the last message from a node that has any of the
   ///   operations, or null if there was none
@@ -56,13 +61,27 @@ public record Explanation(List<Missing> missing, List<Disagreement> disagreement
       List<String> nodes,
       String origin,
       Tally operations,
+      List<Update> updates,
       @Nullable Long sinceNanos,
       @Nullable Long lastReceivedNanos) {
     public Missing {
       nodes = List.copyOf(nodes);
+      updates = List.copyOf(updates);
     }
 
     public String text() {
+      if (!updates.isEmpty()) {
+        return Texts.of(Explanation.class, "cart")
+            .get(
+                updates.size() == operations.increments() && updates.size() <= MAX_NAMED_UPDATES
+                    ? "unseen"
+                    : "unseen.many",
+                NodeNames.list(nodes),
+                nodes.size(),
+                NodeNames.printable(origin),
+                CartNames.operations(updates),
+                operations.increments());
+      }
       return TEXTS.get(
           "lacks",
           NodeNames.list(nodes),
@@ -152,6 +171,6 @@ public record Explanation(List<Missing> missing, List<Disagreement> disagreement
   /// Whether the external node has reported its whole state, rather than only PN-counter deltas.
   private static boolean hasReportedState(NodeSnapshot node) {
     return node.reported() != null
-        || (node.state().rule() == Rule.VERSIONED && node.hasKnownValue());
+        || (!node.state().rule().type().hasHistory() && node.hasKnownValue());
   }
 }

@@ -46,7 +46,7 @@ record InjectedBugConvergenceCheck(
           withoutBug;
       case Verdict.Converged _, Verdict.LostWithCrash _, Verdict.LostToAmnesia _ ->
           new Verdict.AgreeButWrong(
-              running.getFirst().state().value(),
+              running.getFirst().state().asCounter().value(),
               snapshot.operations().value(),
               PnOperations.byNode(PnOperations.lost(snapshot)));
       case Verdict other -> other;
@@ -125,6 +125,6 @@ record InjectedBugConvergenceCheck(
   }
 
   private List<BigInteger> sortedValues() {
-    return running.stream().map(node -> node.state().value()).sorted().toList();
+    return running.stream().map(node -> node.state().asCounter().value()).sorted().toList();
   }
 }

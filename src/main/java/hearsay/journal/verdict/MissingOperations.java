@@ -1,7 +1,7 @@
 package hearsay.journal.verdict;
 
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.crdt.Update;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -21,7 +21,7 @@ final class MissingOperations {
   private final ClusterSnapshot snapshot;
   private final Holdings holdings;
 
-  /// The operations that each node has, independent of the counter type.
+  /// The operations that each node has, independent of the data type.
   interface Holdings {
     /// Returns a grouping key. Nodes with equal keys are missing the same operations.
     Object held(NodeSnapshot node);
@@ -31,6 +31,11 @@ final class MissingOperations {
 
     /// Returns the node's missing operations, keyed by the node that acknowledged them.
     Map<String, Tally> missing(NodeSnapshot node);
+
+    /// Returns the cart updates from `origin` that the node is missing.
+    default List<Update> updates(NodeSnapshot node, String origin) {
+      return List.of();
+    }
 
     /// Returns the cluster time at which the first missing operation was acknowledged, if known.
     @Nullable Long since(NodeSnapshot node, String origin);
@@ -51,7 +56,7 @@ final class MissingOperations {
   private MissingOperations(ClusterSnapshot snapshot, Scope scope) {
     this.snapshot = snapshot;
     this.holdings =
-        snapshot.rule() == Rule.PN
+        snapshot.rule().type().hasHistory()
             ? new PnHoldings(snapshot, scope)
             : new VersionedHoldings(snapshot, scope);
   }
@@ -99,7 +104,13 @@ final class MissingOperations {
                   results.add(
                       results.size() < MAX_DETAILED
                           ? withTimestamps(nodes, origin, tally)
-                          : new Explanation.Missing(names(nodes), origin, tally, null, null)));
+                          : new Explanation.Missing(
+                              names(nodes),
+                              origin,
+                              tally,
+                              holdings.updates(nodes.getFirst(), origin),
+                              null,
+                              null)));
     }
   }
 
@@ -108,6 +119,7 @@ final class MissingOperations {
         names(nodes),
         origin,
         tally,
+        holdings.updates(nodes.getFirst(), origin),
         holdings.since(nodes.getFirst(), origin),
         lastReceived(nodes, origin));
   }

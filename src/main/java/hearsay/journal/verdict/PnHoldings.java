@@ -3,8 +3,10 @@ package hearsay.journal.verdict;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.crdt.Update;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Acknowledgement;
+import hearsay.journal.event.CartLedger;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
@@ -25,6 +27,7 @@ final class PnHoldings implements MissingOperations.Holdings {
 
   private final PnCounter wanted;
   private final List<Acknowledgement> recent;
+  private final CartLedger cart;
 
   PnHoldings(ClusterSnapshot snapshot, MissingOperations.Scope scope) {
     var operations = snapshot.operations();
@@ -35,6 +38,7 @@ final class PnHoldings implements MissingOperations.Holdings {
             ? withoutOvercounts(total, snapshot)
             : PnOperations.of(operations.acknowledged());
     this.recent = operations.recent();
+    this.cart = snapshot.cartLedger();
   }
 
   /// Limits each total to the acknowledged count. The merge-by-addition bug can inflate the totals.
@@ -61,6 +65,13 @@ final class PnHoldings implements MissingOperations.Holdings {
   @Override
   public Map<String, Tally> missing(NodeSnapshot node) {
     return PnOperations.byNode(PnOperations.missing(held(node), wanted));
+  }
+
+  @Override
+  public List<Update> updates(NodeSnapshot node, String origin) {
+    return cart.between(held(node), wanted).stream()
+        .filter(update -> update.replica().name().equals(origin))
+        .toList();
   }
 
   private List<ActorId> missingActors(NodeSnapshot node, String origin) {

@@ -1,6 +1,8 @@
 package hearsay.journal.verdict;
 
+import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.crdt.Update;
 import hearsay.engine.node.ActorLimit;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
@@ -9,9 +11,10 @@ import java.math.BigInteger;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
-/// The result of the convergence check. Only [Converged] means success. The check covers only
+/// The result of the convergence check. Only [#isConverged] means success. The check covers only
 /// running local nodes, because the state of an external node is uncertain.
 ///
 /// Maps of lost operations are keyed by the node that acknowledged the operations. A `failed` list
@@ -147,6 +150,45 @@ public sealed interface Verdict {
 
   /// The verdict for an imported trace, which is not checked because its correct result is unknown.
   record NotChecked() implements Verdict {}
+
+  /// A verdict on carts whose running nodes have all seen the same updates.
+  sealed interface OfCart extends Verdict {}
+
+  /// The verdict when all running nodes show the expected cart of all acknowledged updates.
+  record CartConverged(int nodes, Set<Item> items) implements OfCart {
+    public CartConverged {
+      items = Item.setOf(items);
+    }
+  }
+
+  /// The verdict when the nodes agree on a cart other than the expected one.
+  ///
+  /// @param lost expected items that the cart lacks
+  /// @param cameBack items in the cart that were removed
+  record CartAnomaly(Set<Item> items, Set<Item> lost, Set<Item> cameBack) implements OfCart {
+    public CartAnomaly {
+      items = Item.setOf(items);
+      lost = Item.setOf(lost);
+      cameBack = Item.setOf(cameBack);
+    }
+  }
+
+  /// The verdict when the nodes agree on the expected cart of the updates that they have seen, but
+  /// other `updates` were lost because their node crashed or was removed.
+  record CartLostWithCrash(Set<Item> items, List<Update> updates) implements OfCart {
+    public CartLostWithCrash {
+      items = Item.setOf(items);
+      updates = List.copyOf(updates);
+    }
+  }
+
+  /// The verdict when the same updates have led to different states, which no correct rule allows.
+  record CartDiverged() implements OfCart {}
+
+  /// Whether all running nodes agree on the correct result of all acknowledged operations.
+  default boolean isConverged() {
+    return this instanceof Converged || this instanceof CartConverged;
+  }
 
   static Verdict of(ClusterSnapshot snapshot) {
     return ConvergenceCheck.check(snapshot);

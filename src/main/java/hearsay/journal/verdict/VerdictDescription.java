@@ -3,9 +3,12 @@ package hearsay.journal.verdict;
 import static hearsay.journal.event.NodeNames.number;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Tally;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import java.util.Map;
+import java.util.Set;
 
 /// Localized descriptions of verdicts.
 final class VerdictDescription {
@@ -52,7 +55,42 @@ final class VerdictDescription {
               ? TEXTS.get("nobody")
               : TEXTS.get("nobody.stopped", NodeNames.list(failed));
       case Verdict.NotChecked _ -> TEXTS.get("traced");
+      case Verdict.OfCart cart -> ofCart(cart);
     };
+  }
+
+  private static String ofCart(Verdict.OfCart verdict) {
+    var texts = Texts.of(VerdictDescription.class, "cart");
+    return switch (verdict) {
+      case Verdict.CartConverged(_, var items) ->
+          items.isEmpty()
+              ? texts.get("converged.empty")
+              : texts.get("converged", CartNames.items(items));
+      case Verdict.CartAnomaly(_, var lost, var back) ->
+          texts.get(
+              back.isEmpty() ? "lost" : lost.isEmpty() ? "back" : "both",
+              CartNames.items(lost),
+              grammaticalNumber(lost),
+              CartNames.items(back),
+              grammaticalNumber(back));
+      case Verdict.CartLostWithCrash(_, var updates) ->
+          TEXTS.get(
+              "lost",
+              NodeNames.joinTruncated(
+                  updates.stream()
+                      .map(
+                          update ->
+                              NodeNames.printable(update.replica().name())
+                                  + ": "
+                                  + CartNames.operation(update.operation()))
+                      .toList()));
+      case Verdict.CartDiverged _ -> texts.get("diverged");
+    };
+  }
+
+  /// Returns 1 if the items take a verb in the singular, and 2 otherwise.
+  private static int grammaticalNumber(Set<Item> items) {
+    return items.size() > 1 || items.contains(Item.EGGS) ? 2 : 1;
   }
 
   private static String alsoLost(String text, Map<String, Tally> lost) {

@@ -120,8 +120,7 @@ public record Lesson(
 
   /// The lesson's initial cluster. `hopNanos` is the message delay used when the lesson is taught,
   /// from 0 to 5 s of real time.
-  public record Setup(
-      Rule rule, int nodes, Topology topology, boolean isLogged, long hopNanos) {}
+  public record Setup(Rule rule, int nodes, Topology topology, boolean isLogged, long hopNanos) {}
 
   /// A condition that must hold at the end of the lesson.
   public record Claim(String id, LocalizedText text, Expression condition) {}

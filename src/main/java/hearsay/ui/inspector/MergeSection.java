@@ -1,7 +1,9 @@
 package hearsay.ui.inspector;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
@@ -38,6 +40,7 @@ final class MergeSection {
           adoption(one.name(), mine, other.name(), theirs);
       case PnCounter _, VersionedCounter _ ->
           Section.of(title(one.name(), other.name()), Row.text(TEXTS.get("compare.rules")));
+      case CartState _ -> throw Unfinished.cart();
     };
   }
 

@@ -1,5 +1,6 @@
 package hearsay.ui.inspector;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Texts;
 import hearsay.engine.protocol.FrameFieldMap;
 import hearsay.engine.protocol.MessageKind;
@@ -297,6 +298,7 @@ record MessageInspection(
       case PRUNE, GRAFT, WRITE_ACK, READ -> TEXTS.get("effect.noted");
       case PULL, PUSH, REQUEST, DELTA, STATE, WRITE, READ_REPLY, READ_REPAIR ->
           TEXTS.get("effect.knew");
+      case CART_PULL, CART_PUSH -> throw Unfinished.cart();
     };
   }
 }

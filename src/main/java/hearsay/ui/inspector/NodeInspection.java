@@ -1,6 +1,8 @@
 package hearsay.ui.inspector;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
@@ -110,6 +112,7 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
               Row.labelled(TEXTS.get("state.counter"), withPrevious(state, CounterState::value)),
               Row.labelled(TEXTS.get("state.version"), withPrevious(state, CounterState::version)),
               Row.text(TEXTS.get("state.rule")));
+      case CartState _ -> throw Unfinished.cart();
     };
   }
 
@@ -122,7 +125,7 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
         : TEXTS.get(
             "state.was",
             now,
-            InspectorFormat.number(number.apply(change.before())),
+            InspectorFormat.number(number.apply(change.before().asCounterUnfinished())),
             change.cause(context.snapshot()));
   }
 

@@ -1,5 +1,6 @@
 package hearsay.ui.inspector;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
@@ -46,6 +47,7 @@ record PayloadSection(
       case Message.Quorum quorum -> carried.entries(quorum.entries());
       case Message.Prune(var actors) -> carried.actors(actors);
       case Message.Graft(var actors) -> carried.actors(actors);
+      case Message.CartPull _, Message.CartPush _ -> throw Unfinished.cart();
     };
   }
 

@@ -1,7 +1,7 @@
 package hearsay.ui.inspector;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A change of a node's state. `from` is the node whose message caused the change, or null if the
 /// change was local.
-record StateChange(CounterState before, CounterState after, @Nullable String from) {
+record StateChange(ReplicaState before, ReplicaState after, @Nullable String from) {
   private static final Texts TEXTS = Texts.of(StateChange.class);
 
   String cause(ClusterSnapshot names) {

@@ -1,8 +1,8 @@
 package hearsay.ui.inspector;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.NodeNames;
@@ -95,7 +95,7 @@ final class TwinSection {
 
   /// Returns the operations in `other` that `one` is missing. Counter entries are matched by node
   /// name, because replica IDs differ between the two compared clusters.
-  private static Tally missing(CounterState one, CounterState other) {
+  private static Tally missing(ReplicaState one, ReplicaState other) {
     if (!(one instanceof PnCounter mine && other instanceof PnCounter theirs)) {
       return Tally.ZERO; // a versioned counter has no per-node entries
     }

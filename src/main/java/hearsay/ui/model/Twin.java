@@ -297,7 +297,13 @@ public final class Twin implements Comparison, AutoCloseable {
     for (NodeSnapshot node : here.nodes().values()) {
       there
           .node(node.name())
-          .filter(other -> !other.state().value().equals(node.state().value()))
+          .filter(
+              other ->
+                  !other
+                      .state()
+                      .asCounterUnfinished()
+                      .value()
+                      .equals(node.state().asCounterUnfinished().value()))
           .ifPresent(other -> differing.add(other.name()));
     }
     return differing;

@@ -2,7 +2,7 @@ package hearsay.ui.timeline;
 
 import hearsay.base.text.Printable;
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
@@ -134,8 +134,12 @@ record EventQuery(List<Predicate<ListedEvent>> terms, boolean hasKind) {
           case FROM -> listed -> isAny(value, ends(listed.event(), true), listed);
           case TO -> listed -> isAny(value, ends(listed.event(), false), listed);
           case KIND -> kind(value);
-          case VALUE -> compared(sign, value, event -> state(event).map(CounterState::value));
-          case VERSION -> compared(sign, value, event -> state(event).map(CounterState::version));
+          case VALUE ->
+              compared(
+                  sign,
+                  value,
+                  event -> state(event).map(state -> state.asCounterUnfinished().value()));
+          case VERSION -> compared(sign, value, event -> state(event).map(ReplicaState::version));
           case BYTES -> compared(sign, value, EventQuery::bytes);
         };
     return sign.equals("!=") ? condition.negate() : condition;
@@ -199,7 +203,7 @@ record EventQuery(List<Predicate<ListedEvent>> terms, boolean hasKind) {
     }
   }
 
-  private static Optional<CounterState> state(JournalEvent event) {
+  private static Optional<ReplicaState> state(JournalEvent event) {
     return switch (event) {
       case JournalEvent.OperationsApplied applied -> Optional.of(applied.after());
       case JournalEvent.FrameDelivered delivered -> Optional.ofNullable(delivered.after());

@@ -109,7 +109,7 @@ public final class Tour {
         record(viewModel);
       }
     }
-    if (rules.size() == Rule.values().length) {
+    if (rules.size() == Rule.COUNTERS.size()) {
       new DurabilityChapter(driver).play();
       new HistoryChapter(driver).play();
       new TwinChapter(driver, viewModel).play();

@@ -222,7 +222,10 @@ final class TourDriver {
 
   /// Returns a node's counter value, or -1 if the node does not exist.
   static long value(ClusterSnapshot snapshot, String node) {
-    return snapshot.node(node).map(at -> at.state().value().longValueExact()).orElse(-1L);
+    return snapshot
+        .node(node)
+        .map(at -> at.state().asCounterUnfinished().value().longValueExact())
+        .orElse(-1L);
   }
 
   static boolean isSameVersion(ClusterSnapshot snapshot) {
@@ -249,7 +252,7 @@ final class TourDriver {
   private static String values(ClusterSnapshot snapshot) {
     return snapshot.nodes().values().stream()
         .sorted(Comparator.comparing(NodeSnapshot::name, NodeNames.ORDER))
-        .map(node -> node.state().value().toString())
+        .map(node -> node.state().asCounterUnfinished().value().toString())
         .collect(Collectors.joining(" "));
   }
 

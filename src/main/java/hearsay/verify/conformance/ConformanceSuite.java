@@ -1,5 +1,6 @@
 package hearsay.verify.conformance;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.http.HttpCaller;
@@ -53,7 +54,7 @@ public final class ConformanceSuite {
             DiscoveryCases.common(),
             RestartCases.common());
     var own =
-        switch (rule) {
+        switch (rule.type()) {
           case PN ->
               Stream.of(
                   PnFrameCases.all(),
@@ -65,6 +66,7 @@ public final class ConformanceSuite {
                   DiscoveryCases.pn(),
                   RestartCases.pn());
           case VERSIONED -> Stream.of(VersionedCases.all());
+          case CART -> throw Unfinished.cart();
         };
     return Stream.concat(common, own)
         .flatMap(List::stream)

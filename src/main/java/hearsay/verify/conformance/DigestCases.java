@@ -25,7 +25,10 @@ final class DigestCases {
             Requirement.DIGEST_DIFFERS,
             context -> context.pn().synchronize(PnCounter.empty())),
         new Case(
-            DIGESTS, "missed-updates", Requirement.DIGEST_DIFFERS, DigestCases::fetchesMissingEntries),
+            DIGESTS,
+            "missed-updates",
+            Requirement.DIGEST_DIFFERS,
+            DigestCases::fetchesMissingEntries),
         new Case(
             DIGESTS,
             "summary-value",
@@ -38,8 +41,13 @@ final class DigestCases {
             context -> expectReported(context, PnCounter::version, StateDigest::version)),
         new Case(DIGESTS, "negative-value", Requirement.SUMMARY, DigestCases::reportsNegativeValue),
         new Case(DIGESTS, "digest-ack", Requirement.DIGEST_MATCHES, DigestCases::acknowledges),
-        new Case(DIGESTS, "own-fingerprint", Requirement.SUMMARY, DigestCases::repliesWithOwnFingerprint),
-        new Case(DIGESTS, "same-replica-id", Requirement.SAME_REPLICA_ID, DigestCases::keepsItsActor));
+        new Case(
+            DIGESTS,
+            "own-fingerprint",
+            Requirement.SUMMARY,
+            DigestCases::repliesWithOwnFingerprint),
+        new Case(
+            DIGESTS, "same-replica-id", Requirement.SAME_REPLICA_ID, DigestCases::keepsItsActor));
   }
 
   private static void fetchesMissingEntries(CaseContext context)

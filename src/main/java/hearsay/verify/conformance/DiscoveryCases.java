@@ -36,7 +36,10 @@ final class DiscoveryCases {
         new Case(DISCOVERY, "registers", Requirement.REGISTRATION, DiscoveryCases::awaitListed),
         new Case(DISCOVERY, "heartbeats", Requirement.REGISTRATION, DiscoveryCases::staysOnTheList),
         new Case(
-            DISCOVERY, "contacts-listed-peer", Requirement.GOSSIP, DiscoveryCases::contactsListedPeer),
+            DISCOVERY,
+            "contacts-listed-peer",
+            Requirement.GOSSIP,
+            DiscoveryCases::contactsListedPeer),
         new Case(
             DISCOVERY,
             "unreachable-listed-peers",

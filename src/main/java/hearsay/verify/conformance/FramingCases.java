@@ -2,8 +2,8 @@ package hearsay.verify.conformance;
 
 import static hearsay.verify.conformance.Topic.FRAMING;
 
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Codec;
 import hearsay.engine.protocol.Frame;
@@ -22,8 +22,10 @@ final class FramingCases {
 
   static List<Case> all() {
     return List.of(
-        new Case(FRAMING, "applies-update", Requirement.STREAM, CaseContext::expectNewUpdateApplied),
-        new Case(FRAMING, "replies-to-sender", Requirement.SENDER, FramingCases::answersToTheAddress),
+        new Case(
+            FRAMING, "applies-update", Requirement.STREAM, CaseContext::expectNewUpdateApplied),
+        new Case(
+            FRAMING, "replies-to-sender", Requirement.SENDER, FramingCases::answersToTheAddress),
         new Case(FRAMING, "two-senders", Requirement.SENDER, FramingCases::tellsSendersApart),
         new Case(
             FRAMING,
@@ -38,7 +40,11 @@ final class FramingCases {
             Requirement.HOSTS,
             context ->
                 acceptsSender(context, new PeerAddress("::1", context.peer().address().port()))),
-        new Case(FRAMING, "advertised-address", Requirement.SENDER, FramingCases::listensOnSenderAddress),
+        new Case(
+            FRAMING,
+            "advertised-address",
+            Requirement.SENDER,
+            FramingCases::listensOnSenderAddress),
         new Case(
             FRAMING,
             "skips-other-counter",
@@ -50,7 +56,10 @@ final class FramingCases {
             Requirement.CONNECTIONS,
             FramingCases::takesAConnectionForEachFrame),
         new Case(
-            FRAMING, "many-connections", Requirement.CONNECTIONS, FramingCases::readsManyConnections));
+            FRAMING,
+            "many-connections",
+            Requirement.CONNECTIONS,
+            FramingCases::readsManyConnections));
   }
 
   private static void answersToTheAddress(CaseContext context)

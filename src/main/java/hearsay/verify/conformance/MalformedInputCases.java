@@ -64,9 +64,12 @@ final class MalformedInputCases {
             Requirement.BODY_LENGTH,
             context -> new RawFrame().of(context.peer().address(), DELTA, -1)),
         delta("truncated-body", Requirement.BODY_END, (body, a, _) -> body.u8(1).actor(a).u8(1)),
-        delta("trailing-byte", Requirement.BODY_END, (body, a, _) -> body.u8(1).entry(a, 1, 0).u8(0)),
         delta(
-            "count-too-large", Requirement.BODY_END, (body, a, _) -> body.varint(1L << 40).entry(a, 1, 0)),
+            "trailing-byte", Requirement.BODY_END, (body, a, _) -> body.u8(1).entry(a, 1, 0).u8(0)),
+        delta(
+            "count-too-large",
+            Requirement.BODY_END,
+            (body, a, _) -> body.varint(1L << 40).entry(a, 1, 0)),
         delta(
             "overlong-varint",
             Requirement.VARINT,
@@ -76,8 +79,13 @@ final class MalformedInputCases {
             Requirement.VARINT,
             (body, a, _) -> body.u8(1).actor(a).bytes(filled(12, 0x81)).u8(1)),
         delta(
-            "total-too-large", Requirement.TOTALS, (body, a, _) -> body.u8(1).entry(a, Tally.MAX + 1, 0)),
-        delta("zero-totals", Requirement.TOTALS, (body, a, b) -> body.u8(2).entry(a, 1, 0).entry(b, 0, 0)),
+            "total-too-large",
+            Requirement.TOTALS,
+            (body, a, _) -> body.u8(1).entry(a, Tally.MAX + 1, 0)),
+        delta(
+            "zero-totals",
+            Requirement.TOTALS,
+            (body, a, b) -> body.u8(2).entry(a, 1, 0).entry(b, 0, 0)),
         delta(
             "descending-replica-ids",
             Requirement.ORDER,
@@ -101,7 +109,9 @@ final class MalformedInputCases {
   static List<Case> queries() {
     return List.of(
         request(
-            "unknown-flags", Requirement.REQUEST_RANGE, (body, a, _) -> body.u8(4).u8(1).entry(a, 1, 0)),
+            "unknown-flags",
+            Requirement.REQUEST_RANGE,
+            (body, a, _) -> body.u8(4).u8(1).entry(a, 1, 0)),
         request(
             "reversed-bounds",
             Requirement.REQUEST_RANGE,

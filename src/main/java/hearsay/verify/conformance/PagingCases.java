@@ -35,8 +35,10 @@ final class PagingCases {
         page("upper-bound", Requirement.REQUEST_REPLY, OPEN, 2, NONE, 0, 3),
         page("both-bounds", Requirement.REQUEST_REPLY, 0, 3, NONE, 1, 4),
         page("omits-known-entries", Requirement.REQUEST_REPLY, OPEN, OPEN, 3, 3, 5),
-        new Case(PAGING, "unsigned-incarnations", Requirement.ORDER, PagingCases::ordersIncarnations),
-        new Case(PAGING, "outdated-entry", Requirement.REQUEST_REPLY, PagingCases::sendsLargerTotals),
+        new Case(
+            PAGING, "unsigned-incarnations", Requirement.ORDER, PagingCases::ordersIncarnations),
+        new Case(
+            PAGING, "outdated-entry", Requirement.REQUEST_REPLY, PagingCases::sendsLargerTotals),
         new Case(
             PAGING,
             "large-body",
@@ -56,7 +58,8 @@ final class PagingCases {
   /// @param shown how many of the five entries the request already contains
   /// @param from index of the first expected entry
   /// @param to index after the last expected entry
-  private static Case page(String id, Requirement rule, int after, int upTo, int shown, int from, int to) {
+  private static Case page(
+      String id, Requirement rule, int after, int upTo, int shown, int from, int to) {
     return new Case(
         PAGING,
         id,

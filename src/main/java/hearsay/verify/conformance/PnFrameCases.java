@@ -39,7 +39,10 @@ final class PnFrameCases {
             context -> continuesAfter(context, new Message.Graft(List.of(context.pn().actor())))),
         new Case(PACKING, "mixed-frames", Requirement.STREAM, PnFrameCases::differentKinds),
         new Case(
-            OPTIONAL, "omitted-address", Requirement.OMITTED_ADDRESS, PnFrameCases::allowsOmittedAddress),
+            OPTIONAL,
+            "omitted-address",
+            Requirement.OMITTED_ADDRESS,
+            PnFrameCases::allowsOmittedAddress),
         new Case(
             OPTIONAL,
             "introduction-reply",

@@ -1,5 +1,6 @@
 package hearsay.verify.conformance;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
@@ -235,6 +236,7 @@ final class PnOracle implements Oracle {
       case Message.Prune _, Message.Graft _ -> {
         // Broadcast tree messages do not change the state.
       }
+      case Message.CartPull _, Message.CartPush _ -> throw Unfinished.cart();
     }
   }
 

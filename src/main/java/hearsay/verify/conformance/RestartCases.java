@@ -32,7 +32,10 @@ final class RestartCases {
   static List<Case> pn() {
     return List.of(
         new Case(
-            RESTART, "new-incarnation", Requirement.NEW_INCARNATION, RestartCases::doesNotForgetItself),
+            RESTART,
+            "new-incarnation",
+            Requirement.NEW_INCARNATION,
+            RestartCases::doesNotForgetItself),
         new Case(
             RESTART,
             "recovers-state",

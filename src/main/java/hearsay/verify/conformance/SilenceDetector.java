@@ -1,5 +1,6 @@
 package hearsay.verify.conformance;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
@@ -79,13 +80,14 @@ final class SilenceDetector {
   private List<Message> probes() {
     var actor = new ActorId("check-probe", 0);
     var empty = PnCounter.empty();
-    return switch (target.rule()) {
+    return switch (target.rule().type()) {
       case VERSIONED -> List.of(new Message.Pull(VersionedCounter.ZERO));
       case PN ->
           List.of(
               new Message.Delta(PnCounter.of(actor, new Tally(1, 0))),
               new Message.Request(new ActorId("check", 0), new ActorId("check~", 0), empty),
               new Message.Digest(StateDigest.of(actor, empty)));
+      case CART -> throw Unfinished.cart();
     };
   }
 }

@@ -28,7 +28,11 @@ final class StreamCases {
         cut("split-in-integer", frame -> 4 + frame[0]),
         new Case(TRICKLING, "byte-by-byte", Requirement.STREAM, StreamCases::byteByByte),
         new Case(TRICKLING, "delayed-rest", Requirement.STREAM, StreamCases::waitsForTheRest),
-        new Case(TRICKLING, "interleaved-connections", Requirement.CONNECTIONS, StreamCases::interleaved));
+        new Case(
+            TRICKLING,
+            "interleaved-connections",
+            Requirement.CONNECTIONS,
+            StreamCases::interleaved));
   }
 
   private static Case cut(String id, ToIntFunction<byte[]> at) {

@@ -20,10 +20,17 @@ final class VersionedCases {
         adopts("much-higher-version", Requirement.HIGHER_VERSION, 1_000),
         refuses("lower-version", -1),
         refuses("same-version", 0),
-        new Case(COUNTING, "lower-value", Requirement.HIGHER_VERSION, context -> adoptsValue(context, 0)),
-        new Case(COUNTING, "largest-value", Requirement.UNSIGNED, context -> adoptsValue(context, -1)),
-        new Case(COUNTING, "adopts-pull", Requirement.HIGHER_VERSION, VersionedCases::adoptsPullState),
-        new Case(COUNTING, "unsigned-version", Requirement.UNSIGNED, VersionedCases::comparesUnsigned));
+        new Case(
+            COUNTING,
+            "lower-value",
+            Requirement.HIGHER_VERSION,
+            context -> adoptsValue(context, 0)),
+        new Case(
+            COUNTING, "largest-value", Requirement.UNSIGNED, context -> adoptsValue(context, -1)),
+        new Case(
+            COUNTING, "adopts-pull", Requirement.HIGHER_VERSION, VersionedCases::adoptsPullState),
+        new Case(
+            COUNTING, "unsigned-version", Requirement.UNSIGNED, VersionedCases::comparesUnsigned));
   }
 
   private static Case adopts(String id, Requirement rule, int versions) {

@@ -1,8 +1,8 @@
 package hearsay.verify.maelstrom;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.Effect;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.NodeCore;
@@ -42,7 +42,7 @@ final class Replica {
       actor = recovery.actor().orElse(actor);
       recovered =
           new RecoveredState(recovery.state(), RecoveredState.Kind.LOG, recovery.actor().isEmpty());
-      log.begin(actor, recovered.state());
+      log.begin(actor, recovered.state().asCounter());
     }
     this.settings =
         new NodeSettings(
@@ -64,7 +64,7 @@ final class Replica {
   }
 
   BigInteger value() {
-    return core.state().value();
+    return core.state().asCounter().value();
   }
 
   /// Applies operations, or throws [RefusedRequestException] if they fail or the outcome is
@@ -98,7 +98,7 @@ final class Replica {
   /// Writes a final snapshot and closes the log.
   void close() {
     if (log != null) {
-      log.close(core.actor(), core.state());
+      log.close(core.actor(), core.state().asCounter());
     }
   }
 

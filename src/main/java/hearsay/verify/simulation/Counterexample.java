@@ -130,9 +130,7 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
       }
     }
     var schedule = new Schedule(settings, actions);
-    return (settings.rule() == Rule.PN
-            ? Simulation.run(schedule).violation()
-            : loss(schedule))
+    return (settings.rule() == Rule.PN ? Simulation.run(schedule).violation() : loss(schedule))
         .map(
             violation ->
                 new Counterexample(steps.stream().map(Step::text).toList(), schedule, violation));

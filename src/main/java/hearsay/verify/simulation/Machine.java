@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.Effect;
 import hearsay.engine.node.Event;
@@ -111,7 +111,7 @@ final class Machine {
   }
 
   CounterState state() {
-    return running().state();
+    return running().state().asCounter();
   }
 
   ActorId actor() {
@@ -145,7 +145,7 @@ final class Machine {
     var memory = new RecoveredState(known, RecoveredState.Kind.NONE, true);
     var actor = newActor;
     if (settings.isLogged()) {
-      if (!log.open(newActor, known)) {
+      if (!log.open(newActor, known.asCounter())) {
         return false;
       }
       actor = log.actor();
@@ -185,7 +185,7 @@ final class Machine {
 
   void crash(boolean isPowerLost) {
     if (world.settings().isLogged()) {
-      log.crash(running().actor(), running().state(), isPowerLost);
+      log.crash(running().actor(), running().state().asCounter(), isPowerLost);
     } else {
       world.stateLost(name);
     }
@@ -302,7 +302,7 @@ final class Machine {
     isHandling = false;
     scheduleWake();
     if (world.settings().isLogged() && !running().isPersisting()) {
-      log.persistWhenIdle(running().actor(), running().state());
+      log.persistWhenIdle(running().actor(), running().state().asCounter());
     }
   }
 
@@ -344,7 +344,8 @@ final class Machine {
     world.invariants().checkEffectOrder(effects);
     for (var effect : effects) {
       switch (effect) {
-        case Effect.Persist(var actor, var promised) -> log.commit(actor, promised, core.state());
+        case Effect.Persist(var actor, var promised) ->
+            log.commit(actor, promised, core.state().asCounter());
         case Effect.Publish(var observation) -> {
           observe(observation);
           world
@@ -358,9 +359,9 @@ final class Machine {
       }
     }
     if (core.state() != before) {
-      world.invariants().checkChange(name, before, core.state());
+      world.invariants().checkChange(name, before.asCounter(), core.state().asCounter());
       if (cause != null && core.actor().equals(self) && !isAmnesiac()) {
-        world.invariants().checkMerge(self, before, core.state());
+        world.invariants().checkMerge(self, before.asCounter(), core.state().asCounter());
       }
     }
     for (var effect : effects) {
@@ -383,7 +384,7 @@ final class Machine {
     switch (observation) {
       case NodeObservation.ActorRenewed(var before, var after, _, _) -> {
         coverage.hit(CoveragePoint.ACTOR_RENEWED);
-        world.invariants().renewed(before, after, running().state());
+        world.invariants().renewed(before, after, running().state().asCounter());
       }
       case NodeObservation.QuorumChanged(var status) -> statuses.add(status);
       case NodeObservation.OperationsInDoubt _ -> coverage.hit(CoveragePoint.OPERATION_IN_DOUBT);

@@ -68,7 +68,7 @@ final class MachineLog {
             world.settings().rule(),
             WalSettings.MIN_SEGMENT_BYTES);
     this.actor = new ActorId(machine.name(), 0);
-    this.state = RecoveredState.empty(world.settings().rule());
+    this.state = RecoveredState.empty(world.settings().rule()).asCounter();
   }
 
   ActorId actor() {

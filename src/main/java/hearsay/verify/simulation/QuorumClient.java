@@ -1,6 +1,7 @@
 package hearsay.verify.simulation;
 
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.runtime.ClientCall;
 import hearsay.engine.runtime.Outcome;
@@ -122,8 +123,11 @@ final class QuorumClient {
     }
 
     private ClientRequest describe(Status status, @Nullable CounterState state) {
-      int amount = call instanceof ClientCall.Write write ? amount(write) : 0;
-      return new ClientRequest(id, node, amount, status, answers, required, state);
+      ClientRequest.Call asked =
+          call instanceof ClientCall.Write write
+              ? new ClientRequest.Write(Operation.of(amount(write)))
+              : new ClientRequest.Read();
+      return new ClientRequest(id, node, asked, status, answers, required, state);
     }
   }
 

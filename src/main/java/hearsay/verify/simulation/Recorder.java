@@ -1,5 +1,6 @@
 package hearsay.verify.simulation;
 
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.node.NodeObservation;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.event.Consistency;
@@ -51,10 +52,10 @@ final class Recorder {
   void clicked(String node, long increments, long decrements) {
     int batch = entries.size();
     if (increments > 0) {
-      add(() -> new JournalEvent.OperationClicked(node, (int) increments, batch));
+      add(() -> new JournalEvent.OperationClicked(node, Operation.of(increments), batch));
     }
     if (decrements > 0) {
-      add(() -> new JournalEvent.OperationClicked(node, (int) -decrements, batch));
+      add(() -> new JournalEvent.OperationClicked(node, Operation.of(-decrements), batch));
     }
   }
 
@@ -92,10 +93,16 @@ final class Recorder {
               var increments,
               var decrements,
               var before,
-              var after) ->
-          new JournalEvent.OperationsApplied(node, increments, decrements, before, after);
-      case NodeObservation.OperationsRefused(var increments, var decrements, var reason) ->
-          new JournalEvent.OperationsRefused(node, increments, decrements, reason);
+              var after,
+              var update) ->
+          new JournalEvent.OperationsApplied(
+              node, increments, decrements, before, after, null, update);
+      case NodeObservation.OperationsRefused(
+              var increments,
+              var decrements,
+              var reason,
+              var operation) ->
+          new JournalEvent.OperationsRefused(node, increments, decrements, reason, operation);
       case NodeObservation.OperationsInDoubt(var increments, var decrements, var reason) ->
           new JournalEvent.OperationsInDoubt(node, increments, decrements, reason);
       case NodeObservation.PeerChanged(var peer, var state, var reason) ->

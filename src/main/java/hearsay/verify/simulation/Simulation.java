@@ -1,9 +1,9 @@
 package hearsay.verify.simulation;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.fault.LinkFaults;
@@ -74,7 +74,7 @@ public final class Simulation {
             new QuorumChecker(settings.nodes(), invariants),
             recorder,
             coverage);
-    this.initialState = RecoveredState.empty(settings.rule());
+    this.initialState = RecoveredState.empty(settings.rule()).asCounter();
   }
 
   private static String name(PeerAddress address) {
@@ -195,7 +195,7 @@ public final class Simulation {
     linksChanged();
     machines().forEach(this::start);
     // Nodes that join later start empty, as in a real cluster.
-    initialState = RecoveredState.empty(settings.rule());
+    initialState = RecoveredState.empty(settings.rule()).asCounter();
   }
 
   private boolean start(Machine machine) {

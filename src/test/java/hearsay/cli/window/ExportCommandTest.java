@@ -42,9 +42,7 @@ class ExportCommandTest {
   void record() throws IOException {
     var clock = new AtomicLong();
     var journal = new Journal(() -> clock.getAndAdd(1_000_000));
-    RandomStory.of(Rule.PN, 1, 300)
-        .entries()
-        .forEach(entry -> journal.append(entry.event()));
+    RandomStory.of(Rule.PN, 1, 300).entries().forEach(entry -> journal.append(entry.event()));
     session = directory.resolve("lesson.hearsay");
     SessionFile.write(session, new Session(journal, List.of(), Map.of(), 0), part -> {});
   }

@@ -40,8 +40,7 @@ import picocli.CommandLine.Parameters;
 
 /// A link to a moment is a command line.
 class MomentOptionsTest {
-  private static final ClusterSettings USUAL =
-      new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1);
+  private static final ClusterSettings USUAL = new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1);
 
   @TempDir private Path directory;
   private Path file;
@@ -56,9 +55,7 @@ class MomentOptionsTest {
   void record() throws IOException {
     file = directory.resolve("Ada's 1st lesson.hearsay");
     var journal = new Journal(System::nanoTime);
-    RandomStory.of(Rule.PN, 1, 300)
-        .entries()
-        .forEach(entry -> journal.append(entry.event()));
+    RandomStory.of(Rule.PN, 1, 300).entries().forEach(entry -> journal.append(entry.event()));
     SessionFile.write(file, new Session(journal, List.of(), Map.of(), 0), part -> {});
   }
 

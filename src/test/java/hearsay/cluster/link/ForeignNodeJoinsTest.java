@@ -163,7 +163,7 @@ class ForeignNodeJoinsTest {
     eventually().until(() -> cluster.openSockets(to("n1")) == 0);
     var refused = stranger.say(cluster.address("n1"), counted(2));
     assertThat(refused.getInputStream().read()).as("the end of the connection").isNegative();
-    assertThat(cluster.state("n1").value()).isOne();
+    assertThat(cluster.state("n1").asCounter().value()).isOne();
 
     assertThat(cluster.steps().undo()).contains(new LinkEditor.UndoResult("Cut", false));
 
@@ -204,7 +204,7 @@ class ForeignNodeJoinsTest {
     eventually().until(() -> stranger.bytesHeard() > heardBefore);
     var refused = stranger.say(cluster.address("n1"), counted(2));
     assertThat(refused.getInputStream().read()).as("the end of the connection").isNegative();
-    assertThat(cluster.state("n1").value()).isZero();
+    assertThat(cluster.state("n1").asCounter().value()).isZero();
   }
 
   @Test
@@ -277,7 +277,7 @@ class ForeignNodeJoinsTest {
                 instanceof SocketTimeoutException)
         .as("left open")
         .isFalse();
-    assertThat(now().node(unmet.name()).orElseThrow().state().value()).isZero();
+    assertThat(now().node(unmet.name()).orElseThrow().state().asCounter().value()).isZero();
     cluster.steps().undo();
     assertThat(now().cutLinks()).isEmpty();
   }

@@ -94,7 +94,7 @@ class HungDiskTest {
     lab.links().toggle(LINK);
 
     until(() -> lab.gate().progressProperty().get().equals("Restarting n1 …"));
-    until(() -> cluster.state("n3").value().signum() > 0);
+    until(() -> cluster.state("n3").asCounter().value().signum() > 0);
     assertThat(cluster.faults(LINK)).as("waits for its turn").isEqualTo(LinkFaults.NONE);
     assertThat(lab.isBusy()).isTrue();
   }

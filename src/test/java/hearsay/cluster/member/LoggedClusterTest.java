@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import hearsay.base.text.Detail;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.runtime.Outcome;
@@ -72,7 +73,7 @@ class LoggedClusterTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whatAllAcknowledgedIsThereAfterAllCrashedAtOnce(Rule rule) throws IOException {
     start(3, rule);
     click("n1", 3);
@@ -127,7 +128,7 @@ class LoggedClusterTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void aTornWriteIsDroppedAndNothingElse(Rule rule) throws IOException {
     start(1, rule);
     var segment = segment("n1");
@@ -194,8 +195,8 @@ class LoggedClusterTest {
     start(4, Rule.PN);
     click("n1", 1);
     awaitConverged(cluster, 1);
-    var amounts = new LinkedHashMap<String, Long>();
-    cluster.nodes().forEach(name -> amounts.put(name, 1L));
+    var amounts = new LinkedHashMap<String, Operation>();
+    cluster.nodes().forEach(name -> amounts.put(name, Operation.of(1)));
 
     var outcomes = cluster.operateConcurrently(amounts).join();
 
@@ -204,7 +205,7 @@ class LoggedClusterTest {
     var clicks = cluster.journal().latest().operations().recentRequests();
     assertThat(clicks.get(4).isConcurrentWith(clicks.get(3))).isTrue();
     assertThat(events(cluster, JournalEvent.OperationsApplied.class).skip(1))
-        .allSatisfy(applied -> assertThat(applied.before().value()).isOne());
+        .allSatisfy(applied -> assertThat(applied.before().asCounter().value()).isOne());
   }
 
   @Test
@@ -264,7 +265,7 @@ class LoggedClusterTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void theJournalTellsOfEveryRecordBeforeTheNodeShowsIt(Rule rule) throws IOException {
     start(2, rule);
 

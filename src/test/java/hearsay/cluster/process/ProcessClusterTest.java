@@ -109,8 +109,7 @@ class ProcessClusterTest {
     assertThat(cluster.steps().undoable()).isNotEqualTo(Optional.of("Cut"));
     assertThatThrownBy(() -> cluster.asCluster().time())
         .hasMessage(CLUSTER.text("refused.engine", "Tiny 1"));
-    assertThatThrownBy(
-            () -> cluster.startAnother(ClusterSettings.of(1).withRule(Rule.VERSIONED)))
+    assertThatThrownBy(() -> cluster.startAnother(ClusterSettings.of(1).withRule(Rule.VERSIONED)))
         .hasMessage(PROCESS.text("rule", "Tiny 1"));
     assertThatThrownBy(() -> cluster.withOptions(Map.of("speed", "high")))
         .hasMessage("Tiny 1 has no setting 'speed'; available settings: mood");

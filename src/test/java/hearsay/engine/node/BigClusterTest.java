@@ -4,8 +4,8 @@ import static hearsay.engine.node.Nodes.INTERVAL;
 import static hearsay.engine.node.Nodes.MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.Codec;
 import hearsay.engine.protocol.Frame;
 import hearsay.engine.protocol.Message;
@@ -46,8 +46,7 @@ class BigClusterTest {
   void aThousandNodesWithAboutEightLinksEachAgreeByATree() {
     var links = randomLinks(1_000, 4_000, 3);
     var cluster =
-        new SimulatedCluster(
-            Rule.PN, 1_000, 2, (a, b) -> links.contains(new Link(a, b).sorted()));
+        new SimulatedCluster(Rule.PN, 1_000, 2, (a, b) -> links.contains(new Link(a, b).sorted()));
     cluster.run(10 * INTERVAL);
 
     cluster.operate(5, 1, 0);
@@ -93,8 +92,7 @@ class BigClusterTest {
   private static SimulatedCluster sparse(long seed) {
     var links = randomLinks(300, 1_200, seed);
     var cluster =
-        new SimulatedCluster(
-            Rule.PN, 300, seed, (a, b) -> links.contains(new Link(a, b).sorted()));
+        new SimulatedCluster(Rule.PN, 300, seed, (a, b) -> links.contains(new Link(a, b).sorted()));
     cluster.run(10 * INTERVAL);
     cluster.resetCounts();
     return cluster;

@@ -7,9 +7,9 @@ import static hearsay.engine.node.Nodes.addresses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.PnCounterBuilder;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.protocol.Codec;
 import hearsay.engine.protocol.Frame;
@@ -90,7 +90,7 @@ class EveryEffectFitsTest {
   private Message message(NodeCore core) {
     return switch (random.nextInt(8)) {
       case 0 -> new Message.Digest(StateDigest.of(actor(2), entries()));
-      case 1 -> new Message.DigestAck(StateDigest.of(core.actor(), core.state()));
+      case 1 -> new Message.DigestAck(StateDigest.of(core.actor(), core.state().asCounter()));
       case 2 -> new Message.Request(null, null, PnCounter.empty());
       case 3 -> new Message.Request(null, null, entries());
       case 4 -> new Message.State(entries());

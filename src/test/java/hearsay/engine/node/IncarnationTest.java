@@ -10,8 +10,8 @@ import static hearsay.engine.node.Nodes.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.StateDigest;
@@ -90,7 +90,8 @@ class IncarnationTest {
     var core = node(entry(actor(1), 4, 0), RecoveredState.Kind.LOG);
     count(core, 6, 0);
     var state = core.state();
-    var summary = new StateDigest(actor(2), state.value(), state.version(), state.hash());
+    var summary =
+        new StateDigest(actor(2), state.asCounter().value(), state.version(), state.hash());
     core.step(new Event.FrameReceived(address(2), new Message.DigestAck(summary)), 0);
 
     hear(core, entry(actor(1), 20, 0), 0);

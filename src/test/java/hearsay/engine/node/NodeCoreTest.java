@@ -13,8 +13,8 @@ import static hearsay.engine.node.Nodes.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.peer.PeerState;
@@ -48,7 +48,7 @@ class NodeCoreTest {
     var applied = facts(NodeObservation.OperationsApplied.class, effects).getFirst();
     assertThat(applied.before()).isEqualTo(PnCounter.empty());
     assertThat(applied.after()).isSameAs(core.state());
-    assertThat(core.state().value()).isEqualTo(BigInteger.ONE);
+    assertThat(core.state().asCounter().value()).isEqualTo(BigInteger.ONE);
   }
 
   @Test
@@ -139,7 +139,7 @@ class NodeCoreTest {
   @Test
   void anEqualDigestIsAcknowledgedAndAnUnequalOneAnsweredWithTheVector() {
     var mine = core.state();
-    var equal = new StateDigest(actor(2), mine.value(), mine.version(), mine.hash());
+    var equal = new StateDigest(actor(2), mine.asCounter().value(), mine.version(), mine.hash());
     var other = PnCounter.of(actor(2), new Tally(1, 0));
     var unequal = new StateDigest(actor(2), other.value(), other.version(), other.hash());
 
@@ -166,7 +166,7 @@ class NodeCoreTest {
     assertThat(reception(effects)).isEqualTo(Reception.CHANGED);
     assertThat(facts(NodeObservation.TreeChanged.class, effects))
         .contains(new NodeObservation.TreeChanged(address(4), List.of(actor(1)), true));
-    assertThat(core.state().value()).isEqualTo(BigInteger.valueOf(6));
+    assertThat(core.state().asCounter().value()).isEqualTo(BigInteger.valueOf(6));
   }
 
   @Test

@@ -4,8 +4,8 @@ import static hearsay.engine.node.Nodes.INTERVAL;
 import static hearsay.engine.node.Nodes.MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.MessageKind;
 import java.math.BigInteger;
 import java.util.stream.IntStream;

@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.contract.ContractViolation;
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;

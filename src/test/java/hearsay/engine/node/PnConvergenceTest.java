@@ -3,8 +3,8 @@ package hearsay.engine.node;
 import static hearsay.engine.node.Nodes.MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import java.util.List;
 import java.util.Random;

@@ -27,7 +27,7 @@ class SilentPeerTest {
 
   /// A one-way cut must not make the other way dial for ever.
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void theConnectionToAPeerThatStoppedAnsweringIsClosedOnce(Rule rule) {
     var core = node(rule, 3);
 

@@ -3,9 +3,9 @@ package hearsay.engine.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.peer.PeerStatus;
 import hearsay.engine.protocol.Codec;
@@ -100,11 +100,7 @@ public final class SimulatedCluster {
   }
 
   private SimulatedCluster(
-      Rule rule,
-      int size,
-      long seed,
-      BiPredicate<Integer, Integer> isLinked,
-      boolean isLogged) {
+      Rule rule, int size, long seed, BiPredicate<Integer, Integer> isLinked, boolean isLogged) {
     this.rule = rule;
     this.isLogged = isLogged;
     this.random = new Random(seed);
@@ -131,7 +127,7 @@ public final class SimulatedCluster {
   }
 
   public CounterState state(int node) {
-    return member(node).core.state();
+    return member(node).core.state().asCounter();
   }
 
   List<PeerStatus> peers(int node) {
@@ -295,7 +291,7 @@ public final class SimulatedCluster {
     if (isTracing) {
       trace.add("%d n%d %s %s".formatted(nowNanos, node, event, effects));
     }
-    checkInvariants(event, effects, before, member.core.state());
+    checkInvariants(event, effects, before.asCounter(), member.core.state().asCounter());
     for (var effect : effects) {
       switch (effect) {
         case Effect.Send(var to, var message) -> send(node, to.port() - 20_000, message);

@@ -7,9 +7,9 @@ import static hearsay.engine.node.Nodes.sends;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.PnCounterBuilder;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.protocol.Message;
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ import static hearsay.engine.node.Nodes.INTERVAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.protocol.Message;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package hearsay.engine.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.net.transport.FrameId;
 import hearsay.engine.node.NodeObservation;
@@ -42,8 +42,7 @@ class FloodedNodeTest {
   void newsIsHandledAfterAFewFramesHoweverManyOtherConnectionsSentBefore() {
     var transport = new RecordingTransport();
     var watch = new Watch();
-    var settings =
-        NodeSettings.of(new ActorId("n1", 1), RecordingTransport.ADDRESS, Rule.PN);
+    var settings = NodeSettings.of(new ActorId("n1", 1), RecordingTransport.ADDRESS, Rule.PN);
     try (var runner =
         NodeRunner.start(settings, List.of(), transport, new SteppedClock(), watch, 1)) {
       Thread.startVirtualThread(() -> transport.bring(1, NEWS));

@@ -3,8 +3,8 @@ package hearsay.engine.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.Effect;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.NodeCore;
@@ -252,9 +252,9 @@ class LogStormTest {
 
     private void writeHeard() {
       if (!core.isPersisting()) {
-        var changed = content.remoteRecord(core.actor(), core.state());
+        var changed = content.remoteRecord(core.actor(), core.state().asCounter());
         if (changed != null && log.append(core.actor(), changed) instanceof Appended.Durable) {
-          content.written(core.actor(), null, core.state());
+          content.written(core.actor(), null, core.state().asCounter());
         }
       }
     }
@@ -280,7 +280,7 @@ class LogStormTest {
       for (var effect : core.step(event, nowNanos)) {
         switch (effect) {
           case Effect.Persist(var actor, var promised) ->
-              underWay = new Promised(actor, promised, core.state());
+              underWay = new Promised(actor, promised, core.state().asCounter());
           case Effect.Send(var to, var message) -> flights.add(new Flight(address, to, message));
           case Effect.Acknowledge _ -> acknowledged += asked;
           case Effect.ReportUnknown _ -> inDoubt += asked;

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.net.transport.FrameId;
 import hearsay.engine.net.transport.LossReason;
@@ -109,7 +109,7 @@ class NodeRunnerTest {
     var outcome = runner.operate(5, 2).join();
 
     assertThat(outcome).isEqualTo(new Outcome.Acknowledged(runner.state()));
-    assertThat(runner.state().value()).isEqualTo(value(3));
+    assertThat(runner.state().asCounter().value()).isEqualTo(value(3));
   }
 
   @Test
@@ -140,7 +140,7 @@ class NodeRunnerTest {
       caller.join();
     }
 
-    assertThat(runner.state().value()).isEqualTo(value(40_000));
+    assertThat(runner.state().asCounter().value()).isEqualTo(value(40_000));
     assertThat(appliedIncrements()).isEqualTo(40_000);
   }
 
@@ -151,7 +151,7 @@ class NodeRunnerTest {
     var answers = IntStream.range(0, 1_000).mapToObj(_ -> runner.operate(1, 0)).toList();
 
     assertThat(answers).allMatch(answer -> answer.join() instanceof Outcome.Acknowledged);
-    assertThat(runner.state().value()).isEqualTo(value(answers.size()));
+    assertThat(runner.state().asCounter().value()).isEqualTo(value(answers.size()));
   }
 
   private long appliedIncrements() {
@@ -177,7 +177,7 @@ class NodeRunnerTest {
     assertThat(tooMuch.join()).isInstanceOf(Outcome.Refused.class);
     assertThat(fits.join()).isInstanceOf(Outcome.Acknowledged.class);
     assertThat(runner.operate(1, 0).join()).isInstanceOf(Outcome.Refused.class);
-    assertThat(runner.state().value()).isEqualTo(BigInteger.valueOf(Tally.MAX));
+    assertThat(runner.state().asCounter().value()).isEqualTo(BigInteger.valueOf(Tally.MAX));
     assertThat(holder.isVirtual()).isTrue();
   }
 
@@ -189,7 +189,7 @@ class NodeRunnerTest {
         .isInstanceOf(Outcome.Refused.class);
 
     runner.operate(1, 0).join();
-    assertThat(runner.state().value()).isEqualTo(value(1));
+    assertThat(runner.state().asCounter().value()).isEqualTo(value(1));
   }
 
   @Test
@@ -231,7 +231,7 @@ class NodeRunnerTest {
     assertThat(operation.join()).isInstanceOf(Outcome.Acknowledged.class);
     await().atMost(GENEROUS).until(runner::isIdle);
     assertThat(watch.dropped).hasSize(7).containsOnly(LossReason.MAILBOX_FULL);
-    assertThat(runner.state().value()).isEqualTo(value(room + 2));
+    assertThat(runner.state().asCounter().value()).isEqualTo(value(room + 2));
   }
 
   @Test
@@ -264,7 +264,7 @@ class NodeRunnerTest {
 
     transport.bring(delta(4));
 
-    assertThat(runner.state().value()).isEqualTo(value(4));
+    assertThat(runner.state().asCounter().value()).isEqualTo(value(4));
     assertThat(watch.facts).filteredOn(NodeObservation.FrameHandled.class::isInstance).hasSize(1);
   }
 
@@ -358,7 +358,7 @@ class NodeRunnerTest {
         .isEqualTo(new Outcome.Refused(Outcome.Cause.STOP, Detail.of("node.has_crashed", "n1")));
     assertThat(watch.dropped).containsExactly(LossReason.NODE_DOWN);
     assertThat(transport.log).isEmpty();
-    assertThat(runner.state().value()).isEqualTo(value(1));
+    assertThat(runner.state().asCounter().value()).isEqualTo(value(1));
     assertThat(clock.waiting()).isZero();
   }
 

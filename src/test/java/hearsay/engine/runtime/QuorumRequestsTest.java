@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.NodeSettings;
 import hearsay.engine.node.RecoveredState;
@@ -120,7 +120,7 @@ class QuorumRequestsTest {
             outcome ->
                 outcome instanceof QuorumOutcome.Failed(Outcome.Refused(var cause, _))
                     && cause == expected);
-    assertThat(node.state().value()).isZero();
+    assertThat(node.state().asCounter().value()).isZero();
   }
 
   private static QuorumOutcome outcome(CompletableFuture<QuorumOutcome> request) {

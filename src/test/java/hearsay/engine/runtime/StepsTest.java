@@ -14,8 +14,7 @@ class StepsTest {
   void theConnectionToAPeerThatNeverAnswersIsClosed() {
     var transport = new RecordingTransport();
     var clock = new SteppedClock();
-    var settings =
-        NodeSettings.of(new ActorId("n1", 1), RecordingTransport.ADDRESS, Rule.PN);
+    var settings = NodeSettings.of(new ActorId("n1", 1), RecordingTransport.ADDRESS, Rule.PN);
     var peers = List.of(RecordingTransport.PEER);
     try (var _ = NodeRunner.start(settings, peers, transport, clock, NodeObserver.NONE, 1)) {
 

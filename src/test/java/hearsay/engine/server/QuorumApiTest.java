@@ -65,11 +65,11 @@ class QuorumApiTest {
   @Test
   void aWriteReturnsOnceEnoughReplicasHaveIt() throws Exception {
     assertThat(value("/increment?by=5&w=all&timeout=30s")).isEqualTo(5);
-    assertThat(nodes).allMatch(node -> node.state().value().intValue() == 5);
+    assertThat(nodes).allMatch(node -> node.state().asCounter().value().intValue() == 5);
     nodes.getLast().crash();
 
     assertThat(value("/decrement?w=majority&timeout=30s")).isEqualTo(4);
-    assertThat(nodes.get(1).state().value()).isEqualTo(4);
+    assertThat(nodes.get(1).state().asCounter().value()).isEqualTo(4);
     assertThat(metrics())
         .contains(
             "hearsay_quorum_writes_total{outcome=\"confirmed\"} 2", "hearsay_repairs_total 0");

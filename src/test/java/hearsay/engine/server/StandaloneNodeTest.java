@@ -48,7 +48,7 @@ class StandaloneNodeTest {
 
     var second = start(logged("n1", false));
 
-    assertThat(second.runner().state().value()).isEqualTo(BigInteger.valueOf(4));
+    assertThat(second.runner().state().asCounter().value()).isEqualTo(BigInteger.valueOf(4));
     assertThat(second.runner().settings().actor()).isEqualTo(first.runner().settings().actor());
     assertThat(said)
         .anyMatch(line -> line.contains("no history; starting as n1#"))
@@ -84,7 +84,7 @@ class StandaloneNodeTest {
         .untilAsserted(
             () ->
                 assertThat(List.of(n1, twin))
-                    .extracting(node -> node.runner().state().value())
+                    .extracting(node -> node.runner().state().asCounter().value())
                     .containsOnly(BigInteger.valueOf(11)));
     assertThat(said)
         .anyMatch(
@@ -129,7 +129,9 @@ class StandaloneNodeTest {
     await()
         .atMost(Duration.ofSeconds(60))
         .untilAsserted(
-            () -> assertThat(n1.runner().state().value()).isEqualTo(BigInteger.valueOf(3)));
+            () ->
+                assertThat(n1.runner().state().asCounter().value())
+                    .isEqualTo(BigInteger.valueOf(3)));
     assertThat(n2.runner().peers()).singleElement().matches(peer -> peer.address().equals(address));
     assertThat(said).anyMatch(line -> line.endsWith("advertised as " + address));
   }

@@ -1,9 +1,9 @@
 package hearsay.engine.wal;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import java.io.IOException;
 import java.io.UncheckedIOException;

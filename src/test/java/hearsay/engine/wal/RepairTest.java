@@ -11,8 +11,8 @@ import static hearsay.engine.wal.Logs.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -182,8 +182,7 @@ class RepairTest {
     writeLog();
     flip(FIRST_RECORD + 20);
 
-    assertThatThrownBy(
-            () -> WriteAheadLog.repair(new WalSettings(directory, "n7", Rule.PN, 4_096)))
+    assertThatThrownBy(() -> WriteAheadLog.repair(new WalSettings(directory, "n7", Rule.PN, 4_096)))
         .isInstanceOf(WalException.class)
         .hasMessageContaining("belongs to node n1");
     assertThat(directory.resolve("damaged-1")).doesNotExist();

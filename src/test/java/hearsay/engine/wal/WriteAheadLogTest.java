@@ -15,8 +15,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.contract.ContractViolation;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.wal.Log.Appended;
@@ -170,8 +170,7 @@ class WriteAheadLogTest {
   void aLogBelongsToOneNode() {
     begun(small(directory)).abandon();
 
-    assertThatThrownBy(
-            () -> WriteAheadLog.open(new WalSettings(directory, "n2", Rule.PN, 4_096)))
+    assertThatThrownBy(() -> WriteAheadLog.open(new WalSettings(directory, "n2", Rule.PN, 4_096)))
         .isInstanceOf(WalException.class)
         .hasMessageContaining(directory.toString())
         .hasMessageContaining("belongs to node n1, not to n2");

@@ -8,8 +8,9 @@ import hearsay.base.text.Detail;
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.fault.LinkFaults;
@@ -48,9 +49,16 @@ class EventWordsTest {
   private static final FrameKey COPY = new FrameKey(1, 2, 1);
   private static final Texts REQUESTS = Texts.of(RequestText.class, "requests");
   private static final ClientRequest WRITE =
-      new ClientRequest(1, "n1", 1, ClientRequest.Status.WAITING, 2, 3, null);
+      new ClientRequest(
+          1,
+          "n1",
+          new ClientRequest.Write(Operation.of(1)),
+          ClientRequest.Status.WAITING,
+          2,
+          3,
+          null);
   private static final ClientRequest READ =
-      new ClientRequest(2, "n1", 0, ClientRequest.Status.STALE, 1, 1, FOUR);
+      new ClientRequest(2, "n1", new ClientRequest.Read(), ClientRequest.Status.STALE, 1, 1, FOUR);
 
   private static Stream<Arguments> requests() {
     var waiting = REQUESTS.get("write.waiting", "n1", "+1", 2, 3);
@@ -89,7 +97,10 @@ class EventWordsTest {
   private static Stream<Arguments> operations() {
     return Stream.of(
         arguments(
-            new JournalEvent.OperationClicked("n1", -1, 1),
+            new JournalEvent.ClockChanged("n1", -2_000),
+            ANALYSIS.text("clock.slow", "n1", ANALYSIS.text("seconds", 2))),
+        arguments(
+            new JournalEvent.OperationClicked("n1", Operation.of(-1), 1),
             ANALYSIS.text("operation.clicked", "−1", "n1")),
         arguments(
             new JournalEvent.OperationsApplied("n1", 5, 1, PnCounter.empty(), FOUR),

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class LatestNewsTest {
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void betweenTwoFramesOfOneStepNobodySeemsLeftOut(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3", "n4").click("n1", 1);
     story.send("n1", "n2");

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
@@ -45,7 +45,7 @@ class RumourTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void aRumourTravelsHopByHop(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3", "n4").click("n1", 1);
     var first = story.send("n1", "n2");
@@ -62,7 +62,7 @@ class RumourTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void aRumourIsFollowedNoFurtherThanAsked(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).tell("n1", "n2");
     var journal = Journals.of(story);
@@ -74,7 +74,7 @@ class RumourTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void theFirstHearingStaysTheFirstThoughMemoryIsLost(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1);
     var first = story.send("n1", "n2");

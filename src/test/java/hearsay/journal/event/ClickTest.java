@@ -15,7 +15,7 @@ class ClickTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void clicksThatKnowNothingOfEachOtherAreConcurrent(Rule rule) {
     var story = Story.of(rule, "n1", "n4").click("n1", 1).click("n4", 1);
 
@@ -23,7 +23,7 @@ class ClickTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void aClickAfterTheNewsOfTheOtherIsNotConcurrent(Rule rule) {
     var story = Story.of(rule, "n1", "n4").click("n1", 1).tell("n1", "n4").click("n4", 1);
 
@@ -31,7 +31,7 @@ class ClickTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void newsOnItsWayMakesNothingKnown(Rule rule) {
     var story = Story.of(rule, "n1", "n4").click("n1", 1);
     story.send("n1", "n4");
@@ -41,7 +41,7 @@ class ClickTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void newsTravelsThroughOthers(Rule rule) {
     var story =
         Story.of(rule, "n1", "n2", "n4")
@@ -54,13 +54,13 @@ class ClickTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void clicksOnOneNodeAreNoPair(Rule rule) {
     assertThat(areConcurrent(Story.of(rule, "n1").click("n1", 1).click("n1", 1))).isFalse();
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void aClickThatWaitsOrWasRefusedIsNoPair(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).clicked("n2", -1);
 
@@ -75,7 +75,7 @@ class ClickTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void clicksThatOneBatchAppliesAreAllApplied(Rule rule) {
     var story = Story.of(rule, "n1", "n2").clicked("n1", 1).clicked("n1", 1).clicked("n1", 1);
     story.applied("n1", 2);
@@ -86,7 +86,7 @@ class ClickTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void aFrameThatWasNotAdoptedStillMakesKnown(Rule rule) {
     var story = Story.of(rule, "n1", "n4").click("n4", 3).click("n1", 1).tell("n1", "n4");
     story.click("n4", 1);
@@ -95,7 +95,7 @@ class ClickTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void onlyTheLastClicksAreKept(Rule rule) {
     var story = Story.of(rule, "n1");
     for (int i = 0; i < OperationLedger.MAX_REQUESTS + 5; i++) {

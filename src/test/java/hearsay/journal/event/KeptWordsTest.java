@@ -31,7 +31,7 @@ class KeptWordsTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whatEverHappensToANodeIsKnown(Rule rule) {
     var happenings =
         LongStream.range(0, 50)

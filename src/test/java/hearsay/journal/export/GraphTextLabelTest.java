@@ -3,8 +3,8 @@ package hearsay.journal.export;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.file.SessionFixtures;

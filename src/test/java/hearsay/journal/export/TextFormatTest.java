@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Printable;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
@@ -134,7 +134,7 @@ public class TextFormatTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Rule.class)
+  @EnumSource(names = {"PN", "VERSIONED"})
   void everyEventIsAnObjectOnALineThatNeedsNoOther(Rule rule) throws IOException {
     var journal = journal(RandomStory.of(rule, 5, 1_000));
     long from = 100;
@@ -153,7 +153,7 @@ public class TextFormatTest {
         assertThat(object.get("node").stringValue()).isEqualTo(applied.node());
         var state = object.get("after");
         assertThat(state.get(rule == Rule.PN ? "value" : "counter").bigIntegerValue())
-            .isEqualTo(applied.after().value());
+            .isEqualTo(applied.after().asCounter().value());
       }
     }
   }

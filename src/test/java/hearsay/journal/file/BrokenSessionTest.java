@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.text.Detail;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.RandomStory;
@@ -88,8 +89,7 @@ class BrokenSessionTest {
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,3", "VERSIONED,4"})
   @Tag("long")
-  void flippedBytesOfTheTextAreReadAsTheySayOrRefused(Rule rule, long seed)
-      throws Exception {
+  void flippedBytesOfTheTextAreReadAsTheySayOrRefused(Rule rule, long seed) throws Exception {
     var file = text(SessionFixtures.lines(session(rule, seed)));
     var random = new Random(seed);
     int refused = 0;
@@ -177,15 +177,18 @@ class BrokenSessionTest {
             "\"session\"", "\"lesson\"", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
             "\"version\":6",
-            "\"version\":7,\"x\":[{}]",
-            RECORDING.text("line", "1", RECORDING.text("newer", "7", "6"))),
+            "\"version\":8,\"x\":[{}]",
+            RECORDING.text("line", "1", RECORDING.text("newer", "8", "7"))),
         Arguments.of(
             "\"version\":6,", "", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
             "\"rule\":\"PN\"",
             "\"rule\":\"XX\"",
             RECORDING.text(
-                "line", "1", "rule: " + RECORDING.text("value.none_of", "XX", "PN, PART0"))),
+                "line",
+                "1",
+                "rule: "
+                    + RECORDING.text("value.none_of", "XX", "PN, PART0, LWW, SIBLINGS, OR_SET"))),
         Arguments.of(
             "\"x\":0.5",
             "\"x\":\"NaN\"",
@@ -293,7 +296,7 @@ class BrokenSessionTest {
     var journal =
         SessionFixtures.journal(
             new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false),
-            new JournalEvent.OperationClicked("n1", 1, 1));
+            new JournalEvent.OperationClicked("n1", Operation.of(1), 1));
     var lines = new ArrayList<>(SessionFixtures.lines(SessionFixtures.of(journal)));
     var state = "{\"state\":0,\"entries\":[[\"n1#1\",4611686018427387904,0]]}";
     var started =

@@ -38,7 +38,7 @@ class FileLanguageTest {
 
   /// A snapshot says what happened to each node, and goes into a session's file.
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void aSnapshotIsTheSameInAllLanguages(Rule rule) {
     var english = RandomStory.of(rule, 1, STEPS).snapshot();
 

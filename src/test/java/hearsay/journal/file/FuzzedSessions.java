@@ -32,7 +32,7 @@ public final class FuzzedSessions implements FuzzedReader {
   @Override
   public List<byte[]> examples() throws IOException {
     var examples = new ArrayList<byte[]>();
-    for (var rule : Rule.values()) {
+    for (var rule : Rule.COUNTERS) {
       var story = RandomStory.of(rule, 1, EVENTS).entries();
       for (var kept : List.of(EVENTS / 2, story.size())) {
         var session = SessionFixtures.of(SessionFixtures.journal(story, kept));

@@ -6,8 +6,8 @@ import hearsay.base.text.Detail;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
@@ -80,8 +80,7 @@ class RoundTripTest {
       })
   void linesAreReadAsEditorsLeaveThem(String begin, String lineEnd, String end) throws Exception {
     var session =
-        SessionFixtures.of(
-            SessionFixtures.journal(RandomStory.of(Rule.PN, 1, 50).entries(), 99));
+        SessionFixtures.of(SessionFixtures.journal(RandomStory.of(Rule.PN, 1, 50).entries(), 99));
     var text = String.join(lineEnd, SessionFixtures.lines(session)) + lineEnd;
 
     var read = SessionFixtures.read((begin + text + end).getBytes(StandardCharsets.UTF_8));
@@ -92,8 +91,7 @@ class RoundTripTest {
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,7", "PN,8", "VERSIONED,9", "VERSIONED,10"})
   @Tag("long")
-  void aJournalThatForgotItsBeginningGoesOnFromItsBase(Rule rule, long seed)
-      throws Exception {
+  void aJournalThatForgotItsBeginningGoesOnFromItsBase(Rule rule, long seed) throws Exception {
     var journal = SessionFixtures.journal(RandomStory.of(rule, seed, 4_500).entries(), 1_000);
     assertThat(journal.begin()).isPositive();
 
@@ -116,8 +114,7 @@ class RoundTripTest {
 
   @Test
   void aFileOfTheFirstVersionIsReadThoughItHadRoomForTheVerdict() throws Exception {
-    var journal =
-        SessionFixtures.journal(RandomStory.of(Rule.PN, 7, 4_500).entries(), 1_000);
+    var journal = SessionFixtures.journal(RandomStory.of(Rule.PN, 7, 4_500).entries(), 1_000);
     var lines =
         SessionFixtures.lines(SessionFixtures.of(journal)).stream()
             .map(line -> line.replace("\"version\":6", "\"version\":1"))
@@ -136,7 +133,7 @@ class RoundTripTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Rule.class)
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whatARealClusterDidIsReadBack(Rule rule) throws Exception {
     var settings = new ClusterSettings(4, rule, Topology.MESH, 0, 1);
     try (var cluster = Cluster.start(settings)) {

@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.protocol.PeerAddress;
+import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.OperationSet;
 import hearsay.journal.snapshot.Reachability;
@@ -30,6 +33,8 @@ class StoredNamesTest {
           Detail.class,
           ConsistencyLevel.class,
           CounterState.class,
+          Operation.class,
+          ClientRequest.Call.class,
           OperationSet.class,
           Reachability.class);
 
@@ -83,7 +88,7 @@ class StoredNamesTest {
     } else {
       assertThat(type).isSealed();
       for (var subtype : type.getPermittedSubclasses()) {
-        if (subtype.isRecord() && !visited.contains(subtype)) {
+        if (subtype.isRecord() && type != ReplicaState.class && !visited.contains(subtype)) {
           assertThat(typeNames.add(StoredNames.typeOf(subtype)))
               .as("%s is unique", subtype)
               .isTrue();

@@ -270,8 +270,7 @@ class TraceReaderTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,1", "PN,2", "VERSIONED,3"})
-  void ourOwnJsonLinesOpenAgainWithTheSameValuesAndFrames(Rule rule, long seed)
-      throws Exception {
+  void ourOwnJsonLinesOpenAgainWithTheSameValuesAndFrames(Rule rule, long seed) throws Exception {
     var own = TextFormatTest.journal(RandomStory.of(rule, seed, 300));
 
     var session = read(TextFormatTest.text(TextFormat.JSONL, own, 0, Long.MAX_VALUE));

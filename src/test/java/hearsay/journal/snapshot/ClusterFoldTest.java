@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.peer.PeerState;
@@ -290,7 +290,7 @@ class ClusterFoldTest {
   void clicksOnAnOldCopyOfALogAreLostOnceNobodyKnowsHigherTotals() {
     var story = Story.logged(Rule.PN, "n1", "n2").click("n1", 1);
     var backup = story.node("n1").state();
-    story.click("n1", 2).tell("n1", "n2").crash("n1").recover("n1", backup);
+    story.click("n1", 2).tell("n1", "n2").crash("n1").recover("n1", backup.asCounter());
 
     assertThat(story.click("n1", 1).node("n1").lost()).isEqualTo(Tally.ZERO);
     assertThat(story.click("n1", 1).node("n1").lost()).isEqualTo(new Tally(2, 0));

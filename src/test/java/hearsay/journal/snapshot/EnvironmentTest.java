@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Story;
@@ -53,8 +53,7 @@ class EnvironmentTest {
   @Test
   void aClusterSaysWhichLawItBreaks() {
     story.happens(
-        new JournalEvent.ClusterStarted(
-            Rule.PN, "mesh", 0, 1, true, InjectedBug.EARLY_ACK, null));
+        new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, true, InjectedBug.EARLY_ACK, null));
     assertThat(environment().bug()).isEqualTo(InjectedBug.EARLY_ACK);
 
     story.happens(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false));

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Message;
@@ -39,7 +39,10 @@ class ForeignPeersTest {
 
   private void adaShowsWhatN1Holds() {
     story.deliver(
-        story.send(ADA, "n1", new Message.Digest(StateDigest.of(ACTOR, story.node("n1").state()))));
+        story.send(
+            ADA,
+            "n1",
+            new Message.Digest(StateDigest.of(ACTOR, story.node("n1").state().asCounter()))));
   }
 
   @Test

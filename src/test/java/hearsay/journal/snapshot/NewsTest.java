@@ -3,8 +3,8 @@ package hearsay.journal.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.protocol.StateDigest;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class NewsTest {
   @ParameterizedTest
-  @EnumSource(Rule.class)
+  @EnumSource(names = {"PN", "VERSIONED"})
   void aFrameIsNewsUntilItsReceiverKnows(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3").click("n1", 1);
     var first = story.send("n1", "n2");
@@ -33,7 +33,7 @@ class NewsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Rule.class)
+  @EnumSource(names = {"PN", "VERSIONED"})
   void onceAllAgreeNothingThatStillFliesIsNews(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3").click("n1", 1).tell("n1", "n2").tell("n1", "n3");
 
@@ -47,7 +47,7 @@ class NewsTest {
   @Test
   void aDigestTellsOfNoOperation() {
     var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
-    var summary = StateDigest.of(new ActorId("n1", 1), story.node("n1").state());
+    var summary = StateDigest.of(new ActorId("n1", 1), story.node("n1").state().asCounter());
 
     assertThat(isNews(story, story.send("n1", "n2", new Message.Digest(summary)))).isFalse();
   }
@@ -78,7 +78,7 @@ class NewsTest {
     var first = story.send("n1", stranger.toString());
     assertThat(isNews(story, first)).isTrue();
 
-    var summary = StateDigest.of(visitor, story.node("n1").state());
+    var summary = StateDigest.of(visitor, story.node("n1").state().asCounter());
     story.send(stranger.toString(), "n1", new Message.Digest(summary));
 
     assertThat(isNews(story, first)).isFalse();

@@ -29,7 +29,7 @@ class ExplanationTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void aLackBeginsWithTheFirstOperationNotHeardOf(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).tell("n1", "n2");
     int lastHeard = next(story) - 1;
@@ -44,7 +44,7 @@ class ExplanationTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whoNeverHeardFromAHolderHasNoLastContact(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3").tell("n3", "n2").tell("n3", "n1");
 
@@ -56,7 +56,7 @@ class ExplanationTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void anybodyWhoHoldsItCounts(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3").tell("n2", "n3");
     int lastHeard = next(story) - 1;
@@ -69,7 +69,7 @@ class ExplanationTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void aLackOlderThanWhatIsKeptBeganNobodyKnowsWhen(Rule rule) {
     var story = Story.of(rule, "n1", "n2");
     for (int i = 0; i <= OperationLedger.MAX_RECENT; i++) {

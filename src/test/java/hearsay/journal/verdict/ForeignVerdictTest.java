@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.fault.LinkFaults;
@@ -219,7 +219,7 @@ class ForeignVerdictTest {
     assertThat(Explanation.disagreementText(story.snapshot()))
         .isEqualTo(VERDICT.text("says", "visitor", 5));
 
-    story.send(STRANGER, "n1", digest(story.node("n1").state()));
+    story.send(STRANGER, "n1", digest(story.node("n1").state().asCounter()));
     assertThat(Explanation.disagreementText(story.snapshot())).isEmpty();
 
     story.click("n1", 1);

@@ -2,8 +2,8 @@ package hearsay.journal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.InjectedBug;
@@ -35,7 +35,7 @@ class ForkedTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whatWasConvergedIs(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 2).tell("n1", "n2");
 
@@ -46,7 +46,7 @@ class ForkedTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whatWasCutOffIs(Rule rule) {
     var story =
         Story.of(rule, "n1", "n2", "n3").partition(Set.of("n1"), Set.of("n2", "n3")).click("n2", 1);
@@ -56,7 +56,7 @@ class ForkedTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whatOnlyACrashedNodeHeldItHolds(Rule rule) {
     var story = Story.logged(rule, "n1", "n2", "n3").click("n1", 1).crash("n1");
 
@@ -113,7 +113,7 @@ class ForkedTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void clicksThatWaitAreLeftBehind(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).clicked("n2", 1);
 
@@ -149,8 +149,7 @@ class ForkedTest {
   @Test
   void whatMergingByAdditionMadeOfAClickIsNotAcknowledgedByARestart() {
     var started =
-        new JournalEvent.ClusterStarted(
-            Rule.PN, "mesh", 0, 1, true, InjectedBug.ADDITION, null);
+        new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, true, InjectedBug.ADDITION, null);
     var story = Story.logged(Rule.PN).happens(started).start("n1").click("n1", 1);
     var inflated = PnCounter.empty().plus(story.node("n1").actor(), 619, 0);
 

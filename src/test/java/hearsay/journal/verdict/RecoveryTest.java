@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.Story;
@@ -33,7 +33,7 @@ class RecoveryTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void aNodeThatComesBackWithItsHistoryCountsNothingTwice(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 3).tell("n1", "n2");
 
@@ -45,7 +45,7 @@ class RecoveryTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whatOnlyItsDiskHoldsIsHeldByTheCrashedNode(Rule rule) {
     var story = Story.logged(rule, "n1", "n2").click("n2", 3).crash("n2");
 
@@ -57,7 +57,7 @@ class RecoveryTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void aCrashedNodeHoldsItsOwnOperationsBeforeOthersThatHeardThem(Rule rule) {
     var story = Story.logged(rule, "n1", "n2", "n3").click("n3", 3).tell("n3", "n2");
 
@@ -69,7 +69,7 @@ class RecoveryTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whatTheLogShowsAndNobodyHeardOfIsLearntFromIt(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 2).tell("n1", "n2");
     story.clicked("n1", 1).apply("n1", 1);
@@ -88,7 +88,7 @@ class RecoveryTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whatTheLogDoesNotShowWasNeverCounted(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 2).tell("n1", "n2");
     story.clicked("n1", 1);
@@ -154,7 +154,7 @@ class RecoveryTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void aCrashedNodeHoldsNothingAloneUnlessItHasALog(Rule rule) {
     var logged = Story.logged(rule, "n1", "n2").click("n2", 3).crash("n2");
     var forgetful = Story.of(rule, "n1", "n2").click("n2", 3).crash("n2");

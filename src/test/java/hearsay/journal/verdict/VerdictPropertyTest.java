@@ -17,7 +17,7 @@ class VerdictPropertyTest {
   private static final int STEPS = 300;
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void itIsConvergedJustWhenAllRunningNodesSayWhatWasAcknowledged(Rule rule) {
     for (long seed = 1; seed <= SEEDS; seed++) {
       var snapshot = ClusterSnapshot.EMPTY;
@@ -36,7 +36,7 @@ class VerdictPropertyTest {
     var running = snapshot.nodes().values().stream().filter(NodeSnapshot::isRunning).toList();
     var acknowledged = snapshot.operations().value();
     return !running.isEmpty()
-        && running.stream().allMatch(node -> node.state().value().equals(acknowledged))
+        && running.stream().allMatch(node -> node.state().asCounter().value().equals(acknowledged))
         && running.stream().map(node -> node.state().hash()).distinct().count() == 1;
   }
 
@@ -70,7 +70,7 @@ class VerdictPropertyTest {
         for (var node : snapshot.nodes().values()) {
           assertThat(snapshot.operations().lineages().heldBy(node.name()).size())
               .as("seed %d, position %d, %s", seed, entry.position(), node.name())
-              .isEqualTo(node.state().value().intValue());
+              .isEqualTo(node.state().asCounter().value().intValue());
         }
       }
     }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.ActorLimit;
 import hearsay.engine.protocol.PeerAddress;
@@ -180,7 +180,7 @@ class VerdictTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whatALogHoldsIsNotLost(Rule rule) {
     var story = Story.logged(rule, "n1", "n2", "n3").click("n2", 3).crash("n2");
 

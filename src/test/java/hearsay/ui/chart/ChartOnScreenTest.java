@@ -129,7 +129,7 @@ class ChartOnScreenTest {
         .until(
             () ->
                 model.timeline().journal().latest().running().stream()
-                    .allMatch(node -> node.state().value().intValue() == 1));
+                    .allMatch(node -> node.state().asCounter().value().intValue() == 1));
 
     assertThat(spoken(values)).isEqualTo(before);
     onFx(

@@ -3,8 +3,8 @@ package hearsay.ui.graph;
 import hearsay.base.text.Detail;
 import hearsay.base.text.LegacyDetails;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
@@ -44,8 +44,7 @@ public final class GraphWorld {
   public static GraphWorld of(Topology topology, int nodes) {
     var world = new GraphWorld();
     var words = topology.text();
-    world.journal.append(
-        new JournalEvent.ClusterStarted(Rule.PN, words, HOP_NANOS, 1, false));
+    world.journal.append(new JournalEvent.ClusterStarted(Rule.PN, words, HOP_NANOS, 1, false));
     for (var i = 1; i <= nodes; i++) {
       world.start("n" + i, 20_000 + i);
     }

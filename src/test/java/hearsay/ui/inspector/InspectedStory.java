@@ -2,9 +2,9 @@ package hearsay.ui.inspector;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.peer.Reception;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Story;

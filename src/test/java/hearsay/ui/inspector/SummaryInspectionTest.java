@@ -5,8 +5,8 @@ import static hearsay.ui.inspector.InspectedStory.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.event.JournalEvent;

@@ -245,7 +245,8 @@ class LabViewModelTest {
     assertThat(lab.caption().text()).as("not before it did").isEmpty();
     lab.until(() -> viewModel.snapshotProperty().get().rule() == Rule.VERSIONED);
     assertThat(viewModel.gate().progressProperty().get()).isEmpty();
-    assertThat(lab.caption().text()).isEqualTo(LAB.text("choice.fresh", LAB.text("rule.versioned"), 0));
+    assertThat(lab.caption().text())
+        .isEqualTo(LAB.text("choice.fresh", LAB.text("rule.versioned"), 0));
     lab.until(() -> viewModel.snapshotProperty().get().nodes().size() == 3 && lab.value("n1") == 0);
   }
 
@@ -274,7 +275,7 @@ class LabViewModelTest {
 
   @Test
   void whatOnlyOneNodeHoldsIsNamedUnderBothRules() {
-    for (var rule : Rule.values()) {
+    for (var rule : Rule.COUNTERS) {
       viewModel.choice().startOver(rule);
       lab.until(
           () -> lab.caption().text().equals(LAB.text("choice.fresh", ClusterChoice.name(rule), 0)));

@@ -83,7 +83,8 @@ class MemoryTest {
 
     lab.until(() -> lab.now().rule() == Rule.VERSIONED);
     assertThat(isLogged()).isTrue();
-    assertThat(lab.caption().text()).isEqualTo(LAB.text("choice.fresh", LAB.text("rule.versioned"), 1));
+    assertThat(lab.caption().text())
+        .isEqualTo(LAB.text("choice.fresh", LAB.text("rule.versioned"), 1));
   }
 
   @Test

@@ -87,7 +87,7 @@ public final class PulsedLab implements AutoCloseable {
 
   /// What a node holds, or -1 if there is no such node.
   public long value(String node) {
-    return now().node(node).map(at -> at.state().value().longValueExact()).orElse(-1L);
+    return now().node(node).map(at -> at.state().asCounter().value().longValueExact()).orElse(-1L);
   }
 
   @Override

@@ -36,7 +36,7 @@ class WarningsTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void aClickThatIsInFlightOnlyIsNotLeftBehindInSilence(Rule rule) throws IOException {
     try (var lab = new PulsedLab(new ClusterSettings(2, rule, Topology.MESH, 0, 1))) {
       var choice = lab.model().choice();

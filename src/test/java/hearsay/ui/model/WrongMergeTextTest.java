@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.Reception;
@@ -28,13 +28,7 @@ class WrongMergeTextTest {
     return Story.of(Rule.PN)
         .happens(
             new JournalEvent.ClusterStarted(
-                Rule.PN,
-                "mesh",
-                0,
-                1,
-                mistake.appliesTo(Rule.PN, true),
-                mistake,
-                null))
+                Rule.PN, "mesh", 0, 1, mistake.appliesTo(Rule.PN, true), mistake, null))
         .happens(new JournalEvent.TopologyChanged("mesh", Story.mesh("n1", "n2", "n3")))
         .start("n1")
         .start("n2")

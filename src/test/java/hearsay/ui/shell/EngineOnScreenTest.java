@@ -19,8 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EngineOnScreenTest {
   @RegisterExtension
   private final LabOnScreen lab =
-      new LabOnScreen(
-          new ClusterSettings(2, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
+      new LabOnScreen(new ClusterSettings(2, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
 
   @Test
   void whatOneOfTwoEnginesCannotDoIsNowhereUntilItIsGone(@TempDir Path directory)

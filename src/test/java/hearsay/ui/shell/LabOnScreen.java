@@ -286,7 +286,12 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
   /// What n1 to n5 hold.
   public List<Long> values() {
     return NODES.stream()
-        .map(node -> now().node(node).map(at -> at.state().value().longValueExact()).orElse(-1L))
+        .map(
+            node ->
+                now()
+                    .node(node)
+                    .map(at -> at.state().asCounter().value().longValueExact())
+                    .orElse(-1L))
         .toList();
   }
 

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class OneAtATimeTest {
   @RegisterExtension
   private final LabOnScreen lab =
-      new LabOnScreen(
-          new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
+      new LabOnScreen(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
 
   @Test
   void whatIsArmedWaitsWhileThePastIsShown() {

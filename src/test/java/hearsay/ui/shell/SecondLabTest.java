@@ -89,6 +89,6 @@ class SecondLabTest {
     var now = lab.snapshotProperty().get();
     return Verdict.of(now) instanceof Verdict.Converged
         && now.nodes().values().stream()
-            .allMatch(node -> node.state().value().longValueExact() == value);
+            .allMatch(node -> node.state().asCounter().value().longValueExact() == value);
   }
 }

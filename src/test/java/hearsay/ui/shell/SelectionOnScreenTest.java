@@ -43,8 +43,7 @@ class SelectionOnScreenTest {
   @RegisterExtension
   private final LabOnScreen lab =
       new LabOnScreen(
-          new ClusterSettings(5, Rule.PN, Topology.MESH, SLOW_HOP_NANOS, 1),
-          DetailLevel.EXPLORE);
+          new ClusterSettings(5, Rule.PN, Topology.MESH, SLOW_HOP_NANOS, 1), DetailLevel.EXPLORE);
 
   @Test
   void aClickOnADotSelectsItsFrameAndTheInspectorShowsItsBytes() {

@@ -43,8 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TwinOnScreenTest {
   @RegisterExtension
   private final LabOnScreen lab =
-      new LabOnScreen(
-          new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
+      new LabOnScreen(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
 
   @BeforeEach
   void startBesidePart0() {
@@ -63,7 +62,7 @@ class TwinOnScreenTest {
 
   private static boolean say(ClusterSnapshot cluster, long value) {
     return cluster.running().stream()
-        .allMatch(node -> node.state().value().longValueExact() == value);
+        .allMatch(node -> node.state().asCounter().value().longValueExact() == value);
   }
 
   @Test

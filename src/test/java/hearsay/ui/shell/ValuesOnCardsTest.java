@@ -24,8 +24,7 @@ class ValuesOnCardsTest {
 
   @RegisterExtension
   private final LabOnScreen lab =
-      new LabOnScreen(
-          new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.LECTURE);
+      new LabOnScreen(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.LECTURE);
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({

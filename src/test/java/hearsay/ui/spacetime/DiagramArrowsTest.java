@@ -23,8 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DiagramArrowsTest {
-  private final Story story =
-      Story.of(Rule.PN, "n1", "n2", "n3").click("n2", 1).tell("n2", "n1");
+  private final Story story = Story.of(Rule.PN, "n1", "n2", "n3").click("n2", 1).tell("n2", "n1");
   private final DiagramViewModel viewModel = new DiagramViewModel();
 
   @Test

@@ -35,8 +35,7 @@ public final class DiagramLoad {
     this.nodes = nodes;
     random = new Random(seed);
     journal = new Journal(() -> clockNanos, capacity);
-    journal.append(
-        new JournalEvent.ClusterStarted(Rule.VERSIONED, "mesh", HOP_NANOS, seed, false));
+    journal.append(new JournalEvent.ClusterStarted(Rule.VERSIONED, "mesh", HOP_NANOS, seed, false));
     var links = new HashSet<Link>();
     for (var i = 1; i <= nodes; i++) {
       var address = new PeerAddress("127.0.0.1", 7_000 + i);

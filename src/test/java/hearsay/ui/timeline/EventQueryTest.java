@@ -8,8 +8,8 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.protocol.StateDigest;
@@ -116,7 +116,13 @@ class EventQueryTest {
     var words = "long ".repeat(20_000);
     var event =
         new JournalEvent.OperationsApplied(
-            "n1", 1, 0, PnCounter.empty(), PnCounter.empty(), new TraceNote(words, null, false));
+            "n1",
+            1,
+            0,
+            PnCounter.empty(),
+            PnCounter.empty(),
+            new TraceNote(words, null, false),
+            null);
     try {
       assertThat(
               EventQuery.parse(text)

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class CaseTitlesTest {
   @Test
   void everyCaseHasAUniqueTitle() {
-    for (var rule : Rule.values()) {
+    for (var rule : Rule.COUNTERS) {
       var names = ConformanceSuite.cases(rule).stream().map(Case::id).toList();
 
       assertThat(names.stream().map(CaseTitles::of))
@@ -28,8 +28,7 @@ class CaseTitlesTest {
     var title = CaseTitles.of("heartbeats");
     try (var node = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       var address = new PeerAddress("127.0.0.1", node.getLocalPort());
-      var subject =
-          new NodeUnderTest(address, Rule.PN, null, null, null, Duration.ofSeconds(15));
+      var subject = new NodeUnderTest(address, Rule.PN, null, null, null, Duration.ofSeconds(15));
       for (var wanted : List.of("heartbeats", name, title)) {
         var report = ConformanceSuite.run(subject, wanted::equals);
 

@@ -56,7 +56,7 @@ class ExaminationTest {
 
   @Test
   void noTwoCasesHaveOneName() {
-    for (var rule : Rule.values()) {
+    for (var rule : Rule.COUNTERS) {
       assertThat(ConformanceSuite.cases(rule).stream().map(Case::id)).doesNotHaveDuplicates();
     }
   }

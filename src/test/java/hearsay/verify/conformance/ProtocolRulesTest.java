@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /// Ties the conformance cases to `docs/protocol.md`, in both directions.
 class ProtocolRulesTest {
   private static final List<Case> CASES =
-      Stream.of(Rule.values()).map(ConformanceSuite::cases).flatMap(List::stream).toList();
+      Rule.COUNTERS.stream().map(ConformanceSuite::cases).flatMap(List::stream).toList();
 
   @Test
   void everyCaseQuotesItsRuleFromThePage() throws IOException {

@@ -31,7 +31,7 @@ class SilentNodeTest {
   private static final Duration PATIENCE = Duration.ofMillis(200);
 
   @ParameterizedTest
-  @EnumSource(Rule.class)
+  @EnumSource(names = {"PN", "VERSIONED"})
   void stopsEarlyAndSaysWhyOnce(Rule rule) throws Exception {
     try (var node = new ServerSocket(0, 500, LOOPBACK)) {
       var reason = TEXTS.get("silent", address(node));
@@ -58,8 +58,7 @@ class SilentNodeTest {
   void reportsAnUnansweredHandshake(@TempDir Path directory) throws IOException {
     var identity = new TestAuthority(directory).identity("checker");
     try (var node = new ServerSocket(0, 50, LOOPBACK)) {
-      var subject =
-          new NodeUnderTest(address(node), Rule.PN, null, null, identity, PATIENCE);
+      var subject = new NodeUnderTest(address(node), Rule.PN, null, null, identity, PATIENCE);
 
       assertThatThrownBy(() -> ConformanceSuite.run(subject, _ -> true))
           .hasMessage(TEXTS.get("silent.handshake", address(node)));

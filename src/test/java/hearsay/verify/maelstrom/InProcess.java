@@ -32,10 +32,7 @@ record InProcess(
               ? null
               : WriteAheadLog.open(
                   new WalSettings(
-                      directory.resolve(name),
-                      name,
-                      Rule.PN,
-                      WalSettings.MIN_SEGMENT_BYTES));
+                      directory.resolve(name), name, Rule.PN, WalSettings.MIN_SEGMENT_BYTES));
       node =
           new MaelstromNode(
               launcher.settings,

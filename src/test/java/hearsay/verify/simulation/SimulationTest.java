@@ -75,7 +75,7 @@ class SimulationTest {
         .extracting(JournalEntry::event)
         .contains(new JournalEvent.Warned("n1", Detail.of("card.disk.full")));
     assertThat(ClusterSnapshot.EMPTY.with(outcome.entries()).running())
-        .allMatch(node -> node.state().value().intValueExact() == 2);
+        .allMatch(node -> node.state().asCounter().value().intValueExact() == 2);
   }
 
   @Test
@@ -180,7 +180,9 @@ class SimulationTest {
         .isEqualTo(new Verdict.Converged(2, BigInteger.valueOf(3)));
     assertThat(entries.stream().map(JournalEntry::event))
         .filteredOn(JournalEvent.NodeStarted.class::isInstance)
-        .map(started -> ((JournalEvent.NodeStarted) started).state().value().intValueExact())
+        .map(
+            started ->
+                ((JournalEvent.NodeStarted) started).state().asCounter().value().intValueExact())
         .containsExactly(3, 0);
   }
 

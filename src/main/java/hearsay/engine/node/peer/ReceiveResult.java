@@ -1,8 +1,9 @@
 package hearsay.engine.node.peer;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.MessageKind;
 
 /// The result of handling a message. `reason` explains the result and may be empty.
@@ -23,6 +24,7 @@ public record ReceiveResult(Reception reception, Detail reason) {
     return switch (kind) {
       case DIGEST, DIGEST_ACK, REQUEST, STATE, PULL, PUSH -> reason.isEmpty();
       case DELTA, PRUNE, GRAFT, WRITE, WRITE_ACK, READ, READ_REPLY, READ_REPAIR -> false;
+      case CART_PULL, CART_PUSH -> throw Unfinished.cart();
     };
   }
 

@@ -1,5 +1,6 @@
 package hearsay.engine.wal.format;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.engine.crdt.Rule;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -45,16 +46,18 @@ final class Layout {
   }
 
   static byte snapshotType(Rule rule) {
-    return switch (rule) {
+    return switch (rule.type()) {
       case PN -> PN_SNAPSHOT;
       case VERSIONED -> VERSIONED_SNAPSHOT;
+      case CART -> throw Unfinished.cart();
     };
   }
 
   static byte changeType(Rule rule) {
-    return switch (rule) {
+    return switch (rule.type()) {
       case PN -> PN_CHANGE;
       case VERSIONED -> VERSIONED_CHANGE;
+      case CART -> throw Unfinished.cart();
     };
   }
 }

@@ -2,11 +2,12 @@ package hearsay.engine.wal.format;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.PnCounterBuilder;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 import java.util.HashMap;
 import java.util.Map;
@@ -40,9 +41,10 @@ public final class LoggedState {
   }
 
   public CounterState state() {
-    return switch (rule) {
+    return switch (rule.type()) {
       case PN -> sorted();
       case VERSIONED -> versioned;
+      case CART -> throw Unfinished.cart();
     };
   }
 

@@ -119,8 +119,7 @@ public record SegmentHeader(String node, Rule rule, long number, int fileBytes) 
         || (rule != PN && rule != VERSIONED)) {
       return new Reading.Unreadable("contains invalid values");
     }
-    var header =
-        new SegmentHeader(name, rule == PN ? Rule.PN : Rule.VERSIONED, number, fileBytes);
+    var header = new SegmentHeader(name, rule == PN ? Rule.PN : Rule.VERSIONED, number, fileBytes);
     return new Reading.Found(header, length, version, bytes.getLong(0) == Layout.SUPERSEDED_MAGIC);
   }
 

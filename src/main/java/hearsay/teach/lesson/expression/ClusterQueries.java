@@ -1,8 +1,10 @@
 package hearsay.teach.lesson.expression;
 
-import hearsay.engine.crdt.Rule;
-import hearsay.engine.crdt.CounterState;
+import hearsay.base.contract.Unfinished;
+import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.fault.LinkFaults;
@@ -257,10 +259,11 @@ final class ClusterQueries {
     return from.isPresent() && to.isPresent() && changes(from.get().state(), to.get().state());
   }
 
-  private static boolean changes(CounterState sent, CounterState known) {
+  private static boolean changes(ReplicaState sent, ReplicaState known) {
     return switch (known) {
       case PnCounter own -> sent instanceof PnCounter other && !own.covers(other);
       case VersionedCounter own -> sent instanceof VersionedCounter other && own.adopts(other);
+      case CartState _ -> throw Unfinished.cart();
     };
   }
 }

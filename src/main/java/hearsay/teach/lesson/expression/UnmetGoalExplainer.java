@@ -1,5 +1,6 @@
 package hearsay.teach.lesson.expression;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Explanation;
@@ -74,6 +75,7 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
           Verdict.LostToAmnesia _ ->
           "lost_some";
       case Verdict.NoneRunning _, Verdict.NotChecked _ -> "nobody_runs";
+      case Verdict.OfCart _ -> throw Unfinished.cart();
     };
   }
 

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toMap;
 
 import hearsay.cluster.Engine;
 import hearsay.cluster.link.Partitions;
+import hearsay.engine.crdt.Operation;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.teach.lesson.Command;
@@ -57,9 +58,9 @@ public final class CommandRunner {
   }
 
   private static void fire(Engine cluster, Map<String, Integer> amounts) {
-    var together =
+    Map<String, Operation> together =
         amounts.entrySet().stream()
-            .collect(toMap(Map.Entry::getKey, entry -> (long) entry.getValue()));
+            .collect(toMap(Map.Entry::getKey, entry -> Operation.of(entry.getValue())));
     cluster.operateConcurrently(together).join();
   }
 

@@ -3,7 +3,7 @@ package hearsay.teach.lesson.play;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterFactory;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.Journal;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Lesson;
@@ -135,7 +135,7 @@ public final class LessonRun {
     return isIdle && Expression.SETTLED.holds(player.snapshots());
   }
 
-  private List<CounterState> replicaStates() {
+  private List<ReplicaState> replicaStates() {
     return player.snapshots().now().running().stream().map(NodeSnapshot::state).toList();
   }
 

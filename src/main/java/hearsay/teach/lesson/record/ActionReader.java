@@ -1,5 +1,7 @@
 package hearsay.teach.lesson.record;
 
+import hearsay.base.contract.Unfinished;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -43,8 +45,12 @@ final class ActionReader {
       case JournalEvent.ClusterEvent event -> accept(entry, event);
       case JournalEvent.NodeEvent event -> accept(entry, event);
       case JournalEvent.LinkEvent event -> accept(entry, event);
-      case JournalEvent.OperationClicked(var node, int amount, long together) -> {
-        var command = new Command.Operate(node, amount);
+      case JournalEvent.OperationClicked(var node, var operation, long together) -> {
+        var command =
+            switch (operation) {
+              case Operation.OnCounter counted -> new Command.Operate(node, counted.signedAmount());
+              case Operation.OnCart _ -> throw Unfinished.cart();
+            };
         if (together != batch
             || !ActionMerger.mergeConcurrent(actions, entry.position() + 1, command)) {
           add(entry, command);
@@ -94,6 +100,7 @@ final class ActionReader {
           JournalEvent.LogAppended _,
           JournalEvent.StateFilled _,
           JournalEvent.ActorRenewed _ -> {}
+      case JournalEvent.ClockChanged _ -> throw Unfinished.cart();
     }
   }
 

@@ -1,7 +1,7 @@
 package hearsay.teach.lesson.record;
 
-import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -56,7 +56,7 @@ public record DivergencePoint(JournalEntry action, long realPosition) {
   }
 
   /// Returns a state's value and version. Unlike replica IDs, these can be compared across runs.
-  private static List<BigInteger> valueAndVersion(CounterState state) {
-    return List.of(state.value(), state.version());
+  private static List<BigInteger> valueAndVersion(ReplicaState state) {
+    return List.of(state.asCounterUnfinished().value(), state.version());
   }
 }

@@ -237,9 +237,9 @@ public final class Rerun {
 
   private static void perform(Cluster cluster, JournalEvent event) throws IOException {
     switch (event) {
-      case JournalEvent.OperationClicked(var node, int amount, _) -> {
+      case JournalEvent.OperationClicked(var node, var operation, _) -> {
         if (cluster.isRunning(node)) {
-          cluster.operate(node, amount).join();
+          cluster.operate(node, operation).join();
         }
       }
       case JournalEvent.ConsistencyChanged(var levels) -> cluster.setConsistency(levels);
@@ -309,7 +309,8 @@ public final class Rerun {
 
   private static String text(NodeSnapshot node) {
     return node.isRunning()
-        ? "shows %s at version %s".formatted(node.state().value(), node.state().version())
+        ? "shows %s at version %s"
+            .formatted(node.state().asCounterUnfinished().value(), node.state().version())
         : "is down";
   }
 }

@@ -1,7 +1,7 @@
 package hearsay.ui.export.page;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.NodeNames;
@@ -39,10 +39,13 @@ final class PageEntries {
     replicas = Replicas.of(snapshot);
   }
 
-  int row(CounterState state) {
+  int row(ReplicaState state) {
     if (state instanceof VersionedCounter && replicas.style() != EntryStyle.DOT) {
       return index(
-          false, List.of(field("version", state.version()), field("value", state.value())));
+          false,
+          List.of(
+              field("version", state.version()),
+              field("value", state.asCounterUnfinished().value())));
     }
     return row(replicas.row(state));
   }

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.flight;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
@@ -41,6 +42,7 @@ public enum MessageShape {
       case WRITE, READ, READ_REPAIR -> REQUEST;
       case WRITE_ACK, READ_REPLY -> REPLY;
       case DIGEST_ACK, PRUNE, GRAFT -> CONTROL;
+      case CART_PULL, CART_PUSH -> throw Unfinished.cart();
     };
   }
 }

@@ -1,8 +1,8 @@
 package hearsay.ui.graph.legend;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.Link;

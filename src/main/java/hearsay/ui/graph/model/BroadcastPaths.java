@@ -3,8 +3,8 @@ package hearsay.ui.graph.model;
 import static java.util.Objects.requireNonNull;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;

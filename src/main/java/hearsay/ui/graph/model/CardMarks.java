@@ -1,7 +1,7 @@
 package hearsay.ui.graph.model;
 
-import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -17,7 +17,7 @@ import java.util.Set;
 /// @param pointedAt the nodes whose entries a lesson points at
 /// @param isStateHidden whether cards omit the state, whose form reveals the counter type
 public record CardMarks(
-    Map<String, CounterState> earlierStates, Set<String> pointedAt, boolean isStateHidden) {
+    Map<String, ReplicaState> earlierStates, Set<String> pointedAt, boolean isStateHidden) {
   public static final CardMarks NONE = new CardMarks(Map.of(), Set.of(), false);
   public static final CardMarks STATE_HIDDEN = new CardMarks(Map.of(), Set.of(), true);
 
@@ -31,7 +31,7 @@ public record CardMarks(
   /// Changes age in cluster time, so they stay highlighted during a pause.
   public static CardMarks of(
       Journal journal, ClusterSnapshot snapshot, long clusterNanos, Set<String> pointedAt) {
-    var earlier = new HashMap<String, CounterState>();
+    var earlier = new HashMap<String, ReplicaState>();
     var from = Math.max(journal.begin(), snapshot.position() - MAX_SEARCHED);
     var to = Math.min(journal.end(), snapshot.position());
     if (from < to && snapshot.nodes().size() <= Replicas.MAX_BAR_NODES) {
@@ -45,7 +45,7 @@ public record CardMarks(
     return new CardMarks(earlier, pointedAt, false);
   }
 
-  private static void collect(JournalEntry entry, Map<String, CounterState> earlier) {
+  private static void collect(JournalEntry entry, Map<String, ReplicaState> earlier) {
     if (entry.event() instanceof JournalEvent.OperationsApplied update) {
       earlier.merge(update.node(), update.before(), CardMarks::baseline);
     } else if (entry.event() instanceof JournalEvent.FrameDelivered delivery
@@ -57,7 +57,7 @@ public record CardMarks(
   }
 
   /// A PN-counter shows all recent changes. A versioned counter shows the last pair overwritten.
-  private static CounterState baseline(CounterState older, CounterState newer) {
+  private static ReplicaState baseline(ReplicaState older, ReplicaState newer) {
     return older instanceof PnCounter ? older : newer;
   }
 }

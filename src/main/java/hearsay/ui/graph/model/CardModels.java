@@ -245,7 +245,7 @@ public final class CardModels {
     }
     var own = snapshot.running().getFirst();
     boolean isSumRight =
-        own.state().value().equals(snapshot.operations().value())
+        own.state().asCounterUnfinished().value().equals(snapshot.operations().value())
             && snapshot.nodes().values().stream().allMatch(node -> node.lost().equals(Tally.ZERO));
     // The local sum does not include updates made by external nodes.
     return (isSumRight || Verdict.of(snapshot) instanceof Verdict.Converged)

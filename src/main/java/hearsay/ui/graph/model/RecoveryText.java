@@ -1,6 +1,8 @@
 package hearsay.ui.graph.model;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
@@ -43,6 +45,7 @@ final class RecoveryText {
                 : TEXTS.get("disk.own", NodeNames.signed(own));
       }
       case VersionedCounter counter -> TEXTS.get("disk.version", counter.version().toString());
+      case CartState _ -> throw Unfinished.cart();
     };
   }
 }

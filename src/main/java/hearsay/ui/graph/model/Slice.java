@@ -1,7 +1,7 @@
 package hearsay.ui.graph.model;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.StateHash;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.PnOperations;
@@ -29,7 +29,7 @@ public record Slice(int colour, double from, double to) {
 
   /// Returns the slices of each state that a running node has; no states if the nodes agree.
   static Map<StateHash, List<Slice>> of(ClusterSnapshot snapshot) {
-    var distinct = new HashMap<StateHash, CounterState>();
+    var distinct = new HashMap<StateHash, ReplicaState>();
     for (var node : snapshot.nodes().values()) {
       if (node.isRunning()) {
         distinct.putIfAbsent(node.state().hash(), node.state());
@@ -60,7 +60,7 @@ public record Slice(int colour, double from, double to) {
     return pies;
   }
 
-  private static List<Share> shares(List<CounterState> states) {
+  private static List<Share> shares(List<ReplicaState> states) {
     int largest = states.stream().mapToInt(it -> PnOperations.of(it).size()).max().orElse(0);
     var shares = new ArrayList<Share>();
     if (largest == 0 || (long) states.size() * Math.max(largest, states.size()) > MAX_COMPARED) {

@@ -1,5 +1,6 @@
 package hearsay.ui.model.command;
 
+import hearsay.engine.crdt.Operation;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -38,9 +39,9 @@ final class ArmedOperations {
     amounts.set(all.equals(amounts.get()) ? Map.of() : Map.copyOf(all));
   }
 
-  Map<String, Long> take() {
-    var taken = new TreeMap<String, Long>(NodeNames.ORDER);
-    amounts.get().forEach((node, amount) -> taken.put(node, amount.longValue()));
+  Map<String, Operation> take() {
+    var taken = new TreeMap<String, Operation>(NodeNames.ORDER);
+    amounts.get().forEach((node, amount) -> taken.put(node, Operation.of(amount)));
     clear();
     return taken;
   }

@@ -1,8 +1,8 @@
 package hearsay.ui.model.entry;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.BuggyState;
 import hearsay.engine.protocol.Message;
@@ -130,7 +130,7 @@ public final class Replicas {
 
   /// Returns the entries to draw for a node's state. In a row, every node has the same columns,
   /// with empty entries for the replicas whose updates it does not have.
-  public List<Entry> row(CounterState state) {
+  public List<Entry> row(ReplicaState state) {
     if (!(state instanceof PnCounter counter)) {
       return List.of();
     }
@@ -142,7 +142,7 @@ public final class Replicas {
   }
 
   /// Returns the entries that a state contains, in display order. A versioned counter has none.
-  public List<Entry> entries(CounterState state) {
+  public List<Entry> entries(ReplicaState state) {
     var entries = new ArrayList<Entry>();
     PnOperations.of(state).forEach((actor, tally) -> entries.add(entry(actor, tally)));
     entries.sort(Comparator.comparing(Entry::actor, order()));

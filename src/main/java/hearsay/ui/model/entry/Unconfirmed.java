@@ -1,7 +1,7 @@
 package hearsay.ui.model.entry;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -50,7 +50,7 @@ public record Unconfirmed(Map<ActorId, Tally> settled) {
   }
 
   /// Counts the unconfirmed updates in a state.
-  public Tally in(CounterState state) {
+  public Tally in(ReplicaState state) {
     var sum = Tally.ZERO;
     for (var actor : settled.keySet()) {
       sum = PnOperations.plus(sum, in(state, actor));
@@ -59,7 +59,7 @@ public record Unconfirmed(Map<ActorId, Tally> settled) {
   }
 
   /// Counts the unconfirmed updates in one entry of a state.
-  public Tally in(CounterState state, ActorId actor) {
+  public Tally in(ReplicaState state, ActorId actor) {
     var held = PnOperations.of(state).tally(actor);
     return PnOperations.minus(held, settled.getOrDefault(actor, held));
   }

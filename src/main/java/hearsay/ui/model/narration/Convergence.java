@@ -76,7 +76,7 @@ public record Convergence(
       var running = now.running();
       return new Verdict.Converged(
           running.size() + Explanation.countAgreeingExternal(now),
-          running.getFirst().state().value());
+          running.getFirst().state().asCounterUnfinished().value());
     }
     return own;
   }

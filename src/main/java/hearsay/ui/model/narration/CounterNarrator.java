@@ -34,7 +34,8 @@ final class CounterNarrator {
             : MergeText.headline(now)
                 .map(
                     text ->
-                        new CounterClaim.Merged(now.running().getFirst().state().value(), text));
+                        new CounterClaim.Merged(
+                            now.running().getFirst().state().asCounterUnfinished().value(), text));
   }
 
   Convergence convergence() {

@@ -1,8 +1,8 @@
 package hearsay.ui.model.narration;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.peer.Reception;
@@ -54,7 +54,7 @@ public final class MergeText {
         .toList();
   }
 
-  private static Tally tally(CounterState state, Entry entry) {
+  private static Tally tally(ReplicaState state, Entry entry) {
     return PnOperations.of(state).tally(entry.actor());
   }
 
@@ -146,8 +146,11 @@ public final class MergeText {
     return terms;
   }
 
-  private static String pair(CounterState state) {
-    return TEXTS.get("merge.pair", state.version().toString(), NodeNames.number(state.value()));
+  private static String pair(ReplicaState state) {
+    return TEXTS.get(
+        "merge.pair",
+        state.version().toString(),
+        NodeNames.number(state.asCounterUnfinished().value()));
   }
 
   private static String sum(List<Entry> entries, String total) {

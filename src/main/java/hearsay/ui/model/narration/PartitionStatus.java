@@ -37,7 +37,7 @@ final class PartitionStatus {
     var values =
         side.members().stream()
             .flatMap(name -> snapshot.node(name).stream())
-            .map(node -> node.state().value())
+            .map(node -> node.state().asCounterUnfinished().value())
             .distinct()
             .sorted()
             .map(NodeNames::number)

@@ -1,7 +1,6 @@
 package hearsay.ui.model.narration;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.NodeNames;
 import java.util.Locale;
@@ -32,7 +31,7 @@ public final class RequestText {
   }
 
   private static String text(String key, ClientRequest request) {
-    var amount = new Tally(Math.max(0, request.amount()), Math.max(0, -request.amount()));
+    var amount = request.call().tally();
     return REQUESTS.get(
         key,
         request.node(),

@@ -50,7 +50,7 @@ public final class SpokenEvents {
         spoken.changed.computeIfAbsent(faults, _ -> new LinkedHashSet<>()).add(link);
       } else if (event instanceof JournalEvent.FrameDelivered frame
           && frame.reception() == Reception.CHANGED) {
-        var update = new Update(frame.link().from(), frame.after().value());
+        var update = new Update(frame.link().from(), frame.after().asCounterUnfinished().value());
         spoken.receivers.computeIfAbsent(update, _ -> new ArrayList<>()).add(frame.link().to());
       } else if (event instanceof JournalEvent.NodeStarted node && !node.isExternal()) {
         spoken.started.add(node.node());

@@ -111,7 +111,8 @@ public record StoryText(String text, String more) {
 
   private static boolean isWholeSum(ClusterSnapshot now) {
     var sum = now.operations().value();
-    return now.running().stream().allMatch(node -> node.state().value().equals(sum));
+    return now.running().stream()
+        .allMatch(node -> node.state().asCounterUnfinished().value().equals(sum));
   }
 
   static StoryText lostAlone(Spread spread, ClusterSnapshot now) {
@@ -156,14 +157,18 @@ public record StoryText(String text, String more) {
 
   /// Formats the value change, as in ": 5 → 7"; empty if other updates contributed to the change.
   private static String sum(List<Spread> updates, ClusterSnapshot now) {
-    var before = updates.getFirst().operation().before().value();
+    var before = updates.getFirst().operation().before().asCounterUnfinished().value();
     var after =
         updates.stream()
             .map(Spread::amount)
             .map(amount -> BigInteger.valueOf(amount.increments() - amount.decrements()))
             .reduce(before, BigInteger::add);
-    return updates.stream().allMatch(spread -> spread.operation().before().value().equals(before))
-            && now.running().stream().allMatch(node -> node.state().value().equals(after))
+    return updates.stream()
+                .allMatch(
+                    spread ->
+                        spread.operation().before().asCounterUnfinished().value().equals(before))
+            && now.running().stream()
+                .allMatch(node -> node.state().asCounterUnfinished().value().equals(after))
         ? ": " + NodeNames.number(before) + " → " + NodeNames.number(after)
         : "";
   }

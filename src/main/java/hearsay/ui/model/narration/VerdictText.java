@@ -1,5 +1,6 @@
 package hearsay.ui.model.narration;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
@@ -104,6 +105,7 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
           of(verdict, Shape.NOTHING, Tone.NEUTRAL, joined(total, lost(lost)));
       case Verdict.NotChecked _ ->
           of(verdict, Shape.NOTHING, Tone.NEUTRAL, TEXTS.get("verdict.traced"));
+      case Verdict.OfCart _ -> throw Unfinished.cart();
     };
   }
 
@@ -188,7 +190,7 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     }
     var sum =
         snapshot.running().stream()
-            .map(node -> node.state().value())
+            .map(node -> node.state().asCounterUnfinished().value())
             .reduce(BigInteger.ZERO, BigInteger::add);
     var mean = TEXTS.get("verdict.mean", NodeNames.number(sum.divide(BigInteger.valueOf(nodes))));
     return new VerdictText(shape, tone, text, joined(detail, mean), heal);

@@ -1,5 +1,6 @@
 package hearsay.ui.model.narration;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
@@ -233,6 +234,7 @@ public record WhyText(List<String> lines) {
       case Verdict.NoneRunning _ ->
           TEXTS.get(isAnyLost(snapshot) ? "why.nobody.lost" : "why.nobody");
       case Verdict.NotChecked _ -> TEXTS.get("verdict.traced");
+      case Verdict.OfCart _ -> throw Unfinished.cart();
     };
   }
 }

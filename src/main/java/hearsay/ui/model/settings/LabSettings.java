@@ -112,8 +112,7 @@ public record LabSettings(
   }
 
   /// The initial cluster: 1 to [ClusterSettings#MAX_NODES] nodes and a message delay of 0 to 5 s.
-  public record Nodes(
-      int count, Rule rule, Topology topology, long hopNanos, boolean isLogged) {
+  public record Nodes(int count, Rule rule, Topology topology, long hopNanos, boolean isLogged) {
     public static Nodes of(Lesson.Setup needs) {
       return new Nodes(
           needs.nodes(), needs.rule(), needs.topology(), needs.hopNanos(), needs.isLogged());

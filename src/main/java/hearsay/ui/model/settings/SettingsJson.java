@@ -1,25 +1,25 @@
 package hearsay.ui.model.settings;
 
-import hearsay.engine.crdt.Rule;
-import java.util.Locale;
 import hearsay.base.text.Printable;
 import hearsay.base.text.Quantities;
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Rule;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
-import tools.jackson.databind.SerializationContext;
-import tools.jackson.databind.ValueSerializer;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.exc.ValueInstantiationException;
 import tools.jackson.databind.json.JsonMapper;
@@ -38,7 +38,9 @@ final class SettingsJson {
           .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .addModule(
               new SimpleModule()
-                  .addSerializer(Rule.class, new RuleWriter()).addDeserializer(Rule.class, new RuleReader()).addDeserializer(Boolean.class, new Flag())
+                  .addSerializer(Rule.class, new RuleWriter())
+                  .addDeserializer(Rule.class, new RuleReader())
+                  .addDeserializer(Boolean.class, new Flag())
                   .addDeserializer(boolean.class, new Flag()))
           .build();
 
@@ -61,7 +63,8 @@ final class SettingsJson {
   private static final class RuleReader extends ValueDeserializer<Rule> {
     @Override
     public Rule deserialize(JsonParser parser, DeserializationContext context) {
-      return Rule.parse(parser.getString().strip()).orElseThrow(() -> DatabindException.from(parser, "not a rule"));
+      return Rule.parse(parser.getString().strip())
+          .orElseThrow(() -> DatabindException.from(parser, "not a rule"));
     }
   }
 

@@ -12,8 +12,7 @@ import java.util.Optional;
 ///
 /// @param topology the name stored in the journal
 /// @param nodes the number of local nodes, including crashed ones
-public record ShownSetup(
-    Rule rule, InjectedBug bug, String topology, int nodes, boolean isLogged) {
+public record ShownSetup(Rule rule, InjectedBug bug, String topology, int nodes, boolean isLogged) {
   public static ShownSetup of(ClusterSnapshot shown) {
     return new ShownSetup(
         shown.rule(),

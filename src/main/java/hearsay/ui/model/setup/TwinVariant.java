@@ -18,7 +18,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The one setting in which the comparison cluster differs from the main cluster.
@@ -145,7 +144,7 @@ public record TwinVariant(
   /// The variants available for a cluster.
   public static List<TwinVariant> offers(ClusterSettings settings, int nodes) {
     var offers = new ArrayList<TwinVariant>();
-    Stream.of(Rule.values()).forEach(rule -> offers.add(of(rule)));
+    Rule.COUNTERS.stream().forEach(rule -> offers.add(of(rule)));
     offers.addAll(List.of(of(Consistency.EVENTUAL), of(Consistency.MAJORITY)));
     EnumSet.complementOf(EnumSet.of(InjectedBug.NONE)).forEach(bug -> offers.add(of(bug)));
     offers.add(new TwinVariant(Aspect.LOG, TwinVariant::withOtherLog));

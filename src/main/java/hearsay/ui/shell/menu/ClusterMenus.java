@@ -22,7 +22,6 @@ import hearsay.ui.shell.help.CommandPalette;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -206,9 +205,8 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
     var current = choice.ruleProperty().get();
     var hasBug = bug != InjectedBug.NONE;
     var entries = new ArrayList<MenuEntry>();
-    for (var rule : Rule.values()) {
-      var text =
-          TEXTS.get("rule." + rule.keyword(), ClusterChoice.name(rule));
+    for (var rule : Rule.COUNTERS) {
+      var text = TEXTS.get("rule." + rule.keyword(), ClusterChoice.name(rule));
       entries.add(
           Action.named(text, () -> choice.askFor(rule))
               .checkedIf(() -> !hasBug && rule == current));
@@ -221,8 +219,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
     Runnable demonstrate =
         hasBug ? () -> lab.demonstration().show(bug) : lab.demonstration()::showVersioned;
     entries.add(
-        Action.of("rule.show", demonstrate)
-            .enabledIf(() -> hasBug || current == Rule.VERSIONED));
+        Action.of("rule.show", demonstrate).enabledIf(() -> hasBug || current == Rule.VERSIONED));
     return entries;
   }
 

@@ -1,5 +1,6 @@
 package hearsay.ui.spacetime.model;
 
+import hearsay.base.contract.Unfinished;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.JournalEvent;
@@ -47,6 +48,7 @@ public enum FrameFilter {
     return switch (kind) {
       case DELTA, STATE, PUSH, WRITE, WRITE_ACK, READ, READ_REPLY, READ_REPAIR -> true;
       case PULL, DIGEST, DIGEST_ACK, REQUEST, PRUNE, GRAFT -> false;
+      case CART_PULL, CART_PUSH -> throw Unfinished.cart();
     };
   }
 }

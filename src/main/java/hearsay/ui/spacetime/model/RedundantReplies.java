@@ -1,7 +1,7 @@
 package hearsay.ui.spacetime.model;
 
-import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
@@ -31,7 +31,7 @@ final class RedundantReplies {
   private final Set<Link> expectedReplies = new HashSet<>();
   private final SequencedSet<FrameKey> inFlight = new LinkedHashSet<>();
 
-  private final Map<String, CounterState> reportedStates = new HashMap<>();
+  private final Map<String, ReplicaState> reportedStates = new HashMap<>();
 
   /// Processes an event and returns whether it sends or delivers a redundant message.
   boolean accept(JournalEvent event) {

@@ -127,7 +127,7 @@ final class Shard {
       var before = core.state();
       step(receiver, core, new Event.FrameReceived(addresses.of(sender), message));
       if (core.state() != before) {
-        tracker.stateChanged(receiver, sender, core.state());
+        tracker.stateChanged(receiver, sender, core.state().asCounter());
       }
     }
   }

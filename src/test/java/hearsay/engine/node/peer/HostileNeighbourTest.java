@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.contract.HeldEntries;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.PnCounterBuilder;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.BroadcastTree;
 import hearsay.engine.node.Effect;

@@ -6,8 +6,8 @@ import static hearsay.engine.node.Nodes.addresses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.Neighbours;
 import hearsay.engine.node.NodeCore;

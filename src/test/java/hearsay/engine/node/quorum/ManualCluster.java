@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.Effect;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.NodeCore;
@@ -144,7 +144,7 @@ final class ManualCluster {
     }
 
     int value() {
-      return core.state().value().intValueExact();
+      return core.state().asCounter().value().intValueExact();
     }
   }
 }

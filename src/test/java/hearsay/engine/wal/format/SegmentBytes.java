@@ -1,9 +1,9 @@
 package hearsay.engine.wal.format;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class SegmentHeaderTest {
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whatWasWrittenIsReadBack(Rule rule) {
     for (var name : new String[] {"n", "n12", "łódź", "x".repeat(255)}) {
       var header = new SegmentHeader(name, rule, Long.MAX_VALUE, 4_096);

@@ -7,8 +7,8 @@ import static hearsay.engine.wal.format.SegmentBytes.begun;
 import static hearsay.engine.wal.format.SegmentBytes.own;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.wal.format.SegmentSalvage.Salvaged;
 import java.nio.ByteBuffer;

@@ -2,6 +2,7 @@ package hearsay.teach.lesson.expression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.ClientRequest;
@@ -43,10 +44,29 @@ class RequestQueriesTest {
     var state = status == Status.FAILED ? null : story.snapshot().running().getFirst().state();
     story.happens(
         new JournalEvent.RequestStarted(
-            new ClientRequest(1, "n1", amount, Status.WAITING, 1, 2, null)));
+            new ClientRequest(
+                1,
+                "n1",
+                amount == 0
+                    ? new ClientRequest.Read()
+                    : new ClientRequest.Write(Operation.of(amount)),
+                Status.WAITING,
+                1,
+                2,
+                null)));
     if (status != Status.WAITING) {
       story.happens(
-          new JournalEvent.RequestEnded(new ClientRequest(1, "n1", amount, status, 2, 2, state)));
+          new JournalEvent.RequestEnded(
+              new ClientRequest(
+                  1,
+                  "n1",
+                  amount == 0
+                      ? new ClientRequest.Read()
+                      : new ClientRequest.Write(Operation.of(amount)),
+                  status,
+                  2,
+                  2,
+                  state.asCounter())));
     }
     var now = new Snapshots(story.snapshot(), Map.of());
 

@@ -48,7 +48,9 @@ class ReenactmentTest {
   }
 
   private static List<Long> values(ClusterSnapshot end) {
-    return end.running().stream().map(node -> node.state().value().longValueExact()).toList();
+    return end.running().stream()
+        .map(node -> node.state().asCounter().value().longValueExact())
+        .toList();
   }
 
   @Test
@@ -156,6 +158,7 @@ class ReenactmentTest {
                 .node("n1")
                 .orElseThrow()
                 .state()
+                .asCounter()
                 .value())
         .isEqualTo(1);
   }

@@ -3,6 +3,7 @@ package hearsay.ui.graph.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.Story;
@@ -56,8 +57,7 @@ class CardStatesTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void crashedReplicaCountsOnlyIfItHasALog(boolean isLogged) {
-    var run =
-        isLogged ? Story.logged(Rule.PN, names(3)) : Story.of(Rule.PN, names(3));
+    var run = isLogged ? Story.logged(Rule.PN, names(3)) : Story.of(Rule.PN, names(3));
     run.happens(new JournalEvent.ConsistencyChanged(Consistency.MAJORITY));
     run.click("n1", 1).tell("n1", "n2").crash("n2");
 
@@ -69,7 +69,9 @@ class CardStatesTest {
     story.click("n1", 1);
     majority().click("n1", 2).crash("n1");
     story.happens(
-        new JournalEvent.RequestEnded(new ClientRequest(1, "n1", 2, Status.UNKNOWN, 1, 3, null)));
+        new JournalEvent.RequestEnded(
+            new ClientRequest(
+                1, "n1", new ClientRequest.Write(Operation.of(2)), Status.UNKNOWN, 1, 3, null)));
 
     assertThat(story.node("n1").lost()).isEqualTo(new Tally(3, 0));
     assertThat(card(story, "n1").lost()).isEqualTo(new Tally(1, 0));
@@ -91,8 +93,12 @@ class CardStatesTest {
   @Test
   void fadedRequestSaysThatItEndedEarlier() {
     var texts = Texts.of(CardModel.class, "requests");
-    var unknown = new ClientRequest(1, "n1", 1, Status.UNKNOWN, 2, 3, null);
-    var confirmed = new ClientRequest(2, "n1", 1, Status.CONFIRMED, 3, 3, null);
+    var unknown =
+        new ClientRequest(
+            1, "n1", new ClientRequest.Write(Operation.of(1)), Status.UNKNOWN, 2, 3, null);
+    var confirmed =
+        new ClientRequest(
+            2, "n1", new ClientRequest.Write(Operation.of(1)), Status.CONFIRMED, 3, 3, null);
 
     assertThat(CardLine.of(new Badge(unknown, false)).kind()).isEqualTo(LineKind.WARNING);
     assertThat(CardLine.of(new Badge(unknown, true)))

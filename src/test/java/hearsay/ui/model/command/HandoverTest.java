@@ -65,7 +65,9 @@ class HandoverTest {
     var links = now.links().values().stream();
     return List.of(
         now.topology(),
-        nodes.map(node -> node.name() + node.lifecycle() + node.state().value()).toList(),
+        nodes
+            .map(node -> node.name() + node.lifecycle() + node.state().asCounter().value())
+            .toList(),
         links.map(link -> link.link() + ": " + link.faults()).toList());
   }
 

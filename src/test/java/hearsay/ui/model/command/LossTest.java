@@ -19,8 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LossTest {
   private static ClusterSnapshot clicked(boolean isLogged, InjectedBug mistake) {
     var story = Story.of(Rule.PN);
-    story.happens(
-        new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, isLogged, mistake, null));
+    story.happens(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, isLogged, mistake, null));
     return story.start("n1").start("n2").click("n1", 1).snapshot();
   }
 
@@ -40,7 +39,7 @@ class LossTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whatIsSentOutlivesACrashUnlessMoreWasCountedOrItCannotArrive(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1);
     story.send("n1", "n2");
@@ -53,7 +52,7 @@ class LossTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void theLastWordsOfACrashedNodeAreToldAsSuch(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1);
     var last = story.send("n1", "n2");

@@ -3,8 +3,8 @@ package hearsay.ui.model.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;

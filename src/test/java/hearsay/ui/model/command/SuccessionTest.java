@@ -11,8 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SuccessionTest {
-  private static final ClusterSettings THREE =
-      new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1);
+  private static final ClusterSettings THREE = new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1);
 
   @Test
   void aRunEndsBeforeItsTeardownButAfterItsLastClick() throws Exception {

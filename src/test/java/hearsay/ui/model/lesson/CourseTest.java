@@ -46,7 +46,9 @@ class CourseTest {
       user.skipTo(2);
       assertThat(new ShownPage(user.view()).highlightedEntries()).containsExactly("n1");
       var shown =
-          user.lessons.cluster().running().stream().map(node -> node.state().value()).toList();
+          user.lessons.cluster().running().stream()
+              .map(node -> node.state().asCounter().value())
+              .toList();
 
       user.lessons.reveal();
       user.until(() -> user.progress().hasNext());

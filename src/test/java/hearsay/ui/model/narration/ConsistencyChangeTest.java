@@ -21,10 +21,17 @@ class ConsistencyChangeTest {
     story
         .happens(
             new JournalEvent.RequestStarted(
-                new ClientRequest(2, "n1", 0, Status.WAITING, 1, 1, null)))
+                new ClientRequest(2, "n1", new ClientRequest.Read(), Status.WAITING, 1, 1, null)))
         .happens(
             new JournalEvent.RequestEnded(
-                new ClientRequest(2, "n1", 0, Status.STALE, 1, 1, story.node("n1").state())));
+                new ClientRequest(
+                    2,
+                    "n1",
+                    new ClientRequest.Read(),
+                    Status.STALE,
+                    1,
+                    1,
+                    story.node("n1").state().asCounter())));
     choose(Consistency.EVENTUAL);
     assertThat(QuorumSummary.explanation(story.snapshot()))
         .contains(TEXTS.get("why.level", TEXTS.get("count.stale", 1)));

@@ -69,8 +69,7 @@ class CostTextTest {
     var rarely = GossipSettings.withInterval(10_000_000_000L);
     try (var lab =
         new PulsedLab(
-            new ClusterSettings(2, Rule.PN, Topology.MESH, hopNanos, 1)
-                .withGossip(rarely))) {
+            new ClusterSettings(2, Rule.PN, Topology.MESH, hopNanos, 1).withGossip(rarely))) {
       var twice = new LinkFaults(false, 0, 0, 0, 1, 0);
       lab.model().cluster().steps().setFaults(Map.of(new Link("n1", "n2"), twice), "twice");
 

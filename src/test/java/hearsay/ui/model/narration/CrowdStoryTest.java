@@ -3,6 +3,7 @@ package hearsay.ui.model.narration;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
@@ -25,7 +26,8 @@ class CrowdStoryTest {
   })
   void clicksThatWereFiredTogetherAreToldToTheirEnd(Rule rule, String first, String end) {
     var story = Story.of(rule, NODES.toArray(String[]::new));
-    NODES.forEach(node -> story.happens(new JournalEvent.OperationClicked(node, 1, 7)));
+    NODES.forEach(
+        node -> story.happens(new JournalEvent.OperationClicked(node, Operation.of(1), 7)));
     NODES.forEach(node -> story.applied(node, 1));
     assertThat(told(story)).isEqualTo(LAB.text(first, LAB.text("story.many")));
 

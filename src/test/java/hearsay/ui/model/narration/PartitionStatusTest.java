@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class PartitionStatusTest {
   @ParameterizedTest
-  @EnumSource(Rule.class)
+  @EnumSource(names = {"PN", "VERSIONED"})
   void eachSideShowsARangeUntilItsNodesAgree(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3").partition(Set.of("n1", "n2"), Set.of("n3"));
     var sideB = ", " + LAB.text("verdict.side", "B", 2);

@@ -43,12 +43,20 @@ class QuorumNarrationTest {
 
   @Test
   void narratesAndExplainsAStaleRead() {
-    var read = new ClientRequest(2, "n1", 0, Status.STALE, 1, 1, story.node("n1").state());
+    var read =
+        new ClientRequest(
+            2,
+            "n1",
+            new ClientRequest.Read(),
+            Status.STALE,
+            1,
+            1,
+            story.node("n1").state().asCounter());
     story
         .happens(new JournalEvent.ConsistencyChanged(Consistency.EVENTUAL))
         .happens(
             new JournalEvent.RequestStarted(
-                new ClientRequest(2, "n1", 0, Status.WAITING, 1, 1, null)))
+                new ClientRequest(2, "n1", new ClientRequest.Read(), Status.WAITING, 1, 1, null)))
         .happens(new JournalEvent.RequestEnded(read));
 
     assertThat(nextFrame()).isEqualTo(TEXTS.get("read.stale", "n1", "0"));

@@ -29,8 +29,7 @@ class StatusPropertyTest {
   void everyClaimHoldsAndNoTwoContradictEachOther() {
     for (int seed = 0; seed < RUNS; seed++) {
       var hasQuorums = seed % 3 != 0;
-      var constraints =
-          new Schedule.Constraints(3, 6, Rule.PN, InjectedBug.NONE, hasQuorums);
+      var constraints = new Schedule.Constraints(3, 6, Rule.PN, InjectedBug.NONE, hasQuorums);
       play(Simulation.record(Schedule.generate(seed, constraints)).entries(), seed);
     }
 

@@ -5,8 +5,9 @@ import static hearsay.base.text.Wording.EVENT;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Journal;
@@ -50,7 +51,7 @@ public class StoryTextTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whoTellsAllIsSaidToDoSo(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3", "n4").click("n1", 1);
     var first = story.send("n1", "n2");
@@ -114,7 +115,7 @@ public class StoryTextTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whyOneDotIsEnoughIsExplained(Rule rule) {
     var story = five(rule).click("n2", 1);
     var only = story.send("n2", "n1");
@@ -137,7 +138,7 @@ public class StoryTextTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whoCountedIsNotOneOfThoseWhoHeardItAgain(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3").click("n1", 1).tell("n1", "n2");
     story.tell("n2", "n3").tell("n2", "n1").tell("n3", "n2").tell("n3", "n1");
@@ -167,7 +168,7 @@ public class StoryTextTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whoCannotHearIsNamed(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3").partition(Set.of("n1", "n2"), Set.of("n3"));
     story.click("n1", 1).tell("n1", "n2");
@@ -179,7 +180,7 @@ public class StoryTextTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whoHasJustStartedIsNotCutOff(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).start("n3").tell("n1", "n2");
 
@@ -270,8 +271,7 @@ public class StoryTextTest {
     "PN, 20, story.count",
     "PN, 40, story.count"
   })
-  void ofManyClicksNoListIsReadOutAndNoNumberThatIsNotKnown(
-      Rule rule, int size, String key) {
+  void ofManyClicksNoListIsReadOutAndNoNumberThatIsNotKnown(Rule rule, int size, String key) {
     var who = size == 20 ? "20 " + LAB.text("nodes") : LAB.text("story.many");
     var words =
         rule == Rule.PN
@@ -306,7 +306,7 @@ public class StoryTextTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void anOrdinaryClickAfterAnotherIsNotCompared(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).tell("n1", "n2").click("n2", 1);
 
@@ -314,7 +314,7 @@ public class StoryTextTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whatItTookIsSaidOnceNothingOfItFlies(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3").click("n1", 1).tell("n1", "n2").tell("n2", "n3");
     var late = story.send("n1", "n3");
@@ -337,8 +337,7 @@ public class StoryTextTest {
   void whoForgetsToForwardIsNotSaidToPassItOn() {
     var story = Story.of(Rule.PN);
     story.happens(
-        new JournalEvent.ClusterStarted(
-            Rule.PN, "mesh", 0, 1, false, InjectedBug.SILENCE, null));
+        new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false, InjectedBug.SILENCE, null));
     story.start("n1").start("n2").start("n3");
     story.happens(new JournalEvent.TopologyChanged("mesh", Story.mesh("n1", "n2", "n3")));
 
@@ -411,7 +410,10 @@ public class StoryTextTest {
     var story = Story.of(Rule.PN, Set.of(), nodes.toArray(String[]::new));
 
     nodes.forEach(
-        node -> story.happens(new JournalEvent.OperationClicked(node, 1, 7)).applied(node, 1));
+        node ->
+            story
+                .happens(new JournalEvent.OperationClicked(node, Operation.of(1), 7))
+                .applied(node, 1));
 
     assertThat(news(story)).isEmpty();
     assertThat(told(story)).isEqualTo(LAB.text("story.concurrent", LAB.text("story.many")));

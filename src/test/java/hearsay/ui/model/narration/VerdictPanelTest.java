@@ -3,6 +3,7 @@ package hearsay.ui.model.narration;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
@@ -26,7 +27,10 @@ class VerdictPanelTest {
     var nodes = IntStream.rangeClosed(1, 40).mapToObj(i -> "n" + i).toList();
     var story = Story.of(Rule.PN, nodes.toArray(String[]::new));
     nodes.forEach(
-        node -> story.happens(new JournalEvent.OperationClicked(node, 1, 7)).applied(node, 1));
+        node ->
+            story
+                .happens(new JournalEvent.OperationClicked(node, Operation.of(1), 7))
+                .applied(node, 1));
 
     nodes.subList(1, 20).forEach(node -> story.tell(node, "n1"));
     nodes.subList(1, 20).forEach(node -> story.tell("n1", node));

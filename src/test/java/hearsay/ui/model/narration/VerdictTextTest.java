@@ -6,8 +6,8 @@ import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
@@ -214,7 +214,7 @@ class VerdictTextTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whoHasJustStartedIsJoiningAndNotCutOff(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).tell("n1", "n2").start("n3");
 

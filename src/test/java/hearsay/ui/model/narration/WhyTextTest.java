@@ -7,8 +7,8 @@ import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.protocol.Message;
@@ -91,7 +91,7 @@ class WhyTextTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PN", "VERSIONED"})
   void afterManyClicksItIsSaidFirstHowManyNodesLackSomething(Rule rule) {
     var nodes = IntStream.rangeClosed(1, 20).mapToObj(i -> "n" + i).toList();
     var story = Story.of(rule, nodes.toArray(String[]::new));
@@ -181,8 +181,7 @@ class WhyTextTest {
   }
 
   private void start(int nodes, InjectedBug mistake) {
-    journal.append(
-        new JournalEvent.ClusterStarted(Rule.PN, "mesh", 1, 1, false, mistake, null));
+    journal.append(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 1, 1, false, mistake, null));
     IntStream.rangeClosed(1, nodes)
         .forEach(
             i ->
@@ -215,7 +214,7 @@ class WhyTextTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Rule.class)
+  @EnumSource(names = {"PN", "VERSIONED"})
   void whoLacksAsManyOfANodeNeedNotLackTheSame(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).tell("n1", "n2").cut("n1", "n2");
 
@@ -298,8 +297,7 @@ class WhyTextTest {
 
   @Test
   void part0IsNotBlamedAloneWhereACrashHadItsPart() {
-    var story =
-        Story.of(Rule.VERSIONED, "n1", "n2").click("n1", 1).click("n2", 2).tell("n2", "n1");
+    var story = Story.of(Rule.VERSIONED, "n1", "n2").click("n1", 1).click("n2", 2).tell("n2", "n1");
     assertThat(lines(story)).noneMatch(line -> line.contains(LAB.text("why.crash.perhaps")));
 
     story.click("n1", 3).tell("n1", "n2").click("n1", 3).crash("n1").start("n1").tell("n2", "n1");

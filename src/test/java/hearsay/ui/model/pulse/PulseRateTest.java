@@ -3,6 +3,7 @@ package hearsay.ui.model.pulse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
@@ -171,7 +172,7 @@ class PulseRateTest {
   @Test
   void aFloodGetsTheProcessorUnlessItsDotsCanBeSeenToMove() {
     var flood = new JournalEvent[PulseRate.FLOOD_ENTRIES];
-    Arrays.fill(flood, new JournalEvent.OperationClicked("n1", 1, 1));
+    Arrays.fill(flood, new JournalEvent.OperationClicked("n1", Operation.of(1), 1));
 
     pulse(LATER, flood);
     assertThat(rate.pauseMillis(LATER)).isEqualTo(PulseRate.IDLE_MILLIS);

@@ -94,7 +94,9 @@ class DemonstrationTest {
       lab.until(() -> lab.caption().action() instanceof Caption.RepeatOnRealNodes);
       lab.pulse();
 
-      assertThat(lab.now().running().stream().map(node -> node.state().value().intValueExact()))
+      assertThat(
+              lab.now().running().stream()
+                  .map(node -> node.state().asCounter().value().intValueExact()))
           .containsExactlyInAnyOrder(1, 1, 2);
       assertThat(Verdict.of(lab.now()).text())
           .matches(VERDICT.pattern("overcounted", ANY, ANY, ANY));
@@ -112,7 +114,7 @@ class DemonstrationTest {
 
       assertThat(
               lab.now().running().stream()
-                  .map(node -> node.state().value().longValueExact())
+                  .map(node -> node.state().asCounter().value().longValueExact())
                   .max(Long::compare))
           .as("on real sockets, too")
           .contains(2L);

@@ -20,8 +20,7 @@ import org.junit.jupiter.api.Test;
 class QuorumEffectTest {
   private static final Texts TEXTS = Texts.of(LabViewModel.class, "consistency");
 
-  private final PulsedLab lab =
-      new PulsedLab(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1));
+  private final PulsedLab lab = new PulsedLab(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1));
   private final ClusterChoice choice = lab.model().choice();
   private final String ends = NodeNames.joinWithAnd(List.of("n1", "n5"));
 

@@ -48,8 +48,7 @@ class PastOnScreenTest {
 
   @RegisterExtension
   private final LabOnScreen lab =
-      new LabOnScreen(
-          new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
+      new LabOnScreen(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
 
   @Test
   void aClickOnTheScrubberShowsThePastAndThePillLeadsBack() {

@@ -1,0 +1,90 @@
+package hearsay.engine.crdt;
+
+/// The kind of state that a [Rule] replicates. Code that depends on it either asks one of these
+/// questions or switches without a `default`, so that a new type is a compile error wherever it
+/// needs handling.
+public enum DataType {
+  PN,
+  VERSIONED,
+  CART;
+
+  private static final int MAX_COUNTER_NODES = 1_000;
+  private static final int MAX_CART_NODES = 12;
+  private static final int DEFAULT_COUNTER_NODES = 5;
+  private static final int DEFAULT_CART_NODES = 3;
+
+  /// Whether the state is a [CounterState], whose value is a number.
+  public boolean isCounter() {
+    return switch (this) {
+      case PN, VERSIONED -> true;
+      case CART -> false;
+    };
+  }
+
+  public boolean accepts(Operation operation) {
+    return switch (this) {
+      case PN, VERSIONED -> operation instanceof Operation.OnCounter;
+      case CART -> operation instanceof Operation.OnCart;
+    };
+  }
+
+  public boolean supportsQuorums() {
+    return switch (this) {
+      case PN -> true;
+      case VERSIONED, CART -> false;
+    };
+  }
+
+  /// Whether nodes can have a write-ahead log.
+  public boolean supportsLog() {
+    return switch (this) {
+      case PN, VERSIONED -> true;
+      case CART -> false;
+    };
+  }
+
+  /// Whether nodes of other processes can take part.
+  public boolean supportsExternalNodes() {
+    return switch (this) {
+      case PN, VERSIONED -> true;
+      case CART -> false;
+    };
+  }
+
+  public boolean supportsInjectedBugs() {
+    return switch (this) {
+      case PN -> true;
+      case VERSIONED, CART -> false;
+    };
+  }
+
+  /// Whether a state has one entry per replica, and so tells which updates its node has seen.
+  public boolean hasHistory() {
+    return switch (this) {
+      case PN, CART -> true;
+      case VERSIONED -> false;
+    };
+  }
+
+  /// Whether updates carry a timestamp from a clock that the user can set.
+  public boolean hasClocks() {
+    return switch (this) {
+      case PN, VERSIONED -> false;
+      case CART -> true;
+    };
+  }
+
+  public int maxNodes() {
+    return switch (this) {
+      case PN, VERSIONED -> MAX_COUNTER_NODES;
+      case CART -> MAX_CART_NODES;
+    };
+  }
+
+  public int defaultNodes() {
+    return switch (this) {
+      case PN, VERSIONED -> DEFAULT_COUNTER_NODES;
+      case CART -> DEFAULT_CART_NODES;
+    };
+  }
+}

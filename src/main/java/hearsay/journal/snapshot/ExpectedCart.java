@@ -1,0 +1,66 @@
+package hearsay.journal.snapshot;
+
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.Item;
+import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.PnCounter;
+import hearsay.journal.event.CartLedger;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// A cart compared with the one that its users expect. The expected cart contains an item if some
+/// add of it was seen by no remove of it. It follows from the journal alone, without any rule.
+///
+/// @param items the expected items
+/// @param lost expected items that the cart lacks
+/// @param cameBack items in the cart although a remove has seen each of their adds
+public record ExpectedCart(Set<Item> items, Set<Item> lost, Set<Item> cameBack) {
+  public ExpectedCart {
+    items = Item.setOf(items);
+    lost = Item.setOf(lost);
+    cameBack = Item.setOf(cameBack);
+  }
+
+  /// Returns the expected items of all acknowledged updates, including those lost in a crash.
+  public static Set<Item> ofAll(ClusterSnapshot snapshot) {
+    return itemsOf(snapshot.cartLedger().latest(_ -> true));
+  }
+
+  /// Returns the expected items of the updates in a history of a node or a message.
+  public static Set<Item> ofSeen(ClusterSnapshot snapshot, PnCounter history) {
+    return itemsOf(snapshot.cartLedger().latest(update -> update.isIn(history)));
+  }
+
+  /// Compares a state with the expected cart of the updates that it has seen.
+  public static ExpectedCart compare(ClusterSnapshot snapshot, CartState state) {
+    var expected = ofSeen(snapshot, state.history());
+    return new ExpectedCart(
+        expected, without(expected, state.items()), without(state.items(), expected));
+  }
+
+  /// Whether the compared cart has exactly the expected items.
+  public boolean isMet() {
+    return lost.isEmpty() && cameBack.isEmpty();
+  }
+
+  private static Set<Item> itemsOf(List<CartLedger.Entry> entries) {
+    return Item.setOf(Stream.of(Item.values()).filter(item -> isExpected(item, entries)).toList());
+  }
+
+  private static boolean isExpected(Item item, List<CartLedger.Entry> entries) {
+    var seenByRemoves =
+        of(new Operation.Remove(item), entries)
+            .map(CartLedger.Entry::seen)
+            .reduce(PnCounter.empty(), PnCounter::merge);
+    return of(new Operation.Add(item), entries).anyMatch(add -> !add.update().isIn(seenByRemoves));
+  }
+
+  private static Stream<CartLedger.Entry> of(Operation operation, List<CartLedger.Entry> entries) {
+    return entries.stream().filter(entry -> entry.update().operation().equals(operation));
+  }
+
+  private static Set<Item> without(Set<Item> items, Set<Item> others) {
+    return Item.setOf(items.stream().filter(item -> !others.contains(item)).toList());
+  }
+}
