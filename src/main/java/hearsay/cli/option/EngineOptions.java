@@ -21,6 +21,10 @@ public final class EngineOptions {
   @Option(names = "--tune", paramLabel = "KEY=VALUE")
   private Map<String, String> tuning = Map.of();
 
+  public boolean isChosen() {
+    return name != null;
+  }
+
   /// Returns the selected external engine, or null if none is selected. Throws if the selected
   /// engine is not installed.
   public @Nullable EngineHome find(CommandSpec spec) throws IOException {

@@ -7,11 +7,26 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /// Converters for `--rule` and `--bug`. The names of the enum constants are accepted as aliases.
 public final class EnumConverters {
   private EnumConverters() {}
+
+  /// The converter for the `--rule` option of a command that cannot run a cart.
+  public static final class CounterOnly implements ITypeConverter<Rule> {
+    @Override
+    public Rule convert(String text) {
+      var rule =
+          Rule.parse(text)
+              .orElseThrow(() -> unknown(text, Rule.COUNTERS.stream().map(Rule::keyword)));
+      if (!rule.type().isCounter()) {
+        throw new TypeConversionException(CommandTexts.get("cart.command", rule.keyword()));
+      }
+      return rule;
+    }
+  }
 
   /// Registers the converters with the command and its existing subcommands.
   public static CommandLine register(CommandLine command) {
@@ -22,7 +37,7 @@ public final class EnumConverters {
 
   private static Rule toRule(String text) {
     return Rule.parse(text)
-        .orElseThrow(() -> unknown(text, Rule.COUNTERS.stream().map(Rule::keyword)));
+        .orElseThrow(() -> unknown(text, Stream.of(Rule.values()).map(Rule::keyword)));
   }
 
   private static InjectedBug toBug(String text) {

@@ -2,6 +2,7 @@ package hearsay.cli.server;
 
 import hearsay.base.text.Printable;
 import hearsay.cli.option.DurationConverter;
+import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.HttpUrlConverter;
 import hearsay.cli.option.ListenAddress;
 import hearsay.cli.option.PeerAddressConverter;
@@ -99,7 +100,7 @@ public final class NodeCommand implements Callable<Integer> {
   @Option(names = "--repair")
   private boolean isRepairing;
 
-  @Option(names = "--rule", paramLabel = "RULE")
+  @Option(names = "--rule", paramLabel = "RULE", converter = EnumConverters.CounterOnly.class)
   private Rule rule = Rule.PN;
 
   @Option(
@@ -190,7 +191,7 @@ public final class NodeCommand implements Callable<Integer> {
         "name.invisible",
         "--cluster",
         Introduction.MAX_NAME_BYTES);
-    check(bug == InjectedBug.NONE || rule == Rule.PN, "mistake.rule");
+    check(bug == InjectedBug.NONE || rule.type().supportsInjectedBugs(), "mistake.rule");
     check(bug != InjectedBug.EARLY_ACK || dataDirectory != null, "mistake.haste");
     check(bug.appliesTo(rule, dataDirectory != null), "mistake.unlogged", bug.keyword());
     check(!isRepairing || dataDirectory != null, "repair.log");
@@ -202,7 +203,7 @@ public final class NodeCommand implements Callable<Integer> {
   }
 
   private void validateReplicas() {
-    check(rule == Rule.PN, "replicas.rule");
+    check(rule.type().supportsQuorums(), "replicas.rule");
     var advertised = advertise == null ? listen : advertise;
     int port = advertised.port() == 0 ? listen.port() : advertised.port();
     check(port != 0, "replicas.port");

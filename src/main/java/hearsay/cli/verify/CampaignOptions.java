@@ -3,6 +3,7 @@ package hearsay.cli.verify;
 import static java.util.Objects.requireNonNullElse;
 
 import hearsay.base.file.AtomicFile;
+import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.NumberRange;
 import hearsay.cli.option.OutputExtension;
 import hearsay.cli.support.CommandTexts;
@@ -62,7 +63,7 @@ final class CampaignOptions {
   @Option(names = "--schedules", paramLabel = "N")
   private @Nullable Long schedules;
 
-  @Option(names = "--rule", paramLabel = "RULE")
+  @Option(names = "--rule", paramLabel = "RULE", converter = EnumConverters.CounterOnly.class)
   private @Nullable Rule rule;
 
   @Option(
@@ -104,7 +105,7 @@ final class CampaignOptions {
     boolean isRandom = schedules != null || seed != null || nodes != null || hasQuorums;
     long count = schedules != null ? schedules : seed != null ? 1 : DEFAULT_SCHEDULES;
     check(count, nodes);
-    if (isMinimal && (isRandom || (bug == InjectedBug.NONE && rule != Rule.VERSIONED))) {
+    if (isMinimal && (isRandom || (bug == InjectedBug.NONE && !mayLoseUpdates(rule)))) {
       throw Usage.error(spec, "simulate.least");
     }
     if (isMinimal || (bug != InjectedBug.NONE && !isRandom)) {
@@ -219,10 +220,13 @@ final class CampaignOptions {
     if (nodes != null && !nodes.isWithin(1, SimulationSettings.MAX_NODES)) {
       throw Usage.error(spec, "range.lies", "--nodes", 1, SimulationSettings.MAX_NODES, nodes);
     }
-    if (bug != InjectedBug.NONE && rule == Rule.VERSIONED) {
+    if (bug != InjectedBug.NONE && rule != null && !rule.type().supportsInjectedBugs()) {
       throw Usage.error(spec, "mistake.rule");
     }
-    if (hasQuorums && (isMinimal || rule == Rule.VERSIONED || bug.affectsReplication())) {
+    if (hasQuorums
+        && (isMinimal
+            || (rule != null && !rule.type().supportsQuorums())
+            || bug.affectsReplication())) {
       throw Usage.error(spec, "simulate.quorums");
     }
     if (save != null) {
@@ -339,9 +343,15 @@ final class CampaignOptions {
                 + " disk faults, so different updates may be rejected or lost in a crash.");
   }
 
+  /// Whether a counter was chosen that loses updates even without an injected bug.
+  private static boolean mayLoseUpdates(@Nullable Rule rule) {
+    return rule != null && !rule.type().hasHistory();
+  }
+
   private static List<Bookmark> bookmarks(Optional<Violation> violation, Rule rule, long end) {
     if (violation.isEmpty()) {
-      var held = rule == Rule.PN ? "All invariants held" : "Replicas agree; updates may be lost";
+      var held =
+          mayLoseUpdates(rule) ? "Replicas agree; updates may be lost" : "All invariants held";
       return List.of(new Bookmark(end, held));
     }
     var text = "Invariant violated: " + violation.get().invariant().text();

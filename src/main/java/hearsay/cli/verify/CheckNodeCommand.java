@@ -2,6 +2,7 @@ package hearsay.cli.verify;
 
 import hearsay.base.platform.OperatingSystem;
 import hearsay.cli.option.DurationConverter;
+import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.HttpUrlConverter;
 import hearsay.cli.option.PeerAddressConverter;
 import hearsay.cli.option.TlsOptions;
@@ -38,7 +39,7 @@ public final class CheckNodeCommand implements Callable<Integer> {
       descriptionKey = "node")
   private PeerAddress node;
 
-  @Option(names = "--rule", paramLabel = "RULE")
+  @Option(names = "--rule", paramLabel = "RULE", converter = EnumConverters.CounterOnly.class)
   private Rule rule = Rule.PN;
 
   @Option(names = "--discovery", paramLabel = "URL", converter = HttpUrlConverter.class)

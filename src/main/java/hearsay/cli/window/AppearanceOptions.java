@@ -14,6 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /// Options that override the window's saved appearance for this run.
 final class AppearanceOptions {
@@ -28,7 +29,18 @@ final class AppearanceOptions {
 
   LabOptions.Look read(CommandSpec spec) throws IOException {
     return new LabOptions.Look(
-        isProjector, areKeysShown, preset == null ? null : WindowPreset.read(find(spec, preset)));
+        isProjector, areKeysShown, preset == null ? null : read(spec, find(spec, preset)));
+  }
+
+  private static WindowPreset read(CommandSpec spec, Path file) throws IOException {
+    try {
+      return WindowPreset.read(file);
+    } catch (IOException e) {
+      if (e.getCause() instanceof WindowPreset.UnsupportedSettingException) {
+        throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+      }
+      throw e;
+    }
   }
 
   /// Finds a preset file, trying `wanted` first as a path and then as the name of a saved preset.

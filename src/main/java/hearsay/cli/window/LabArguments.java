@@ -29,7 +29,9 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -111,6 +113,9 @@ public final class LabArguments {
   /// Minimum number of nodes that the kiosk demo needs to show divergence during a partition.
   private static final int MIN_KIOSK_NODES = 3;
 
+  /// The preset and the lesson that the options name.
+  private record Opening(LabOptions.Look look, LabOptions.@Nullable FirstLesson lesson) {}
+
   private Consumer<LabWindow> windowSetup(CommandSpec spec) {
     var named = host;
     Consumer<LabWindow> setup =
@@ -129,7 +134,9 @@ public final class LabArguments {
     if (discoveryPort != null && discovery != null) {
       throw Usage.error(spec, "discovery.port");
     }
-    if (bug != InjectedBug.NONE && (rule == Rule.VERSIONED || lesson != null)) {
+    var opening = opening(spec);
+    checkDataType(spec, opening);
+    if (bug != InjectedBug.NONE && (!isPnCounter() || lesson != null)) {
       throw Usage.error(spec, "mistake.lesson");
     }
     if (session != null && !Files.isRegularFile(session)) {
@@ -138,7 +145,7 @@ public final class LabArguments {
     var home = engine.find(spec);
     checkConsistency(spec);
     var hasOwnScenario =
-        rule == Rule.VERSIONED
+        !isPnCounter()
             || bug != InjectedBug.NONE
             || discovery != null
             || seats != null
@@ -152,19 +159,74 @@ public final class LabArguments {
       throw Usage.error(spec, "kiosk.only", MIN_KIOSK_NODES);
     }
     if (seats != null) {
-      return openClass(spec, seats);
+      return openClass(spec, opening, seats);
     }
     var address = host == null ? ClusterSettings.LOOPBACK : HostConverter.requireLocal(host);
     var listen = new ListenConfig(address, TlsOptions.open(tls));
     if (isKiosk) {
       spec.commandLine().getOut().println(CommandTexts.get("kiosk.leave"));
     }
-    return launcher(spec, listen, discoveryPort, home)
+    return launcher(spec, opening, listen, discoveryPort, home)
         .run(windowSetup(spec).andThen(isKiosk ? LabWindow::enterKioskMode : window -> {}));
   }
 
+  private Opening opening(CommandSpec spec) throws IOException {
+    var shown = look.read(spec);
+    var name = lesson == null && shown.preset() != null ? shown.preset().lesson() : lesson;
+    return new Opening(
+        shown, name == null || name.isEmpty() ? null : LessonArgument.open(spec, name, seed));
+  }
+
+  /// Whether `--rule` is absent or names the PN-counter.
+  private boolean isPnCounter() {
+    return rule == null
+        || switch (rule.type()) {
+          case PN -> true;
+          case VERSIONED, CART -> false;
+        };
+  }
+
+  /// Refuses what the rule of `--rule`, the lesson or the preset does not support.
+  private void checkDataType(CommandSpec spec, Opening opening) {
+    var chosen = rule;
+    var preset = opening.look().preset();
+    if (opening.lesson() != null) {
+      var needed = opening.lesson().lesson().setup().rule();
+      if (chosen != null && chosen.type().isCounter() != needed.type().isCounter()) {
+        throw Usage.error(spec, "cart.lesson", chosen.keyword(), needed.keyword());
+      }
+      chosen = chosen == null ? needed : chosen;
+    } else if (chosen == null && preset != null) {
+      chosen = preset.start().cluster().rule();
+    }
+    if (chosen == null || chosen.type().isCounter()) {
+      return;
+    }
+    for (var option : counterOptions().entrySet()) {
+      if (option.getValue()) {
+        throw Usage.error(spec, "cart.option", option.getKey(), chosen.keyword());
+      }
+    }
+    if (nodes != null && nodes > chosen.type().maxNodes()) {
+      throw Usage.error(spec, "cart.nodes", chosen.type().maxNodes(), nodes);
+    }
+  }
+
+  /// The options that require a counter, and whether each was given.
+  private Map<String, Boolean> counterOptions() {
+    var options = new LinkedHashMap<String, Boolean>();
+    options.put("--bug", bug != InjectedBug.NONE);
+    options.put("--consistency", !consistency.isEventual());
+    options.put("--engine", engine.isChosen());
+    options.put("--discovery", discovery != null);
+    options.put("--discovery-port", discoveryPort != null);
+    options.put("--class", seats != null);
+    options.put("--kiosk", isKiosk);
+    return options;
+  }
+
   private void checkConsistency(CommandSpec spec) {
-    var isUnsupported = rule == Rule.VERSIONED || bug.affectsReplication();
+    var isUnsupported = !isPnCounter() || bug.affectsReplication();
     if (!consistency.isEventual()
         && (isUnsupported || lesson != null || session != null || isKiosk)) {
       throw Usage.error(spec, "consistency.only");
@@ -176,14 +238,15 @@ public final class LabArguments {
   }
 
   private LabLauncher launcher(
-      CommandSpec spec, ListenConfig listen, @Nullable Integer port, @Nullable EngineHome home)
-      throws IOException {
-    var shown = look.read(spec);
-    var firstLesson = lesson == null && shown.preset() != null ? shown.preset().lesson() : lesson;
+      CommandSpec spec,
+      Opening opening,
+      ListenConfig listen,
+      @Nullable Integer port,
+      @Nullable EngineHome home) {
     var options =
         new LabOptions(
             nodes == null && home != null ? Integer.valueOf(EXTERNAL_NODES) : nodes,
-            rule,
+            isKiosk ? Rule.PN : rule,
             topology,
             seed == null ? null : StudentSeed.of(seed),
             discovery,
@@ -192,18 +255,17 @@ public final class LabArguments {
             level,
             isFresh,
             moment.of(spec, session),
-            firstLesson == null || firstLesson.isEmpty()
-                ? null
-                : LessonArgument.open(spec, firstLesson, seed),
+            opening.lesson(),
             bug,
             consistency,
             home,
-            shown);
+            opening.look());
     var command = spec.commandLine();
     return new LabLauncher(options, command.getOut(), command.getErr());
   }
 
-  private int openClass(CommandSpec spec, int size) throws IOException, InterruptedException {
+  private int openClass(CommandSpec spec, Opening opening, int size)
+      throws IOException, InterruptedException {
     Usage.checkRange(spec, "--class", 1, Classroom.MAX_SIZE, size);
     if (discovery != null || discoveryPort != null || tls != null || session != null) {
       throw Usage.error(spec, "class.own");
@@ -226,6 +288,7 @@ public final class LabArguments {
       spec.commandLine().getOut().println(CommandTexts.get("class.code", classroom.code()));
       return launcher(
               spec,
+              opening,
               new ListenConfig(address, classroom.identity()),
               classroom.discoveryPort(),
               null)

@@ -29,7 +29,7 @@ public record LabLauncher(LabOptions options, PrintWriter out, PrintWriter err) 
   }
 
   /// Like [#run()], but calls `onShown` on the JavaFX thread once the window is shown.
-  int run(Consumer<LabWindow> onShown) throws IOException, InterruptedException {
+  public int run(Consumer<LabWindow> onShown) throws IOException, InterruptedException {
     if (!Display.isConfigured()) {
       return withoutDisplay();
     }

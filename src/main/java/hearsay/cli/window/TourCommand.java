@@ -1,5 +1,6 @@
 package hearsay.cli.window;
 
+import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.OutputExtension;
 import hearsay.cli.support.Display;
 import hearsay.cli.support.Usage;
@@ -29,7 +30,7 @@ public final class TourCommand implements Callable<Integer> {
   @Option(names = "--nodes", paramLabel = "N", defaultValue = "5")
   private int nodes;
 
-  @Option(names = "--rule", paramLabel = "RULE")
+  @Option(names = "--rule", paramLabel = "RULE", converter = EnumConverters.CounterOnly.class)
   private @Nullable Rule rule;
 
   @Option(names = "--save", paramLabel = "FILE.hearsay")

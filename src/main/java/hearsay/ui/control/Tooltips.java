@@ -1,6 +1,7 @@
 package hearsay.ui.control;
 
 import java.util.function.Supplier;
+import javafx.beans.Observable;
 import javafx.event.EventHandler;
 import javafx.scene.Node;
 import javafx.scene.control.Tooltip;
@@ -18,7 +19,7 @@ public final class Tooltips {
     return tip;
   }
 
-  public static void install(Node node, Supplier<String> text) {
+  public static void install(Node node, Supplier<String> text, Observable... dependencies) {
     node.addEventHandler(
         MouseEvent.MOUSE_ENTERED,
         new EventHandler<>() {
@@ -26,7 +27,7 @@ public final class Tooltips {
           public void handle(MouseEvent event) {
             node.removeEventHandler(MouseEvent.MOUSE_ENTERED, this);
             var tip = create();
-            LocalizedBindings.bind(tip.textProperty(), text);
+            LocalizedBindings.bind(tip.textProperty(), text, dependencies);
             Tooltip.install(node, tip);
           }
         });

@@ -6,6 +6,7 @@ import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.cluster.settings.ListenConfig;
+import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Consistency;
@@ -57,6 +58,12 @@ public record LabOptions(
   public static LabOptions of(Path session, Moment moment) {
     var shown = new FirstSession(session, moment);
     return new LabOptions(null, null, null, null, null, null, null, null, false, shown, null);
+  }
+
+  /// Options that start a full mesh of `nodes` nodes under `rule`, whatever the saved setup is.
+  public static LabOptions of(Rule rule, int nodes) {
+    return new LabOptions(
+        nodes, rule, Topology.MESH, null, null, null, null, null, false, null, null);
   }
 
   private static final long DEFAULT_SEED = 1;
@@ -150,27 +157,44 @@ public record LabOptions(
   /// Returns the settings of the first cluster. Values not given on the command line come from
   /// `wanted`. With an external discovery server, the default is one node with a PN-counter.
   public ClusterSettings cluster(LabSettings.Start wanted) {
-    var defaults =
+    var usual =
         lesson != null
             ? LabSettings.Nodes.of(lesson.lesson().setup())
             : discovery == null ? wanted.cluster() : LabSettings.DEFAULT.start().cluster();
+    var defaults =
+        usual.withRule(rule != null ? rule : suits(usual.rule().type()) ? usual.rule() : Rule.PN);
     var settings =
         new ClusterSettings(
             nodes != null ? nodes : discovery == null ? defaults.count() : 1,
-            rule != null ? rule : consistency.isEventual() ? defaults.rule() : Rule.PN,
+            defaults.rule(),
             topology != null
                 ? topology
                 : nodes == null ? defaults.topology() : defaults.topology().grownTo(nodes),
             defaults.hopNanos(),
             seed == null ? DEFAULT_SEED : seed,
             defaults.isLogged(),
-            discovery == null
-                ? new DiscoveryChoice.Embedded(discoveryPort == null ? 0 : discoveryPort)
-                : new DiscoveryChoice.External(discovery),
+            server(defaults.rule().type()),
             listenConfig == null ? ListenConfig.LOOPBACK : listenConfig,
             GossipSettings.DEFAULT,
             InjectedBug.NONE);
     return (bug == InjectedBug.NONE ? settings : settings.withBug(bug))
         .withConsistency(consistency);
+  }
+
+  /// Whether a saved data type supports these options. If it does not, the PN-counter runs instead.
+  private boolean suits(DataType type) {
+    var needsCounter = bug != InjectedBug.NONE || engine != null || discoveryPort != null;
+    return (type.isCounter() || !needsCounter)
+        && (type.supportsQuorums() || consistency.isEventual())
+        && (nodes == null || nodes <= type.maxNodes());
+  }
+
+  private DiscoveryChoice server(DataType type) {
+    if (!type.supportsExternalNodes()) {
+      return new DiscoveryChoice.None();
+    }
+    return discovery == null
+        ? new DiscoveryChoice.Embedded(discoveryPort == null ? 0 : discoveryPort)
+        : new DiscoveryChoice.External(discovery);
   }
 }

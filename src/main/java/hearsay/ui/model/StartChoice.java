@@ -2,7 +2,6 @@ package hearsay.ui.model;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.Engine;
-import hearsay.cluster.settings.ClusterSettings;
 import hearsay.ui.model.settings.LabSettings;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -110,7 +109,7 @@ public final class StartChoice {
         looks.projectorProperty().get(),
         size,
         new LabSettings.Nodes(
-            Math.clamp(choice.shape().nodesProperty().get(), 1, ClusterSettings.MAX_NODES),
+            Math.clamp(choice.shape().nodesProperty().get(), 1, choice.shape().maxNodes()),
             choice.ruleProperty().get(),
             choice.shape().topologyProperty().get(),
             lab.pace().hopNanos(),

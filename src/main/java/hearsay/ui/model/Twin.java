@@ -6,6 +6,8 @@ import hearsay.cluster.Engine;
 import hearsay.cluster.link.Partitions;
 import hearsay.cluster.settings.Capabilities;
 import hearsay.cluster.settings.Capability;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
 import hearsay.journal.Journal;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -106,7 +108,7 @@ public final class Twin implements Comparison, AutoCloseable {
     return visible.getReadOnlyProperty();
   }
 
-  /// The nodes whose counter values differ between the main view and the comparison view.
+  /// The nodes whose values or items differ between the main view and the comparison view.
   public ReadOnlyObjectProperty<Set<String>> differingProperty() {
     return differing.getReadOnlyProperty();
   }
@@ -129,7 +131,9 @@ public final class Twin implements Comparison, AutoCloseable {
     }
     var settings = TwinVariant.asShown(running.settings(), running.latest());
     var offers = TwinVariant.offers(settings, running.latest().nodes().size());
-    return Stream.concat(offers.stream(), engines.stream().map(TwinVariant::of)).toList();
+    return settings.rule().type().isCounter()
+        ? Stream.concat(offers.stream(), engines.stream().map(TwinVariant::of)).toList()
+        : offers;
   }
 
   public void setOtherEngines(List<TwinVariant.OtherEngine> others) {
@@ -297,16 +301,17 @@ public final class Twin implements Comparison, AutoCloseable {
     for (NodeSnapshot node : here.nodes().values()) {
       there
           .node(node.name())
-          .filter(
-              other ->
-                  !other
-                      .state()
-                      .asCounterUnfinished()
-                      .value()
-                      .equals(node.state().asCounterUnfinished().value()))
+          .filter(other -> !value(other).equals(value(node)))
           .ifPresent(other -> differing.add(other.name()));
     }
     return differing;
+  }
+
+  private static Object value(NodeSnapshot node) {
+    return switch (node.state()) {
+      case CounterState counter -> counter.value();
+      case CartState cart -> cart.items();
+    };
   }
 
   /// Stops the comparison cluster without notifying any views. May be called from a shutdown hook.

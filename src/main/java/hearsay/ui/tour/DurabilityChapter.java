@@ -38,7 +38,7 @@ record DurabilityChapter(TourDriver driver) {
   }
 
   private static boolean isFresh(ClusterSnapshot now) {
-    return now.rule() == Rule.PN && TourDriver.isConverged(now, 0);
+    return TourDriver.runs(now, Rule.PN) && TourDriver.isConverged(now, 0);
   }
 
   private void crashAndRestart() {

@@ -101,11 +101,12 @@ public final class Tour {
   private void playAll(List<Rule> rules, TourDriver driver, LabViewModel viewModel)
       throws IOException {
     for (var rule : rules) {
-      switch (rule) {
+      switch (rule.type()) {
         case PN -> new PnChapter(driver).play();
         case VERSIONED -> new VersionedChapter(driver).play();
+        case CART -> throw new IllegalArgumentException("the tour requires a counter");
       }
-      if (rule == rules.getFirst()) {
+      if (rule.equals(rules.getFirst())) {
         record(viewModel);
       }
     }

@@ -199,7 +199,11 @@ final class TourDriver {
   }
 
   boolean isRule(Rule rule) {
-    return FxThread.get(() -> viewModel().snapshotProperty().get().rule() == rule);
+    return FxThread.get(() -> runs(viewModel().snapshotProperty().get(), rule));
+  }
+
+  static boolean runs(ClusterSnapshot snapshot, Rule rule) {
+    return snapshot.rule().equals(rule);
   }
 
   boolean severedLinksHaveNoSocket() {
@@ -224,7 +228,7 @@ final class TourDriver {
   static long value(ClusterSnapshot snapshot, String node) {
     return snapshot
         .node(node)
-        .map(at -> at.state().asCounterUnfinished().value().longValueExact())
+        .map(at -> at.state().asCounter().value().longValueExact())
         .orElse(-1L);
   }
 
@@ -252,7 +256,7 @@ final class TourDriver {
   private static String values(ClusterSnapshot snapshot) {
     return snapshot.nodes().values().stream()
         .sorted(Comparator.comparing(NodeSnapshot::name, NodeNames.ORDER))
-        .map(node -> node.state().asCounterUnfinished().value().toString())
+        .map(node -> node.state().asCounter().value().toString())
         .collect(Collectors.joining(" "));
   }
 

@@ -26,7 +26,7 @@ record VersionedChapter(TourDriver driver) {
     }
     driver.until(
         "the new cluster uses the versioned counter",
-        now -> now.rule() == Rule.VERSIONED && TourDriver.isConverged(now, 0));
+        now -> TourDriver.runs(now, Rule.VERSIONED) && TourDriver.isConverged(now, 0));
     driver.robot().type(KeyCode.L);
     driver.clearCaption();
   }

@@ -1,7 +1,6 @@
 package hearsay.ui.model.command;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -59,6 +58,6 @@ public final class Amnesia {
     if (snapshot.environment().isLogged()) {
       return TEXTS.get("amnesia.log");
     }
-    return snapshot.rule() == Rule.VERSIONED ? TEXTS.get("amnesia.part0") : "";
+    return snapshot.rule().type().supportsInjectedBugs() ? "" : TEXTS.get("amnesia.part0");
   }
 }

@@ -13,54 +13,55 @@ import javafx.beans.property.SimpleObjectProperty;
 
 /// Updates queued to be applied concurrently, at most one per node. Application thread only.
 final class ArmedOperations {
-  private final ObjectProperty<Map<String, Integer>> amounts = new SimpleObjectProperty<>(Map.of());
+  private final ObjectProperty<Map<String, Operation>> updates =
+      new SimpleObjectProperty<>(Map.of());
 
-  /// The queued amount (+1 or -1) by node. The map is replaced rather than modified, so that a
-  /// change to many nodes causes only one redraw.
-  ObjectProperty<Map<String, Integer>> amounts() {
-    return amounts;
+  /// The queued update by node. The map is replaced rather than modified, so that a change to many
+  /// nodes causes only one redraw.
+  ObjectProperty<Map<String, Operation>> updates() {
+    return updates;
   }
 
-  /// Sets the node's queued update, or removes the update if the same amount is already queued.
-  void toggle(String node, int amount) {
+  /// Sets the node's queued update, or removes the update if the same one is already queued.
+  void toggle(String node, Operation update) {
     change(
         armed -> {
-          if (!armed.remove(node, amount)) {
-            armed.put(node, amount);
+          if (!armed.remove(node, update)) {
+            armed.put(node, update);
           }
         });
   }
 
-  void toggleAll(ClusterSnapshot now, int amount) {
-    var all = new HashMap<String, Integer>();
+  void toggleAll(ClusterSnapshot now, Operation update) {
+    var all = new HashMap<String, Operation>();
     now.nodes().keySet().stream()
         .filter(node -> isRunning(now, node))
-        .forEach(node -> all.put(node, amount));
-    amounts.set(all.equals(amounts.get()) ? Map.of() : Map.copyOf(all));
+        .forEach(node -> all.put(node, update));
+    updates.set(all.equals(updates.get()) ? Map.of() : Map.copyOf(all));
   }
 
   Map<String, Operation> take() {
     var taken = new TreeMap<String, Operation>(NodeNames.ORDER);
-    amounts.get().forEach((node, amount) -> taken.put(node, Operation.of(amount)));
+    taken.putAll(updates.get());
     clear();
     return taken;
   }
 
   /// Discards the queued updates of nodes that are not running.
   void onFrame(ClusterSnapshot now) {
-    if (!amounts.get().keySet().stream().allMatch(node -> isRunning(now, node))) {
+    if (!updates.get().keySet().stream().allMatch(node -> isRunning(now, node))) {
       change(armed -> armed.keySet().removeIf(node -> !isRunning(now, node)));
     }
   }
 
   void clear() {
-    amounts.set(Map.of());
+    updates.set(Map.of());
   }
 
-  private void change(Consumer<Map<String, Integer>> change) {
-    var armed = new HashMap<>(amounts.get());
+  private void change(Consumer<Map<String, Operation>> change) {
+    var armed = new HashMap<>(updates.get());
     change.accept(armed);
-    amounts.set(Map.copyOf(armed));
+    updates.set(Map.copyOf(armed));
   }
 
   private static boolean isRunning(ClusterSnapshot now, String name) {

@@ -132,7 +132,7 @@ public final class CommandGate {
         cluster -> {});
   }
 
-  /// Submits a counter update. The update is not queued behind slow commands.
+  /// Submits an update. The update is not queued behind slow commands.
   public void operate(Consumer<Engine> operation) {
     if (isOpen()) {
       running.operate(operation);

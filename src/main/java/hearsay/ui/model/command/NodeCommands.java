@@ -12,8 +12,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Commands that read, crash, restart and remove nodes. Application thread only.
+/// Commands that read, crash, restart and remove nodes, and set their clocks. Application thread
+/// only.
 public final class NodeCommands {
+  /// The clock errors that the menus offer, from slow to fast.
+  public static final List<Long> CLOCK_OFFSETS_MILLIS =
+      List.of(-60_000L, -10_000L, 0L, 10_000L, 60_000L);
+
+  /// The control that a lesson must unlock before the user can set a clock.
+  public static final Control CLOCK_CONTROL = Control.EVERYTHING;
+
   private static final Texts TEXTS = Texts.of(NodeCommands.class);
 
   private final CommandGate gate;
@@ -32,7 +40,7 @@ public final class NodeCommands {
   }
 
   public boolean canRead() {
-    return gate.can(Capability.QUORUMS);
+    return gate.can(Capability.QUORUMS) && gate.latest().rule().type().isCounter();
   }
 
   /// Reads the counter at the cluster's consistency level, after any updates submitted earlier.
@@ -42,6 +50,25 @@ public final class NodeCommands {
       captions.withdrawOutdated();
       gate.operate(cluster -> cluster.read(node));
     }
+  }
+
+  /// Sets by how much a node's clock is fast, or slow if `offsetMillis` is negative.
+  public void setClockOffset(String node, long offsetMillis) {
+    gate.requiring(CLOCK_CONTROL)
+        .command(
+            TEXTS.get("clock.setting", node),
+            cluster -> {
+              cluster.setClockOffset(node, offsetMillis);
+              return TEXTS.phrase("clock.set", node, clockName(offsetMillis));
+            },
+            captions::showText);
+  }
+
+  /// Returns "10 s slow", "correct" or "60 s fast".
+  public static String clockName(long offsetMillis) {
+    return offsetMillis == 0
+        ? TEXTS.get("clock.correct")
+        : TEXTS.get(offsetMillis < 0 ? "clock.slow" : "clock.fast", Math.abs(offsetMillis / 1e3));
   }
 
   public void crash(String node) {

@@ -1,13 +1,18 @@
 package hearsay.ui.model.command;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.VersionedCounter;
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.DataType;
+import hearsay.engine.crdt.Item;
+import hearsay.engine.crdt.Operation;
 import hearsay.journal.analysis.EventText;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.message.Captions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javafx.beans.property.SimpleStringProperty;
@@ -16,9 +21,10 @@ import javafx.beans.value.ObservableValue;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableMap;
 
-/// Commands that update the counter, either immediately or as a queued batch of concurrent updates.
-/// The outcome of each update is reported in the journal. Application thread only.
+/// Commands that update nodes, either immediately or as a queued batch of concurrent updates. The
+/// outcome of each update is reported in the journal. Application thread only.
 public final class OperationCommands {
+  private static final Texts TEXTS = Texts.of(OperationCommands.class);
   private static final String DOUBT = "card.in_doubt";
 
   private final CommandGate gate;
@@ -26,6 +32,9 @@ public final class OperationCommands {
   private final ArmedOperations armed = new ArmedOperations();
   private final ObservableMap<String, Detail> refusals = FXCollections.observableHashMap();
   private final StringProperty hoveredNode = new SimpleStringProperty("");
+
+  /// The index of the [Item] that the digit keys add and remove.
+  private int keyItemIndex;
 
   public OperationCommands(CommandGate gate, Captions captions) {
     this.captions = captions;
@@ -39,16 +48,25 @@ public final class OperationCommands {
 
   /// The amount (+1 or -1) of each node's queued counter update.
   public Map<String, Integer> armed() {
-    return armed.amounts().get();
+    var amounts = new HashMap<String, Integer>();
+    armed
+        .updates()
+        .get()
+        .forEach(
+            (node, update) ->
+                amounts.put(
+                    node,
+                    update instanceof Operation.OnCounter counted ? counted.signedAmount() : 1));
+    return amounts;
   }
 
-  public ObservableValue<Map<String, Integer>> armedProperty() {
-    return armed.amounts();
+  public ObservableValue<Map<String, Operation>> armedProperty() {
+    return armed.updates();
   }
 
   /// Keeps the queued updates in sync with those of another cluster.
   public void shareArmedWith(OperationCommands others) {
-    armed.amounts().bindBidirectional(others.armed.amounts());
+    armed.updates().bindBidirectional(others.armed.updates());
   }
 
   /// The reason why each node's last update was refused or has an unknown outcome. A node is
@@ -62,28 +80,62 @@ public final class OperationCommands {
     return hoveredNode;
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // the journal reports the outcome
+  /// Returns the update of a digit key: +1 or an add, and with Shift −1 or a remove.
+  public Operation keyOperation(boolean isReverse) {
+    return switch (gate.latest().rule().type()) {
+      case PN, VERSIONED -> Operation.of(isReverse ? -1 : 1);
+      case CART -> {
+        var item = keyItem();
+        yield isReverse ? new Operation.Remove(item) : new Operation.Add(item);
+      }
+    };
+  }
+
+  private Item keyItem() {
+    return List.of(Item.values()).get(keyItemIndex);
+  }
+
+  /// Makes the digit keys add and remove the next item.
+  public void nextKeyItem() {
+    keyItemIndex = (keyItemIndex + 1) % Item.values().length;
+    captions.showText(TEXTS.phrase("keys.item", CartNames.item(keyItem())));
+  }
+
+  /// Increments a counter, or decrements it if `amount` is negative.
   public void operate(String node, int amount) {
+    operate(node, Operation.of(amount));
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // the journal reports the outcome
+  public void operate(String node, Operation update) {
     refusals.remove(node);
     if (gate.isOpenFor(node)) {
       captions.withdrawOutdated();
-      gate.operate(cluster -> cluster.operate(node, amount));
+      gate.operate(cluster -> cluster.operate(node, update));
     }
   }
 
   /// Queues an update, or removes it if it is already queued.
-  public void arm(String node, int amount) {
+  public void arm(String node, Operation update) {
     if (gate.isOpenFor(node)) {
-      armed.toggle(node, amount);
+      armed.toggle(node, update);
     }
+  }
+
+  public void arm(String node, int amount) {
+    arm(node, Operation.of(amount));
   }
 
   /// Queues an update on every running local node. If that update is already queued on all of them,
   /// clears the queue instead.
-  public void armAll(int amount) {
+  public void armAll(Operation update) {
     if (gate.isOpen()) {
-      armed.toggleAll(gate.latest(), amount);
+      armed.toggleAll(gate.latest(), update);
     }
+  }
+
+  public void armAll(int amount) {
+    armAll(Operation.of(amount));
   }
 
   public void disarm() {
@@ -104,9 +156,9 @@ public final class OperationCommands {
     }
   }
 
-  /// Applies the queued updates concurrently. If fewer than two are queued, first queues increments
-  /// on the running nodes at the two ends of `nodes`.
-  public void incrementConcurrently(List<String> nodes) {
+  /// Applies the queued updates concurrently. If fewer than two are queued, first queues updates on
+  /// the running nodes at the two ends of `nodes`: increments, or adds of different items.
+  public void updateConcurrently(List<String> nodes) {
     if (!gate.isOpen()) {
       return;
     }
@@ -120,10 +172,20 @@ public final class OperationCommands {
     }
     for (var node : List.of(running.getFirst(), running.getLast())) {
       if (armed().size() < 2 && !armed().containsKey(node)) {
-        armed.toggle(node, 1);
+        armed.toggle(node, nextConcurrent(now.rule().type()));
       }
     }
     fireArmed();
+  }
+
+  private Operation nextConcurrent(DataType type) {
+    return switch (type) {
+      case PN, VERSIONED -> Operation.of(1);
+      case CART -> {
+        var milk = new Operation.Add(Item.MILK);
+        yield armed.updates().get().containsValue(milk) ? new Operation.Add(Item.EGGS) : milk;
+      }
+    };
   }
 
   public void onEvent(JournalEvent event) {
@@ -158,11 +220,20 @@ public final class OperationCommands {
     } else if (event instanceof JournalEvent.NodeStarted started) {
       refusals.remove(started.node());
     } else if (event instanceof JournalEvent.FrameDelivered delivered
-        && delivered.after() instanceof VersionedCounter after
-        && !after.equals(delivered.before())) {
-      // A versioned counter's refusal depends on its value, whereas a disk error still applies.
+        && isRefusalOutdated(delivered)) {
       refusals.computeIfPresent(
           delivered.link().to(), (_, reason) -> reason.hasKey(DOUBT) ? reason : null);
     }
+  }
+
+  /// Whether a message changed a state on which refusals depend. A PN-counter refuses updates only
+  /// after a disk error, which still applies.
+  private static boolean isRefusalOutdated(JournalEvent.FrameDelivered delivered) {
+    var after = delivered.after();
+    return after != null
+        && switch (after.rule().type()) {
+          case PN -> false;
+          case VERSIONED, CART -> !after.equals(delivered.before());
+        };
   }
 }

@@ -48,7 +48,7 @@ public final class RunningCluster implements AutoCloseable {
 
   private final SerialExecutor commands = new SerialExecutor("hearsay-commands");
 
-  /// The thread for counter updates. It lets them proceed while another command waits for the disk.
+  /// The thread for updates. It lets them proceed while another command waits for the disk.
   private final SerialExecutor operations = new SerialExecutor("hearsay-operations");
 
   private final Deque<PendingCommand<?>> pending = new ArrayDeque<>();
@@ -184,7 +184,7 @@ public final class RunningCluster implements AutoCloseable {
     return answer;
   }
 
-  /// Submits a counter update, which waits for the preceding command unless that command is slow.
+  /// Submits an update, which waits for the preceding command unless that command is slow.
   void operate(Consumer<Engine> operation) {
     var restarting = restarting();
     if (restarting != null) {

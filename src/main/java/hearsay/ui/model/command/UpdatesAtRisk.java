@@ -1,20 +1,29 @@
 package hearsay.ui.model.command;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.PnOperations;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Updates that only certain nodes store, and that would be lost with those nodes.
 ///
+/// @param cluster the first cluster that would lose updates
 /// @param isTwinOnly whether only the comparison cluster is affected
-public record UpdatesAtRisk(Tally held, boolean isTwinOnly, Durability durability) {
+public record UpdatesAtRisk(
+    Set<String> nodes, ClusterSnapshot cluster, boolean isTwinOnly, Durability durability) {
   private static final Texts TEXTS = Texts.of(UpdatesAtRisk.class);
+
+  /// The most adds and removes that a text names.
+  private static final int MAX_NAMED = 3;
 
   /// Whether unreplicated updates would survive a crash of their node, and why.
   enum Durability {
@@ -40,9 +49,10 @@ public record UpdatesAtRisk(Tally held, boolean isTwinOnly, Durability durabilit
     if (losing.isEmpty()) {
       return Optional.empty();
     }
-    var held = losing.getFirst().heldOnlyBy(nodes);
+
     var isTwinOnly = clusters.getFirst().heldOnlyBy(nodes).equals(Tally.ZERO);
-    return Optional.of(new UpdatesAtRisk(held, isTwinOnly, durability(nodes, losing)));
+    return Optional.of(
+        new UpdatesAtRisk(nodes, losing.getFirst(), isTwinOnly, durability(nodes, losing)));
   }
 
   private static Durability durability(Set<String> nodes, List<ClusterSnapshot> losing) {
@@ -64,6 +74,41 @@ public record UpdatesAtRisk(Tally held, boolean isTwinOnly, Durability durabilit
   }
 
   public String text() {
-    return isTwinOnly ? TEXTS.get("loss.beside", NodeNames.signed(held)) : NodeNames.signed(held);
+    var held =
+        switch (cluster.rule().type()) {
+          case PN, VERSIONED -> NodeNames.signed(cluster.heldOnlyBy(nodes));
+          case CART -> {
+            var isHolder =
+                cluster.running().stream()
+                    .collect(Collectors.partitioningBy(node -> nodes.contains(node.name())));
+            yield cartUpdates(
+                cluster,
+                PnOperations.join(isHolder.getOrDefault(false, List.of())),
+                PnOperations.join(isHolder.getOrDefault(true, List.of())));
+          }
+        };
+    return isTwinOnly ? TEXTS.get("loss.beside", held) : held;
+  }
+
+  /// Names the updates that exist only in messages in flight, if there are any.
+  public static Optional<String> inFlight(ClusterSnapshot cluster) {
+    var held = cluster.heldOnlyByFrames();
+    if (held.equals(Tally.ZERO)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        switch (cluster.rule().type()) {
+          case PN, VERSIONED -> NodeNames.signed(held);
+          case CART ->
+              cartUpdates(cluster, PnOperations.stored(cluster), PnOperations.inFlight(cluster));
+        });
+  }
+
+  private static String cartUpdates(ClusterSnapshot cluster, PnCounter safe, PnCounter atRisk) {
+    var updates = cluster.cartLedger().between(safe, atRisk);
+    return updates.stream()
+        .limit(MAX_NAMED)
+        .map(update -> CartNames.operation(update.operation()))
+        .collect(Collectors.joining(" ", "", updates.size() > MAX_NAMED ? " …" : ""));
   }
 }

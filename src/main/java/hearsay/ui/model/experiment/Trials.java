@@ -2,7 +2,6 @@ package hearsay.ui.model.experiment;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.Engine;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.analysis.Rumour;
 import hearsay.journal.analysis.RumourQuery;
@@ -43,6 +42,7 @@ public final class Trials {
   private final ObservableList<Run> runs = FXCollections.observableArrayList();
   private final ObservableList<Run> earlier = FXCollections.observableArrayList();
   private final ReadOnlyStringWrapper progress = new ReadOnlyStringWrapper("");
+  private final ReadOnlyStringWrapper refusal = new ReadOnlyStringWrapper("");
 
   /// The name of the node whose counter the trials increment; empty when no trials are running.
   private String node = "";
@@ -76,10 +76,17 @@ public final class Trials {
     return progress.getReadOnlyProperty();
   }
 
+  /// The reason why the running data type allows no trials; empty if it allows them.
+  public ReadOnlyStringProperty refusalProperty() {
+    return refusal.getReadOnlyProperty();
+  }
+
   /// Starts a series of trials on node `wanted`, or on the first running node if `wanted` is down.
   public void start(String wanted) {
     var running = running(gate.latest());
-    if (gate.isOpen() && !running.isEmpty()) {
+    if (!refusal.get().isEmpty()) {
+      captions.showText(refusal.get());
+    } else if (gate.isOpen() && !running.isEmpty()) {
       clear();
       node = running.contains(wanted) ? wanted : running.getFirst();
       startPosition = gate.latest().position();
@@ -121,6 +128,7 @@ public final class Trials {
   }
 
   public void onFrame(ClusterSnapshot now, List<JournalEntry> fresh) {
+    refusal.set(now.rule().type().isCounter() ? "" : TEXTS.get("trials.counter"));
     if (node.isEmpty()) {
       return;
     }
@@ -162,7 +170,7 @@ public final class Trials {
 
   /// Whether the measured update has stopped spreading. Always false for a bug-free PN-counter.
   private static boolean hasEnded(ClusterSnapshot now) {
-    if ((now.rule() == Rule.PN && now.environment().bug() == InjectedBug.NONE)
+    if ((now.rule().type().hasHistory() && now.environment().bug() == InjectedBug.NONE)
         || now.flights().values().stream().anyMatch(now::wouldChangeReceiver)) {
       return false;
     }

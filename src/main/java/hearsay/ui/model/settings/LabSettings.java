@@ -1,7 +1,6 @@
 package hearsay.ui.model.settings;
 
 import hearsay.base.text.Language;
-import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.Lesson;
@@ -111,7 +110,7 @@ public record LabSettings(
     }
   }
 
-  /// The initial cluster: 1 to [ClusterSettings#MAX_NODES] nodes and a message delay of 0 to 5 s.
+  /// The initial cluster: 1 to [DataType#maxNodes] nodes and a message delay of 0 to 5 s.
   public record Nodes(int count, Rule rule, Topology topology, long hopNanos, boolean isLogged) {
     public static Nodes of(Lesson.Setup needs) {
       return new Nodes(
@@ -123,9 +122,19 @@ public record LabSettings(
       check(
           hopNanos >= 0 && hopNanos <= PaceScale.SLOWEST_NANOS,
           "the message delay must be from 0 to 5 s");
+      var type = rule.type();
       check(
-          count >= 1 && count <= ClusterSettings.MAX_NODES,
-          "the node count must be from 1 to 1000");
+          count >= 1 && count <= type.maxNodes(),
+          "the node count must be from 1 to " + type.maxNodes());
+      check(!isLogged || type.supportsLog(), "the write-ahead log requires a counter");
+    }
+
+    /// Returns this cluster under another rule. A change between a counter and a cart also resets
+    /// the size and the storage.
+    public Nodes withRule(Rule other) {
+      return other.type().isCounter() == rule.type().isCounter()
+          ? new Nodes(count, other, topology, hopNanos, isLogged)
+          : new Nodes(other.type().defaultNodes(), other, topology, hopNanos, false);
     }
   }
 

@@ -73,7 +73,7 @@ record PresetText(Map<String, Line> entries) {
     }
 
     Rule rule() {
-      var keywords = Rule.COUNTERS.stream().map(Rule::keyword).toList();
+      var keywords = Stream.of(Rule.values()).map(Rule::keyword).toList();
       return Rule.parse(value).orElseThrow(() -> unknown(keywords, value));
     }
 
@@ -157,13 +157,29 @@ record PresetText(Map<String, Line> entries) {
         find("lesson").map(Line::value).orElse(""));
   }
 
-  private Nodes nodes(Nodes usual) {
+  private Nodes nodes(Nodes first) {
+    var usual = first.withRule(find("rule").map(Line::rule).orElse(first.rule()));
+    var type = usual.rule().type();
+    var count = find("nodes").map(Line::nodes).orElse(usual.count());
+    if (count > type.maxNodes()) {
+      throw unsupported(
+          "nodes", TEXTS.get("preset.nodes", usual.rule().keyword(), type.maxNodes()));
+    }
+    var isLogged = isOn("log", usual.isLogged());
+    if (isLogged && !type.supportsLog()) {
+      throw unsupported("log", TEXTS.get("preset.log", usual.rule().keyword()));
+    }
     return new Nodes(
-        find("nodes").map(Line::nodes).orElse(usual.count()),
-        find("rule").map(Line::rule).orElse(usual.rule()),
+        count,
+        usual.rule(),
         word("topology", usual.topology()),
         find("hop").map(Line::hopNanos).orElse(usual.hopNanos()),
-        isOn("log", usual.isLogged()));
+        isLogged);
+  }
+
+  private IllegalArgumentException unsupported(String name, String reason) {
+    return new WindowPreset.UnsupportedSettingException(
+        TEXTS.get("preset.line", "" + find(name).orElseThrow().number(), reason));
   }
 
   private Optional<Line> find(String name) {

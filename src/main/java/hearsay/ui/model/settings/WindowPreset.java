@@ -51,6 +51,15 @@ public record WindowPreset(
 
   private static final int MAX_BYTES = 128 * 1024;
 
+  /// The cause of a failed [#read] if the preset has a setting that its rule does not support.
+  public static final class UnsupportedSettingException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1;
+
+    UnsupportedSettingException(String message) {
+      super(message);
+    }
+  }
+
   public WindowPreset {
     hidden = Set.copyOf(hidden);
   }

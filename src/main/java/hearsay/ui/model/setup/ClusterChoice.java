@@ -4,25 +4,25 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
+import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Rule;
-import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.InjectedBugText;
-import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.PaceControl;
 import hearsay.ui.model.command.RunningCluster;
+import hearsay.ui.model.command.UpdatesAtRisk;
 import hearsay.ui.model.format.PaceScale;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.settings.LabSettings;
-import java.net.URI;
 import java.util.Locale;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -30,8 +30,8 @@ import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/// The cluster's counter type, gossip settings and durability. Changes that reset the counters
-/// require confirmation. Application thread only.
+/// The cluster's rule, gossip settings and durability. Changes that reset the nodes' states require
+/// confirmation. Application thread only.
 public final class ClusterChoice {
   private static final Texts TEXTS = Texts.of(ClusterChoice.class);
   private static final Texts COMMANDS = Texts.of(CommandGate.class, "commands");
@@ -42,6 +42,7 @@ public final class ClusterChoice {
   private final CommandGate gate;
   private final ClusterShape shape;
   private final ConsistencyChoice consistency;
+  private final LastCounter lastCounter;
   private final Captions captions;
   private final Notices notices;
   private final PaceControl pace;
@@ -54,7 +55,7 @@ public final class ClusterChoice {
   private String startCaption = "";
 
   /// The settings that can be changed only by starting a fresh cluster.
-  public record CounterSetup(Rule rule, boolean isLogged, InjectedBug bug) {}
+  public record RuleSetup(Rule rule, boolean isLogged, InjectedBug bug) {}
 
   public ClusterChoice(
       RunningCluster running,
@@ -73,6 +74,7 @@ public final class ClusterChoice {
     this.captions = captions;
     this.notices = notices;
     this.pace = pace;
+    lastCounter = new LastCounter(running);
     var settings = running.settings();
     rule.set(settings.rule());
     logged.set(settings.isLogged());
@@ -113,24 +115,41 @@ public final class ClusterChoice {
     return TEXTS.get("choice.fork.yes");
   }
 
-  /// Asks whether to start over with counter type `rule`, unless that type is already in use.
+  /// Asks whether to start over with `rule`, unless that rule is already in use.
   public void askFor(Rule rule) {
-    ask(
-        new CounterSetup(rule, logged.get(), InjectedBug.NONE),
-        () -> TEXTS.get("choice.restart", name(rule)));
+    ask(setupOf(rule), () -> question(rule));
+  }
+
+  private RuleSetup setupOf(Rule wanted) {
+    return new RuleSetup(
+        wanted, wanted.type().supportsLog() && lastCounter.isLogged(), InjectedBug.NONE);
+  }
+
+  private String question(Rule wanted) {
+    var question =
+        switch (wanted.type()) {
+          case PN, VERSIONED -> TEXTS.get("choice.restart", name(wanted));
+          case CART -> TEXTS.get("choice.cart", name(wanted), nodeCount(wanted.type()));
+        };
+    var hasExternalNodes =
+        running.latest().nodes().values().stream().anyMatch(NodeSnapshot::isExternal);
+    return hasExternalNodes && !wanted.type().supportsExternalNodes()
+        ? TEXTS.get("choice.external", question)
+        : question;
   }
 
   /// Asks whether to start over with `nextBug` injected.
   public void askFor(InjectedBug nextBug) {
-    var wanted = new CounterSetup(Rule.PN, logged.get(), nextBug);
+    var wanted = new RuleSetup(Rule.PN, logged.get(), nextBug);
     var key = settings(wanted).isLogged() == logged.get() ? "choice.break" : "choice.break.log";
     ask(wanted, () -> TEXTS.get(key, InjectedBugText.name(nextBug), wanted.isLogged() ? 0 : 1));
   }
 
   /// Asks whether to start over with a comparison cluster beside the main cluster.
   public void askFor(TwinVariant variant) {
+    var key = rule.get().type().isCounter() ? "choice.beside" : "choice.beside.cart";
     ask(
-        () -> TEXTS.get("choice.beside", variant.text(running.settings())),
+        () -> TEXTS.get(key, variant.text(running.settings())),
         () -> TEXTS.get("choice.both"),
         () -> {
           launcher.request(variant);
@@ -141,7 +160,7 @@ public final class ClusterChoice {
   /// Asks whether to start over with the write-ahead log on or off, unless nothing would change.
   public void askForLog(boolean isLogged) {
     var nextBug = bug.get().appliesTo(rule.get(), isLogged) ? bug.get() : InjectedBug.NONE;
-    var wanted = new CounterSetup(rule.get(), isLogged, nextBug);
+    var wanted = new RuleSetup(rule.get(), isLogged, nextBug);
     if (launcher.forbidsLog(settings(wanted))) {
       captions.showText(TEXTS.phrase("choice.log.twin", twin.otherTitle(), isLogged ? 1 : 0));
     } else {
@@ -150,7 +169,7 @@ public final class ClusterChoice {
     }
   }
 
-  private void ask(CounterSetup wanted, Supplier<String> text) {
+  private void ask(RuleSetup wanted, Supplier<String> text) {
     if (wanted.equals(current())) {
       dismissConfirmation();
     } else {
@@ -200,21 +219,21 @@ public final class ClusterChoice {
     Supplier<String> source = () -> isOurs ? time : TEXTS.get("choice.heirs", time);
     var ending = running.find().isEmpty() ? 0 : twin.isRunning() ? 2 : 1;
     ask(
-        () -> warning(TEXTS.get("choice.fork", source.get(), ending), moment.heldOnlyByFrames()),
+        () -> warning(TEXTS.get("choice.fork", source.get(), ending), moment),
         ClusterChoice::fork,
         () -> fork(moment, source.get()));
   }
 
   /// Adds a warning that a fork loses the updates that exist only in in-flight messages.
-  private static String warning(String question, Tally inFlight) {
-    return inFlight.equals(Tally.ZERO)
-        ? question
-        : TEXTS.get("choice.adrift", question, NodeNames.signed(inFlight));
+  private static String warning(String question, ClusterSnapshot moment) {
+    return UpdatesAtRisk.inFlight(moment)
+        .map(held -> TEXTS.get("choice.adrift", question, held))
+        .orElse(question);
   }
 
   private void fork(ClusterSnapshot moment, String text) {
     var base =
-        settings(new CounterSetup(moment.rule(), moment.environment().isLogged(), InjectedBug.NONE))
+        settings(new RuleSetup(moment.rule(), moment.environment().isLogged(), InjectedBug.NONE))
             .withGossip(moment.environment().gossip())
             .withConsistency(moment.consistency());
     var isBegun =
@@ -244,8 +263,8 @@ public final class ClusterChoice {
     return isBegun;
   }
 
-  public CounterSetup current() {
-    return new CounterSetup(rule.get(), logged.get(), bug.get());
+  public RuleSetup current() {
+    return new RuleSetup(rule.get(), logged.get(), bug.get());
   }
 
   public void dismissConfirmation() {
@@ -266,10 +285,10 @@ public final class ClusterChoice {
   }
 
   public void startOver(Rule wanted) {
-    startOver(new CounterSetup(wanted, logged.get(), InjectedBug.NONE));
+    startOver(setupOf(wanted));
   }
 
-  private void startOver(CounterSetup wanted) {
+  private void startOver(RuleSetup wanted) {
     dismissConfirmation();
     reportStart(launcher.replace(settings(wanted), notices::failedToStart), "");
   }
@@ -294,24 +313,40 @@ public final class ClusterChoice {
                 wanted.topology(),
                 wanted.hopNanos(),
                 settings.seed())
-            .withLog(wanted.isLogged())
-            .withDiscovery(sameServer(settings.discovery()))
+            .withLog(wanted.isLogged() && wanted.rule().type().supportsLog())
+            .withDiscovery(discoveryFor(wanted.rule()))
             .withListenConfig(settings.listenConfig());
     return reportStart(running.replace(next, notices::failedToStart), "");
   }
 
-  public ClusterSettings settings(CounterSetup wanted) {
+  public ClusterSettings settings(RuleSetup wanted) {
     var settings = running.settings();
-    var nodes = shape.nodesProperty().get();
-    var count = nodes == 0 ? settings.nodes() : nodes;
+    var count = nodeCount(wanted.rule().type());
     return new ClusterSettings(
             count, wanted.rule(), shape.topologyProperty().get(), pace.hopNanos(), settings.seed())
-        .withLog(wanted.isLogged())
-        .withDiscovery(sameServer(settings.discovery()))
+        .withLog(wanted.isLogged() && wanted.rule().type().supportsLog())
+        .withDiscovery(discoveryFor(wanted.rule()))
         .withListenConfig(settings.listenConfig())
         .withGossip(settings.gossip())
         .withBug(wanted.bug())
         .withConsistency(consistency.current());
+  }
+
+  /// A cart starts at its default size, and a counter returns to the size that it last had.
+  private int nodeCount(DataType wanted) {
+    if (wanted.isCounter() != running.settings().rule().type().isCounter()) {
+      return wanted.isCounter() ? lastCounter.nodes() : wanted.defaultNodes();
+    }
+    var nodes = shape.nodesProperty().get();
+    return nodes == 0 ? running.settings().nodes() : Math.min(nodes, wanted.maxNodes());
+  }
+
+  /// Returns the discovery server for a new cluster: that of the latest counter, if `wanted` can
+  /// have one.
+  public DiscoveryChoice discoveryFor(Rule wanted) {
+    return wanted.type().supportsExternalNodes()
+        ? lastCounter.discovery()
+        : new DiscoveryChoice.None();
   }
 
   /// Restarts the nodes with new gossip settings, keeping their state. A restart drops in-flight
@@ -319,11 +354,10 @@ public final class ClusterChoice {
   public void gossip(GossipSettings wanted) {
     if (gate.isOpen()) {
       gate.snapshots().stream()
-          .map(ClusterSnapshot::heldOnlyByFrames)
-          .filter(held -> !held.equals(Tally.ZERO))
+          .flatMap(now -> UpdatesAtRisk.inFlight(now).stream())
           .findFirst()
           .ifPresentOrElse(
-              held -> captions.showText(TEXTS.phrase("choice.gossip.wait", NodeNames.signed(held))),
+              held -> captions.showText(TEXTS.phrase("choice.gossip.wait", held)),
               () -> askToRestart(wanted));
     }
   }
@@ -344,14 +378,6 @@ public final class ClusterChoice {
     reportStart(launcher.restart(next, notices::failedToStart), TEXTS.get("choice.gossip"));
   }
 
-  /// Reuses the embedded server's port if it is free, so that external nodes find the new cluster.
-  private DiscoveryChoice sameServer(DiscoveryChoice choice) {
-    var server = running.latest().environment().discovery();
-    return choice instanceof DiscoveryChoice.Embedded && server != null && server.isEmbedded()
-        ? new DiscoveryChoice.Embedded(URI.create(server.url()).getPort())
-        : choice;
-  }
-
   public void onFrame(ClusterSnapshot snapshot) {
     if (running.find().isEmpty()) {
       return;
@@ -359,12 +385,14 @@ public final class ClusterChoice {
     rule.set(snapshot.rule());
     bug.set(snapshot.environment().bug());
     shape.onFrame(snapshot);
+    lastCounter.onFrame(shape.nodesProperty().get());
   }
 
   /// Loads the settings of a new cluster and announces it.
   public void clusterChanged() {
     var settings = running.settings();
     shape.clusterChanged();
+    lastCounter.clusterChanged();
     logged.set(settings.isLogged());
     gossip.set(settings.gossip());
     var rules = TwinVariant.Aspect.RULE.text(settings);
@@ -388,9 +416,12 @@ public final class ClusterChoice {
     return TEXTS.get("topology." + topology.name().toLowerCase(Locale.ROOT));
   }
 
-  /// Appends the counter type to an export's title, because the type can explain lost updates.
-  /// Nothing is appended for the PN-counter.
+  /// Appends the rule to an export's title, because the rule can explain lost updates. Nothing is
+  /// appended for the PN-counter.
   public static String titled(String title, Rule rule) {
-    return rule == Rule.PN ? title : title + " · " + name(rule);
+    return switch (rule.type()) {
+      case PN -> title;
+      case VERSIONED, CART -> title + " · " + name(rule);
+    };
   }
 }

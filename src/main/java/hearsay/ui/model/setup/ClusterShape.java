@@ -157,11 +157,18 @@ public final class ClusterShape {
             .anyMatch(link -> !link.faults().withSevered(false).equals(LinkFaults.NONE));
   }
 
+  /// The most nodes that the running data type allows.
+  public int maxNodes() {
+    return running.settings().rule().type().maxNodes();
+  }
+
   public void addOne() {
-    resize(
-        TEXTS.get("nodes.adding"),
-        present -> Math.min(present + 1, ClusterSettings.MAX_NODES),
-        same -> same);
+    var max = maxNodes();
+    if (nodes.get() >= max && !running.isBusy()) {
+      captions.showText(TEXTS.phrase("nodes.most", "" + max));
+    } else {
+      resize(TEXTS.get("nodes.adding"), present -> Math.min(present + 1, max), same -> same);
+    }
   }
 
   public void removeOne() {
@@ -172,11 +179,9 @@ public final class ClusterShape {
             resize(TEXTS.get("nodes.removing"), present -> Math.max(present - 1, 1), same -> same));
   }
 
-  /// Sets the node count, from 1 to [ClusterSettings#MAX_NODES]. The newest nodes are removed
-  /// first.
+  /// Sets the node count, from 1 to [#maxNodes]. The newest nodes are removed first.
   public void setNodes(int wanted) {
-    require(
-        wanted >= 1 && wanted <= ClusterSettings.MAX_NODES, "a cluster must have 1 to 1000 nodes");
+    require(wanted >= 1 && wanted <= maxNodes(), "the node count must suit the data type");
     confirmIfLossy(wanted, () -> change(wanted));
   }
 
@@ -223,8 +228,8 @@ public final class ClusterShape {
   public boolean setNodes(String written) {
     var text = written.strip();
     var wanted = text.matches("[0-9]{1,4}") ? Integer.parseInt(text) : 0;
-    if (wanted < 1 || wanted > ClusterSettings.MAX_NODES) {
-      captions.showText(TEXTS.phrase("nodes.count", "" + ClusterSettings.MAX_NODES));
+    if (wanted < 1 || wanted > maxNodes()) {
+      captions.showText(TEXTS.phrase("nodes.count", "" + maxNodes()));
       return false;
     }
     setNodes(wanted);

@@ -31,7 +31,7 @@ public record ShownSetup(Rule rule, InjectedBug bug, String topology, int nodes,
         running.loggedProperty().get());
   }
 
-  /// The display name of the injected bug, if any, or else of the counter type.
+  /// The display name of the injected bug, if any, or else of the rule.
   public String ruleName() {
     return bug == InjectedBug.NONE ? ClusterChoice.name(rule) : InjectedBugText.name(bug);
   }

@@ -43,16 +43,19 @@ public final class TwinLauncher implements AutoCloseable {
     return wanted != null && wanted.mainSettings(settings).isLogged() != settings.isLogged();
   }
 
-  /// Whether these settings would end the comparison by making both clusters identical.
+  /// Whether these settings would end the comparison, because both clusters would be identical or
+  /// the user changes between a counter and a cart.
   boolean endsWith(ClusterSettings settings) {
-    return wanted != null && wanted.isIdenticalTo(settings);
+    return wanted != null
+        && (settings.rule().type().isCounter() != running.settings().rule().type().isCounter()
+            || wanted.isIdenticalTo(settings));
   }
 
   /// Replaces the main cluster and starts any comparison cluster in the same step, so that neither
   /// misses an update. Returns false if another cluster is already starting.
   boolean replace(ClusterSettings settings, Consumer<String> failed) {
     var variant = wanted;
-    if (variant == null || variant.isIdenticalTo(settings)) {
+    if (variant == null || endsWith(settings)) {
       return running.replace(settings, failed);
     }
     var other = variant.change().apply(settings).withDiscovery(new DiscoveryChoice.None());

@@ -144,10 +144,11 @@ public record TwinVariant(
   /// The variants available for a cluster.
   public static List<TwinVariant> offers(ClusterSettings settings, int nodes) {
     var offers = new ArrayList<TwinVariant>();
-    Rule.COUNTERS.stream().forEach(rule -> offers.add(of(rule)));
-    offers.addAll(List.of(of(Consistency.EVENTUAL), of(Consistency.MAJORITY)));
-    EnumSet.complementOf(EnumSet.of(InjectedBug.NONE)).forEach(bug -> offers.add(of(bug)));
-    offers.add(new TwinVariant(Aspect.LOG, TwinVariant::withOtherLog));
+    offers.addAll(
+        switch (settings.rule().type()) {
+          case PN, VERSIONED -> ofCounters();
+          case CART -> Rule.CARTS.stream().map(TwinVariant::of).toList();
+        });
     offers.addAll(List.of(of(Topology.MESH), of(Topology.RING), of(Topology.STAR)));
     if (nodes > NodeSettings.FEW_PEERS) {
       var usual = settings.gossip();
@@ -155,5 +156,14 @@ public record TwinVariant(
       offers.add(new TwinVariant(Aspect.FANOUT, own -> own.withGossip(fanoutOne)));
     }
     return offers.stream().filter(offer -> !offer.isIdenticalTo(settings)).toList();
+  }
+
+  private static List<TwinVariant> ofCounters() {
+    var offers = new ArrayList<TwinVariant>();
+    Rule.COUNTERS.forEach(rule -> offers.add(of(rule)));
+    offers.addAll(List.of(of(Consistency.EVENTUAL), of(Consistency.MAJORITY)));
+    EnumSet.complementOf(EnumSet.of(InjectedBug.NONE)).forEach(bug -> offers.add(of(bug)));
+    offers.add(new TwinVariant(Aspect.LOG, TwinVariant::withOtherLog));
+    return offers;
   }
 }

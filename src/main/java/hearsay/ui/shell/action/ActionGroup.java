@@ -22,6 +22,11 @@ public record ActionGroup(
     return new ActionGroup(key, () -> TEXTS.get(key), () -> List.of(entries), () -> true, false);
   }
 
+  /// Creates a group whose entries depend on the window's state, but may still have shortcuts.
+  public static ActionGroup varying(String key, Supplier<List<? extends MenuEntry>> entries) {
+    return new ActionGroup(key, () -> TEXTS.get(key), entries, () -> true, false);
+  }
+
   /// Creates a group whose entries are generated each time it is displayed.
   public static ActionGroup dynamic(String key, Supplier<List<? extends MenuEntry>> entries) {
     return new ActionGroup(key, () -> TEXTS.get(key), entries, () -> true, true);

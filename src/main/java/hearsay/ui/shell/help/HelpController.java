@@ -117,6 +117,7 @@ public final class HelpController {
       return; // a closed window can still receive language changes
     }
     var query = helpQuery.getText();
+    var type = rule.getValue().type();
     var text = Math.floor(Math.clamp(root.getWidth() / WIDTH_EM, SMALLEST_TEXT, LARGEST_TEXT));
     content.setStyle("-fx-font-size: " + text + "px");
     signs
@@ -129,12 +130,17 @@ public final class HelpController {
                 .toList());
     keys.getChildren()
         .setAll(
-            Stream.of(KeyHelp.gestures(), KeyHelp.shortcuts(actions))
+            Stream.of(KeyHelp.gestures(type), KeyHelp.shortcuts(actions))
                 .map(groups -> column(groups, query))
                 .filter(column -> !column.getChildren().isEmpty())
                 .toList());
     var isEmpty = signs.getChildren().isEmpty() && keys.getChildren().isEmpty();
-    about.setText(TEXTS.get(isEmpty ? "palette.none" : "help.about"));
+    var summary =
+        switch (type) {
+          case PN, VERSIONED -> "help.about";
+          case CART -> "help.about.cart";
+        };
+    about.setText(TEXTS.get(isEmpty ? "palette.none" : summary));
     Visibility.set(about, isEmpty || query.isBlank());
     content.applyCss();
   }

@@ -1,6 +1,7 @@
 package hearsay.ui.shell.help;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.DataType;
 import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionList;
@@ -19,9 +20,12 @@ record KeyHelp(String title, List<Line> lines) {
   record Line(String keys, String meaning, @Nullable KeyCommand command) {}
 
   /// The mouse gestures, and the keys whose effect depends on a node or a question.
-  static List<KeyHelp> gestures() {
+  static List<KeyHelp> gestures(DataType type) {
     return List.of(
-        group("count", "click", "minus", "hold", "arrows"),
+        switch (type) {
+          case PN, VERSIONED -> group("count", "click", "minus", "hold", "arrows");
+          case CART -> group("cart", "click", "minus", "hold", "concurrent", "clock", "arrows");
+        },
         group("links", "click", "knife", "menu", "drag"),
         group("lessons", "answer", "link", "commit"),
         group("view", "zoom", "measure", "close"));

@@ -1,5 +1,6 @@
 package hearsay.ui.shell.keys;
 
+import hearsay.engine.crdt.Operation;
 import hearsay.teach.lesson.Page.Form;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
@@ -144,7 +145,7 @@ public final class LabKeys {
       if (option(event, code) > 0) {
         strip.answered(event, code);
       } else {
-        strip.pressed(event, code, actions);
+        strip.pressed(event, code, actions, update(event));
       }
       event.consume();
     }
@@ -229,7 +230,7 @@ public final class LabKeys {
     if (!isRepeat || isGraphKey(code) || code.isNavigationKey()) {
       action.ifPresent(Action::run);
     }
-    return action.isPresent() || arm(code, amount(event), isRepeat);
+    return action.isPresent() || arm(code, update(event), isRepeat);
   }
 
   /// Runs the action bound to the key, ignoring auto-repeat, and returns whether the key is bound.
@@ -266,7 +267,7 @@ public final class LabKeys {
       case ESCAPE -> Optional.of(this::escape);
       default ->
           digit(code) > 0
-              ? Optional.of(() -> handleDigit(scene, digit(code), amount(event)))
+              ? Optional.of(() -> handleDigit(scene, digit(code), event))
               : boundAction(event, code);
     };
   }
@@ -291,11 +292,11 @@ public final class LabKeys {
 
   /// Updates the node numbered `digit`. If a lesson question asks for a node, that node is chosen
   /// as the answer instead.
-  private void handleDigit(Scene scene, int digit, int amount) {
-    if (amount < 0
+  private void handleDigit(Scene scene, int digit, KeyEvent event) {
+    if (event.isShiftDown()
         || viewModel.lessons().answer().isAskedFor(Form.CHOICE)
         || !answer(scene, digit)) {
-      viewModel.operations().operate("n" + digit, amount);
+      viewModel.operations().operate("n" + digit, update(event));
     }
   }
 
@@ -309,16 +310,16 @@ public final class LabKeys {
     return isAccepted;
   }
 
-  private boolean arm(KeyCode code, int amount, boolean isRepeat) {
+  private boolean arm(KeyCode code, Operation update, boolean isRepeat) {
     var digit = digit(code);
     if (digit > 0 && !isRepeat) {
-      viewModel.operations().arm("n" + digit, amount);
+      viewModel.operations().arm("n" + digit, update);
     }
     return digit > 0;
   }
 
-  private static int amount(KeyEvent event) {
-    return event.isShiftDown() ? -1 : 1;
+  private Operation update(KeyEvent event) {
+    return viewModel.operations().keyOperation(event.isShiftDown());
   }
 
   private static int digit(KeyCode code) {

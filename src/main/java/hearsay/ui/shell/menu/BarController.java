@@ -13,6 +13,7 @@ import hearsay.ui.shell.action.ActionMenus;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.Observable;
 import javafx.css.PseudoClass;
@@ -27,6 +28,7 @@ import javafx.scene.control.Slider;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 /// The controller of the menu bar and the toolbar, which are the same at every detail level.
@@ -72,6 +74,7 @@ public final class BarController {
   @FXML private Button concurrent;
   @FXML private Button addNode;
   @FXML private MenuButton rule;
+  @FXML private StackPane consistencyBox;
   @FXML private MenuButton consistency;
   @FXML private ToggleButton lessons;
 
@@ -103,7 +106,7 @@ public final class BarController {
     bind(theme, actions.get("view.dark"));
     bind(help, actions.get("help.title"));
     LocalizedBindings.bind(commandsKey.textProperty(), actions.get("palette")::shortcutText);
-    bindCounterType();
+    bindRule();
     bindConsistency();
     var appearance = lab.appearance();
     appearance.hiddenProperty().subscribe(this::hide);
@@ -185,7 +188,7 @@ public final class BarController {
     LocalizedBindings.bind(pace.accessibleTextProperty(), () -> TEXTS.get("name.pace"));
   }
 
-  private void bindCounterType() {
+  private void bindRule() {
     var setup = lab.setupProperty();
     var isHidden = lab.question().setupHiddenProperty();
     LocalizedBindings.bind(
@@ -195,7 +198,7 @@ public final class BarController {
         isHidden);
     LocalizedBindings.bindAccessibleText(rule);
     Tooltips.describe(rule, () -> TEXTS.get("tip.rule"));
-    rule.setOnShowing(event -> rule.getItems().setAll(ActionMenus.items(cluster.counterTypes())));
+    rule.setOnShowing(event -> rule.getItems().setAll(ActionMenus.items(cluster.rules())));
   }
 
   private void bindConsistency() {
@@ -207,7 +210,11 @@ public final class BarController {
     setup.subscribe((_, _) -> update.run());
     LocalizedBindings.onLanguageChange(consistency, update);
     LocalizedBindings.bindAccessibleText(consistency);
-    Tooltips.describe(consistency, () -> TEXTS.get("tip.consistency"));
+    Supplier<String> tip =
+        () -> TEXTS.get(cluster.type().isCounter() ? "tip.consistency" : "tip.consistency.counter");
+    // The tooltip belongs to the parent, because a disabled control gets no mouse events.
+    Tooltips.install(consistencyBox, tip, setup);
+    LocalizedBindings.bind(consistency.accessibleHelpProperty(), tip, setup);
     consistency.setOnShowing(
         event -> consistency.getItems().setAll(ActionMenus.items(cluster.consistencyLevels())));
   }
@@ -221,7 +228,7 @@ public final class BarController {
           }
         });
     consistency.setDisable(!cluster.canChooseConsistency());
-    rule.setDisable(!cluster.canChooseCounterType());
+    rule.setDisable(!cluster.canChooseRule());
     Visibility.set(mistake, cluster.showsBug());
   }
 

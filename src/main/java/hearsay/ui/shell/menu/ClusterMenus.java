@@ -4,7 +4,7 @@ import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.Capability;
-import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.InjectedBugText;
@@ -17,44 +17,38 @@ import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.MenuEntry;
-import hearsay.ui.shell.action.Shortcut;
 import hearsay.ui.shell.help.CommandPalette;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 
-/// The actions of the Cluster menu: updates, nodes, counter type, consistency and storage.
+/// The actions of the Cluster menu: updates, nodes, data type, consistency and storage.
 public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
   private static final Texts TEXTS = Texts.of(ClusterMenus.class);
 
   private static final List<Integer> NODE_COUNTS =
-      List.of(1, 2, 3, 5, 8, 10, 20, 30, 60, 100, 150, 300);
+      List.of(1, 2, 3, 5, 8, 10, 12, 20, 30, 60, 100, 150, 300);
 
   ActionGroup menu() {
-    var operations = lab.operations();
+    var updates = new UpdateActions(lab, this);
+    var others = otherEntries();
+    return ActionGroup.varying(
+        "menu.cluster", () -> Stream.concat(updates.entries().stream(), others.stream()).toList());
+  }
+
+  private List<MenuEntry> otherEntries() {
     var shape = lab.choice().shape();
-    return ActionGroup.of(
-        "menu.cluster",
-        updates("node.increment", node -> operations.operate(node, 1), Shortcut::of),
-        updates(
-            "node.decrement",
-            node -> operations.operate(node, -1),
-            key -> Shortcut.of(key).withShift(true)),
-        Action.of(
-                "name.concurrent",
-                () -> operations.incrementConcurrently(lab.partitions().leftToRight()))
-            .enabledIf(allows(Control.PLUS_MINUS)),
-        queue(),
-        perNode("node.read", NodeSnapshot::isRunning, lab.nodes()::read)
-            .enabledIf(() -> can(Capability.QUORUMS) && isUnlocked(Control.PLUS_MINUS)),
+    return List.of(
+        counterOnly(
+            perNode("node.read", NodeSnapshot::isRunning, lab.nodes()::read)
+                .enabledIf(() -> can(Capability.QUORUMS) && isUnlocked(Control.PLUS_MINUS))),
         perNode("node.trace", node -> true, this::traceLatest).enabledIf(() -> true),
         SEPARATOR,
         Action.of("nodes.more", shape::addOne).enabledIf(allows(Control.NODES)),
@@ -67,18 +61,40 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
         perNode("node.restart", ClusterMenus::isDown, lab.nodes()::restart)
             .enabledIf(allows(Control.CRASH)),
         SEPARATOR,
-        ActionGroup.dynamic("name.rule", this::counterTypes).enabledIf(this::canChooseCounterType),
-        ActionGroup.dynamic("name.consistency", this::consistencyLevels)
-            .enabledIf(this::canChooseConsistency),
-        ActionGroup.dynamic("name.log", this::storage).enabledIf(allows(Control.EVERYTHING)),
+        ActionGroup.dynamic("name.rule", this::rules).enabledIf(this::canChooseRule),
+        counterOnly(
+            ActionGroup.dynamic("name.consistency", this::consistencyLevels)
+                .enabledIf(this::canChooseConsistency)),
+        counterOnly(
+            ActionGroup.dynamic("name.log", this::storage).enabledIf(allows(Control.EVERYTHING))),
         Action.of("mistake.mend", this::removeBug)
             .enabledIf(allows(Control.EVERYTHING))
             .enabledIf(this::showsBug),
         comparison(),
-        Action.of("view.scale", scale::open),
+        counterOnly(Action.of("view.scale", scale::open)),
         SEPARATOR,
         Action.of("name.startOver", lab.start()::startOver)
             .enabledIf(() -> lab.gate().progressProperty().get().isEmpty()));
+  }
+
+  /// The data type of the displayed cluster.
+  DataType type() {
+    return lab.setupProperty().get().rule().type();
+  }
+
+  /// Disables an action unless a counter is shown, and then adds the reason to its text.
+  Action counterOnly(Action action) {
+    return action.withText(withReason(action.text())).enabledIf(() -> type().isCounter());
+  }
+
+  private ActionGroup counterOnly(ActionGroup group) {
+    return group
+        .withText(withReason(group.text()))
+        .enabledIf(() -> type().isCounter() && group.enabled().getAsBoolean());
+  }
+
+  private Supplier<String> withReason(Supplier<String> text) {
+    return () -> type().isCounter() ? text.get() : TEXTS.get("counter.only", text.get());
   }
 
   boolean isLive() {
@@ -98,12 +114,15 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
     return isLive() && lab.engine().can(capability);
   }
 
-  boolean canChooseCounterType() {
+  boolean canChooseRule() {
     return can(Capability.RULES) && isUnlocked(Control.EVERYTHING) && !isSetupHidden();
   }
 
   boolean canChooseConsistency() {
-    return can(Capability.QUORUMS) && isUnlocked(Control.EVERYTHING) && !isSetupHidden();
+    return type().isCounter()
+        && can(Capability.QUORUMS)
+        && isUnlocked(Control.EVERYTHING)
+        && !isSetupHidden();
   }
 
   List<MenuEntry> consistencyLevels() {
@@ -114,7 +133,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
     return lab.setupProperty().get().bug() != InjectedBug.NONE && !isSetupHidden();
   }
 
-  /// Whether the counter type would reveal the answer to a lesson's question.
+  /// Whether the rule would reveal the answer to a lesson's question.
   private boolean isSetupHidden() {
     return lab.question().setupHiddenProperty().get();
   }
@@ -130,27 +149,16 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
         .enabledIf(this::isLive);
   }
 
-  private Stream<Action> nodeActions(Predicate<NodeSnapshot> filter, Consumer<String> handler) {
-    return lab.snapshotProperty().get().nodes().values().stream()
-        .filter(filter)
+  Stream<Action> nodeActions(Predicate<NodeSnapshot> filter, Consumer<String> handler) {
+    return sortedNodes(filter)
         .map(NodeSnapshot::name)
-        .sorted(NodeNames.ORDER)
         .map(node -> Action.named(NodeNames.printable(node), () -> handler.accept(node)));
   }
 
-  /// Creates a submenu of running nodes in which n1 to n9 show their digit shortcuts.
-  private ActionGroup updates(
-      String key, Consumer<String> handler, Function<KeyCode, Shortcut> shortcut) {
-    UnaryOperator<Action> withDigit =
-        action -> {
-          var node = action.text().get();
-          return node.matches("n[1-9]")
-              ? action.withKeys(shortcut.apply(KeyCode.getKeyCode(node.substring(1))))
-              : action;
-        };
-    return ActionGroup.dynamic(
-            key, () -> nodeActions(NodeSnapshot::isRunning, handler).map(withDigit).toList())
-        .enabledIf(allows(Control.PLUS_MINUS));
+  Stream<NodeSnapshot> sortedNodes(Predicate<NodeSnapshot> filter) {
+    return lab.snapshotProperty().get().nodes().values().stream()
+        .filter(filter)
+        .sorted(Comparator.comparing(NodeSnapshot::name, NodeNames.ORDER));
   }
 
   private void traceLatest(String node) {
@@ -161,66 +169,57 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
     }
   }
 
-  private ActionGroup queue() {
-    var operations = lab.operations();
-    var all = Shortcut.control(KeyCode.A);
-    BooleanSupplier hasQueued = () -> !operations.armed().isEmpty();
-    return ActionGroup.of(
-            "queue",
-            updates("node.increment", node -> operations.arm(node, 1), Shortcut::control),
-            updates(
-                "node.decrement",
-                node -> operations.arm(node, -1),
-                key -> Shortcut.control(key).withShift(true)),
-            Action.of("nodes.all", () -> operations.armAll(1)).withKeys(all),
-            Action.of("queue.decrements", () -> operations.armAll(-1))
-                .withKeys(all.withShift(true)),
-            SEPARATOR,
-            Action.of("queue.apply", operations::fireArmed)
-                .withKeys(Shortcut.of(KeyCode.ENTER))
-                .enabledIf(hasQueued),
-            Action.of("queue.clear", operations::disarm).enabledIf(hasQueued))
-        .enabledIf(allows(Control.PLUS_MINUS));
-  }
-
   private List<Action> nodeCounts() {
     var shape = lab.choice().shape();
+    var allowed = NODE_COUNTS.stream().filter(count -> count <= shape.maxNodes()).toList();
     var counts =
         new ArrayList<>(
             Action.choices(
-                NODE_COUNTS, shape.nodesProperty().get(), Object::toString, shape::setNodes));
-    var prompt = TEXTS.get("nodes.allowed", "" + ClusterSettings.MAX_NODES);
+                allowed, shape.nodesProperty().get(), Object::toString, shape::setNodes));
+    var prompt = TEXTS.get("nodes.allowed", "" + shape.maxNodes());
     counts.add(
         Action.of(
             "nodes.other", () -> CommandPalette.ask(stage.getScene(), prompt, shape::setNodes)));
     return counts;
   }
 
-  List<MenuEntry> counterTypes() {
+  List<MenuEntry> rules() {
     if (isSetupHidden()) {
       return List.of();
     }
     var choice = lab.choice();
     var bug = choice.bugProperty().get();
-    var current = choice.ruleProperty().get();
-    var hasBug = bug != InjectedBug.NONE;
-    var entries = new ArrayList<MenuEntry>();
-    for (var rule : Rule.COUNTERS) {
-      var text = TEXTS.get("rule." + rule.keyword(), ClusterChoice.name(rule));
-      entries.add(
-          Action.named(text, () -> choice.askFor(rule))
-              .checkedIf(() -> !hasBug && rule == current));
-    }
     var bugs = List.copyOf(EnumSet.complementOf(EnumSet.of(InjectedBug.NONE)));
+    var entries = new ArrayList<MenuEntry>();
+    Rule.COUNTERS.forEach(rule -> entries.add(rule(rule)));
+    entries.add(SEPARATOR);
+    Rule.CARTS.forEach(rule -> entries.add(rule(rule)));
     entries.add(SEPARATOR);
     entries.add(
-        ActionGroup.dynamic(
-            "rule.inject", () -> Action.choices(bugs, bug, InjectedBugText::name, choice::askFor)));
-    Runnable demonstrate =
-        hasBug ? () -> lab.demonstration().show(bug) : lab.demonstration()::showVersioned;
+        counterOnly(
+            ActionGroup.dynamic(
+                "rule.inject",
+                () -> Action.choices(bugs, bug, InjectedBugText::name, choice::askFor))));
+    var demonstration = lab.demonstration();
     entries.add(
-        Action.of("rule.show", demonstrate).enabledIf(() -> hasBug || current == Rule.VERSIONED));
+        switch (type()) {
+          case PN ->
+              Action.of("rule.show", () -> demonstration.show(bug))
+                  .enabledIf(() -> bug != InjectedBug.NONE);
+          case VERSIONED -> Action.of("rule.show", demonstration::showVersioned);
+          case CART -> counterOnly(Action.of("rule.show", () -> {}));
+        });
     return entries;
+  }
+
+  private Action rule(Rule rule) {
+    var choice = lab.choice();
+    var key = "rule." + rule.keyword();
+    var isChosen =
+        rule.equals(choice.ruleProperty().get()) && choice.bugProperty().get() == InjectedBug.NONE;
+    return Action.of(key, () -> choice.askFor(rule))
+        .withText(() -> TEXTS.get(key, ClusterChoice.name(rule)))
+        .checkedIf(() -> isChosen);
   }
 
   private void removeBug() {
@@ -243,7 +242,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
         SEPARATOR,
         Action.named(amnesia, lab.amnesia()::toggle)
             .checkedIf(lab.amnesia().onProperty()::get)
-            .enabledIf(() -> obstacle.isEmpty() && canChooseCounterType()));
+            .enabledIf(() -> obstacle.isEmpty() && canChooseRule()));
   }
 
   ActionGroup comparison() {
@@ -255,11 +254,16 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
     if (twin.shownProperty().get() != null) {
       return List.of(Action.of("twin.end", lab.choice()::askToEndTwin));
     }
-    return isSetupHidden()
-        ? List.of()
-        : twin.variants().stream()
+    if (isSetupHidden()) {
+      return List.of();
+    }
+    var offers =
+        twin.variants().stream()
             .map(variant -> Action.named(twin.label(variant), () -> lab.choice().askFor(variant)))
-            .map(action -> action.enabledIf(allows(Control.EVERYTHING)))
+            .map(action -> action.enabledIf(allows(Control.EVERYTHING)));
+    return type().isCounter()
+        ? offers.toList()
+        : Stream.concat(offers, Stream.of(counterOnly(Action.of("twin.others", () -> {}))))
             .toList();
   }
 }

@@ -51,7 +51,11 @@ public final class MainMenu {
                 edit(files, graph, panes),
                 cluster.menu(),
                 new NetworkMenu(lab, cluster, panes, overlays, stage).menu(),
-                view.menu(panes, files.pinAction(), lab.selection().treeShownProperty()),
+                view.menu(
+                    panes,
+                    files.pinAction(),
+                    cluster.counterOnly(panes.architecture()),
+                    lab.selection().treeShownProperty()),
                 lessons(),
                 help(overlays)));
     graph.setBackgroundMenu(this::backgroundItems);

@@ -34,7 +34,7 @@ record ViewMenu(
     Overlays overlays) {
   private static final Texts TEXTS = Texts.of(ViewMenu.class);
 
-  ActionGroup menu(PaneActions panes, Action pin, BooleanProperty treeShown) {
+  ActionGroup menu(PaneActions panes, Action pin, Action architecture, BooleanProperty treeShown) {
     return ActionGroup.of(
         "menu.view",
         level(DetailLevel.LECTURE, KeyCommand.LECTURE),
@@ -43,7 +43,7 @@ record ViewMenu(
         SEPARATOR,
         panes.panes(),
         panes.history(pin),
-        panes.architecture(),
+        architecture,
         Action.toggle("view.tree", treeShown),
         Action.of("view.arrange", positions::clear).enabledIf(() -> !positions.isEmpty()),
         SEPARATOR,

@@ -1,6 +1,8 @@
 package hearsay.ui.shell.presenter;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Operation;
+import hearsay.journal.event.CartNames;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.shell.action.ActionList;
 import hearsay.ui.shell.action.Modifiers;
@@ -39,15 +41,16 @@ public final class KeyStrip {
     appearance.keysShownProperty().subscribe(isOn -> root.setBottom(isOn ? strip : null));
   }
 
-  /// Shows a handled key press, where `key` is the code after keyboard layout translation.
-  public void pressed(KeyEvent event, KeyCode key, ActionList actions) {
+  /// Shows a handled key press, where `key` is the code after keyboard layout translation and
+  /// `update` is what a digit key does.
+  public void pressed(KeyEvent event, KeyCode key, ActionList actions, Operation update) {
     if (strip.getParent() == null) {
       return;
     }
     if (key.isDigitKey() && !key.getName().endsWith("0")) {
       var what = Modifiers.isShortcut(event) ? "pressed.arm" : "pressed.count";
       var node = key.getName().substring(key.getName().length() - 1);
-      show(event, key, TEXTS.get(what, event.isShiftDown() ? "−1" : "+1", "n" + node));
+      show(event, key, TEXTS.get(what, CartNames.operation(update), "n" + node));
     } else if (CONTEXT_KEYS.containsKey(key)) {
       show(event, key, TEXTS.get(CONTEXT_KEYS.get(key)));
     } else {

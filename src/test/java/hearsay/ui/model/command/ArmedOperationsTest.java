@@ -2,6 +2,7 @@ package hearsay.ui.model.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import java.util.ArrayList;
@@ -14,23 +15,24 @@ class ArmedOperationsTest {
 
   @Test
   void allThatRunAreArmedInOneChangeWhateverWasArmedBefore() {
-    armed.toggle("n1", -1);
-    var changes = new ArrayList<Map<String, Integer>>();
-    armed.amounts().subscribe((_, now) -> changes.add(now));
+    armed.toggle("n1", Operation.of(-1));
+    var changes = new ArrayList<Map<String, Operation>>();
+    armed.updates().subscribe((_, now) -> changes.add(now));
 
-    armed.toggleAll(story.snapshot(), 1);
+    armed.toggleAll(story.snapshot(), Operation.of(1));
 
-    assertThat(changes).containsExactly(Map.of("n1", 1, "n3", 1));
+    assertThat(changes).containsExactly(Map.of("n1", Operation.of(1), "n3", Operation.of(1)));
   }
 
   @Test
   void theOppositeReplacesThemAndTheSameAgainDisarmsThem() {
-    armed.toggleAll(story.snapshot(), 1);
+    armed.toggleAll(story.snapshot(), Operation.of(1));
 
-    armed.toggleAll(story.snapshot(), -1);
-    assertThat(armed.amounts().get()).isEqualTo(Map.of("n1", -1, "n3", -1));
+    armed.toggleAll(story.snapshot(), Operation.of(-1));
+    assertThat(armed.updates().get())
+        .isEqualTo(Map.of("n1", Operation.of(-1), "n3", Operation.of(-1)));
 
-    armed.toggleAll(story.snapshot(), -1);
-    assertThat(armed.amounts().get()).isEmpty();
+    armed.toggleAll(story.snapshot(), Operation.of(-1));
+    assertThat(armed.updates().get()).isEmpty();
   }
 }

@@ -90,7 +90,7 @@ class UndoTest {
   @Test
   void rewindGoesBackOneBatchOfUpdatesAtATime() {
     increment();
-    model.operations().incrementConcurrently(List.of("n1", "n2"));
+    model.operations().updateConcurrently(List.of("n1", "n2"));
     lab.until(() -> lab.now().operations().value().intValue() == 3);
 
     for (var expected : List.of(1, 0, 0)) {

@@ -3,8 +3,10 @@ package hearsay.ui.shell.help;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.DataType;
 import java.util.Locale;
 import java.util.ResourceBundle;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class KeyHelpTest {
@@ -17,7 +19,9 @@ class KeyHelpTest {
             .map(texts::get);
 
     var shown =
-        KeyHelp.gestures().stream()
+        Stream.of(DataType.values())
+            .flatMap(type -> KeyHelp.gestures(type).stream())
+            .distinct()
             .flatMap(group -> group.lines().stream())
             .map(KeyHelp.Line::meaning);
 
