@@ -68,7 +68,7 @@ final class NodeFold {
     var begun =
         environment.bug() == InjectedBug.EARLY_ACK && event.state().version().signum() > 0
             ? TreePVector.singleton(
-                new LogRecord(0, event.actor(), event.state().asCounterUnfinished(), atNanos))
+                new LogRecord(0, event.actor(), event.state().asCounter(), atNanos))
             : TreePVector.<LogRecord>empty();
     var before = nodes.get(event.node());
     nodes.put(

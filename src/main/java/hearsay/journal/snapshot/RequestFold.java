@@ -78,7 +78,7 @@ final class RequestFold {
       case JournalEvent.OperationsApplied applied when !consistency.waitsForWrites() -> {
         current = current.minus(applied.node());
         lastWrites = lastWrites.minus(applied.node());
-        confirm(nodes.get(applied.node()), applied.after().asCounterUnfinished());
+        confirm(nodes.get(applied.node()), applied.after().asCounter());
       }
       case JournalEvent.NodeRemoved(var node) -> {
         current = current.minus(node);

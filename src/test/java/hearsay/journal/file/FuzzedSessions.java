@@ -32,8 +32,11 @@ public final class FuzzedSessions implements FuzzedReader {
   @Override
   public List<byte[]> examples() throws IOException {
     var examples = new ArrayList<byte[]>();
-    for (var rule : Rule.COUNTERS) {
-      var story = RandomStory.of(rule, 1, EVENTS).entries();
+    for (var rule : Rule.values()) {
+      var story =
+          rule.type().isCounter()
+              ? RandomStory.of(rule, 1, EVENTS).entries()
+              : CartRecordingTest.run(rule).entries();
       for (var kept : List.of(EVENTS / 2, story.size())) {
         var session = SessionFixtures.of(SessionFixtures.journal(story, kept));
         var text = String.join("\n", SessionFixtures.lines(session));
