@@ -51,10 +51,12 @@ public final class Captions {
     }
   }
 
-  /// Clears the caption if it has an Undo button. After the user has acted again, an old Undo
-  /// button would seem to undo the newer action.
+  /// Clears feedback on an earlier action, because the user has acted again. It would hide what the
+  /// new action does, and an old Undo button would seem to undo it. Other offers stay.
   public void withdrawOutdated() {
-    if (current.get().action() instanceof Caption.Undo) {
+    var action = current.get().action();
+    var isFeedback = action instanceof Caption.Nothing || action instanceof Caption.RestoreRun;
+    if (action instanceof Caption.Undo || (isFeedback && !isNew)) {
       clear();
     }
   }

@@ -1,7 +1,7 @@
 package hearsay.ui.model.narration;
 
-import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
+import hearsay.journal.Journal;
 import hearsay.journal.analysis.RecentEvents;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -11,106 +11,160 @@ import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.HashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses the delivery whose arithmetic is shown. Messages arrive faster than anyone can read, so
-/// one delivery stays on screen for a while and at most one waits for its turn. While the user
-/// steps through a paused cluster, each delivery is shown at once.
+/// Chooses the delivery that is explained. Messages arrive faster than anyone can read, so one
+/// delivery stays on screen for a while and at most one waits for its turn. While the user steps
+/// through a paused cluster, each delivery is shown at once.
+///
+/// The choice depends only on the journal and the time shown, never on how the entries fall into
+/// frames, so rewinding shows the delivery that was shown live.
 final class ArrivalNarrator {
   /// How long a delivery is shown, in real time. Pausing the cluster extends it.
   static final long READING_NANOS = 3_000_000_000L;
 
-  private record Arrival(JournalEvent.FrameDelivered delivery, Message message, long atNanos) {
-    boolean isChange() {
-      return delivery.reception() == Reception.CHANGED;
-    }
+  /// The most entries that are replayed after a jump.
+  private static final int MAX_REPLAYED = 5_000;
 
-    /// Whether the receiver's card still shows the result of this delivery.
-    boolean isCurrent(ClusterSnapshot now) {
-      return now.node(delivery.link().to())
-          .filter(node -> !node.isDown() && node.state().equals(delivery.after()))
-          .isPresent();
-    }
-  }
-
+  private final Supplier<Journal> journal;
   private @Nullable Arrival shown;
   private @Nullable Arrival waiting;
-  private long shownAtNanos;
-  private Optional<Claim> claim = Optional.empty();
 
-  /// Returns the arithmetic to show in this frame, if any.
-  Optional<Claim> onFrame(ShownMoment showing) {
-    var now = showing.snapshot();
-    // The cards of a larger cluster have no figures that the arithmetic could refer to.
-    var isLarge = now.nodes().size() > Replicas.MAX_ROW_ENTRIES;
-    if (showing.isJump() || isLarge) {
-      clear();
-    }
-    if (isLarge) {
-      return Optional.empty();
-    }
-    var sent = new HashMap<FrameKey, Message>();
-    showing.fresh().forEach(entry -> accept(entry, sent, showing));
-    if (shown != null && (!shown.isCurrent(now) || isRead(showing))) {
-      shown = null;
-    }
-    var next = waiting;
-    if (next != null
-        && (shown == null
-            || (now.isPaused() && next.atNanos() >= showing.before().atNanos())
-            || (next.isChange() && !shown.isChange()))) {
-      waiting = null;
-      shownAtNanos = showing.isJump() ? next.atNanos() : showing.clusterNanos();
-      shown = next.isCurrent(now) && !isRead(showing) ? next : null;
-      claim =
-          MergeText.arrival(next.delivery(), next.message(), now)
-              .map(text -> new CounterClaim.Arrival(next.delivery(), text));
-    }
-    return shown == null ? Optional.empty() : claim;
+  /// The cluster time at which `shown` has been read.
+  private long readAtNanos;
+
+  private boolean isPaused;
+  private double clockRate;
+
+  ArrivalNarrator(Supplier<Journal> journal) {
+    this.journal = journal;
   }
 
-  private boolean isRead(ShownMoment showing) {
-    return showing.clusterNanos() - shownAtNanos >= READING_NANOS * showing.snapshot().clockRate();
+  /// Returns the delivery to explain in this frame, if any.
+  Optional<Arrival> onFrame(ShownMoment showing) {
+    var now = showing.snapshot();
+    // The cards of a larger counter have no figures that the arithmetic could refer to.
+    if (now.rule().type().isCounter() && now.nodes().size() > Replicas.MAX_ROW_ENTRIES) {
+      clear();
+      return Optional.empty();
+    }
+    if (showing.isJump()) {
+      replay(now.position());
+    } else {
+      follow(showing.before(), showing.fresh());
+    }
+    // Entries can lag behind the clock, so the time of a frame must not advance the queue.
+    var lateNanos = showing.clusterNanos() - readAtNanos;
+    var due = lateNanos < 0 ? shown : lateNanos < readingNanos() ? waiting : null;
+    return Optional.ofNullable(due).filter(arrival -> arrival.isCurrent(now));
+  }
+
+  private void replay(long position) {
+    clear();
+    var source = journal.get();
+    var from = Math.max(source.begin(), position - MAX_REPLAYED);
+    var entries = source.read(from, (int) Math.max(0, position - from));
+    int first = entries.size();
+    while (first > 0 && !startsAfresh(entries.get(first - 1).event())) {
+      first--;
+    }
+    if (first < entries.size()) {
+      var before = source.snapshotAt(entries.get(first).position());
+      follow(before, entries.subList(first, entries.size()));
+    }
+  }
+
+  private static boolean startsAfresh(JournalEvent event) {
+    return event instanceof JournalEvent.OperationsApplied || RecentEvents.changesNetwork(event);
+  }
+
+  private void follow(ClusterSnapshot before, List<JournalEntry> entries) {
+    isPaused = before.isPaused();
+    clockRate = before.clockRate();
+    var sent = new HashMap<FrameKey, Message>();
+    for (var entry : entries) {
+      var event = entry.event();
+      if (startsAfresh(event)) {
+        clear();
+      } else if (event instanceof JournalEvent.Paused || event instanceof JournalEvent.Resumed) {
+        isPaused = event instanceof JournalEvent.Paused;
+      } else if (event instanceof JournalEvent.PaceChanged pace) {
+        clockRate = pace.clockRate();
+      } else if (event instanceof JournalEvent.FrameSent frame) {
+        sent.put(frame.frame(), frame.message());
+      } else if (event instanceof JournalEvent.FrameDelivered delivery) {
+        var original = delivery.frame().original();
+        var flight =
+            before.flights().getOrDefault(delivery.frame(), before.flights().get(original));
+        var message = flight == null ? sent.get(original) : flight.message();
+        if (message != null) {
+          accept(new Arrival(delivery, message), entry.atNanos());
+        }
+      }
+    }
+  }
+
+  private void accept(Arrival arrival, long atNanos) {
+    while (shown != null && atNanos >= readAtNanos) {
+      showNext(readAtNanos);
+    }
+    if (waiting != null && replaces(arrival, waiting)) {
+      waiting = null;
+    }
+    if (deservesTurn(arrival)) {
+      waiting = arrival;
+    }
+    if (shown == null
+        || replaces(arrival, shown)
+        || (isPaused && arrival.equals(waiting))
+        || (arrival.isChange() && !shown.isChange())) {
+      showNext(atNanos);
+    }
+  }
+
+  private static boolean replaces(Arrival later, Arrival earlier) {
+    return later.isChange() && later.receiver().equals(earlier.receiver());
+  }
+
+  /// A repeat of what is shown is skipped, and a redundant delivery never displaces a change.
+  private boolean deservesTurn(Arrival arrival) {
+    var isRepeat =
+        shown != null
+            && !isPaused
+            && shown.isChange() == arrival.isChange()
+            && shown.message().equals(arrival.message());
+    return !isRepeat
+        && (arrival.isChange()
+            || (isInstructive(arrival) && (waiting == null || !waiting.isChange())));
+  }
+
+  /// Whether a redundant message is worth explaining. Anti-entropy sends whole carts all the time,
+  /// so only an outdated one is.
+  private static boolean isInstructive(Arrival arrival) {
+    var carried = PnOperations.carried(arrival.message());
+    var own = arrival.delivery().after();
+    return !carried.isEmpty()
+        && switch (own.rule().type()) {
+          case PN, VERSIONED -> !arrival.message().kind().isQuorum();
+          case CART -> !carried.equals(own.history());
+        };
+  }
+
+  private void showNext(long atNanos) {
+    shown = waiting;
+    waiting = null;
+    readAtNanos = atNanos + readingNanos();
+  }
+
+  private long readingNanos() {
+    return (long) (READING_NANOS * clockRate);
   }
 
   private void clear() {
     shown = null;
     waiting = null;
-  }
-
-  private void accept(JournalEntry entry, Map<FrameKey, Message> sent, ShownMoment showing) {
-    if (entry.event() instanceof JournalEvent.OperationsApplied
-        || RecentEvents.changesNetwork(entry.event())) {
-      clear();
-    } else if (entry.event() instanceof JournalEvent.FrameSent frame) {
-      sent.put(frame.frame(), frame.message());
-    } else if (entry.event() instanceof JournalEvent.FrameDelivered delivery) {
-      var flight = showing.before().flights().get(delivery.frame());
-      var message = flight == null ? sent.get(delivery.frame()) : flight.message();
-      if (message != null) {
-        var isSought = showing.isJump() && entry.position() + 1 == showing.snapshot().position();
-        offer(new Arrival(delivery, message, entry.atNanos()), isSought, showing.snapshot());
-      }
-    }
-  }
-
-  /// Queues a delivery, unless it repeats the one that is shown. A redundant delivery displaces a
-  /// change only if the user has navigated to it.
-  private void offer(Arrival arrival, boolean isSought, ClusterSnapshot now) {
-    var isRepeat =
-        shown != null
-            && !now.isPaused()
-            && shown.isChange() == arrival.isChange()
-            && shown.message().equals(arrival.message());
-    var isRelevant =
-        arrival.isChange()
-            || (!arrival.message().kind().isQuorum()
-                && !PnOperations.carried(arrival.message()).isEmpty()
-                && (isSought || waiting == null || !waiting.isChange()));
-    if (isRelevant && !isRepeat) {
-      waiting = arrival;
-    }
   }
 }

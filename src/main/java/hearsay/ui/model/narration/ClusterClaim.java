@@ -1,6 +1,8 @@
 package hearsay.ui.model.narration;
 
+import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
+import hearsay.journal.analysis.Spread;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Requests;
@@ -41,6 +43,11 @@ public sealed interface ClusterClaim extends Claim {
   /// A partition has been healed, and its sides still differ.
   record Reconnected() implements ClusterClaim {}
 
+  /// How the latest updates have spread.
+  record Narrated(List<Spread> updates, StoryText wording) implements ClusterClaim {}
+
+  record Restarted(String node, Phrase wording) implements ClusterClaim {}
+
   record Counts(Requests.Outcomes ended, long waiting) implements ClusterClaim {}
 
   @Override
@@ -69,6 +76,8 @@ public sealed interface ClusterClaim extends Claim {
       case NoPromiseBroken() -> requests.get("confirmed.kept");
       case Down(var node, var isFailure) -> texts.get(isFailure ? "failed" : "crashed", node);
       case Reconnected() -> texts.get("status.reconnected");
+      case Narrated(_, var wording) -> wording.text() + wording.more();
+      case Restarted(_, var wording) -> wording.toString();
       case Counts(var ended, var waiting) -> QuorumSummary.counts(ended, waiting);
     };
   }

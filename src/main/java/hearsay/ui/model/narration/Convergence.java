@@ -1,7 +1,6 @@
 package hearsay.ui.model.narration;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.NodeNames;
@@ -76,7 +75,7 @@ public record Convergence(
       var running = now.running();
       return new Verdict.Converged(
           running.size() + Explanation.countAgreeingExternal(now),
-          running.getFirst().state().asCounterUnfinished().value());
+          CounterNarrator.value(running.getFirst().state()));
     }
     return own;
   }
@@ -84,7 +83,7 @@ public record Convergence(
   private static Map<String, Tally> lost(ClusterSnapshot now) {
     var lost = new TreeMap<String, Tally>(NodeNames.ORDER);
     // A removed node has no snapshot that records its lost updates.
-    if (now.rule() == Rule.PN
+    if (now.rule().type().hasHistory()
         && now.operations().acknowledged().keySet().stream()
             .anyMatch(actor -> !now.nodes().containsKey(actor.name()))) {
       lost.putAll(PnOperations.byNode(PnOperations.lost(now)));

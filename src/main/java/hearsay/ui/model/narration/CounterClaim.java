@@ -1,10 +1,8 @@
 package hearsay.ui.model.narration;
 
-import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
-import hearsay.journal.analysis.Spread;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import java.math.BigInteger;
 import java.util.List;
@@ -21,9 +19,7 @@ public sealed interface CounterClaim extends Claim
         CounterClaim.UnconfirmedLost,
         CounterClaim.Merged,
         CounterClaim.Maxima,
-        CounterClaim.Arrival,
-        CounterClaim.Narrated,
-        CounterClaim.Restarted {
+        CounterClaim.Arrival {
   /// The headline before the first update.
   ///
   /// @param isCrowded whether the nodes are too small to have buttons
@@ -55,11 +51,6 @@ public sealed interface CounterClaim extends Claim
   /// What a delivery did to its receiver, which is still in the resulting state.
   record Arrival(FrameDelivered delivery, String wording) implements CounterClaim {}
 
-  /// How the latest updates have spread.
-  record Narrated(List<Spread> updates, StoryText wording) implements CounterClaim {}
-
-  record Restarted(String node, Phrase wording) implements CounterClaim {}
-
   @Override
   default String text() {
     var texts = Texts.of(CounterClaim.class);
@@ -76,8 +67,6 @@ public sealed interface CounterClaim extends Claim
       case Merged(_, var wording) -> wording;
       case Maxima(var terms) -> texts.get("merge.rule", MergeText.listed(terms));
       case Arrival(_, var wording) -> wording;
-      case Narrated(_, var wording) -> wording.text() + wording.more();
-      case Restarted(_, var wording) -> wording.toString();
     };
   }
 }

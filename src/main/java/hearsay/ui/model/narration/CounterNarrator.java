@@ -2,7 +2,9 @@ package hearsay.ui.model.narration;
 
 import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.JournalEvent.NodeStarted;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -10,10 +12,13 @@ import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.entry.Replicas;
+import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// Finds the [CounterClaim]s that hold at one moment. [StatusRules] chooses among them.
-final class CounterNarrator {
+/// Finds the [CounterClaim]s that hold at one moment.
+final class CounterNarrator implements DataNarrator {
   private static final Texts TEXTS = Texts.of(CounterNarrator.class);
 
   /// The largest cluster whose nodes all have a + button in a window of the usual size.
@@ -33,53 +38,88 @@ final class CounterNarrator {
             ? Optional.empty()
             : MergeText.headline(now)
                 .map(
-                    text ->
-                        new CounterClaim.Merged(
-                            now.running().getFirst().state().asCounterUnfinished().value(), text));
+                    text -> new CounterClaim.Merged(value(now.running().getFirst().state()), text));
   }
 
-  Convergence convergence() {
+  /// Returns a counter's value. A cart, which only an edited recording can put among counters, adds
+  /// nothing to a sum.
+  static BigInteger value(ReplicaState state) {
+    return switch (state) {
+      case CounterState counter -> counter.value();
+      case CartState _ -> BigInteger.ZERO;
+    };
+  }
+
+  @Override
+  public Verdict verdict() {
+    return convergence.verdict();
+  }
+
+  @Override
+  public VerdictText wording() {
+    return convergence.wording();
+  }
+
+  @Override
+  public Claim convergence() {
     return convergence;
   }
 
-  boolean isUntouched() {
+  @Override
+  public Claim explained() {
+    return new CounterClaim.Explained(convergence);
+  }
+
+  @Override
+  public boolean isUntouched() {
     return now.operations().increments().add(now.operations().decrements()).signum() == 0
         && now.running().stream().allMatch(node -> node.state().version().signum() == 0);
   }
 
-  Claim invitation() {
+  @Override
+  public Claim invitation() {
     return new CounterClaim.Invitation(now.nodes().size() > MAX_WITH_BUTTONS);
   }
 
-  /// The result of a healed partition.
-  Optional<Claim> merged() {
+  @Override
+  public Optional<Claim> introduction() {
+    return bug().isEmpty() ? Optional.of(new CounterClaim.Replicated()) : Optional.empty();
+  }
+
+  @Override
+  public Optional<Claim> merged() {
     return merged;
   }
 
   /// The arithmetic of the merge after a healed partition, or else that of a recent delivery.
-  Optional<Claim> arithmetic() {
-    var isPn = now.rule() == Rule.PN;
+  @Override
+  public Optional<Claim> merging() {
+    var hasEntries = now.rule().type().hasHistory();
     if (merged.isPresent() && situation.recent().nodeChange().isEmpty()) {
-      return isPn
+      return hasEntries
           ? Optional.of(MergeText.maxima(situation.recent().merges(), now))
               .filter(terms -> !terms.isEmpty())
               .map(CounterClaim.Maxima::new)
-          : situation.arrival().or(() -> merged);
+          : arrival().or(() -> merged);
     }
     // The outcome of concurrent updates matters more than the last of their deliveries.
-    var isResult = isPn && situation.updates().size() > 1 && now.isAgreed();
-    return situation.arrival().filter(_ -> !isResult || !situation.recent().isUpdateNewer());
+    var isResult = hasEntries && situation.updates().size() > 1 && now.isAgreed();
+    return arrival().filter(_ -> !isResult || !situation.recent().isUpdateNewer());
   }
 
-  /// How the latest updates have spread, unless they took paths that may no longer exist.
-  Optional<Claim> spread() {
+  private Optional<Claim> arrival() {
+    return situation
+        .arrival()
+        .flatMap(
+            it ->
+                MergeText.arrival(it.delivery(), it.message(), now)
+                    .map(text -> new CounterClaim.Arrival(it.delivery(), text)));
+  }
+
+  @Override
+  public Optional<Claim> spread() {
     var updates = situation.updates();
-    var isOnlyInFlight =
-        updates.size() == 1
-            && updates.getFirst().receipts().size() == 1
-            && updates.getFirst().cost().inFlight() > 0
-            && now.node(updates.getFirst().origin()).filter(node -> node.isDown()).isPresent();
-    if (!situation.recent().isUpdateNewer() && !isOnlyInFlight) {
+    if (!situation.isSpreadCurrent()) {
       return Optional.empty();
     }
     var story =
@@ -89,11 +129,11 @@ final class CounterNarrator {
             .orElseGet(() -> StoryText.of(updates, now));
     return story.text().isEmpty()
         ? Optional.empty()
-        : Optional.of(new CounterClaim.Narrated(updates, story));
+        : Optional.of(new ClusterClaim.Narrated(updates, story));
   }
 
-  /// The unconfirmed writes that were lost, if the node that is down held any of them.
-  Optional<Claim> unconfirmedLostWith(String down) {
+  @Override
+  public Optional<Claim> unconfirmedLostWith(String down) {
     var lost = convergence.unconfirmedLost();
     return now.node(down)
         .filter(_ -> !lost.isEmpty())
@@ -101,8 +141,16 @@ final class CounterNarrator {
         .map(_ -> new CounterClaim.UnconfirmedLost(lost));
   }
 
+  /// The details of the verdict already include the bug and the total.
+  @Override
+  public List<Claim> totals(Claim line) {
+    return line instanceof CounterClaim.Explained
+        ? List.of()
+        : Stream.concat(bug().stream(), total().stream()).toList();
+  }
+
   /// The correct value while the nodes differ. Under quorums it would count unconfirmed writes.
-  Optional<Claim> total() {
+  private Optional<Claim> total() {
     var isDiffering =
         convergence.verdict() instanceof Verdict.Spreading
             || convergence.verdict() instanceof Verdict.Partitioned;
@@ -112,16 +160,21 @@ final class CounterNarrator {
         : Optional.empty();
   }
 
-  /// Names an injected bug, or else the versioned counter if `includesType` is set.
-  static Optional<Claim> setup(ClusterSnapshot now, boolean includesType) {
-    var bug = now.environment().bug();
-    return bug != InjectedBug.NONE || (includesType && now.rule() != Rule.PN)
-        ? Optional.of(new CounterClaim.Setup(bug))
-        : Optional.empty();
+  @Override
+  public Optional<Claim> setup() {
+    return now.rule().type().hasHistory()
+        ? bug()
+        : Optional.of(new CounterClaim.Setup(InjectedBug.NONE));
   }
 
-  Claim restarted(NodeStarted back) {
-    return new CounterClaim.Restarted(back.node(), restartText(back));
+  private Optional<Claim> bug() {
+    var bug = now.environment().bug();
+    return bug == InjectedBug.NONE ? Optional.empty() : Optional.of(new CounterClaim.Setup(bug));
+  }
+
+  @Override
+  public Claim restarted(NodeStarted back) {
+    return new ClusterClaim.Restarted(back.node(), restartText(back));
   }
 
   private Phrase restartText(NodeStarted back) {
@@ -130,7 +183,7 @@ final class CounterNarrator {
       return TEXTS.phrase("back.log", node, back.state().version());
     }
     var willCatchUp = isBehindItsPeers(node) ? 1 : 0;
-    if (now.rule() == Rule.VERSIONED) {
+    if (!now.rule().type().hasHistory()) {
       return TEXTS.phrase("back.empty", node, willCatchUp);
     }
     if (now.environment().isAmnesiac()) {

@@ -1,7 +1,6 @@
 package hearsay.ui.model.narration;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -68,7 +67,7 @@ public final class ExternalReports {
   /// Whether an external node sends PN-counter digests while this cluster uses another counter
   /// type.
   private static boolean usesOtherRule(ClusterSnapshot snapshot, String node) {
-    return snapshot.rule() != Rule.PN
+    return !snapshot.rule().type().hasHistory()
         && snapshot.node(node).filter(it -> it.reported() != null).isPresent();
   }
 

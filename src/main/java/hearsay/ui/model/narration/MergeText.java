@@ -1,6 +1,7 @@
 package hearsay.ui.model.narration;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
@@ -21,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/// Spells out the arithmetic of a merge, with the figures that the node cards show.
+/// Spells out the arithmetic of a counter's merge, with the figures that the node cards show.
 public final class MergeText {
   private static final Texts TEXTS = Texts.of(MergeText.class);
 
@@ -70,12 +71,15 @@ public final class MergeText {
       return Optional.empty();
     }
     var state = now.running().getFirst().state();
-    if (state instanceof PnCounter counter) {
-      return merge.contributions().isEmpty() ? Optional.empty() : Optional.of(merged(counter, now));
-    }
-    return Verdict.of(now) instanceof Verdict.AgreeButWrong
-        ? Optional.of(TEXTS.get("merge.won", state.version().toString()))
-        : Optional.empty();
+    return switch (state) {
+      case PnCounter counter ->
+          merge.contributions().isEmpty() ? Optional.empty() : Optional.of(merged(counter, now));
+      case VersionedCounter _ ->
+          Verdict.of(now) instanceof Verdict.AgreeButWrong
+              ? Optional.of(TEXTS.get("merge.won", state.version().toString()))
+              : Optional.empty();
+      case CartState _ -> Optional.empty();
+    };
   }
 
   private static String merged(PnCounter state, ClusterSnapshot now) {
@@ -106,8 +110,9 @@ public final class MergeText {
     }
     var receiver = NodeNames.printable(now.displayName(delivery.link().to()));
     var isChange = delivery.reception() == Reception.CHANGED;
-    if (isChange && delivery.before() instanceof VersionedCounter old) {
-      return Optional.of(TEXTS.get("merge.overwrite", receiver, pair(old), pair(delivery.after())));
+    if (isChange && !delivery.before().rule().type().hasHistory()) {
+      return Optional.of(
+          TEXTS.get("merge.overwrite", receiver, pair(delivery.before()), pair(delivery.after())));
     }
     var before = PnOperations.of(delivery.before());
     var carried = PnOperations.carried(message);
@@ -148,9 +153,7 @@ public final class MergeText {
 
   private static String pair(ReplicaState state) {
     return TEXTS.get(
-        "merge.pair",
-        state.version().toString(),
-        NodeNames.number(state.asCounterUnfinished().value()));
+        "merge.pair", state.version().toString(), NodeNames.number(CounterNarrator.value(state)));
   }
 
   private static String sum(List<Entry> entries, String total) {

@@ -1,12 +1,16 @@
 package hearsay.ui.model.narration;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
+import hearsay.journal.snapshot.NodeSnapshot;
 import java.util.Comparator;
+import java.util.stream.Stream;
 
-/// Describes a network partition by listing the counter value on each side.
+/// Describes a network partition by listing what each side shows.
 final class PartitionStatus {
   private static final Texts TEXTS = Texts.of(PartitionStatus.class);
 
@@ -34,16 +38,34 @@ final class PartitionStatus {
   }
 
   private static String describe(Group side, ClusterSnapshot snapshot) {
-    var values =
+    var states =
         side.members().stream()
             .flatMap(name -> snapshot.node(name).stream())
-            .map(node -> node.state().asCounterUnfinished().value())
-            .distinct()
-            .sorted()
-            .map(NodeNames::number)
-            .toList();
+            .map(NodeSnapshot::state);
+    return switch (snapshot.rule().type()) {
+      case PN, VERSIONED -> describeCounters(side, states);
+      case CART -> describeCarts(side, states);
+    };
+  }
+
+  private static String describeCounters(Group side, Stream<ReplicaState> states) {
+    var values =
+        states.map(CounterNarrator::value).distinct().sorted().map(NodeNames::number).toList();
     return values.size() == 1
         ? TEXTS.get("verdict.side", side.letter(), values.getFirst())
         : TEXTS.get("verdict.side.range", side.letter(), values.getFirst(), values.getLast());
+  }
+
+  private static String describeCarts(Group side, Stream<ReplicaState> states) {
+    var texts = Texts.of(PartitionStatus.class, "cart");
+    var carts =
+        states
+            .flatMap(state -> CartNarrator.cart(state).stream())
+            .map(CartState::items)
+            .distinct()
+            .toList();
+    return carts.size() == 1
+        ? texts.get("side", side.letter(), CartSentences.contents(carts.getFirst()))
+        : texts.get("side.mixed", side.letter());
   }
 }

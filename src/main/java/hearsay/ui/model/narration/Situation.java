@@ -17,7 +17,16 @@ record Situation(
     RecentEvents recent,
     List<Spread> updates,
     Optional<LatestUpdates.ExternalUpdates> external,
-    Optional<Claim> arrival,
+    Optional<Arrival> arrival,
     long wallMillis,
     long askedAt,
-    Audience audience) {}
+    Audience audience) {
+  /// Whether the paths that the latest updates took still exist, or an update is only in flight.
+  boolean isSpreadCurrent() {
+    return recent.isUpdateNewer()
+        || (updates.size() == 1
+            && updates.getFirst().receipts().size() == 1
+            && updates.getFirst().cost().inFlight() > 0
+            && now.node(updates.getFirst().origin()).filter(node -> node.isDown()).isPresent());
+  }
+}

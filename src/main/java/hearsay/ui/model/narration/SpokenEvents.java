@@ -1,6 +1,8 @@
 package hearsay.ui.model.narration;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.analysis.EventText;
@@ -9,7 +11,6 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.StoredText;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -32,7 +33,7 @@ public final class SpokenEvents {
   /// The receivers in a run of consecutive deliveries, grouped by sender and resulting value.
   private final Map<Update, List<String>> receivers = new LinkedHashMap<>();
 
-  private record Update(String from, BigInteger value) {}
+  private record Update(String from, Texts texts, String key, String result) {}
 
   private final List<String> started = new ArrayList<>();
 
@@ -42,6 +43,14 @@ public final class SpokenEvents {
 
   /// Describes the events in order, and returns at most the last `limit` sentences.
   public static List<String> of(List<JournalEvent> events, int limit) {
+    return of(events, limit, false);
+  }
+
+  /// Describes the events during a lesson.
+  ///
+  /// @param isStatusHidden whether a lesson withholds conclusions, so that a request is described
+  ///   only as its badge describes it
+  public static List<String> of(List<JournalEvent> events, int limit, boolean isStatusHidden) {
     // A topology change caused by a node joining or leaving is not announced.
     var isRewired = events.stream().noneMatch(SpokenEvents::isMembershipChange);
     var spoken = new SpokenEvents();
@@ -50,7 +59,7 @@ public final class SpokenEvents {
         spoken.changed.computeIfAbsent(faults, _ -> new LinkedHashSet<>()).add(link);
       } else if (event instanceof JournalEvent.FrameDelivered frame
           && frame.reception() == Reception.CHANGED) {
-        var update = new Update(frame.link().from(), frame.after().asCounterUnfinished().value());
+        var update = update(frame);
         spoken.receivers.computeIfAbsent(update, _ -> new ArrayList<>()).add(frame.link().to());
       } else if (event instanceof JournalEvent.NodeStarted node && !node.isExternal()) {
         spoken.started.add(node.node());
@@ -59,7 +68,7 @@ public final class SpokenEvents {
       } else if (isAnnounced(event)
           && (isRewired || !(event instanceof JournalEvent.TopologyChanged))) {
         spoken.flush();
-        spoken.lines.add(() -> sentence(event));
+        spoken.lines.add(() -> sentence(event, isStatusHidden));
       }
     }
     spoken.flush();
@@ -73,13 +82,29 @@ public final class SpokenEvents {
     return event instanceof JournalEvent.NodeStarted || event instanceof JournalEvent.NodeRemoved;
   }
 
-  private static String sentence(JournalEvent event) {
+  private static Update update(JournalEvent.FrameDelivered frame) {
+    var from = frame.link().from();
+    return switch (frame.after()) {
+      case CounterState counter ->
+          new Update(from, SPEECH, "event.heard", counter.value().toString());
+      case CartState cart ->
+          new Update(
+              from,
+              Texts.of(SpokenEvents.class, "cart"),
+              "heard",
+              CartSentences.contents(cart.items()));
+    };
+  }
+
+  private static String sentence(JournalEvent event, boolean isStatusHidden) {
     return switch (event) {
       case JournalEvent.ClusterStarted _ -> say("event.fresh");
       case JournalEvent.TopologyChanged rewired ->
           say("event.rewired", StoredText.translate(rewired.topology()));
       case JournalEvent.LogRecovered read when read.dropped().isEmpty() ->
           say("event.log", read.node());
+      case JournalEvent.RequestEvent it when isStatusHidden ->
+          say("event.request", it.request().node(), RequestText.label(it.request()));
       case JournalEvent.RequestEvent request -> RequestText.sentence(request.request());
       case JournalEvent _ -> EventText.line(event);
     };
@@ -90,12 +115,14 @@ public final class SpokenEvents {
         (update, nodes) ->
             lines.add(
                 () ->
-                    say(
-                        "event.heard",
-                        NodeNames.namesOrCount(nodes, say("event.nodes")),
-                        update.from(),
-                        update.value().toString(),
-                        nodes.size())));
+                    update
+                        .texts()
+                        .get(
+                            update.key(),
+                            NodeNames.namesOrCount(nodes, say("event.nodes")),
+                            update.from(),
+                            update.result(),
+                            nodes.size())));
     receivers.clear();
     changed.forEach(this::addLinkLines);
     changed.clear();

@@ -7,7 +7,6 @@ import static hearsay.ui.model.narration.StoryText.sentence;
 import static hearsay.ui.model.narration.StoryText.updateName;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.analysis.Rumour;
 import hearsay.journal.analysis.Spread;
@@ -122,7 +121,7 @@ final class SpreadText {
   private boolean isBeingReplaced() {
     var after = spread.operation().after();
     var applied = spread.request() == null ? null : spread.request().applied();
-    if (after.rule() != Rule.VERSIONED || applied == null || isLost(spread, now)) {
+    if (after.rule().type().hasHistory() || applied == null || isLost(spread, now)) {
       return false;
     }
     var lineages = now.operations().lineages();
@@ -143,7 +142,10 @@ final class SpreadText {
     var recipients = new HashSet<>(spread.directTargets());
     recipients.retainAll(others);
     if (recipients.isEmpty()) {
-      return sentence("story.counted", originName);
+      return switch (now.rule().type()) {
+        case PN, VERSIONED -> sentence("story.counted", originName);
+        case CART -> StoryText.plain(Texts.of(SpreadText.class, "cart").get("updated", originName));
+      };
     }
     if (received.isEmpty()
         && spread.cost().inFlight() == 0
@@ -234,7 +236,7 @@ final class SpreadText {
   /// Whether a node mistakes the update for a duplicate, because the originating node lost its
   /// state and counted from zero again.
   private boolean masksUpdate(String node) {
-    return now.rule() == Rule.PN
+    return now.rule().type().hasHistory()
         && now.node(node)
             .filter(NodeSnapshot::isRunning)
             .filter(
@@ -245,7 +247,7 @@ final class SpreadText {
   /// Whether the node ignores the update because the node's own version is at least as high.
   private boolean hasRefused(String node) {
     var after = spread.operation().after();
-    return after.rule() == Rule.VERSIONED
+    return !after.rule().type().hasHistory()
         && !spread.directTargets().isEmpty()
         && now.node(node)
             .filter(it -> it.isRunning() && it.shownVersion().compareTo(after.version()) >= 0)

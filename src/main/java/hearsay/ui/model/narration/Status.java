@@ -33,6 +33,7 @@ public record Status(
   public VerdictText text() {
     return switch (headline) {
       case Convergence it -> text(it.wording().shape(), it.wording().tone());
+      case CartClaim.Standing it -> text(it.wording().shape(), it.wording().tone());
       case CounterClaim.Merged _ -> text(Shape.CHECK, Tone.GOOD);
       case ClusterClaim.LessonHarm _ -> text(Shape.EXCLAMATION, Tone.WRONG);
       case ClusterClaim.NoQuorum it ->
@@ -42,8 +43,8 @@ public record Status(
               ? text(Shape.PIE, Tone.SPREADING)
               : text(Shape.EXCLAMATION, Tone.APART);
       case ClusterClaim.NoPromiseBroken _ -> text(Shape.EQUAL, Tone.NEUTRAL);
-      case CounterClaim.Invitation _ -> text(Shape.PLUS, Tone.NEUTRAL);
-      case ClusterClaim _, CounterClaim _ -> text(Shape.NOTHING, Tone.NEUTRAL);
+      case CounterClaim.Invitation _, CartClaim.Invitation _ -> text(Shape.PLUS, Tone.NEUTRAL);
+      case ClusterClaim _, CounterClaim _, CartClaim _ -> text(Shape.NOTHING, Tone.NEUTRAL);
     };
   }
 
@@ -51,11 +52,25 @@ public record Status(
     return new VerdictText(shape, tone, headline.text(), line.map(Claim::text).orElse(""), heal);
   }
 
-  /// Whether the line spells out the arithmetic of a merge.
+  /// Whether the line spells out a merge.
   public boolean showsMerge() {
     return line.filter(
-            it -> it instanceof CounterClaim.Arrival || it instanceof CounterClaim.Maxima)
+            it ->
+                it instanceof CounterClaim.Arrival
+                    || it instanceof CounterClaim.Maxima
+                    || it instanceof CartClaim.Merge
+                    || it instanceof CartClaim.Outcome)
         .isPresent();
+  }
+
+  /// What speech says of this status; empty while it is changing too fast to follow. The reasons
+  /// for a cart are included, since no event states them.
+  String announcement() {
+    var text = text();
+    var reason = line.filter(it -> it instanceof CartClaim.Outcome);
+    return text.tone() == Tone.SPREADING
+        ? ""
+        : text.text() + reason.map(it -> ". " + it.text()).orElse("");
   }
 
   public String totalsText() {

@@ -28,8 +28,7 @@ final class StatusRules {
   private final RecentEvents recent;
   private final Audience audience;
   private final Map<String, Badge> badges;
-  private final CounterNarrator data;
-  private final Convergence convergence;
+  private final DataNarrator data;
   private final Optional<ClusterClaim.Down> down;
 
   private StatusRules(Situation situation, Map<String, Badge> badges) {
@@ -37,8 +36,7 @@ final class StatusRules {
     now = situation.now();
     recent = situation.recent();
     audience = situation.audience();
-    data = new CounterNarrator(situation);
-    convergence = data.convergence();
+    data = DataNarrator.of(situation);
     down = recent.nodeChange().flatMap(StatusRules::down);
   }
 
@@ -47,10 +45,9 @@ final class StatusRules {
     if (!situation.audience().isStatusHidden()) {
       return new StatusRules(situation, badges).status();
     }
-    // A question may depend on the counter type, and a preset may have hidden the toolbar.
+    // A question may depend on the rule, and a preset may have hidden the toolbar.
     var setup =
-        CounterNarrator.setup(situation.now(), true)
-            .filter(_ -> !situation.audience().isSetupHidden());
+        DataNarrator.of(situation).setup().filter(_ -> !situation.audience().isSetupHidden());
     return new Status(
         new ClusterClaim.Withheld(), setup, List.of(), badges, List.of(), Optional.empty());
   }
@@ -76,11 +73,7 @@ final class StatusRules {
   private Status status() {
     var headline = headline();
     var line = line(headline);
-    var totals = new ArrayList<Claim>();
-    if (!(line instanceof CounterClaim.Explained)) {
-      CounterNarrator.setup(now, false).ifPresent(totals::add);
-      data.total().ifPresent(totals::add);
-    }
+    var totals = new ArrayList<>(data.totals(line));
     var counts = new ClusterClaim.Counts(now.requests().outcomes(), now.requests().pending());
     if (!counts.text().isEmpty()) {
       totals.add(counts);
@@ -90,52 +83,49 @@ final class StatusRules {
         Optional.of(line),
         totals,
         badges,
-        convergence.wording().heal(),
+        data.wording().heal(),
         down.map(ClusterClaim.Down::node));
   }
 
   /// Only the last two claims are green, so green means that none of the others holds.
   private Claim headline() {
-    var tone = convergence.wording().tone();
+    var tone = data.wording().tone();
     var isSound = tone == Tone.GOOD || tone == Tone.SPREADING;
-    var isPartitioned = convergence.wording().shape() == Shape.SLASHES && now.groups().size() > 1;
+    var isPartitioned = data.wording().shape() == Shape.SLASHES && now.groups().size() > 1;
     return audience
         .harm()
         .<Claim>map(ClusterClaim.LessonHarm::new)
         .or(() -> isSound || isPartitioned ? noQuorum() : Optional.empty())
-        .or(() -> when(!isSound, convergence))
+        .or(() -> when(!isSound, data.convergence()))
         .or(
             () ->
                 newest(recentResults().filter(it -> it.status() != ClientRequest.Status.CONFIRMED)))
-        .or(() -> when(tone == Tone.SPREADING, convergence))
+        .or(() -> when(tone == Tone.SPREADING, data.convergence()))
         .or(() -> newest(now.requests().waiting().stream()))
         .or(() -> unconfirmedLost().map(_ -> new ClusterClaim.NoPromiseBroken()))
         .or(() -> when(data.isUntouched() && audience.isFree(), data.invitation()))
         .or(() -> when(data.isUntouched(), new ClusterClaim.NoUpdates()))
         .or(data::merged)
-        .orElse(convergence);
+        .orElse(data.convergence());
   }
 
   private Claim line(Claim headline) {
     var isHealed = now.partitionMerge() != null && now.groups().size() == 1;
-    var isSpreading = convergence.verdict() instanceof Verdict.Spreading;
-    var isPlainStart =
-        data.isUntouched()
-            && convergence.wording().tone() == Tone.GOOD
-            && CounterNarrator.setup(now, false).isEmpty();
-    var arithmetic = data.arithmetic();
-    return arithmetic
+    var isSpreading = data.verdict() instanceof Verdict.Spreading;
+    var isPlainStart = data.isUntouched() && data.wording().tone() == Tone.GOOD;
+    var merging = data.merging();
+    return merging
         .filter(_ -> isHealed && !recent.isRequestNewer())
         .or(() -> request(headline))
         .or(this::unconfirmedLost)
         .or(() -> headline instanceof NoQuorum it ? topologyLimit(it) : Optional.empty())
-        .or(() -> arithmetic)
+        .or(() -> merging)
         .or(data::spread)
         .or(this::nodeChange)
         .or(() -> when(isHealed && isSpreading, new ClusterClaim.Reconnected()))
         .or(() -> headline instanceof NoQuorum it ? quorumSize(it) : Optional.empty())
-        .or(() -> when(isPlainStart, new CounterClaim.Replicated()))
-        .orElse(new CounterClaim.Explained(convergence));
+        .or(() -> data.introduction().filter(_ -> isPlainStart))
+        .orElseGet(data::explained);
   }
 
   private static Optional<Claim> when(boolean holds, Claim claim) {
@@ -206,7 +196,7 @@ final class StatusRules {
     var isUnknown = request.status() == ClientRequest.Status.UNKNOWN;
     var isUnanswered =
         isUnknown || (request.isRead() && request.status() == ClientRequest.Status.FAILED);
-    var isCounted = isUnknown && convergence.wording().tone() == Tone.GOOD && !data.isUntouched();
+    var isCounted = isUnknown && data.wording().tone() == Tone.GOOD && !data.isUntouched();
     return (isUnanswered
             ? topologyLimit(request.node(), request.required())
             : Optional.<Claim>empty())
@@ -223,7 +213,7 @@ final class StatusRules {
     if (recent.nodeChange().orElse(null) instanceof JournalEvent.NodeStarted back) {
       return Optional.of(data.restarted(back));
     }
-    var wording = convergence.wording();
+    var wording = data.wording();
     var isExplained = wording.tone() == Tone.WRONG || wording.shape() == Shape.EXCLAMATION;
     return down.filter(_ -> !isExplained).map(Claim.class::cast);
   }

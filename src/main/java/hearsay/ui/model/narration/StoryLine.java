@@ -6,7 +6,6 @@ import hearsay.journal.analysis.RecentEvents;
 import hearsay.journal.analysis.Spread;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -18,7 +17,7 @@ public final class StoryLine {
   private final Supplier<Journal> journal;
   private final ReadOnlyObjectWrapper<StoryText> text = new ReadOnlyObjectWrapper<>(StoryText.NONE);
   private final ReadOnlyObjectWrapper<CostText> cost = new ReadOnlyObjectWrapper<>(CostText.NONE);
-  private final ArrivalNarrator arrivals = new ArrivalNarrator();
+  private final ArrivalNarrator arrivals;
   private LatestUpdates updates = new LatestUpdates();
   private RecentEvents recent = new RecentEvents();
   private List<Spread> spreads = List.of();
@@ -28,13 +27,16 @@ public final class StoryLine {
 
   public StoryLine(Supplier<Journal> journal) {
     this.journal = journal;
+    arrivals = new ArrivalNarrator(journal);
   }
 
-  /// Returns the status just before a journal position, as it is shown outside a lesson.
+  /// Returns the status just before a journal position, as it is shown outside a lesson once the
+  /// last deliveries have been read.
   public static Status at(Journal journal, long position) {
     var now = journal.snapshotAt(position);
     var millis = journal.find(position - 1).map(entry -> entry.wallMillis()).orElse(0L);
-    var moment = new ShownMoment(now, now, List.of(), true, false, 0, millis * 1_000_000);
+    var moment =
+        new ShownMoment(now, now, List.of(), true, false, Long.MAX_VALUE / 2, millis * 1_000_000);
     return new StoryLine(() -> journal).onFrame(moment);
   }
 
@@ -61,7 +63,7 @@ public final class StoryLine {
   public Status onFrame(ShownMoment showing, Audience audience) {
     var now = showing.snapshot();
     var isChanged = follow(showing);
-    Optional<Claim> arrival = arrivals.onFrame(showing);
+    var arrival = arrivals.onFrame(showing);
     var millis = showing.wallNanos() / 1_000_000;
     if (audience.isAsked() && (last == null || !last.audience().isAsked())) {
       askedAt = now.position();

@@ -1,10 +1,10 @@
 package hearsay.ui.model.narration;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.analysis.LatestUpdates;
 import hearsay.journal.analysis.Spread;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationRequest;
@@ -111,8 +111,7 @@ public record StoryText(String text, String more) {
 
   private static boolean isWholeSum(ClusterSnapshot now) {
     var sum = now.operations().value();
-    return now.running().stream()
-        .allMatch(node -> node.state().asCounterUnfinished().value().equals(sum));
+    return now.running().stream().allMatch(node -> CounterNarrator.value(node.state()).equals(sum));
   }
 
   static StoryText lostAlone(Spread spread, ClusterSnapshot now) {
@@ -120,7 +119,12 @@ public record StoryText(String text, String more) {
   }
 
   static String updateName(Spread spread, ClusterSnapshot now) {
-    return TEXTS.get("whose", now.displayName(spread.origin()), NodeNames.signed(spread.amount()));
+    var update = spread.operation().update();
+    var what =
+        update == null
+            ? NodeNames.signed(spread.amount())
+            : CartNames.operation(update.operation());
+    return TEXTS.get("whose", now.displayName(spread.origin()), what);
   }
 
   static boolean isLost(Spread spread, ClusterSnapshot now) {
@@ -128,7 +132,7 @@ public record StoryText(String text, String more) {
   }
 
   private static List<Spread> lost(List<Spread> updates, ClusterSnapshot now) {
-    if (now.rule() == Rule.VERSIONED) {
+    if (!now.rule().type().hasHistory()) {
       var lost = now.operations().lineages().lost();
       return updates.stream()
           .filter(spread -> spread.request() != null && isLost(spread.request(), lost))
@@ -157,7 +161,7 @@ public record StoryText(String text, String more) {
 
   /// Formats the value change, as in ": 5 → 7"; empty if other updates contributed to the change.
   private static String sum(List<Spread> updates, ClusterSnapshot now) {
-    var before = updates.getFirst().operation().before().asCounterUnfinished().value();
+    var before = CounterNarrator.value(updates.getFirst().operation().before());
     var after =
         updates.stream()
             .map(Spread::amount)
@@ -165,10 +169,9 @@ public record StoryText(String text, String more) {
             .reduce(before, BigInteger::add);
     return updates.stream()
                 .allMatch(
-                    spread ->
-                        spread.operation().before().asCounterUnfinished().value().equals(before))
+                    spread -> CounterNarrator.value(spread.operation().before()).equals(before))
             && now.running().stream()
-                .allMatch(node -> node.state().asCounterUnfinished().value().equals(after))
+                .allMatch(node -> CounterNarrator.value(node.state()).equals(after))
         ? ": " + NodeNames.number(before) + " → " + NodeNames.number(after)
         : "";
   }

@@ -1,10 +1,7 @@
 package hearsay.ui.model.narration;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
-import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.Link;
@@ -52,7 +49,7 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     heal = List.copyOf(heal);
   }
 
-  /// Describes a verdict, given the totals of acknowledged updates.
+  /// Describes a counter's verdict, given the totals of acknowledged updates.
   ///
   /// @param lost the lost updates, keyed by the node that acknowledged them
   /// @param isAlone whether all updates must have been acknowledged by nodes in this process
@@ -64,49 +61,62 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
       boolean isAlone) {
     var sum = sum(increments, decrements);
     var total = TEXTS.get(isAlone ? "verdict.total" : "verdict.total.here", sum);
+    var detail =
+        switch (verdict) {
+          case Verdict.Converged(var nodes, _) -> TEXTS.get("verdict.agreed", nodes);
+          case Verdict.Spreading _, Verdict.NoneRunning _ -> joined(total, lost(lost));
+          case Verdict.Partitioned(_, var lacks) ->
+              joined(total, NodeNames.joinTruncated(lacks), lost(lost));
+          // When the value is right by coincidence, the headline already names the lost updates.
+          case Verdict.AgreeButWrong(var said, var all, var named) ->
+              said.equals(all) ? total : lost(named);
+          case Verdict.AgreeWithExternal _ -> TEXTS.get("verdict.total.here", sum);
+          case Verdict.Stuck(var version, var counters) ->
+              joined(stuck(version, counters), lost(lost));
+          case Verdict.StoppedByError(_, var held, _) ->
+              held.isEmpty() ? TEXTS.get("verdict.total.others", sum) : total;
+          case Verdict.HeldOnlyByCrashed(var held, _) -> restart(held.keySet());
+          case Verdict.LostWithCrash _, Verdict.LostToAmnesia _ -> total;
+          case Verdict.Overcounted _, Verdict.Diverged _ -> lost(lost);
+          case Verdict.Full _ -> TEXTS.get("verdict.full");
+          case Verdict.NotChecked _ -> TEXTS.get("verdict.traced");
+          case Verdict.OfCart _ -> "";
+        };
+    return of(verdict, detail);
+  }
+
+  /// Gives a verdict of any data type its icon and tone.
+  static VerdictText of(Verdict verdict, String detail) {
     return switch (verdict) {
-      case Verdict.Converged(var nodes, _) ->
-          of(verdict, Shape.CHECK, Tone.GOOD, TEXTS.get("verdict.agreed", nodes));
-      case Verdict.Spreading _ -> of(verdict, Shape.PIE, Tone.SPREADING, joined(total, lost(lost)));
-      case Verdict.Partitioned(var heal, var lacks) ->
-          new VerdictText(
-              Shape.SLASHES,
-              Tone.APART,
-              verdict.text(),
-              joined(total, NodeNames.joinTruncated(lacks), lost(lost)),
-              heal);
-      // When the value is right by coincidence, the headline already names the lost updates.
-      case Verdict.AgreeButWrong(var said, var all, _) when said.equals(all) ->
-          of(verdict, Shape.CROSS, Tone.WRONG, total);
-      case Verdict.AgreeButWrong(_, _, var named) ->
-          of(verdict, Shape.CROSS, Tone.WRONG, lost(named));
-      case Verdict.AgreeWithExternal(_, _, var failed) when !failed.isEmpty() ->
-          of(verdict, Shape.EXCLAMATION, Tone.WRONG, TEXTS.get("verdict.total.here", sum));
-      case Verdict.AgreeWithExternal _ ->
-          of(verdict, Shape.EQUAL, Tone.NEUTRAL, TEXTS.get("verdict.total.here", sum));
-      case Verdict.Stuck(var version, var counters) ->
-          of(verdict, Shape.NOT_EQUAL, Tone.WRONG, joined(stuck(version, counters), lost(lost)));
-      case Verdict.StoppedByError(_, var held, _) ->
-          of(
-              verdict,
-              Shape.EXCLAMATION,
-              Tone.WRONG,
-              held.isEmpty() ? TEXTS.get("verdict.total.others", sum) : total);
-      case Verdict.HeldOnlyByCrashed(var held, _) ->
-          of(verdict, Shape.EXCLAMATION, Tone.APART, restart(held.keySet()));
-      case Verdict.LostWithCrash _, Verdict.LostToAmnesia _ ->
-          of(verdict, Shape.CROSS, Tone.WRONG, total);
-      case Verdict.Overcounted _ -> of(verdict, Shape.CROSS, Tone.WRONG, lost(lost));
-      case Verdict.Diverged _ -> of(verdict, Shape.NOT_EQUAL, Tone.WRONG, lost(lost));
-      case Verdict.Full _ -> of(verdict, Shape.NOT_EQUAL, Tone.WRONG, TEXTS.get("verdict.full"));
-      case Verdict.NoneRunning(var failed) when !failed.isEmpty() ->
-          of(verdict, Shape.EXCLAMATION, Tone.WRONG, joined(total, lost(lost)));
-      case Verdict.NoneRunning _ ->
-          of(verdict, Shape.NOTHING, Tone.NEUTRAL, joined(total, lost(lost)));
-      case Verdict.NotChecked _ ->
-          of(verdict, Shape.NOTHING, Tone.NEUTRAL, TEXTS.get("verdict.traced"));
-      case Verdict.OfCart _ -> throw Unfinished.cart();
+      case Verdict.Converged _, Verdict.CartConverged _ ->
+          of(verdict, Shape.CHECK, Tone.GOOD, detail);
+      case Verdict.Spreading _ -> of(verdict, Shape.PIE, Tone.SPREADING, detail);
+      case Verdict.Partitioned(var heal, _) ->
+          new VerdictText(Shape.SLASHES, Tone.APART, verdict.text(), detail, heal);
+      case Verdict.AgreeButWrong _,
+          Verdict.LostWithCrash _,
+          Verdict.LostToAmnesia _,
+          Verdict.Overcounted _,
+          Verdict.CartLostWithCrash _ ->
+          of(verdict, Shape.CROSS, Tone.WRONG, detail);
+      case Verdict.Stuck _, Verdict.Diverged _, Verdict.Full _, Verdict.CartDiverged _ ->
+          of(verdict, Shape.NOT_EQUAL, Tone.WRONG, detail);
+      case Verdict.AgreeWithExternal(_, _, var failed) when failed.isEmpty() ->
+          of(verdict, Shape.EQUAL, Tone.NEUTRAL, detail);
+      case Verdict.NoneRunning(var failed) when failed.isEmpty() ->
+          of(verdict, Shape.NOTHING, Tone.NEUTRAL, detail);
+      case Verdict.AgreeWithExternal _,
+          Verdict.NoneRunning _,
+          Verdict.StoppedByError _,
+          Verdict.CartAnomaly _ ->
+          of(verdict, Shape.EXCLAMATION, Tone.WRONG, detail);
+      case Verdict.HeldOnlyByCrashed _ -> of(verdict, Shape.EXCLAMATION, Tone.APART, detail);
+      case Verdict.NotChecked _ -> of(verdict, Shape.NOTHING, Tone.NEUTRAL, detail);
     };
+  }
+
+  VerdictText withHeadline(String headline) {
+    return new VerdictText(shape, tone, headline, detail, heal);
   }
 
   /// Appends `dissent`, which describes the external nodes that disagree. If `dissent` is not
@@ -135,13 +145,14 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
   /// if the running nodes would ignore the crashed node's counter because of its version.
   VerdictText unlessOutranked(Verdict verdict, ClusterSnapshot snapshot) {
     if (!(verdict instanceof Verdict.HeldOnlyByCrashed(var held, _))
-        || !(snapshot.running().getFirst().state() instanceof VersionedCounter agreed)) {
+        || snapshot.rule().type().hasHistory()) {
       return this;
     }
+    var agreed = snapshot.running().getFirst().state();
     var isAnyHigher =
         snapshot.recoverable().stream()
             .filter(node -> held.containsKey(node.name()))
-            .anyMatch(node -> node.state() instanceof VersionedCounter its && agreed.adopts(its));
+            .anyMatch(node -> node.state().version().compareTo(agreed.version()) > 0);
     var why = TEXTS.get("verdict.outranked", agreed.version().toString());
     return isAnyHigher ? this : new VerdictText(shape, tone, text, why, heal);
   }
@@ -185,12 +196,12 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     if (!(verdict instanceof Verdict.Spreading(var heard, var nodes))
         || heard > 0
         || !snapshot.operations().isLargeBatch()
-        || snapshot.rule() != Rule.PN) {
+        || !snapshot.rule().type().hasHistory()) {
       return this;
     }
     var sum =
         snapshot.running().stream()
-            .map(node -> node.state().asCounterUnfinished().value())
+            .map(node -> CounterNarrator.value(node.state()))
             .reduce(BigInteger.ZERO, BigInteger::add);
     var mean = TEXTS.get("verdict.mean", NodeNames.number(sum.divide(BigInteger.valueOf(nodes))));
     return new VerdictText(shape, tone, text, joined(detail, mean), heal);

@@ -18,6 +18,7 @@ public final class VerdictViewModel {
   private final ReadOnlyObjectWrapper<VerdictText> verdict =
       new ReadOnlyObjectWrapper<>(Status.NONE.text());
   private final ReadOnlyObjectWrapper<String> totals = new ReadOnlyObjectWrapper<>("");
+  private final ReadOnlyObjectWrapper<String> announcement = new ReadOnlyObjectWrapper<>("");
   private final ReadOnlyObjectWrapper<String> restart = new ReadOnlyObjectWrapper<>("");
   private final ReadOnlyObjectWrapper<Map<String, Badge>> badges =
       new ReadOnlyObjectWrapper<>(Map.of());
@@ -38,6 +39,11 @@ public final class VerdictViewModel {
 
   public ReadOnlyObjectProperty<String> totalsProperty() {
     return totals.getReadOnlyProperty();
+  }
+
+  /// What speech says of the status; may be empty.
+  public ReadOnlyObjectProperty<String> announcementProperty() {
+    return announcement.getReadOnlyProperty();
   }
 
   /// The node that the bar offers to restart; empty if there is none.
@@ -70,6 +76,7 @@ public final class VerdictViewModel {
       setIfChanged(verdict, status.text());
       setIfChanged(totals, status.totalsText());
       setIfChanged(restart, showing.isLive() ? status.restart().orElse("") : "");
+      setIfChanged(announcement, status.announcement());
       setIfChanged(badges, status.badges());
       setIfChanged(hidden, status.headline() instanceof ClusterClaim.Withheld);
     }

@@ -1,8 +1,6 @@
 package hearsay.ui.model.narration;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.ActorLimit;
 import hearsay.engine.node.InjectedBug;
@@ -69,7 +67,7 @@ public record WhyText(List<String> lines) {
         .limit(missing.size() > linesLeft ? Math.min(MAX_EXAMPLES, linesLeft - 1) : linesLeft)
         .map(lack -> missingText(lack, snapshot, times, nowMillis))
         .forEach(lines::add);
-    if (missing.isEmpty()) {
+    if (missing.isEmpty() && !(verdict instanceof Verdict.OfCart)) {
       lines.add(nothingMissingText(verdict, snapshot));
       unacknowledgedText(verdict, snapshot).ifPresent(lines::add);
     }
@@ -77,7 +75,11 @@ public record WhyText(List<String> lines) {
         .limit(Math.max(0, MAX_LINES - lines.size()))
         .map(dissent -> TEXTS.get("why.foreign", dissent.text()))
         .forEach(lines::add);
-    lines.addAll(causes(snapshot));
+    lines.addAll(
+        switch (snapshot.rule().type()) {
+          case PN -> causes(snapshot);
+          case VERSIONED, CART -> List.<String>of();
+        });
     if (bug != InjectedBug.NONE
         && bug != InjectedBug.AMNESIA
         && !(verdict instanceof Verdict.LostWithCrash)) {
@@ -85,7 +87,7 @@ public record WhyText(List<String> lines) {
     }
     if (verdict instanceof Verdict.Stuck && !missing.isEmpty()) {
       lines.addFirst(TEXTS.get("why.stuck"));
-    } else if (snapshot.rule() == Rule.VERSIONED && !missing.isEmpty()) {
+    } else if (!snapshot.rule().type().hasHistory() && !missing.isEmpty()) {
       lines.addAll(
           verdict instanceof Verdict.AgreeButWrong ? 0 : lines.size(),
           versionedCauses(verdict, snapshot));
@@ -96,6 +98,11 @@ public record WhyText(List<String> lines) {
       }
       remedy(cut, snapshot).ifPresent(lines::add);
     }
+    lines.addAll(
+        switch (snapshot.rule().type()) {
+          case PN, VERSIONED -> List.<String>of();
+          case CART -> CartWhy.lines(verdict, snapshot);
+        });
     var writeQuorum = snapshot.consistency().writeQuorum(snapshot.replicaCount());
     var isUnavailable = !snapshot.withoutQuorum(writeQuorum).isEmpty();
     lines.addAll(isUnavailable ? 0 : lines.size(), QuorumSummary.explanation(snapshot));
@@ -104,7 +111,7 @@ public record WhyText(List<String> lines) {
 
   /// Explains why a PN-counter lost updates, if the injected bug's description does not say why.
   private static List<String> causes(ClusterSnapshot snapshot) {
-    if (snapshot.rule() != Rule.PN || !isAnyLost(snapshot)) {
+    if (!isAnyLost(snapshot)) {
       return List.of();
     }
     var lost = PnOperations.lost(snapshot).keySet();
@@ -126,7 +133,7 @@ public record WhyText(List<String> lines) {
   private static Optional<String> remedy(Verdict.Partitioned cut, ClusterSnapshot snapshot) {
     var bug = snapshot.environment().bug();
     if (!cut.heal().isEmpty()) {
-      var isEnough = snapshot.rule() == Rule.PN && !bug.affectsReplication();
+      var isEnough = snapshot.rule().type().hasHistory() && !bug.affectsReplication();
       return Optional.of(
           TEXTS.get(
               isEnough ? "why.heal" : "why.heal.only",
@@ -150,7 +157,13 @@ public record WhyText(List<String> lines) {
     var heard = lack.lastReceivedNanos();
     var isOne = lack.operations().increments() + lack.operations().decrements() == 1;
     var isUnheld = lack.nodes().size() == snapshot.running().size();
-    var lost = snapshot.node(lack.origin()).map(NodeSnapshot::lost).orElse(Tally.ZERO);
+    // A cart's updates are named by the text of `lack`, and never as amounts.
+    var lost =
+        snapshot
+            .node(lack.origin())
+            .filter(_ -> snapshot.rule().type().isCounter())
+            .map(NodeSnapshot::lost)
+            .orElse(Tally.ZERO);
     var isLost = isUnheld && lost.covers(lack.operations());
     var what =
         isLost
@@ -221,7 +234,8 @@ public record WhyText(List<String> lines) {
       case Verdict.Converged _,
           Verdict.Spreading _,
           Verdict.Partitioned _,
-          Verdict.StoppedByError _ ->
+          Verdict.StoppedByError _,
+          Verdict.OfCart _ ->
           TEXTS.get("why.all");
       case Verdict.AgreeButWrong _ -> TEXTS.get("why.wrong");
       case Verdict.AgreeWithExternal _ -> TEXTS.get("why.adopted");
@@ -234,7 +248,6 @@ public record WhyText(List<String> lines) {
       case Verdict.NoneRunning _ ->
           TEXTS.get(isAnyLost(snapshot) ? "why.nobody.lost" : "why.nobody");
       case Verdict.NotChecked _ -> TEXTS.get("verdict.traced");
-      case Verdict.OfCart _ -> throw Unfinished.cart();
     };
   }
 }

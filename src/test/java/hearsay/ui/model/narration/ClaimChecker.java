@@ -64,6 +64,7 @@ final class ClaimChecker {
               switch (claim) {
                 case ClusterClaim it -> check(it, status, now);
                 case CounterClaim it -> check(it, status, now);
+                case CartClaim it -> throw new AssertionError("not a cart: " + it);
               }
             });
     if (status.text().tone() == Tone.GOOD) {
@@ -139,6 +140,14 @@ final class ClaimChecker {
       case ClusterClaim.NoPromiseBroken() -> assertThat(kept(now).covers(confirmed(now))).isTrue();
       case ClusterClaim.Down(var node, _) ->
           assertThat(now.down()).map(NodeSnapshot::name).contains(node);
+      case ClusterClaim.Narrated(var updates, _) -> {
+        // A message that has been delivered may have crossed a link that has since been cut.
+        if (updates.stream().anyMatch(update -> update.receipts().size() > 1)) {
+          assertThat(updatedAt).isGreaterThan(networkChangedAt);
+        }
+      }
+      case ClusterClaim.Restarted(var node, _) ->
+          assertThat(now.running()).map(NodeSnapshot::name).contains(node);
       case ClusterClaim.Reconnected() -> assertThat(now.groups()).hasSize(1);
       case ClusterClaim.Counts(var ended, var waiting) ->
           assertThat(
@@ -180,14 +189,6 @@ final class ClaimChecker {
       case CounterClaim.Arrival(var delivery, _) ->
           assertThat(now.node(delivery.link().to()).orElseThrow().state())
               .isEqualTo(delivery.after());
-      case CounterClaim.Narrated(var updates, _) -> {
-        // A message that has been delivered may have crossed a link that has since been cut.
-        if (updates.stream().anyMatch(update -> update.receipts().size() > 1)) {
-          assertThat(updatedAt).isGreaterThan(networkChangedAt);
-        }
-      }
-      case CounterClaim.Restarted(var node, _) ->
-          assertThat(now.running()).map(NodeSnapshot::name).contains(node);
     }
   }
 

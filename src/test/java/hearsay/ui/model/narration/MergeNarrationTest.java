@@ -53,6 +53,21 @@ class MergeNarrationTest {
   }
 
   @Test
+  void rewindingShowsTheDeliveryThatWasShownLive() {
+    story = Story.of(Rule.PN, "n1", "n2", "n3").click("n1", 1).click("n3", 2).tell("n1", "n2");
+    frameAt(0);
+    story.tell("n3", "n1");
+    var live = frameAt(0);
+    var now = story.snapshot();
+
+    line.onFrame(new ShownMoment(now, now, story.entries(), true, false, now.atNanos(), 0));
+
+    assertThat(line.textProperty().get().text())
+        .isEqualTo(live)
+        .isEqualTo(arrival("merge.changed", "max(0, 1) = 1"));
+  }
+
+  @Test
   void decrementsHaveTheirOwnMaximum() {
     story.click("n1", 5).tell("n1", "n2").click("n1", -2).tell("n1", "n2");
 
@@ -142,7 +157,18 @@ class MergeNarrationTest {
     return LAB.text(key, "n2", LAB.text("merge.increments", "n1", arithmetic));
   }
 
-  private String frameAt(long nanos) {
+  /// Shows a frame at a time after the last delivery that changed a replica.
+  private String frameAt(long laterNanos) {
+    var nanos =
+        laterNanos
+            + story.entries().reversed().stream()
+                .filter(
+                    it ->
+                        it.event() instanceof JournalEvent.FrameDelivered d
+                            && !d.before().equals(d.after()))
+                .findFirst()
+                .orElseThrow()
+                .atNanos();
     var fresh = story.entries().stream().skip(shown.position()).toList();
     line.onFrame(new ShownMoment(shown, story.snapshot(), fresh, false, true, nanos, nanos));
     shown = story.snapshot();

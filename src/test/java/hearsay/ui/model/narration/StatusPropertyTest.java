@@ -45,8 +45,8 @@ class StatusPropertyTest {
             CounterClaim.Arrival.class,
             CounterClaim.Maxima.class,
             CounterClaim.Merged.class,
-            CounterClaim.Narrated.class,
-            CounterClaim.Restarted.class);
+            ClusterClaim.Narrated.class,
+            ClusterClaim.Restarted.class);
   }
 
   private void play(List<JournalEntry> entries, int seed) {
@@ -71,7 +71,9 @@ class StatusPropertyTest {
         try {
           checker.check(status, now);
           if (++frames % SEEK_EVERY == 0) {
-            checkRewinding(status, StoryLine.at(journal, now.position()), checker, now);
+            var jump = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), wallNanos);
+            assertThat(new StoryLine(() -> journal).onFrame(jump)).isEqualTo(status);
+            checker.check(StoryLine.at(journal, now.position()), now);
           }
         } catch (AssertionError e) {
           throw new AssertionError(
@@ -80,14 +82,6 @@ class StatusPropertyTest {
         ClaimChecker.claims(status).forEach(claim -> seen.add(claim.getClass()));
       }
     }
-  }
-
-  /// The line is not compared, because the delivery that it explains depends on the frame rate.
-  private static void checkRewinding(
-      Status played, Status sought, ClaimChecker checker, ClusterSnapshot now) {
-    checker.check(sought, now);
-    assertThat(sought.headline()).isEqualTo(played.headline());
-    assertThat(sought.badges()).isEqualTo(played.badges());
   }
 
   private static boolean isVisible(JournalEvent event) {

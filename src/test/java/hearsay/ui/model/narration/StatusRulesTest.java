@@ -57,7 +57,7 @@ class StatusRulesTest {
 
     assertThat(frame().line()).containsInstanceOf(CounterClaim.Explained.class);
     assertThat(StoryLine.at(story.spread(1), before).line())
-        .containsInstanceOf(CounterClaim.Narrated.class);
+        .containsInstanceOf(ClusterClaim.Narrated.class);
   }
 
   @Test

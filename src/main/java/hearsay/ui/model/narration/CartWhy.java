@@ -1,0 +1,71 @@
+package hearsay.ui.model.narration;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Basis;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.Operation;
+import hearsay.journal.event.CartNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The lines of "Why?" that derive a cart: what is expected, and what the rule did instead.
+final class CartWhy {
+  private static final Texts CART = Texts.of(CartWhy.class, "cart");
+
+  private static final int MAX_REASONS = 6;
+
+  private CartWhy() {}
+
+  static List<String> lines(Verdict verdict, ClusterSnapshot now) {
+    var lines = new ArrayList<String>();
+    if (now.running().isEmpty()) {
+      return lines;
+    }
+    if (verdict instanceof Verdict.CartLostWithCrash) {
+      lines.add(CART.get("why.crash"));
+    }
+    lines.add(CART.get("why.expected", CartNames.items(CartNarrator.expected(verdict, now))));
+    CartNarrator.agreed(now).ifPresent(cart -> lines.addAll(derivation(cart, now)));
+    now.running().stream()
+        .flatMap(node -> CartNarrator.cart(node.state()).stream())
+        .flatMap(cart -> principle(cart.view().basis()).stream())
+        .findFirst()
+        .ifPresent(lines::add);
+    return lines;
+  }
+
+  private static List<String> derivation(CartState cart, ClusterSnapshot now) {
+    var lines = new ArrayList<String>();
+    var sentences = new CartSentences(now);
+    var outcome = new CartOutcome(cart, now);
+    for (var entry : outcome.overruled()) {
+      if (entry.update().operation() instanceof Operation.OnCart operation) {
+        lines.add(
+            CART.get(
+                operation instanceof Operation.Add ? "why.lost" : "why.back",
+                sentences.update(entry.update()),
+                CartNames.item(operation.item())));
+      }
+    }
+    outcome.reasons().stream().limit(MAX_REASONS).map(sentences::sentence).forEach(lines::add);
+    if (cart.view().basis() instanceof Basis.Siblings(var siblings) && siblings.size() > 1) {
+      for (var sibling : siblings) {
+        var vector = sentences.vector(sibling.vector());
+        lines.add(CART.get("why.sibling", vector, CartNames.items(sibling.items())));
+      }
+    }
+    return lines;
+  }
+
+  private static Optional<String> principle(Basis basis) {
+    return switch (basis) {
+      case Basis.None _ -> Optional.empty();
+      case Basis.Timestamp _ -> Optional.of(CART.get("why.timestamps"));
+      case Basis.Siblings _ -> Optional.of(CART.get("why.siblings"));
+      case Basis.Dots _ -> Optional.of(CART.get("why.dots"));
+    };
+  }
+}

@@ -1,0 +1,55 @@
+package hearsay.ui.model.narration;
+
+import hearsay.journal.event.JournalEvent.NodeStarted;
+import hearsay.journal.verdict.Verdict;
+import java.util.List;
+import java.util.Optional;
+
+/// Finds the claims about the replicated data that hold at one moment. [StatusRules] chooses among
+/// them.
+sealed interface DataNarrator permits CounterNarrator, CartNarrator {
+  static DataNarrator of(Situation situation) {
+    return switch (situation.now().rule().type()) {
+      case PN, VERSIONED -> new CounterNarrator(situation);
+      case CART -> new CartNarrator(situation);
+    };
+  }
+
+  Verdict verdict();
+
+  VerdictText wording();
+
+  /// The headline that states the verdict.
+  Claim convergence();
+
+  /// The details of the verdict, for when there is nothing more recent to say.
+  Claim explained();
+
+  boolean isUntouched();
+
+  /// The headline before the first update.
+  Claim invitation();
+
+  /// The line before the first update, unless the verdict's details matter more.
+  Optional<Claim> introduction();
+
+  /// Names the rule or an injected bug, unless the cluster is the default one.
+  Optional<Claim> setup();
+
+  /// A headline for the result of a healed partition.
+  Optional<Claim> merged();
+
+  /// How the merge rule arrived at what the cards show.
+  Optional<Claim> merging();
+
+  /// How the latest updates have spread, unless they took paths that may no longer exist.
+  Optional<Claim> spread();
+
+  /// The unconfirmed writes that were lost, if the node that is down held any of them.
+  Optional<Claim> unconfirmedLostWith(String down);
+
+  Claim restarted(NodeStarted back);
+
+  /// What to show beside the headline, given the line under it.
+  List<Claim> totals(Claim line);
+}
