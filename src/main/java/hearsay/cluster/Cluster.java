@@ -1,6 +1,5 @@
 package hearsay.cluster;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.clock.Pace;
 import hearsay.cluster.link.LinkControl;
@@ -17,9 +16,9 @@ import hearsay.cluster.settings.Capabilities;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandLock;
 import hearsay.cluster.settings.CommandRefusal;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.ReplicaState;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.net.transport.TcpTransport;
 import hearsay.engine.node.Event;
@@ -60,6 +59,7 @@ public final class Cluster implements Engine {
   private final Discovery discovery;
   private final MembershipChanges membership;
   private final TimeControl time;
+  private final NodeClocks clocks;
   private final OperationDispatcher operations;
   private final RequestJournaler requests;
   private final QuorumClient client;
@@ -88,7 +88,9 @@ public final class Cluster implements Engine {
             members,
             new StepCondition(clock, members, matcher, requests),
             links::passable);
-    this.operations = new OperationDispatcher(members, clock, journal, client);
+    this.clocks = new NodeClocks(clock, journal);
+    this.operations =
+        new OperationDispatcher(settings.rule(), members, clock, clocks, journal, client);
     this.demoNodes = new DemoNodes(settings.listenConfig().identity());
     this.discovery =
         new Discovery(
@@ -112,7 +114,7 @@ public final class Cluster implements Engine {
   }
 
   /// Starts a new cluster from a snapshot of a running or recorded cluster. Each node keeps its
-  /// name, replica ID, state and crash status. The counter type, links, faults, message delay,
+  /// name, replica ID, state, clock and crash status. The rule, links, faults, message delay,
   /// paused state, consistency levels and amnesia setting are also copied. The undo history and
   /// in-flight messages are not copied.
   ///
@@ -127,7 +129,7 @@ public final class Cluster implements Engine {
     var cluster = new Cluster(past.settings(base));
     return cluster.initialize(
         () -> {
-          cluster.membership.startFork(past, cluster.time);
+          cluster.membership.startFork(past, cluster.time, cluster.clocks);
           cluster.requests.inherit(from.requests());
         },
         past.isServerStopped());
@@ -224,18 +226,40 @@ public final class Cluster implements Engine {
 
   @Override
   public CompletableFuture<Outcome> operate(String node, Operation operation) {
-    return operations.operate(node, operation);
+    return operations.operate(node, operation, clocks::nextMillis);
+  }
+
+  @Override
+  public CompletableFuture<Outcome> operate(String node, Operation operation, long clockMillis) {
+    return operations.operate(node, operation, () -> clockMillis);
   }
 
   @Override
   public CompletableFuture<Map<String, Outcome>> operateConcurrently(
       Map<String, Operation> byNode) {
-    return operations.operateConcurrently(byNode);
+    return operations.operateConcurrently(byNode, clocks::nextMillis);
+  }
+
+  @Override
+  public CompletableFuture<Map<String, Outcome>> operateConcurrently(
+      Map<String, Operation> byNode, long clockMillis) {
+    return operations.operateConcurrently(byNode, () -> clockMillis);
+  }
+
+  @Override
+  public long nextClockMillis() {
+    return settings.rule().type().hasClocks() ? clocks.nextMillis() : 0;
   }
 
   @Override
   public void setClockOffset(String node, long offsetMillis) {
-    throw Unfinished.cart();
+    if (!settings.rule().type().hasClocks()) {
+      throw CommandRefusal.because("refused.clocks");
+    }
+    if (!ClusterSettings.isClockOffset(offsetMillis)) {
+      throw CommandRefusal.because("refused.offset");
+    }
+    commands.run(() -> clocks.setOffset(members.get(node).name(), offsetMillis));
   }
 
   @Override
@@ -259,6 +283,9 @@ public final class Cluster implements Engine {
 
   @Override
   public CompletableFuture<ClientRequest> read(String node) {
+    if (!settings.rule().type().isCounter()) {
+      throw Feature.QUORUMS.refused();
+    }
     return client.read(members.get(node));
   }
 
@@ -290,10 +317,11 @@ public final class Cluster implements Engine {
   /// @throws IllegalArgumentException if this cluster does not use the versioned counter
   /// @throws IOException if there is no discovery server or the node cannot listen
   public void startExternalNode() throws IOException {
-    if (settings.rule() != Rule.VERSIONED) {
-      throw CommandRefusal.because("refused.rule");
+    switch (settings.rule().type()) {
+      case VERSIONED -> demoNodes.startNode(journal);
+      case PN -> throw CommandRefusal.because("refused.rule");
+      case CART -> throw Feature.EXTERNAL_NODES.refused();
     }
-    demoNodes.startNode(journal);
   }
 
   @Override
@@ -351,6 +379,9 @@ public final class Cluster implements Engine {
 
   /// Sets whether a node that has no write-ahead log wrongly reuses its replica ID after a restart.
   public void setAmnesia(boolean isOn) {
+    if (isOn && !settings.rule().type().isCounter()) {
+      throw Feature.INJECTED_BUGS.refused();
+    }
     commands.run(() -> members.recovery().setAmnesia(isOn));
   }
 

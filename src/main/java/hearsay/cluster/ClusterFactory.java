@@ -19,9 +19,9 @@ public interface ClusterFactory {
     };
   }
 
-  /// Returns a factory that forks a cluster from an earlier snapshot. Nodes get new replica IDs,
-  /// unless the cluster uses the versioned counter or has an injected bug. With the old IDs, an
-  /// external node could mistake new updates for ones it has already seen.
+  /// Returns a factory that forks a cluster from an earlier snapshot. PN-counters without an
+  /// injected bug get new replica IDs. With the old IDs, an external node could mistake new updates
+  /// for ones it has already seen.
   static ClusterFactory branching(ClusterSnapshot snapshot) {
     return settings -> Cluster.fork(ForkPoint.withNewIncarnations(snapshot), settings);
   }

@@ -67,6 +67,24 @@ public interface Engine extends AutoCloseable {
   /// Applies one operation per node. No node receives another's update until all are applied.
   CompletableFuture<Map<String, Outcome>> operateConcurrently(Map<String, Operation> operations);
 
+  /// Returns the correct time that an update would get now, or 0 without clocks. It does not block.
+  default long nextClockMillis() {
+    return 0;
+  }
+
+  /// Applies an operation at a given correct time, so that two clusters give it the same timestamp.
+  /// The time should be at least [#nextClockMillis]. The cluster's clock is advanced to it.
+  default CompletableFuture<Outcome> operate(String node, Operation operation, long clockMillis) {
+    return operate(node, operation);
+  }
+
+  /// Applies one operation per node at a given correct time; see [#operate(String, Operation,
+  /// long)].
+  default CompletableFuture<Map<String, Outcome>> operateConcurrently(
+      Map<String, Operation> operations, long clockMillis) {
+    return operateConcurrently(operations);
+  }
+
   /// Sets a node's clock ahead of cluster time, or behind it if the offset is negative.
   ///
   /// @throws IllegalArgumentException if the engine or the data type has no clocks

@@ -8,7 +8,6 @@ import hearsay.cluster.member.ForkPoint;
 import hearsay.cluster.member.Member;
 import hearsay.cluster.member.Members;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.quorum.ReplicaSet;
@@ -71,7 +70,7 @@ final class MembershipChanges {
 
   /// Starts the nodes of a forked cluster. A node that is down in the snapshot is started and then
   /// crashed immediately, so that it has the port and write-ahead log needed for a later restart.
-  void startFork(ForkPoint fork, TimeControl time) throws IOException {
+  void startFork(ForkPoint fork, TimeControl time, NodeClocks clocks) throws IOException {
     var prepared = members.prepare(fork);
     journalStart();
     var snapshot = fork.snapshot();
@@ -87,6 +86,9 @@ final class MembershipChanges {
     }
     members.recovery().setAmnesia(fork.isAmnesiac());
     prepared.values().forEach(members::journalStart);
+    if (settings.rule().type().hasClocks()) {
+      clocks.continueFrom(fork);
+    }
     links.install(fork.links());
     OpenFiles.checkAvailable(OpenFiles.needed(settings, prepared.size(), links.topology()));
     journalTopology(links.topology());
@@ -180,9 +182,7 @@ final class MembershipChanges {
   /// @throws IOException if the open-file limit is too low, in which case no node is added; or if a
   ///   node cannot be started, in which case the nodes already added are kept and linked
   List<String> add(int count) throws IOException {
-    if (members.size() + count > ClusterSettings.MAX_NODES) {
-      throw CommandRefusal.because("refused.nodes", ClusterSettings.MAX_NODES);
-    }
+    ClusterSettings.checkNodes(settings.rule(), members.size() + count);
     OpenFiles.checkAvailable(OpenFiles.needed(settings, members.size() + count, topology));
     var added = new ArrayList<Members.Prepared>();
     try {

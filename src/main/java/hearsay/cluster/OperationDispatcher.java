@@ -1,10 +1,11 @@
 package hearsay.cluster;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.member.Member;
 import hearsay.cluster.member.Members;
+import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.runtime.Outcome;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
@@ -13,6 +14,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /// Dispatcher that journals each user operation and submits it to its node. Thread-safe.
@@ -20,39 +23,45 @@ final class OperationDispatcher {
   /// Maximum time that a batch of concurrent operations may delay message delivery.
   private static final long BATCH_TIMEOUT_MILLIS = 2_000;
 
+  private final Rule rule;
   private final Members members;
   private final ClusterClock clock;
+  private final NodeClocks clocks;
   private final Journal journal;
   private final QuorumClient client;
   private final AtomicLong batches = new AtomicLong();
 
-  OperationDispatcher(Members members, ClusterClock clock, Journal journal, QuorumClient client) {
+  OperationDispatcher(
+      Rule rule,
+      Members members,
+      ClusterClock clock,
+      NodeClocks clocks,
+      Journal journal,
+      QuorumClient client) {
+    this.rule = rule;
     this.members = members;
     this.clock = clock;
+    this.clocks = clocks;
     this.journal = journal;
     this.client = client;
   }
 
-  CompletableFuture<Outcome> operate(String node, Operation operation) {
-
-    return operate(members.get(node), operation, batches.incrementAndGet());
+  CompletableFuture<Outcome> operate(String node, Operation operation, LongSupplier time) {
+    var member = target(node, operation);
+    return inBatch(time, batch -> operate(member, operation, batch));
   }
 
   /// Applies operations while the cluster clock is frozen, so that no message is delivered between
   /// the first operation and the last.
-  CompletableFuture<Map<String, Outcome>> operateConcurrently(Map<String, Operation> operations) {
+  CompletableFuture<Map<String, Outcome>> operateConcurrently(
+      Map<String, Operation> operations, LongSupplier time) {
     var chosen = new LinkedHashMap<Member, Operation>();
-    operations.forEach(
-        (node, operation) -> {
-          chosen.put(members.get(node), operation);
-        });
-    var batch = batches.incrementAndGet();
-    var outcomes = new LinkedHashMap<String, CompletableFuture<Outcome>>();
+    operations.forEach((node, operation) -> chosen.put(target(node, operation), operation));
+    Map<String, CompletableFuture<Outcome>> outcomes;
     clock.freeze();
     try {
       members.awaitFramesHandled(TimeControl.HANDLED_LIMIT_NANOS);
-      chosen.forEach(
-          (member, operation) -> outcomes.put(member.name(), operate(member, operation, batch)));
+      outcomes = inBatch(time, batch -> operateAll(chosen, batch));
     } catch (RuntimeException e) {
       clock.unfreeze();
       throw e;
@@ -63,11 +72,43 @@ final class OperationDispatcher {
         .thenApply(done -> answers(outcomes));
   }
 
-  private CompletableFuture<Outcome> operate(Member member, Operation operation, long batch) {
-    journal.append(new JournalEvent.OperationClicked(member.name(), operation, batch));
+  private Member target(String node, Operation operation) {
+    if (!rule.type().accepts(operation)) {
+      throw CommandRefusal.because("refused.operation", operation, rule.keyword());
+    }
+    return members.get(node);
+  }
+
+  /// Operations that are made together. `timeMillis` is the correct time, or 0 without clocks.
+  private record Batch(long number, long timeMillis) {}
+
+  private <T> T inBatch(LongSupplier time, Function<Batch, T> submit) {
+    if (!rule.type().hasClocks()) {
+      return submit.apply(new Batch(batches.incrementAndGet(), 0));
+    }
+    synchronized (this) { // so that a node gets its updates in the order of their times
+      long timeMillis = time.getAsLong();
+      clocks.reach(timeMillis);
+      return submit.apply(new Batch(batches.incrementAndGet(), timeMillis));
+    }
+  }
+
+  private Map<String, CompletableFuture<Outcome>> operateAll(
+      Map<Member, Operation> chosen, Batch batch) {
+    var outcomes = new LinkedHashMap<String, CompletableFuture<Outcome>>();
+    chosen.forEach(
+        (member, operation) -> outcomes.put(member.name(), operate(member, operation, batch)));
+    return outcomes;
+  }
+
+  private CompletableFuture<Outcome> operate(Member member, Operation operation, Batch batch) {
+    journal.append(new JournalEvent.OperationClicked(member.name(), operation, batch.number()));
     return switch (operation) {
       case Operation.OnCounter counted -> client.write(member, counted);
-      case Operation.OnCart _ -> throw Unfinished.cart();
+      case Operation.OnCart _ ->
+          member
+              .runner()
+              .operate(operation, batch.timeMillis() + clocks.offsetMillis(member.name()));
     };
   }
 

@@ -1,6 +1,5 @@
 package hearsay.cluster;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.member.Members;
 import hearsay.cluster.observe.FrameMatcher;
@@ -60,10 +59,8 @@ record StepCondition(
 
   private static boolean hasUpdates(ReplicaState sender, ReplicaState receiver) {
     return switch (receiver) {
-      case PnCounter known -> sender instanceof PnCounter update && !known.covers(update);
-      case VersionedCounter known ->
-          sender instanceof VersionedCounter update && known.adopts(update);
-      case CartState _ -> throw Unfinished.cart();
+      case PnCounter _, CartState _ -> !receiver.history().covers(sender.history());
+      case VersionedCounter _ -> sender.version().compareTo(receiver.version()) > 0;
     };
   }
 }

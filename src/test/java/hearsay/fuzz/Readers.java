@@ -2,6 +2,7 @@ package hearsay.fuzz;
 
 import hearsay.engine.net.http.FuzzedRequests;
 import hearsay.engine.protocol.FuzzedFrames;
+import hearsay.engine.protocol.FuzzedPayloads;
 import hearsay.engine.wal.format.FuzzedLogs;
 import hearsay.journal.file.FuzzedSessions;
 import hearsay.teach.lesson.file.FuzzedLessons;
@@ -15,6 +16,7 @@ import java.util.Locale;
 /// All that are fuzzed.
 enum Readers {
   FRAMES(new FuzzedFrames()),
+  PAYLOADS(new FuzzedPayloads()),
   LOGS(new FuzzedLogs()),
   SESSIONS(new FuzzedSessions()),
   LESSONS(new FuzzedLessons()),

@@ -176,6 +176,11 @@ public final class ClusterClock implements Clock, AutoCloseable {
     change(() -> manualSteps += isPaused ? 1 : 0);
   }
 
+  /// Moves the clock forward to `nanos`, even if it is paused. An earlier time changes nothing.
+  public void advanceTo(long nanos) {
+    change(() -> time.advanceTo(nanos));
+  }
+
   public void advanceOneNano() {
     change(() -> time.advanceTo(time.nowNanos() + 1));
   }

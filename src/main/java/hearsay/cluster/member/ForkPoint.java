@@ -6,10 +6,10 @@ import hearsay.cluster.clock.Pace;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.RecoveredState;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -56,21 +56,29 @@ public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSn
             .toList();
     check(!nodes.isEmpty(), "fork.empty");
     check(!snapshot.isTraced(), "fork.traced");
-    check(nodes.size() <= ClusterSettings.MAX_NODES, "refused.nodes", ClusterSettings.MAX_NODES);
+    int maxNodes = snapshot.rule().type().maxNodes();
+    check(nodes.size() <= maxNodes, "refused.nodes", maxNodes);
     check(snapshot.hopNanos() >= 0 && snapshot.hopNanos() <= Pace.MAX_HOP_NANOS, "fork.hop");
     for (var node : nodes) {
       check(
           NAME.matcher(node.name()).matches() && node.name().equals(node.actor().name()),
           "fork.name",
           node.name());
-      check(node.state().rule() == snapshot.rule(), "fork.rule", node.name());
+      check(node.state().rule().equals(snapshot.rule()), "fork.rule", node.name());
+      check(RecoveredState.isUsable(node.state()), "fork.state", node.name());
+      check(ClusterSettings.isClockOffset(node.clockOffsetMillis()), "fork.clock", node.name());
     }
     return new ForkPoint(snapshot, Topology.parse(snapshot.topology()), nodes);
   }
 
   /// Gives every node a new replica ID if the cluster uses the PN-counter without an injected bug.
   public static ClusterSnapshot withNewIncarnations(ClusterSnapshot snapshot) {
-    if (snapshot.rule() != Rule.PN || snapshot.environment().bug() != InjectedBug.NONE) {
+    boolean isRenewed =
+        switch (snapshot.rule().type()) {
+          case PN -> true;
+          case VERSIONED, CART -> false;
+        };
+    if (!isRenewed || snapshot.environment().bug() != InjectedBug.NONE) {
       return snapshot;
     }
     var incarnations = new SecureRandom();
@@ -90,8 +98,9 @@ public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSn
     }
   }
 
-  /// Returns the forked cluster's settings. Values that the snapshot lacks come from `base`.
-  public ClusterSettings settings(ClusterSettings base) {
+  /// Returns the forked cluster's settings. Values that the snapshot lacks come from `wanted`.
+  public ClusterSettings settings(ClusterSettings wanted) {
+    var base = wanted.withRule(snapshot.rule());
     var bug = snapshot.environment().bug();
     return new ClusterSettings(
         nodes.size(),
@@ -113,7 +122,7 @@ public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSn
   }
 
   public boolean isAmnesiac() {
-    return snapshot.environment().isAmnesiac();
+    return snapshot.environment().isAmnesiac() && snapshot.rule().type().isCounter();
   }
 
   /// Returns the rank of a node's last-write timestamp among all nodes, or 0 if the node has none.

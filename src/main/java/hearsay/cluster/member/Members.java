@@ -66,8 +66,7 @@ public final class Members {
     this.matcher = matcher;
     this.seeds = new SplittableRandom(settings.seed());
     this.recovery = new NodeRecovery(settings, journal);
-    this.externalNodes =
-        new ExternalNodes(names, journal, RecoveredState.empty(rule).asCounterUnfinished());
+    this.externalNodes = new ExternalNodes(names, journal, RecoveredState.empty(rule));
   }
 
   /// A node that has opened its port and recovered its state but is not running yet.

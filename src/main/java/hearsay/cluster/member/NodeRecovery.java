@@ -69,7 +69,7 @@ public final class NodeRecovery {
   /// for that ID than the node has, the node switches to a new ID.
   InitialState resume(NodeSnapshot past, ForkPoint point) throws IOException {
     if (logs != null) {
-      return begin(logs.open(past.name()), past.actor(), past.state().asCounterUnfinished(), false);
+      return begin(logs.open(past.name()), past.actor(), past.state().asCounter(), false);
     }
     var kind = point.isAmnesiac() ? RecoveredState.Kind.AMNESIA : RecoveredState.Kind.NONE;
     var memory = new RecoveredState(past.state(), kind, false, point.writtenNanos(past));

@@ -2,7 +2,7 @@ package hearsay.cluster.observe;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Journal;
@@ -44,7 +44,7 @@ public final class ExternalNodes {
 
   private final NodeAddresses names;
   private final Journal journal;
-  private final CounterState empty;
+  private final ReplicaState empty;
   private final Map<PeerAddress, Presence> present = new LinkedHashMap<>();
   private final Set<NewLink> newLinks = new LinkedHashSet<>();
   private Runnable onNewLink = () -> {};
@@ -67,8 +67,9 @@ public final class ExternalNodes {
     private boolean isExpected;
   }
 
-  /// Creates a registry in which each external node initially has the counter state `empty`.
-  public ExternalNodes(NodeAddresses names, Journal journal, CounterState empty) {
+  /// Creates a registry in which each external node initially has the state `empty`. The registry
+  /// stays empty if the data type does not support external nodes.
+  public ExternalNodes(NodeAddresses names, Journal journal, ReplicaState empty) {
     this.names = names;
     this.journal = journal;
     this.empty = empty;
@@ -154,6 +155,9 @@ public final class ExternalNodes {
   }
 
   private void addIfAbsent(PeerAddress address) {
+    if (!empty.rule().type().supportsExternalNodes()) {
+      return;
+    }
     if (present.size() == MAX && !present.containsKey(address)) {
       warnOfLimit();
     } else if (!present.containsKey(address)) {

@@ -11,6 +11,7 @@ import hearsay.cluster.settings.Capabilities;
 import hearsay.cluster.settings.Capability;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandRefusal;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
@@ -88,7 +89,8 @@ final class ProcessCluster implements Engine {
   /// @throws IOException if a node cannot be started or the settings are not supported
   static ProcessCluster start(EngineHome home, ClusterSettings settings) throws IOException {
     var name = home.capabilities().name();
-    if (settings.rule() != Rule.PN || settings.bug() != InjectedBug.NONE) {
+    if (!Feature.OTHER_ENGINES.isSupportedBy(settings.rule())
+        || settings.bug() != InjectedBug.NONE) {
       throw new IOException(TEXTS.get("rule", name));
     }
     if (settings.topology() != Topology.MESH) {
@@ -243,7 +245,7 @@ final class ProcessCluster implements Engine {
 
   @Override
   public CompletableFuture<Outcome> operate(String node, Operation operation) {
-    return operate(node, operation, batches.incrementAndGet());
+    return submit(node, operation, batches.incrementAndGet());
   }
 
   /// Submits the operations in parallel, without guaranteeing that they are causally concurrent.
@@ -252,7 +254,7 @@ final class ProcessCluster implements Engine {
       Map<String, Operation> operations) {
     var batch = batches.incrementAndGet();
     var outcomes = new LinkedHashMap<String, CompletableFuture<Outcome>>();
-    operations.forEach((node, operation) -> outcomes.put(node, operate(node, operation, batch)));
+    operations.forEach((node, operation) -> outcomes.put(node, submit(node, operation, batch)));
     return CompletableFuture.allOf(outcomes.values().toArray(CompletableFuture<?>[]::new))
         .thenApply(
             _ -> {
@@ -262,7 +264,7 @@ final class ProcessCluster implements Engine {
             });
   }
 
-  private CompletableFuture<Outcome> operate(String node, Operation operation, long batch) {
+  private CompletableFuture<Outcome> submit(String node, Operation operation, long batch) {
     var counted =
         switch (operation) {
           case Operation.OnCounter onCounter -> onCounter;

@@ -2,15 +2,19 @@ package hearsay.cluster.settings;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.Topology;
+import java.util.Optional;
 
-/// The initial configuration of a cluster.
+/// The initial configuration of a cluster. Settings that need a [Feature] which the rule lacks, or
+/// too many nodes, cause an [IllegalArgumentException] with a user-facing message.
 ///
-/// @param nodes the number of nodes, from 1 to [#MAX_NODES]
+/// @param nodes the number of nodes, from 1 to the data type's maximum
 /// @param hopNanos the real-time delay added to each message, from 0 to 5 s
 /// @param seed the random seed for the topology, the faults and the nodes' own choices
 /// @param isLogged whether each node keeps a write-ahead log in a temporary directory
@@ -32,6 +36,9 @@ public record ClusterSettings(
   public static final String LOOPBACK = "127.0.0.1";
 
   public static final int MAX_NODES = 1_000;
+
+  /// The most that a node's clock can be fast or slow: 24 hours.
+  public static final long MAX_CLOCK_OFFSET_MILLIS = 86_400_000;
 
   /// Creates settings for loopback nodes with default gossip, no log and no discovery.
   public ClusterSettings(int nodes, Rule rule, Topology topology, long hopNanos, long seed) {
@@ -88,18 +95,20 @@ public record ClusterSettings(
         other);
   }
 
+  /// Returns a copy with another rule, and without the nodes and features that it does not support.
   public ClusterSettings withRule(Rule other) {
+    var type = other.type();
     return new ClusterSettings(
-        nodes,
+        Math.min(nodes, type.maxNodes()),
         other,
         topology,
         hopNanos,
         seed,
-        isLogged,
-        discovery,
+        isLogged && type.supportsLog(),
+        type.supportsExternalNodes() ? discovery : new DiscoveryChoice.None(),
         listenConfig,
         gossip,
-        bug,
+        type.supportsInjectedBugs() ? bug : InjectedBug.NONE,
         consistency);
   }
 
@@ -183,7 +192,7 @@ public record ClusterSettings(
         consistency);
   }
 
-  /// Returns a copy with the given bug injected. If the bug requires a particular counter type or
+  /// Returns a copy with the given bug injected. If the bug requires a particular rule or
   /// write-ahead log setting, the copy uses it.
   public ClusterSettings withBug(InjectedBug other) {
     boolean needsLog = other.appliesTo(Rule.PN, isLogged) ? isLogged : !isLogged;
@@ -207,14 +216,48 @@ public record ClusterSettings(
   }
 
   private static boolean supportsQuorums(Rule rule, InjectedBug bug) {
-    return rule == Rule.PN && !bug.affectsReplication();
+    return rule.type().supportsQuorums() && !bug.affectsReplication();
+  }
+
+  /// Returns why a cluster with this rule cannot have so many nodes, in the current language.
+  public static Optional<String> nodesRefusal(Rule rule, int nodes) {
+    int max = rule.type().maxNodes();
+    var key =
+        switch (rule.type()) {
+          case PN, VERSIONED -> "refused.nodes";
+          case CART -> "refused.cart_nodes";
+        };
+    return nodes <= max
+        ? Optional.empty()
+        : Optional.of(Texts.of(ClusterSettings.class).get(key, max));
+  }
+
+  /// Throws the [#nodesRefusal], if there is one, as an [IllegalArgumentException].
+  public static void checkNodes(Rule rule, int nodes) {
+    var refusal = nodesRefusal(rule, nodes);
+    if (refusal.isPresent()) {
+      throw new IllegalArgumentException(refusal.get());
+    }
+  }
+
+  public static boolean isClockOffset(long millis) {
+    return millis >= -MAX_CLOCK_OFFSET_MILLIS && millis <= MAX_CLOCK_OFFSET_MILLIS;
   }
 
   public ClusterSettings {
     require(nodes >= 1 && nodes <= MAX_NODES, "a cluster must have 1 to 1000 nodes");
     require(hopNanos >= 0 && hopNanos <= 5_000_000_000L, "the message delay must be 0 to 5 s");
-    require(
-        bug.appliesTo(rule, isLogged), "the injected bug must suit the counter type and storage");
+    checkNodes(rule, nodes);
+    if (isLogged) {
+      Feature.LOG.require(rule);
+    }
+    if (!(discovery instanceof DiscoveryChoice.None)) {
+      Feature.DISCOVERY.require(rule);
+    }
+    if (bug != InjectedBug.NONE) {
+      Feature.INJECTED_BUGS.require(rule);
+    }
+    require(bug.appliesTo(rule, isLogged), "the injected bug must suit the storage");
     consistency = supportsQuorums(rule, bug) ? consistency : Consistency.EVENTUAL;
   }
 

@@ -1,6 +1,5 @@
 package hearsay.engine.node;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
@@ -23,14 +22,18 @@ final class BuggyReplication implements Replication {
   private final ActorId actor;
   private BuggyState replica;
 
-  BuggyReplication(NodeSettings settings, PeerView view, AntiEntropyRound round, Outbox outbox) {
+  BuggyReplication(
+      NodeSettings settings,
+      PnCounter state,
+      PeerView view,
+      AntiEntropyRound round,
+      Outbox outbox) {
     this.bug = settings.bug();
     this.view = view;
     this.round = round;
     this.outbox = outbox;
     this.actor = settings.actor();
-    var recovered = settings.recovered();
-    this.replica = new BuggyState((PnCounter) recovered.state(), recovered.writtenNanos());
+    this.replica = new BuggyState(state, settings.recovered().writtenNanos());
   }
 
   @Override
@@ -88,8 +91,8 @@ final class BuggyReplication implements Replication {
       case Message.State(var entries) -> merge(entries, from, nowNanos);
       case Message.Quorum _ -> ReceiveResult.ignored(Detail.of("quorum.unsupported"));
       case Message.Prune _, Message.Graft _ -> ReceiveResult.UNCHANGED;
-      case Message.Pull _, Message.Push _ -> ReceiveResult.otherRule(message.kind(), Rule.PN);
-      case Message.CartPull _, Message.CartPush _ -> throw Unfinished.cart();
+      case Message.Pull _, Message.Push _, Message.Cart _ ->
+          ReceiveResult.otherRule(message.kind(), Rule.PN);
     };
   }
 

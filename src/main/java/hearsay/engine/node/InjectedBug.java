@@ -25,14 +25,14 @@ public enum InjectedBug {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /// Whether this injected bug has a visible effect with the given counter type and log setting.
-  /// Some bugs are visible only without a log, because log recovery would restore the lost updates.
+  /// Whether this injected bug has a visible effect with the given rule and log setting. Some bugs
+  /// are visible only without a log, because log recovery would restore the lost updates.
   public boolean appliesTo(Rule rule, boolean isLogged) {
     return switch (this) {
       case NONE -> true;
-      case ADDITION, SILENCE -> rule == Rule.PN;
-      case EARLY_ACK -> rule == Rule.PN && isLogged;
-      case SUMS, CLOCK, AMNESIA -> rule == Rule.PN && !isLogged;
+      case ADDITION, SILENCE -> rule.type().supportsInjectedBugs();
+      case EARLY_ACK -> rule.type().supportsInjectedBugs() && isLogged;
+      case SUMS, CLOCK, AMNESIA -> rule.type().supportsInjectedBugs() && !isLogged;
     };
   }
 

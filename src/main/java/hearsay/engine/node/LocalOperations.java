@@ -7,6 +7,7 @@ import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterLimitException;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -39,10 +40,10 @@ final class LocalOperations {
   private long nextOperationNanos = Long.MIN_VALUE;
 
   /// The state when the latest log write began.
-  private CounterState submitted;
+  private ReplicaState submitted;
 
   // The disk holds the merge of these two, which is computed only when a quorum needs it.
-  private CounterState durable;
+  private ReplicaState durable;
   private CounterState durableCommit = PnCounter.empty();
 
   /// A log write in progress. `tries` is the number of attempts so far, including this one.
@@ -57,7 +58,7 @@ final class LocalOperations {
     this.outbox = outbox;
     this.isLogged = isLogged;
     this.lastWriter = replication.actor();
-    this.submitted = replication.state().asCounter();
+    this.submitted = replication.state();
     this.durable = submitted;
   }
 
@@ -68,16 +69,16 @@ final class LocalOperations {
   /// Returns the part of a PN-counter that is known to be on disk, or all of it without a log.
   PnCounter durableState() {
     if (!isLogged) {
-      return (PnCounter) replication.state();
+      return replication.state().history();
     }
-    durable = ((PnCounter) durable).merge((PnCounter) durableCommit);
-    return (PnCounter) durable;
+    durable = durable.history().merge(durableCommit.history());
+    return durable.history();
   }
 
   /// Returns the PN-counter entries that hold the latest local operation. There can be two if the
   /// node has taken a new replica ID since.
   PnCounter ownEntries() {
-    var state = (PnCounter) replication.state();
+    var state = replication.state().history();
     return state.only(List.of(lastWriter)).merge(state.only(List.of(replication.actor())));
   }
 
@@ -91,7 +92,7 @@ final class LocalOperations {
   void sync() {
     if (!isPersisting()) {
       isSyncing = true;
-      persist(((PnCounter) replication.state()).only(List.of(replication.actor())));
+      persist(replication.state().history().only(List.of(replication.actor())));
     }
   }
 
@@ -161,7 +162,7 @@ final class LocalOperations {
   }
 
   private void persist(CounterState result) {
-    submitted = replication.state().asCounter();
+    submitted = replication.state();
     outbox.persist(replication.actor(), result);
   }
 

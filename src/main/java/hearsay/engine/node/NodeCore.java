@@ -1,9 +1,12 @@
 package hearsay.engine.node;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.Feature;
+import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
+import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.peer.BootstrapPeers;
 import hearsay.engine.node.peer.FailureDetector;
 import hearsay.engine.node.peer.Peer;
@@ -50,13 +53,15 @@ public final class NodeCore {
     this.bootstrap = new BootstrapPeers(peers);
     this.round = new AntiEntropyRound(settings.syncIntervalNanos(), random, outbox, nowNanos);
     this.replication =
-        switch (settings.rule().type()) {
-          case PN ->
+        switch (settings.recovered().state()) {
+          case PnCounter state ->
               settings.bug().affectsReplication()
-                  ? new BuggyReplication(settings, view, round, outbox)
-                  : new PnReplication(settings, peers, view, round, outbox, random);
-          case VERSIONED -> new VersionedReplication(settings, peers, round, outbox);
-          case CART -> throw Unfinished.cart();
+                  ? new BuggyReplication(settings, state, view, round, outbox)
+                  : new PnReplication(settings, state, peers, view, round, outbox, random);
+          case VersionedCounter state ->
+              new VersionedReplication(settings.actor(), state, peers, round, outbox);
+          case CartState state ->
+              new CartReplication(settings.actor(), state, peers, round, outbox);
         };
     boolean isLogged = settings.recovered().kind() == RecoveredState.Kind.LOG;
     this.localOperations =
@@ -69,6 +74,7 @@ public final class NodeCore {
   public List<Effect> step(Event event, long nowNanos) {
     switch (event) {
       case Event.Operate operation -> localOperations.operate(operation, nowNanos);
+      case Event.Apply update -> replication.apply(update, nowNanos);
       case Event.ConfirmWrite(var id, var level, var timeoutNanos) ->
           quorums.start(new QuorumRequest(id, true, level, timeoutNanos), nowNanos);
       case Event.Read(var id, var level, var timeoutNanos) ->
@@ -120,7 +126,6 @@ public final class NodeCore {
       }
       case Event.RoundRequested _ -> startRound(nowNanos);
       case Event.Tick _ -> tick(nowNanos);
-      case Event.Apply _ -> throw Unfinished.cart();
     }
     quorums.finishStep(nowNanos);
     return outbox.drain();
@@ -181,7 +186,7 @@ public final class NodeCore {
 
   private ReceiveResult handle(Event.FrameReceived frame, long nowNanos) {
     var kind = frame.message().kind();
-    if (kind.type() != settings.rule().type()) {
+    if (!frame.message().isFor(settings.rule())) {
       return ReceiveResult.otherRule(kind, settings.rule());
     }
     quorums.onMessageFrom(frame.sender());
@@ -200,7 +205,10 @@ public final class NodeCore {
     if (peers.isForgotten(frame.sender())) {
       return ReceiveResult.ignored(Detail.of("sender.gone"));
     }
-    var refusal = peers.refusal(frame.sender());
+    var refusal =
+        settings.rule().type().supportsExternalNodes()
+            ? peers.refusal(frame.sender())
+            : Feature.EXTERNAL_NODES.reason();
     if (refusal != null) {
       return ReceiveResult.ignored(Detail.of("sender.refused", refusal));
     }

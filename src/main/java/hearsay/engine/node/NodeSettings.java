@@ -40,8 +40,13 @@ public record NodeSettings(
     require(syncIntervalNanos >= 1_000_000L, "the sync interval must be at least 1 ms");
     require(fanout >= 1, "the fanout is at least 1");
     require(maxSyncPeers >= 1, "a round must contact at least 1 peer");
-    require(recovered.state().rule() == rule, "the recovered state has the wrong counter type");
-    require(bug == InjectedBug.NONE || rule == Rule.PN, "injected bugs require the PN-counter");
+    require(recovered.state().rule().equals(rule), "the recovered state has the wrong rule");
+    require(
+        bug == InjectedBug.NONE || rule.type().supportsInjectedBugs(),
+        "injected bugs require the PN-counter");
+    require(
+        recovered.kind() == RecoveredState.Kind.NONE || rule.type().supportsLog(),
+        "only a counter keeps its replica ID across a restart");
   }
 
   public NodeSettings(

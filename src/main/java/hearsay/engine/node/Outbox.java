@@ -5,6 +5,7 @@ import static hearsay.base.contract.Contract.require;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageSplitter;
 import hearsay.engine.protocol.PeerAddress;
@@ -43,6 +44,14 @@ final class Outbox {
     publish(
         new NodeObservation.OperationsRefused(
             operation.increments(), operation.decrements(), reason));
+  }
+
+  void refuse(Operation operation, Detail reason) {
+    var tally = operation.tally();
+    actions.add(new Effect.Refuse(reason));
+    publish(
+        new NodeObservation.OperationsRefused(
+            tally.increments(), tally.decrements(), reason, operation));
   }
 
   void reportUnknown(Event.Operate operation, Detail reason) {

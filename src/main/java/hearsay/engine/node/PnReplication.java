@@ -1,6 +1,5 @@
 package hearsay.engine.node;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
@@ -46,6 +45,7 @@ final class PnReplication implements Replication {
 
   PnReplication(
       NodeSettings settings,
+      PnCounter state,
       PeerTable peers,
       PeerView view,
       AntiEntropyRound round,
@@ -59,7 +59,7 @@ final class PnReplication implements Replication {
     this.replyBudget = new ReplyBudget(settings.syncIntervalNanos(), random);
     this.unrepairable = new UnrepairableDiffs(settings.syncIntervalNanos());
     this.oneWayRepair = new OneWayRepair(outbox, settings.syncIntervalNanos());
-    this.state = (PnCounter) settings.recovered().state();
+    this.state = state;
     this.self = new Incarnation(settings, random, state.tally(settings.actor()));
   }
 
@@ -118,8 +118,8 @@ final class PnReplication implements Replication {
         }
         yield ReceiveResult.UNCHANGED;
       }
-      case Message.Pull _, Message.Push _ -> ReceiveResult.otherRule(message.kind(), Rule.PN);
-      case Message.CartPull _, Message.CartPush _ -> throw Unfinished.cart();
+      case Message.Pull _, Message.Push _, Message.Cart _ ->
+          ReceiveResult.otherRule(message.kind(), Rule.PN);
     };
   }
 

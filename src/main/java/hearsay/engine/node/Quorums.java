@@ -76,7 +76,7 @@ final class Quorums implements LocalReplica {
       return null;
     } else if (isWrite && level.isLinearizable()) {
       return Detail.of("quorum.read_only");
-    } else if (!(replication instanceof PnReplication)) {
+    } else if (!isSupported()) {
       return Detail.of("quorum.unsupported");
     } else if (!replicas.contains(settings.address())) {
       return Detail.of("quorum.no_replicas");
@@ -95,17 +95,8 @@ final class Quorums implements LocalReplica {
       int required = request.level().required(replicas.size());
       report(new QuorumStatus(request.id(), isWrite, Phase.REFUSED, 0, required, 1, null, refusal));
     } else if (request.level().isLocal()) {
-      var state = isWrite ? null : replication.state();
-      report(
-          new QuorumStatus(
-              request.id(),
-              isWrite,
-              Phase.CONFIRMED,
-              1,
-              1,
-              1,
-              state.asCounterUnfinished(),
-              Detail.NONE));
+      var state = isWrite ? null : replication.state().asCounter();
+      report(new QuorumStatus(request.id(), isWrite, Phase.CONFIRMED, 1, 1, 1, state, Detail.NONE));
     } else if (isWrite) {
       coordinator(nowNanos).startWrite(request, operations.ownEntries(), nowNanos);
     } else {
@@ -188,7 +179,7 @@ final class Quorums implements LocalReplica {
     }
     var sender = peer != null ? peer : new Peer(from, Provenance.CONFIGURED);
     var result = replication.receive(sender, message, nowNanos);
-    if (replication instanceof PnReplication) {
+    if (isSupported()) {
       dispatch(from, message, nowNanos);
     }
     var mismatch = ListMismatch.describe(from, message, settings.address(), replicas);
@@ -243,13 +234,17 @@ final class Quorums implements LocalReplica {
     }
   }
 
+  private boolean isSupported() {
+    return settings.rule().type().supportsQuorums() && !settings.bug().affectsReplication();
+  }
+
   private boolean isSelf(PeerAddress address) {
     return Loopback.isSameEndpoint(settings.address(), address);
   }
 
   @Override
   public PnCounter state() {
-    return (PnCounter) replication.state();
+    return replication.state().history();
   }
 
   @Override

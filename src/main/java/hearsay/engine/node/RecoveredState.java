@@ -1,10 +1,12 @@
 package hearsay.engine.node;
 
-import hearsay.base.contract.Unfinished;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.protocol.CartCodec;
 
 /// The initial state and persistence mode of a node.
 ///
@@ -38,7 +40,15 @@ public record RecoveredState(ReplicaState state, Kind kind, boolean isActorNew, 
     return switch (rule.type()) {
       case PN -> PnCounter.empty();
       case VERSIONED -> VersionedCounter.ZERO;
-      case CART -> throw Unfinished.cart();
+      case CART -> CartReplication.empty(rule);
+    };
+  }
+
+  /// Whether a node can start with a state that comes from a recording.
+  public static boolean isUsable(ReplicaState state) {
+    return switch (state) {
+      case CounterState _ -> true;
+      case CartState cart -> CartReplication.isValid(cart) && CartCodec.fits(cart);
     };
   }
 }

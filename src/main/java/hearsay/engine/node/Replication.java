@@ -1,14 +1,19 @@
 package hearsay.engine.node;
 
+import static hearsay.base.contract.Contract.require;
+
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.node.peer.Peer;
 import hearsay.engine.node.peer.ReceiveResult;
 import hearsay.engine.protocol.Message;
 
-/// The replica state and replication protocol of one counter type. Effects go to the [Outbox].
-sealed interface Replication permits PnReplication, VersionedReplication, BuggyReplication {
+/// The replica state and replication protocol of one data type. Effects go to the [Outbox]. A
+/// counter implements the methods for [Event.Operate], and a cart the one for [Event.Apply].
+sealed interface Replication
+    permits PnReplication, VersionedReplication, BuggyReplication, CartReplication {
   ReplicaState state();
 
   ActorId actor();
@@ -16,13 +21,22 @@ sealed interface Replication permits PnReplication, VersionedReplication, BuggyR
   /// Returns the result to log for these operations, without applying them; see [Effect.Persist].
   ///
   /// @throws hearsay.engine.crdt.CounterLimitException if the operations would exceed a limit
-  CounterState outcome(Event.Operate operation);
+  default CounterState outcome(Event.Operate operation) {
+    throw Feature.LOG.refused();
+  }
 
   /// Applies, broadcasts and acknowledges local operations.
   ///
   /// @throws hearsay.engine.crdt.CounterLimitException if they would exceed a limit; nothing
   ///   changes
-  void apply(Event.Operate operation, long nowNanos);
+  default void apply(Event.Operate operation, long nowNanos) {
+    require(false, "only a counter takes increments and decrements");
+  }
+
+  /// Applies, broadcasts and acknowledges one update, or refuses it.
+  default void apply(Event.Apply event, long nowNanos) {
+    require(false, "a counter takes its operations in batches");
+  }
 
   ReceiveResult receive(Peer from, Message message, long nowNanos);
 

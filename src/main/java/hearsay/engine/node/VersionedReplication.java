@@ -2,7 +2,6 @@ package hearsay.engine.node;
 
 import static hearsay.base.contract.Contract.require;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Rule;
@@ -23,9 +22,13 @@ final class VersionedReplication implements Replication {
   private VersionedCounter state;
 
   VersionedReplication(
-      NodeSettings settings, PeerTable peers, AntiEntropyRound round, Outbox outbox) {
-    this.actor = settings.actor();
-    this.state = (VersionedCounter) settings.recovered().state();
+      ActorId actor,
+      VersionedCounter state,
+      PeerTable peers,
+      AntiEntropyRound round,
+      Outbox outbox) {
+    this.actor = actor;
+    this.state = state;
     this.peers = peers;
     this.round = round;
     this.outbox = outbox;
@@ -77,9 +80,9 @@ final class VersionedReplication implements Replication {
           Message.State _,
           Message.Prune _,
           Message.Graft _,
-          Message.Quorum _ ->
+          Message.Quorum _,
+          Message.Cart _ ->
           ReceiveResult.otherRule(message.kind(), Rule.VERSIONED);
-      case Message.CartPull _, Message.CartPush _ -> throw Unfinished.cart();
     };
   }
 

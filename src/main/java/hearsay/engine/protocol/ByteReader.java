@@ -4,6 +4,7 @@ import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.ActorInterner;
 import hearsay.engine.protocol.MalformedFrameException.Rule;
 import java.math.BigInteger;
+import java.util.Arrays;
 
 /// A bounds-checked reader for the fields of one message body.
 final class ByteReader {
@@ -39,6 +40,11 @@ final class ByteReader {
 
   BigInteger i128() {
     return new BigInteger(bytes, advance(Wire.I128_BYTES), Wire.I128_BYTES);
+  }
+
+  byte[] bytes(int length) {
+    int at = advance(length);
+    return Arrays.copyOfRange(bytes, at, at + length);
   }
 
   /// Reads a LEB128 number between 0 and 2^63 - 1, which must use its shortest encoding.

@@ -2,7 +2,6 @@ package hearsay.engine.protocol;
 
 import static hearsay.base.contract.Contract.require;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
@@ -39,7 +38,7 @@ public final class Codec {
       case Message.Quorum quorum -> inBody(out, () -> quorum(out, quorum));
       case Message.Prune(var actors) -> inBody(out, () -> actors(out, actors));
       case Message.Graft(var actors) -> inBody(out, () -> actors(out, actors));
-      case Message.CartPull _, Message.CartPush _ -> throw Unfinished.cart();
+      case Message.Cart cart -> inBody(out, () -> CartCodec.write(out, cart.state()));
     }
     return out.toByteArray();
   }
@@ -120,7 +119,7 @@ public final class Codec {
     }
   }
 
-  private static void entries(ByteWriter out, PnCounter entries) {
+  static void entries(ByteWriter out, PnCounter entries) {
     out.varint(entries.size());
     for (int i = 0; i < entries.size(); i++) {
       actor(out, entries.actorAt(i));
@@ -134,7 +133,7 @@ public final class Codec {
     actors.forEach(actor -> actor(out, actor));
   }
 
-  private static void actor(ByteWriter out, ActorId actor) {
+  static void actor(ByteWriter out, ActorId actor) {
     var name = actor.name().getBytes(StandardCharsets.UTF_8);
     out.u8(name.length);
     out.bytes(name);

@@ -1,9 +1,11 @@
 package hearsay.engine.protocol;
 
+import hearsay.engine.crdt.Item;
 import hearsay.engine.protocol.MalformedFrameException.Rule;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The byte ranges of a frame's fields, for display. The frame must come from [Codec]; use
@@ -51,6 +53,7 @@ public final class FrameFieldMap {
       }
       case DIGEST, DIGEST_ACK -> summary();
       case REQUEST -> request();
+      case CART_PULL, CART_PUSH -> cart();
       case WRITE, WRITE_ACK, READ, READ_REPLY -> quorum(kind);
       case DELTA, STATE, READ_REPAIR -> {
         bodyLength();
@@ -84,6 +87,25 @@ public final class FrameFieldMap {
     if (kind != MessageKind.WRITE_ACK) {
       entries();
     }
+  }
+
+  private void cart() {
+    bodyLength();
+    int ruleAt = position();
+    add("rule", CartCodec.readRule(in).keyword(), ruleAt);
+    entries();
+    int lengthAt = position();
+    int length = in.count(1);
+    add("payload length", Integer.toString(length), lengthAt);
+    if (length > 0) {
+      text("payload", length);
+    }
+    int viewAt = position();
+    var items = CartCodec.readView(new MessageReader(in)).items();
+    add(
+        "view",
+        items.isEmpty() ? "-" : items.stream().map(Item::keyword).collect(Collectors.joining(" ")),
+        viewAt);
   }
 
   private void hash() {
@@ -142,11 +164,7 @@ public final class FrameFieldMap {
       throw new MalformedFrameException(Rule.BODY, "the " + name + " is empty");
     }
     int at = position();
-    var bytes = new byte[length];
-    for (int i = 0; i < length; i++) {
-      bytes[i] = (byte) in.u8();
-    }
-    add(name, new String(bytes, StandardCharsets.UTF_8), at);
+    add(name, new String(in.bytes(length), StandardCharsets.UTF_8), at);
   }
 
   /// Adds an unsigned field of 1, 4 or 8 bytes and returns its low 32 bits.

@@ -1,6 +1,5 @@
 package hearsay.engine.protocol;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.engine.protocol.MalformedFrameException.Rule;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -44,7 +43,7 @@ final class FrameHeader {
     bodyAt = kindAt + 1;
     isIntroduction = code == Wire.INTRODUCTION;
     if (isIntroduction) {
-      return endOfBody(bytes, offset, available);
+      return endOfBody(bytes, offset, available, Codec.MAX_BODY_BYTES);
     }
     var announced = MessageKind.ofCode(code);
     if (announced == null) {
@@ -66,8 +65,8 @@ final class FrameHeader {
           READ,
           READ_REPLY,
           READ_REPAIR ->
-          endOfBody(bytes, offset, available);
-      case CART_PULL, CART_PUSH -> throw Unfinished.cart();
+          endOfBody(bytes, offset, available, Codec.MAX_BODY_BYTES);
+      case CART_PULL, CART_PUSH -> endOfBody(bytes, offset, available, CartCodec.MAX_BODY_BYTES);
     };
   }
 
@@ -92,18 +91,18 @@ final class FrameHeader {
     return new Introduction(Objects.requireNonNull(sender), name);
   }
 
-  private int endOfBody(byte[] bytes, int offset, int available) {
+  private int endOfBody(byte[] bytes, int offset, int available, int maxBytes) {
     int lengthAt = bodyAt;
     bodyAt += Wire.BODY_LENGTH_BYTES;
     if (available < bodyAt) {
       return bodyAt;
     }
     int length = new ByteReader(bytes, offset + lengthAt, Wire.BODY_LENGTH_BYTES).u32();
-    if (Integer.compareUnsigned(length, Codec.MAX_BODY_BYTES) > 0) {
+    if (Integer.compareUnsigned(length, maxBytes) > 0) {
       throw new MalformedFrameException(
           Rule.BODY_LENGTH,
           "the declared body length of %s bytes exceeds the limit of %d"
-              .formatted(Integer.toUnsignedString(length), Codec.MAX_BODY_BYTES));
+              .formatted(Integer.toUnsignedString(length), maxBytes));
     }
     return bodyAt + length;
   }

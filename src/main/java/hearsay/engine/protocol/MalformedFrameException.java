@@ -13,7 +13,7 @@ public final class MalformedFrameException extends RuntimeException {
     ADDRESS,
     /// The message's first byte is one of [MessageKind]'s codes.
     MESSAGE_KIND,
-    /// A body takes at most [Codec#MAX_BODY_BYTES].
+    /// A body takes at most [Codec#MAX_BODY_BYTES], and a cart [CartCodec#MAX_BODY_BYTES].
     BODY_LENGTH,
     /// A message body ends exactly at the end of its last field.
     BODY,
@@ -31,6 +31,8 @@ public final class MalformedFrameException extends RuntimeException {
     PAGE_RANGE,
     /// The version in a digest is not negative.
     SUMMARY_RANGE,
+    /// A cart has a known rule, items and basis, a UTF-8 payload, and vectors without decrements.
+    CART,
     /// An [Introduction] may only be the first frame, and must contain a valid cluster name.
     INTRODUCTION,
     /// A frame must be complete before its connection closes or times out.

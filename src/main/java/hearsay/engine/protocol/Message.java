@@ -5,6 +5,7 @@ import static hearsay.base.contract.Contract.require;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.VersionedCounter;
 import java.util.List;
@@ -14,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 /// [CartPush], and the PN-counter uses the rest.
 public sealed interface Message {
   MessageKind kind();
+
+  /// Whether a node that follows `rule` handles this message.
+  default boolean isFor(Rule rule) {
+    return kind().type().equals(rule.type());
+  }
 
   /// Returns the number of counter entries or replica IDs that the message lists.
   default int size() {
@@ -25,8 +31,7 @@ public sealed interface Message {
       case Quorum quorum -> quorum.entries().size();
       case Prune(var actors) -> actors.size();
       case Graft(var actors) -> actors.size();
-      case CartPull(var state) -> state.history().size();
-      case CartPush(var state) -> state.history().size();
+      case Cart cart -> cart.state().history().size();
     };
   }
 
@@ -184,8 +189,18 @@ public sealed interface Message {
     }
   }
 
+  /// A message of a cart. All cart rules use the same kinds, so the state names its rule.
+  sealed interface Cart extends Message {
+    CartState state();
+
+    @Override
+    default boolean isFor(Rule rule) {
+      return state().rule().equals(rule);
+    }
+  }
+
   /// A message that carries the sender's whole cart and asks for a [CartPush] in reply.
-  record CartPull(CartState state) implements Message {
+  record CartPull(CartState state) implements Cart {
     @Override
     public MessageKind kind() {
       return MessageKind.CART_PULL;
@@ -193,7 +208,7 @@ public sealed interface Message {
   }
 
   /// A message that carries the sender's whole cart.
-  record CartPush(CartState state) implements Message {
+  record CartPush(CartState state) implements Cart {
     @Override
     public MessageKind kind() {
       return MessageKind.CART_PUSH;

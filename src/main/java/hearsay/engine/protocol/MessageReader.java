@@ -1,6 +1,5 @@
 package hearsay.engine.protocol;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.PnCounterBuilder;
@@ -38,7 +37,8 @@ record MessageReader(ByteReader in) {
       case READ_REPLY ->
           new Message.ReadReply(in.u64(), new StateHash(in.u64(), in.u64()), entries());
       case READ_REPAIR -> new Message.ReadRepair(entries());
-      case CART_PULL, CART_PUSH -> throw Unfinished.cart();
+      case CART_PULL -> new Message.CartPull(CartCodec.read(this));
+      case CART_PUSH -> new Message.CartPush(CartCodec.read(this));
     };
   }
 
@@ -71,7 +71,7 @@ record MessageReader(ByteReader in) {
     return new Message.Request(after, upTo, entries);
   }
 
-  private PnCounter entries() {
+  PnCounter entries() {
     int count = in.count(Wire.MIN_ENTRY_BYTES);
     var entries = new PnCounterBuilder(count);
     @Nullable ActorId last = null;
@@ -105,13 +105,13 @@ record MessageReader(ByteReader in) {
     return actor;
   }
 
-  private ActorId actor() {
+  ActorId actor() {
     int length = in.u8();
     check(length > 0, Rule.ACTOR_NAME, "a replica name is empty");
     return in.actor(length);
   }
 
-  private long total() {
+  long total() {
     long total = in.varint();
     check(total <= Tally.MAX, Rule.ENTRY_RANGE, "a total is above 2^62");
     return total;

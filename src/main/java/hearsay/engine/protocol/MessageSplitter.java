@@ -1,6 +1,5 @@
 package hearsay.engine.protocol;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import java.util.ArrayList;
@@ -22,7 +21,12 @@ public final class MessageSplitter {
 
   static List<Message> of(Message message, int pageSize) {
     return switch (message) {
-      case Message.Pull _, Message.Push _, Message.Digest _, Message.DigestAck _, Message.Write _ ->
+      case Message.Pull _,
+          Message.Push _,
+          Message.Digest _,
+          Message.DigestAck _,
+          Message.Write _,
+          Message.Cart _ ->
           List.of(message);
       case Message.Request request ->
           cut(message, request.entries().size(), pageSize, (from, to) -> part(request, from, to));
@@ -36,7 +40,6 @@ public final class MessageSplitter {
           cut(message, actors.size(), pageSize, (i, j) -> new Message.Prune(actors.subList(i, j)));
       case Message.Graft(var actors) ->
           cut(message, actors.size(), pageSize, (i, j) -> new Message.Graft(actors.subList(i, j)));
-      case Message.CartPull _, Message.CartPush _ -> throw Unfinished.cart();
     };
   }
 

@@ -1,7 +1,8 @@
 package hearsay.engine.protocol;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.Basis;
+import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.PnCounter;
 import java.util.List;
 
@@ -26,7 +27,7 @@ public final class MessageWeight {
       case Message.Quorum quorum -> of(quorum.entries());
       case Message.Prune(var actors) -> of(actors);
       case Message.Graft(var actors) -> of(actors);
-      case Message.CartPull _, Message.CartPush _ -> throw Unfinished.cart();
+      case Message.Cart cart -> of(cart.state());
     };
   }
 
@@ -39,8 +40,20 @@ public final class MessageWeight {
       case Message.Request _, Message.Delta _, Message.State _, Message.Graft _, Message.Quorum _ ->
           BYTES_PER_ENTRY * message.size();
       case Message.Prune _ -> received(message);
-      case Message.CartPull _, Message.CartPush _ -> throw Unfinished.cart();
+      case Message.Cart cart -> of(cart.state());
     };
+  }
+
+  private static int of(CartState cart) {
+    int view =
+        switch (cart.view().basis()) {
+          case Basis.None _, Basis.Timestamp _ -> 0;
+          case Basis.Siblings(var siblings) ->
+              siblings.stream().mapToInt(sibling -> BYTES_PER_ACTOR + of(sibling.vector())).sum();
+          case Basis.Dots(var dots, var seen) ->
+              dots.stream().mapToInt(dot -> of(dot.replica())).sum() + of(seen);
+        };
+    return of(cart.history()) + cart.payload().length() + view;
   }
 
   private static int of(PnCounter entries) {

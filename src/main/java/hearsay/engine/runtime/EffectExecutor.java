@@ -58,8 +58,7 @@ final class EffectExecutor {
     var observations = new ArrayList<NodeObservation>();
     for (var effect : effects) {
       switch (effect) {
-        case Effect.Persist(var actor, var result) ->
-            log.commit(actor, result, core.state().asCounterUnfinished());
+        case Effect.Persist(var actor, var result) -> log.commit(actor, result, core.state());
         case Effect.Publish(var observation) -> observations.add(observation);
         case Effect.Send _,
             Effect.Disconnect _,
@@ -143,7 +142,7 @@ final class EffectExecutor {
 
   void onIdle() {
     if (!core.isPersisting()) {
-      log.scheduleFlush(core.actor(), core.state().asCounterUnfinished());
+      log.scheduleFlush(core.actor(), core.state());
     }
   }
 
@@ -151,7 +150,7 @@ final class EffectExecutor {
   void logRemoteUpdates() {
     log.cancelTimer();
     if (!core.isPersisting()) {
-      log.flush(core.actor(), core.state().asCounterUnfinished());
+      log.flush(core.actor(), core.state());
     }
   }
 

@@ -3,6 +3,7 @@ package hearsay.engine.runtime;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.net.transport.Clock;
 import hearsay.engine.node.Event;
 import hearsay.engine.wal.Log;
@@ -51,7 +52,7 @@ final class LogWriter {
   }
 
   /// A pending write. `commit` is the result of local operations, or null if there are none.
-  private record Task(ActorId actor, @Nullable CounterState commit, CounterState state) {}
+  private record Task(ActorId actor, @Nullable CounterState commit, ReplicaState state) {}
 
   private final @Nullable Log log;
   private final Clock clock;
@@ -67,7 +68,7 @@ final class LogWriter {
 
   // The replica ID of the last submitted write; modified only by the node's event loop.
   private ActorId submittedActor;
-  private CounterState submittedState;
+  private ReplicaState submittedState;
   private Clock.@Nullable Timer flushTimer;
 
   /// Whether the last write failed, in which case updates from peers may be missing from the log.
@@ -83,7 +84,7 @@ final class LogWriter {
   LogWriter(
       @Nullable Log log,
       ActorId actor,
-      CounterState state,
+      ReplicaState state,
       Clock clock,
       long delayNanos,
       Owner owner,
@@ -99,18 +100,18 @@ final class LogWriter {
   }
 
   /// Writes the result of local operations, then calls [Owner#commitFinished].
-  void commit(ActorId actor, CounterState commit, CounterState state) {
+  void commit(ActorId actor, CounterState commit, ReplicaState state) {
     submit(new Task(actor, commit, state));
   }
 
   /// Writes any unlogged remote updates. Must not be called while a commit is pending.
-  void flush(ActorId actor, CounterState state) {
+  void flush(ActorId actor, ReplicaState state) {
     submit(new Task(actor, null, state));
   }
 
   /// Schedules a write of unlogged changes. If the replica ID has changed, the write is not
   /// delayed.
-  void scheduleFlush(ActorId actor, CounterState state) {
+  void scheduleFlush(ActorId actor, ReplicaState state) {
     if (log == null) {
       return;
     }
@@ -129,9 +130,9 @@ final class LogWriter {
   }
 
   /// Writes a final snapshot and closes the log, waiting at most [#CLOSE_TIMEOUT_NANOS].
-  void close(ActorId actor, CounterState state) {
+  void close(ActorId actor, ReplicaState state) {
     if (log != null) {
-      end(() -> log.close(actor, state));
+      end(() -> log.close(actor, state.asCounter()));
     }
   }
 

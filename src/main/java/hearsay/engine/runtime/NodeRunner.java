@@ -2,7 +2,6 @@ package hearsay.engine.runtime;
 
 import static hearsay.base.contract.Contract.require;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
@@ -79,7 +78,7 @@ public final class NodeRunner implements AutoCloseable {
         new LogWriter(
             log,
             settings.actor(),
-            recovered.state().asCounterUnfinished(),
+            recovered.state(),
             SystemClock.shared(),
             settings.bug() == InjectedBug.EARLY_ACK
                 ? LogWriter.EARLY_ACK_DELAY_NANOS
@@ -136,7 +135,10 @@ public final class NodeRunner implements AutoCloseable {
   /// Callbacks attached to the future are allowed to block, because the future either is already
   /// complete or completes on a new virtual thread.
   public CompletableFuture<Outcome> operate(long increments, long decrements) {
-    var answer = submit(increments, decrements);
+    return detached(submit(increments, decrements));
+  }
+
+  private static CompletableFuture<Outcome> detached(CompletableFuture<Outcome> answer) {
     return answer.isDone()
         ? answer
         : answer.whenCompleteAsync((_, _) -> {}, Thread::startVirtualThread);
@@ -144,21 +146,30 @@ public final class NodeRunner implements AutoCloseable {
 
   /// Submits one operation, at `timeMillis` on the node's clock. Otherwise like the other overload.
   public CompletableFuture<Outcome> operate(Operation operation, long timeMillis) {
+    require(settings.rule().type().accepts(operation), "the operation must suit the data type");
     return switch (operation) {
       case Operation.OnCounter _ ->
           operate(operation.tally().increments(), operation.tally().decrements());
-      case Operation.OnCart _ -> throw Unfinished.cart();
+      case Operation.OnCart _ ->
+          detached(
+              submit(
+                  new QueuedOperation(
+                      1, 0, new Event.Apply(operation, timeMillis), new CompletableFuture<>())));
     };
   }
 
   /// Like [#operate], but the future's callbacks run on the node's event loop and must not block.
   CompletableFuture<Outcome> submit(long increments, long decrements) {
     require(increments >= 0 && decrements >= 0, "operation counts must not be negative");
-    var answer = new CompletableFuture<Outcome>();
-    if (operations.put(new QueuedOperation(increments, decrements, answer))) {
+    require(settings.rule().type().isCounter(), "only a counter takes increments and decrements");
+    return submit(new QueuedOperation(increments, decrements, new CompletableFuture<>()));
+  }
+
+  private CompletableFuture<Outcome> submit(QueuedOperation operation) {
+    if (operations.put(operation)) {
       loop.run();
     }
-    return answer;
+    return operation.answer();
   }
 
   /// Sets the N replicas of quorum requests, including this node. If the set changes, requests that
@@ -207,6 +218,7 @@ public final class NodeRunner implements AutoCloseable {
   public void offer(Event event) {
     require(
         !(event instanceof Event.Operate
+            || event instanceof Event.Apply
             || event instanceof Event.ConfirmWrite
             || event instanceof Event.Read
             || event instanceof Event.Cancel
@@ -270,9 +282,7 @@ public final class NodeRunner implements AutoCloseable {
     stop(
         Detail.of("node.has_stopped", settings.actor().name()),
         transport::close,
-        () ->
-            log.close(
-                executor.published().actor(), executor.published().state().asCounterUnfinished()));
+        () -> log.close(executor.published().actor(), executor.published().state()));
   }
 
   /// Simulates a process crash: resets the sockets and starts no further log write. Operations that

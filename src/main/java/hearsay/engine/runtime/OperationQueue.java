@@ -1,13 +1,13 @@
 package hearsay.engine.runtime;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.NodeObservation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -93,9 +93,10 @@ final class OperationQueue {
     if (first == null) {
       return false;
     }
-    switch (rule) {
+    switch (rule.type()) {
       case PN -> start(batch(first));
       case VERSIONED -> startSeries(first);
+      case CART -> applyAlone(first);
     }
     return true;
   }
@@ -128,10 +129,25 @@ final class OperationQueue {
   }
 
   private void refuse(QueuedOperation operation, Outcome.Cause cause, Detail reason) {
+    var update = operation.update();
     executor.publish(
         new NodeObservation.OperationsRefused(
-            operation.increments(), operation.decrements(), reason));
+            operation.increments(),
+            operation.decrements(),
+            reason,
+            update == null ? null : update.operation()));
     operation.answer().complete(new Outcome.Refused(cause, reason));
+  }
+
+  /// Applies an update in one step. Without a log, there is nothing to wait for.
+  private void applyAlone(QueuedOperation operation) {
+    try {
+      var outcome = executor.step(Objects.requireNonNull(operation.update()), null);
+      operation.answer().complete(Objects.requireNonNull(outcome));
+    } catch (RuntimeException | Error broken) {
+      operation.answer().completeExceptionally(broken);
+      throw broken;
+    }
   }
 
   private void start(OperationBatch next) {
@@ -181,7 +197,7 @@ final class OperationQueue {
   }
 
   private Tally ownTally() {
-    return ((PnCounter) executor.state()).tally(executor.actor());
+    return executor.state().history().tally(executor.actor());
   }
 
   private void startSeries(QueuedOperation operation) {

@@ -17,7 +17,8 @@ public sealed interface Outcome {
 
   /// The machine-readable category of a refusal.
   enum Cause {
-    /// The counter would overflow, or a versioned counter would go below zero.
+    /// The counter would overflow, or a versioned counter would go below zero. A cart lacks the
+    /// item to remove, or its state would grow too large.
     COUNTER,
     /// The disk is full or read-only, or the log's files were removed.
     DISK,

@@ -1,6 +1,6 @@
 package hearsay.engine.server;
 
-import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.net.http.HttpSettings;
 import hearsay.engine.net.http.HttpStatusException;
@@ -96,7 +96,12 @@ final class OperationRoutes {
     if (request.hasBody()) {
       throw HttpStatusException.of(400, "a request body is not allowed; pass the amount as ?by=n");
     }
-    var max = node.settings().rule() == Rule.PN ? Tally.MAX_PER_REQUEST : MAX_VERSIONED;
+    var max =
+        switch (node.settings().rule().type()) {
+          case PN -> Tally.MAX_PER_REQUEST;
+          case VERSIONED -> MAX_VERSIONED;
+          case CART -> throw Feature.STANDALONE_NODES.refused();
+        };
     return QueryParameters.count(request, "by", max);
   }
 

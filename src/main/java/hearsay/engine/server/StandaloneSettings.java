@@ -2,6 +2,7 @@ package hearsay.engine.server;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.discovery.DnsName;
 import hearsay.engine.net.http.BearerToken;
@@ -49,6 +50,7 @@ public record StandaloneSettings(
     boolean isRepairing,
     InjectedBug bug) {
   public StandaloneSettings {
+    Feature.STANDALONE_NODES.require(rule);
     require(
         dataDirectory == null || name != null || knownPort(listenPort, advertisedPort) != 0,
         "a log requires a node name or a fixed port");

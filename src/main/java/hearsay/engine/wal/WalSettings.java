@@ -2,6 +2,7 @@ package hearsay.engine.wal;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Rule;
 import java.nio.file.Path;
 
@@ -21,6 +22,7 @@ public record WalSettings(Path directory, String node, Rule rule, int segmentByt
   public static final int MAX_SEGMENT_BYTES = 1 << 30;
 
   public WalSettings {
+    Feature.LOG.require(rule);
     require(
         segmentBytes >= MIN_SEGMENT_BYTES && segmentBytes <= MAX_SEGMENT_BYTES,
         "a segment takes 4,096 bytes to 1 GiB");

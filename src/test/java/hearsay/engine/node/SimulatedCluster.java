@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.peer.PeerStatus;
@@ -284,14 +285,14 @@ public final class SimulatedCluster {
     return member;
   }
 
-  private List<Effect> step(int node, Event event) {
+  List<Effect> step(int node, Event event) {
     var member = member(node);
     var before = member.core.state();
     var effects = member.core.step(event, nowNanos);
     if (isTracing) {
       trace.add("%d n%d %s %s".formatted(nowNanos, node, event, effects));
     }
-    checkInvariants(event, effects, before.asCounter(), member.core.state().asCounter());
+    checkInvariants(event, effects, before, member.core.state());
     for (var effect : effects) {
       switch (effect) {
         case Effect.Send(var to, var message) -> send(node, to.port() - 20_000, message);
@@ -373,7 +374,7 @@ public final class SimulatedCluster {
   }
 
   private void checkInvariants(
-      Event event, List<Effect> effects, CounterState before, CounterState after) {
+      Event event, List<Effect> effects, ReplicaState before, ReplicaState after) {
     StepInvariants.check(event, effects, before, after);
     if (isLogged) {
       ((PnCounter) after)

@@ -2,7 +2,7 @@ package hearsay.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.node.peer.Reception;
 import java.util.Comparator;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.List;
 final class StepInvariants {
   private StepInvariants() {}
 
-  static void check(Event event, List<Effect> effects, CounterState before, CounterState after) {
+  static void check(Event event, List<Effect> effects, ReplicaState before, ReplicaState after) {
     assertThat(effects)
         .as("effects are in order: persist, publish, send and reply")
         .isSortedAccordingTo(Comparator.comparingInt(StepInvariants::turn));

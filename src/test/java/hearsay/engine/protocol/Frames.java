@@ -49,7 +49,8 @@ public final class Frames {
               new StateHash(random.nextLong(), random.nextLong()),
               Histories.state(random, 2));
       case READ_REPAIR -> new Message.ReadRepair(Histories.state(random, 2));
-      case CART_PULL, CART_PUSH -> throw new AssertionError("not a counter");
+      case CART_PULL -> new Message.CartPull(CartSamples.any(random));
+      case CART_PUSH -> new Message.CartPush(CartSamples.any(random));
     };
   }
 

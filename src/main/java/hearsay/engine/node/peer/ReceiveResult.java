@@ -1,6 +1,5 @@
 package hearsay.engine.node.peer;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
@@ -22,9 +21,8 @@ public record ReceiveResult(Reception reception, Detail reason) {
   /// Whether this result shows that the node now has all of the sender's updates.
   boolean isCatchingUp(MessageKind kind) {
     return switch (kind) {
-      case DIGEST, DIGEST_ACK, REQUEST, STATE, PULL, PUSH -> reason.isEmpty();
+      case DIGEST, DIGEST_ACK, REQUEST, STATE, PULL, PUSH, CART_PULL, CART_PUSH -> reason.isEmpty();
       case DELTA, PRUNE, GRAFT, WRITE, WRITE_ACK, READ, READ_REPLY, READ_REPAIR -> false;
-      case CART_PULL, CART_PUSH -> throw Unfinished.cart();
     };
   }
 

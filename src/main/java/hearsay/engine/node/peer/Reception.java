@@ -9,6 +9,6 @@ public enum Reception {
   /// The received state differs from the local state but was rejected, for example because its
   /// version is not higher (versioned counter) or the replica ID limit is reached (PN-counter).
   REFUSED,
-  /// The message is for another counter type, or its sender is not allowed as a peer.
+  /// The message is for another rule, or its sender is not allowed as a peer.
   IGNORED
 }

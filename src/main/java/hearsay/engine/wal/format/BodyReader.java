@@ -2,7 +2,7 @@ package hearsay.engine.wal.format;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.ActorInterner;
-import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import java.nio.ByteBuffer;
@@ -59,7 +59,11 @@ final class BodyReader {
   }
 
   private boolean replayContent() {
-    return state.rule() == Rule.PN ? replayEntries() : replayVersioned();
+    return switch (state.rule().type()) {
+      case PN -> replayEntries();
+      case VERSIONED -> replayVersioned();
+      case CART -> throw Feature.LOG.refused();
+    };
   }
 
   private boolean replayEntries() {

@@ -1,6 +1,6 @@
 package hearsay.engine.wal.format;
 
-import hearsay.base.contract.Unfinished;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Rule;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -49,7 +49,7 @@ final class Layout {
     return switch (rule.type()) {
       case PN -> PN_SNAPSHOT;
       case VERSIONED -> VERSIONED_SNAPSHOT;
-      case CART -> throw Unfinished.cart();
+      case CART -> throw Feature.LOG.refused();
     };
   }
 
@@ -57,7 +57,7 @@ final class Layout {
     return switch (rule.type()) {
       case PN -> PN_CHANGE;
       case VERSIONED -> VERSIONED_CHANGE;
-      case CART -> throw Unfinished.cart();
+      case CART -> throw Feature.LOG.refused();
     };
   }
 }

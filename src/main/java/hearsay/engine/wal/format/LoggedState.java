@@ -2,9 +2,9 @@ package hearsay.engine.wal.format;
 
 import static hearsay.base.contract.Contract.require;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.PnCounterBuilder;
 import hearsay.engine.crdt.Rule;
@@ -44,7 +44,7 @@ public final class LoggedState {
     return switch (rule.type()) {
       case PN -> sorted();
       case VERSIONED -> versioned;
-      case CART -> throw Unfinished.cart();
+      case CART -> throw Feature.LOG.refused();
     };
   }
 

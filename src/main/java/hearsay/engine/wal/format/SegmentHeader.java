@@ -3,6 +3,7 @@ package hearsay.engine.wal.format;
 import static hearsay.base.contract.Contract.require;
 
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Rule;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +54,7 @@ public record SegmentHeader(String node, Rule rule, long number, int fileBytes) 
         .putInt(VERSION)
         .putLong(number)
         .putInt(fileBytes)
-        .put((byte) (rule == Rule.PN ? PN : VERSIONED))
+        .put(ruleCode())
         .put((byte) name.length)
         .put(name);
     out.putInt(Layout.HEADER_CHECKSUM_AT, checksum(out, out.capacity()));
@@ -121,6 +122,14 @@ public record SegmentHeader(String node, Rule rule, long number, int fileBytes) 
     }
     var header = new SegmentHeader(name, rule == PN ? Rule.PN : Rule.VERSIONED, number, fileBytes);
     return new Reading.Found(header, length, version, bytes.getLong(0) == Layout.SUPERSEDED_MAGIC);
+  }
+
+  private byte ruleCode() {
+    return switch (rule.type()) {
+      case PN -> PN;
+      case VERSIONED -> VERSIONED;
+      case CART -> throw Feature.LOG.refused();
+    };
   }
 
   private static int checksum(ByteBuffer bytes, int length) {

@@ -1,0 +1,57 @@
+package hearsay.engine.crdt;
+
+import hearsay.base.text.Detail;
+import java.util.Locale;
+import java.util.Optional;
+
+/// A feature that only some data types support. Settings enforce it, and menus and options show the
+/// same [#reason].
+public enum Feature {
+  QUORUMS,
+  LOG,
+  INJECTED_BUGS,
+  /// Engines other than the built-in one, such as Pekko.
+  OTHER_ENGINES,
+  STANDALONE_NODES,
+  DISCOVERY,
+  EXTERNAL_NODES,
+  SIMULATOR;
+
+  public boolean isSupportedBy(Rule rule) {
+    var type = rule.type();
+    return switch (this) {
+      case QUORUMS -> type.supportsQuorums();
+      case LOG -> type.supportsLog();
+      case INJECTED_BUGS -> type.supportsInjectedBugs();
+      case OTHER_ENGINES ->
+          switch (type) {
+            case PN -> true;
+            case VERSIONED, CART -> false;
+          };
+      case STANDALONE_NODES, DISCOVERY, EXTERNAL_NODES -> type.supportsExternalNodes();
+      case SIMULATOR -> type.isCounter();
+    };
+  }
+
+  /// Returns a clause that says what this feature needs.
+  public Detail reason() {
+    return Detail.of("feature." + name().toLowerCase(Locale.ROOT));
+  }
+
+  /// Returns the [#reason] if the rule does not support this feature.
+  public Optional<Detail> refusal(Rule rule) {
+    return isSupportedBy(rule) ? Optional.empty() : Optional.of(reason());
+  }
+
+  /// Throws [#refused] if the rule does not support this feature.
+  public void require(Rule rule) {
+    if (!isSupportedBy(rule)) {
+      throw refused();
+    }
+  }
+
+  /// Returns an exception whose message is the [#reason] in the current language.
+  public IllegalArgumentException refused() {
+    return new IllegalArgumentException(reason().text());
+  }
+}

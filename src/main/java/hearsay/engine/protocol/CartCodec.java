@@ -1,0 +1,171 @@
+package hearsay.engine.protocol;
+
+import hearsay.engine.crdt.Basis;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CartView;
+import hearsay.engine.crdt.Item;
+import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/// Encodes and decodes the body of a [Message.Cart]; see `docs/protocol.md`. The view travels
+/// beside the payload, so that a message can be decoded and shown without calling its rule.
+public final class CartCodec {
+  /// The maximum size of an encoded cart, which is never split into pages.
+  public static final int MAX_BODY_BYTES = 64 << 10;
+
+  /// The rules and the items, each at the index that is its wire code.
+  private static final List<Rule> RULES = List.of(Rule.LWW, Rule.SIBLINGS, Rule.OR_SET);
+
+  private static final List<Item> ITEMS = List.of(Item.MILK, Item.EGGS, Item.BREAD);
+
+  private static final int NONE = 0;
+  private static final int TIMESTAMP = 1;
+  private static final int SIBLINGS = 2;
+  private static final int DOTS = 3;
+
+  private static final int MIN_SIBLING_BYTES = 1 + 1;
+  private static final int MIN_DOT_BYTES = 1 + Wire.MIN_ACTOR_BYTES + 1;
+  private static final int USUAL_BYTES = 256;
+
+  private CartCodec() {}
+
+  /// Whether a message can carry this state.
+  public static boolean fits(CartState state) {
+    var out = new ByteWriter(USUAL_BYTES);
+    write(out, state);
+    return out.size() <= MAX_BODY_BYTES;
+  }
+
+  static void write(ByteWriter out, CartState state) {
+    var payload = state.payload().getBytes(StandardCharsets.UTF_8);
+    out.u8(RULES.indexOf(state.rule()));
+    Codec.entries(out, state.history());
+    out.varint(payload.length);
+    out.bytes(payload);
+    writeItems(out, state.items());
+    writeBasis(out, state.view().basis());
+  }
+
+  private static void writeBasis(ByteWriter out, Basis basis) {
+    switch (basis) {
+      case Basis.None _ -> out.u8(NONE);
+      case Basis.Timestamp(var timeMillis, var writer) -> {
+        out.u8(TIMESTAMP);
+        out.u64(timeMillis);
+        Codec.actor(out, writer);
+      }
+      case Basis.Siblings(var siblings) -> {
+        out.u8(SIBLINGS);
+        out.varint(siblings.size());
+        for (var sibling : siblings) {
+          writeItems(out, sibling.items());
+          Codec.entries(out, sibling.vector());
+        }
+      }
+      case Basis.Dots(var dots, var seen) -> {
+        out.u8(DOTS);
+        out.varint(dots.size());
+        for (var dot : dots) {
+          out.u8(ITEMS.indexOf(dot.item()));
+          Codec.actor(out, dot.replica());
+          out.varint(dot.number());
+        }
+        Codec.entries(out, seen);
+      }
+    }
+  }
+
+  private static void writeItems(ByteWriter out, Set<Item> items) {
+    out.u8(items.stream().mapToInt(CartCodec::bit).sum());
+  }
+
+  static CartState read(MessageReader reader) {
+    var in = reader.in();
+    return new CartState(readRule(in), readVector(reader), readPayload(in), readView(reader));
+  }
+
+  static Rule readRule(ByteReader in) {
+    return readCode(in, RULES, "a cart has an unknown rule");
+  }
+
+  private static String readPayload(ByteReader in) {
+    var bytes = in.bytes(in.count(1));
+    var payload = new String(bytes, StandardCharsets.UTF_8);
+    if (!Arrays.equals(payload.getBytes(StandardCharsets.UTF_8), bytes)) {
+      throw malformed("a cart's payload is not valid UTF-8");
+    }
+    return payload;
+  }
+
+  static CartView readView(MessageReader reader) {
+    return new CartView(readItems(reader.in()), readBasis(reader));
+  }
+
+  private static Basis readBasis(MessageReader reader) {
+    var in = reader.in();
+    return switch (in.u8()) {
+      case NONE -> new Basis.None();
+      case TIMESTAMP -> new Basis.Timestamp(in.u64(), reader.actor());
+      case SIBLINGS ->
+          new Basis.Siblings(
+              readList(
+                  in,
+                  MIN_SIBLING_BYTES,
+                  () -> new Basis.Sibling(readItems(in), readVector(reader))));
+      case DOTS ->
+          new Basis.Dots(readList(in, MIN_DOT_BYTES, () -> readDot(reader)), readVector(reader));
+      default -> throw malformed("a cart has an unknown basis");
+    };
+  }
+
+  private static Basis.Dot readDot(MessageReader reader) {
+    var item = readCode(reader.in(), ITEMS, "a dot has an unknown item");
+    return new Basis.Dot(item, reader.actor(), reader.total());
+  }
+
+  private static Set<Item> readItems(ByteReader in) {
+    int bits = in.u8();
+    if (bits >> ITEMS.size() != 0) {
+      throw malformed("a cart has an unknown item");
+    }
+    return Item.setOf(ITEMS.stream().filter(item -> (bits & bit(item)) != 0).toList());
+  }
+
+  private static PnCounter readVector(MessageReader reader) {
+    var vector = reader.entries();
+    if (!vector.value().equals(vector.version())) {
+      throw malformed("a version vector has decrements");
+    }
+    return vector;
+  }
+
+  private static <T> List<T> readList(ByteReader in, int minElementBytes, Supplier<T> element) {
+    var list = new ArrayList<T>();
+    for (int left = in.count(minElementBytes); left > 0; left--) {
+      list.add(element.get());
+    }
+    return list;
+  }
+
+  private static <T> T readCode(ByteReader in, List<T> known, String problem) {
+    int code = in.u8();
+    if (code >= known.size()) {
+      throw malformed(problem);
+    }
+    return known.get(code);
+  }
+
+  private static int bit(Item item) {
+    return 1 << ITEMS.indexOf(item);
+  }
+
+  private static MalformedFrameException malformed(String problem) {
+    return new MalformedFrameException(MalformedFrameException.Rule.CART, problem);
+  }
+}
