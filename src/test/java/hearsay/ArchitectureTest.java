@@ -163,6 +163,9 @@ class ArchitectureTest {
                 + " engine.runtime"
                 + " engine.wal"),
         Room.of(
+            "verify.rule",
+            "base.contract base.text engine.crdt engine.rule engine.runtime journal cluster"),
+        Room.of(
             "teach.lesson",
             "base.contract engine.crdt engine.protocol engine.fault base.text base.file"
                 + " base.concurrent journal cluster verify.simulation engine.node.quorum"),

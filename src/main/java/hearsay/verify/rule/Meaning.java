@@ -1,0 +1,73 @@
+package hearsay.verify.rule;
+
+import hearsay.engine.crdt.Item;
+import hearsay.engine.crdt.Operation;
+import java.math.BigInteger;
+import java.util.HashSet;
+import java.util.List;
+
+/// What users expect of a data type: which updates they can make, and what they should then see.
+public enum Meaning {
+  CART,
+  COUNTER,
+  /// A counter that refuses to go below zero.
+  UNSIGNED_COUNTER;
+
+  public boolean isCart() {
+    return switch (this) {
+      case CART -> true;
+      case COUNTER, UNSIGNED_COUNTER -> false;
+    };
+  }
+
+  /// Returns the operations that the search tries.
+  List<Operation> operations() {
+    return isCart()
+        ? List.of(
+            new Operation.Add(Item.MILK),
+            new Operation.Add(Item.EGGS),
+            new Operation.Remove(Item.MILK),
+            new Operation.Remove(Item.EGGS))
+        : List.of(Operation.of(1), Operation.of(-1), Operation.of(10), Operation.of(-10));
+  }
+
+  boolean accepts(Operation operation) {
+    return switch (operation) {
+      case Operation.OnCart _ -> isCart();
+      case Operation.OnCounter _ -> !isCart();
+    };
+  }
+
+  /// Whether a user who sees `shown` can ask for an accepted operation.
+  boolean allows(Value shown, Operation operation) {
+    return switch (shown) {
+      case Value.Items(var items) ->
+          !(operation instanceof Operation.Remove(var item)) || items.contains(item);
+      case Value.Total(var total) ->
+          this != UNSIGNED_COUNTER
+              || total.add(BigInteger.valueOf(amount(operation))).signum() >= 0;
+    };
+  }
+
+  /// Returns the sum of the updates, or the items with an add that no remove of them has seen.
+  Value expected(List<PastUpdate> updates) {
+    if (!isCart()) {
+      long sum = updates.stream().mapToLong(update -> amount(update.operation())).sum();
+      return new Value.Total(BigInteger.valueOf(sum));
+    }
+    var items = new HashSet<Item>();
+    for (var add : updates) {
+      if (add.operation() instanceof Operation.Add(var item)) {
+        var remove = new Operation.Remove(item);
+        if (updates.stream().noneMatch(it -> it.operation().equals(remove) && it.hasSeen(add))) {
+          items.add(item);
+        }
+      }
+    }
+    return new Value.Items(items);
+  }
+
+  private static long amount(Operation operation) {
+    return operation.tally().increments() - operation.tally().decrements();
+  }
+}

@@ -1,0 +1,140 @@
+package hearsay.verify.rule;
+
+import hearsay.base.text.Texts;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The check of each [Property] on the states that the nodes hold.
+record PropertyChecker<S>(Subject<S> subject, List<Property> properties) {
+  private static final Texts TEXTS = Texts.of(PropertyChecker.class);
+
+  /// A state with its origin: a node's own state, or the merge of two terms.
+  private sealed interface Term<S> {
+    S state();
+
+    String label();
+  }
+
+  private record Named<S>(String label, S state) implements Term<S> {}
+
+  private record Merged<S>(Term<S> own, Term<S> other, S state) implements Term<S> {
+    @Override
+    public String label() {
+      return "merge(" + own.label() + ", " + other.label() + ")";
+    }
+  }
+
+  /// Returns the first property that is broken in `after`, or by the step that led to it.
+  Optional<Violation> check(Situation<S> before, Step step, Situation<S> after) {
+    var terms = distinctStates(after);
+    for (var property : properties) {
+      var violation =
+          switch (property) {
+            case IDEMPOTENT -> idempotent(terms);
+            case COMMUTATIVE -> commutative(terms);
+            case ASSOCIATIVE -> associative(terms);
+            case GROWS -> grows(before, step, after);
+            case MEANING -> meaning(after);
+          };
+      if (violation.isPresent()) {
+        return violation;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private List<Term<S>> distinctStates(Situation<S> situation) {
+    var terms = new LinkedHashMap<S, Term<S>>();
+    for (int node = 1; node <= situation.size(); node++) {
+      var state = situation.state(node);
+      terms.putIfAbsent(state, new Named<>(Step.nodeName(node), state));
+    }
+    return List.copyOf(terms.values());
+  }
+
+  private Optional<Violation> idempotent(List<Term<S>> terms) {
+    for (var a : terms) {
+      var twice = merge(a, a);
+      if (differ(a, twice)) {
+        return broken(Property.IDEMPOTENT, List.of(), a, twice);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Violation> commutative(List<Term<S>> terms) {
+    for (var a : terms) {
+      for (var b : terms) {
+        if (differ(merge(a, b), merge(b, a))) {
+          return broken(Property.COMMUTATIVE, List.of(a, b), merge(a, b), merge(b, a));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Violation> associative(List<Term<S>> terms) {
+    for (var a : terms) {
+      for (var b : terms) {
+        var ab = merge(a, b);
+        for (var c : terms) {
+          var left = merge(ab, c);
+          var right = merge(a, merge(b, c));
+          if (differ(left, right)) {
+            return broken(Property.ASSOCIATIVE, List.of(a, b, c), left, right);
+          }
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Violation> grows(Situation<S> before, Step step, Situation<S> after) {
+    if (step instanceof Step.Merge) {
+      return Optional.empty();
+    }
+    var old = new Named<>("before", before.state(step.node()));
+    var updated = new Named<>("after", after.state(step.node()));
+    var merged = merge(old, updated);
+    return differ(updated, merged)
+        ? broken(Property.GROWS, List.of(old), updated, merged)
+        : Optional.empty();
+  }
+
+  private Optional<Violation> meaning(Situation<S> situation) {
+    for (int node = 1; node <= situation.size(); node++) {
+      var expected = situation.expected(node);
+      if (!situation.shown(node).equals(expected)) {
+        var rows =
+            List.of(
+                row(new Named<>(Step.nodeName(node), situation.state(node))),
+                new Violation.Row(TEXTS.get("state.expected"), expected.text()));
+        return Optional.of(new Violation(Property.MEANING, rows));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Term<S> merge(Term<S> own, Term<S> other) {
+    return new Merged<>(own, other, subject.rule().merge(own.state(), other.state()));
+  }
+
+  private boolean differ(Term<S> one, Term<S> other) {
+    return !one.state().equals(other.state());
+  }
+
+  private Optional<Violation> broken(
+      Property property, List<Term<S>> inputs, Term<S> one, Term<S> other) {
+    var rows = new ArrayList<Violation.Row>();
+    Stream.concat(inputs.stream().distinct(), Stream.of(one, other))
+        .forEach(term -> rows.add(row(term)));
+    return Optional.of(new Violation(property, rows));
+  }
+
+  private Violation.Row row(Term<S> term) {
+    return new Violation.Row(term.label(), subject.describer().apply(term.state()));
+  }
+}
