@@ -1,0 +1,86 @@
+package hearsay.cli.rule;
+
+import hearsay.base.file.AtomicFile;
+import hearsay.base.text.Texts;
+import hearsay.cli.option.OutputExtension;
+import hearsay.cli.support.Display;
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.file.SessionFile;
+import hearsay.verify.rule.LiveStory;
+import hearsay.verify.rule.Story;
+import hearsay.verify.rule.StoryException;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/// The options that print a result as JSON, record a story and show it in the window.
+final class OutputOptions {
+  /// The message delay of a recording: long enough to see in playback, and short enough to wait
+  /// for.
+  private static final long RECORDED_HOP_NANOS = 200_000_000L;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  @Option(names = "--json")
+  private boolean isJson;
+
+  @Option(names = "--open", descriptionKey = "story-open")
+  private boolean isOpened;
+
+  @Option(names = "--save", paramLabel = "FILE.hearsay", descriptionKey = "story-save")
+  private @Nullable Path save;
+
+  boolean isJson() {
+    return isJson;
+  }
+
+  /// Refuses what would fail later. It is a usage error, because exit code 1 means a broken rule.
+  void check() {
+    OutputExtension.check(spec, save, SessionFile.EXTENSION);
+    if (save != null) {
+      try {
+        AtomicFile.checkDestination(save);
+      } catch (IOException e) {
+        throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+      }
+    }
+    if (isOpened && !Display.isConfigured()) {
+      throw new ParameterException(spec.commandLine(), text("open.display"));
+    }
+  }
+
+  /// Records the story, then opens the window and blocks until it is closed. The recording has a
+  /// cluster of its own, so it is complete whatever the user does in the window.
+  void show(Rule rule, Story story) throws IOException, InterruptedException {
+    var command = spec.commandLine();
+    command.getOut().flush();
+    if (save != null) {
+      try {
+        SessionFile.write(save, LiveStory.record(rule, story, RECORDED_HOP_NANOS), _ -> {});
+      } catch (StoryException e) {
+        throw new IOException(e.getMessage(), e);
+      }
+      (isJson ? command.getErr() : command.getOut())
+          .println(text("save.done", save.toAbsolutePath().toString()));
+    }
+    if (isOpened) {
+      StoryWindow.open(rule, story, command.getOut(), command.getErr());
+    }
+  }
+
+  /// Tells a user who asked for a story that there is none.
+  void showNothing() {
+    if (isOpened || save != null) {
+      spec.commandLine().getErr().println(spec.qualifiedName() + ": " + text("open.nothing"));
+    }
+  }
+
+  private static String text(String key, Object... arguments) {
+    return Texts.of(OutputOptions.class).get(key, arguments);
+  }
+}
