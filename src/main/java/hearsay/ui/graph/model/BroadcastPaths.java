@@ -37,7 +37,7 @@ public record BroadcastPaths(String origin, Set<Link> eager, Map<String, String>
 
   public static BroadcastPaths of(ClusterSnapshot snapshot, String origin) {
     var node = snapshot.nodes().get(origin);
-    if (node == null || !node.isRunning() || snapshot.rule() != Rule.PN) {
+    if (node == null || !node.isRunning() || !hasTrees(snapshot)) {
       return NONE;
     }
     var peers = HashMap.<String, int[]>newHashMap(snapshot.nodes().size());
@@ -52,10 +52,8 @@ public record BroadcastPaths(String origin, Set<Link> eager, Map<String, String>
     }
     var isPassedOn = snapshot.environment().bug() != InjectedBug.SILENCE;
     // With this many actors, the tree may have started on only a few links.
-    var mayBeThin =
-        node.state() instanceof PnCounter known
-            && known.size() > NodeSettings.MAX_FLOODS
-            && !known.tally(node.actor()).equals(Tally.ZERO);
+    var known = node.state().history();
+var mayBeThin = known.size() > NodeSettings.MAX_FLOODS && !known.tally(node.actor()).equals(Tally.ZERO);
     var eager = HashSet.<Link>newHashSet(open.size());
     for (var link : open) {
       // With few peers, all links start eager. With many, the choice is unknown until the first
@@ -69,7 +67,11 @@ public record BroadcastPaths(String origin, Set<Link> eager, Map<String, String>
     return new BroadcastPaths(origin, Collections.unmodifiableSet(eager), parents(origin, eager));
   }
 
-  private static Map<String, String> parents(String origin, Set<Link> eager) {
+  private static boolean hasTrees(ClusterSnapshot snapshot) {
+return switch (snapshot.rule().type()) { case PN -> true; case VERSIONED, CART -> false; };
+}
+
+private static Map<String, String> parents(String origin, Set<Link> eager) {
     var next = new HashMap<String, TreeSet<String>>();
     eager.forEach(
         link ->

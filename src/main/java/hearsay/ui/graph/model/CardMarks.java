@@ -56,8 +56,8 @@ public record CardMarks(
     }
   }
 
-  /// A PN-counter shows all recent changes. A versioned counter shows the last pair overwritten.
+  /// A versioned counter shows the last pair overwritten. Other types show all recent changes.
   private static ReplicaState baseline(ReplicaState older, ReplicaState newer) {
-    return older instanceof PnCounter ? older : newer;
+    return older.rule().type().hasHistory() ? older : newer;
   }
 }

@@ -1,5 +1,8 @@
 package hearsay.ui.graph.model;
 
+import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.PnCounter;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.StateHash;
@@ -153,10 +156,14 @@ public final class CardModels {
   private static Optional<CardLine> stateNote(
       NodeSnapshot node, Replicas replicas, CardMarks marks) {
     var note = "";
-    if (marks.earlierStates().get(node.name()) instanceof VersionedCounter old
-        && !node.updatedBy().isEmpty()) {
-      note = STATE.get("replaced", NumberText.of(old.version()), NumberText.of(old.value()));
-    } else if (node.isRunning() && replicas.isUnusedAfterRestart(node)) {
+    var earlier = marks.earlierStates().get(node.name());
+if (earlier != null && !node.updatedBy().isEmpty()) {
+note = switch (earlier) {
+case VersionedCounter old -> STATE.get("replaced", NumberText.of(old.version()), NumberText.of(old.value()));
+case PnCounter _, CartState _ -> "";
+};
+}
+if (note.isEmpty() && node.isRunning() && replicas.isUnusedAfterRestart(node)) {
       note = STATE.get("restarted", replicas.label(node.actor()), node.name());
     }
     return note.isEmpty()
@@ -244,11 +251,13 @@ public final class CardModels {
       return false;
     }
     var own = snapshot.running().getFirst();
-    boolean isSumRight =
-        own.state().asCounterUnfinished().value().equals(snapshot.operations().value())
-            && snapshot.nodes().values().stream().allMatch(node -> node.lost().equals(Tally.ZERO));
+    boolean isSumRight = switch (own.state()) {
+case CounterState counter -> counter.value().equals(snapshot.operations().value())
+ && snapshot.nodes().values().stream().allMatch(node -> node.lost().equals(Tally.ZERO));
+case CartState _ -> false;
+};
     // The local sum does not include updates made by external nodes.
-    return (isSumRight || Verdict.of(snapshot) instanceof Verdict.Converged)
+    return (isSumRight || Verdict.of(snapshot).isConverged())
         && snapshot.nodes().values().stream()
             .filter(node -> node.isExternal() && node.hasKnownValue() && !snapshot.isGone(node))
             .allMatch(

@@ -1,5 +1,7 @@
 package hearsay.ui.graph.model;
 
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -15,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// A node's state as its card draws it.
+/// A PN-counter's entries as its card draws them.
 public record CardState(Form form, List<CardCell> cells) {
   static final CardState NONE = new CardState(Form.SUM, List.of());
 
@@ -34,13 +36,15 @@ public record CardState(Form form, List<CardCell> cells) {
       Unconfirmed unconfirmed,
       List<Slice> slices,
       CardMarks marks) {
-    // An external node may report a value without sending the entries that add up to it.
-    if (marks.isStateHidden()
-        || !(node.state() instanceof PnCounter state)
-        || !node.hasKnownValue()
-        || !node.shownHash().equals(state.hash())) {
-      return NONE;
-    }
+    return switch (node.state()) {
+case PnCounter state -> ofEntries(node, state, replicas, unconfirmed, slices, marks);
+case VersionedCounter _, CartState _ -> NONE;
+};
+}
+
+private static CardState ofEntries(NodeSnapshot node, PnCounter state, Replicas replicas, Unconfirmed unconfirmed, List<Slice> slices, CardMarks marks) {
+// An external node may report a value without sending the entries that add up to it.
+if (marks.isStateHidden() || !node.hasKnownValue() || !node.shownHash().equals(state.hash())) { return NONE; }
     if (replicas.style() == EntryStyle.DOT) {
       return node.isRunning() ? progress(slices) : NONE;
     }

@@ -128,12 +128,10 @@ public final class Replicas {
         && PnOperations.of(node.state()).tally(node.actor()).equals(Tally.ZERO);
   }
 
-  /// Returns the entries to draw for a node's state. In a row, every node has the same columns,
-  /// with empty entries for the replicas whose updates it does not have.
+  /// Returns the entries to draw for a state or version vector. In a row, all have the same columns, with empty entries for the replicas whose updates it does not have.
   public List<Entry> row(ReplicaState state) {
-    if (!(state instanceof PnCounter counter)) {
-      return List.of();
-    }
+    if (!state.rule().type().hasHistory()) { return List.of(); }
+var counter = state.history();
     return switch (style) {
       case ROW -> columns.stream().map(actor -> entry(actor, counter.tally(actor))).toList();
       case BAR -> entries(counter);
