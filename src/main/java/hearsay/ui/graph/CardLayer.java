@@ -103,7 +103,7 @@ final class CardLayer {
   boolean show(ShownMoment now, CardPlan plan, List<Group> groups, Highlights highlights) {
     var uiState =
         new CardModels.UiState(
-            model.operations().armed(),
+            model.operations().armedProperty().getValue(),
             model.operations().refusals(),
             model.selection().selectedNodeProperty().get(),
             model.appearance().levelProperty().get() != DetailLevel.LECTURE,

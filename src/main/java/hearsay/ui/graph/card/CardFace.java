@@ -5,7 +5,7 @@ import hearsay.ui.graph.model.CardModel;
 import javafx.scene.Node;
 
 /// The content of a [NodeCard] at one level of detail.
-sealed interface CardFace permits FullFace, SmallFace, DiscFace, CollapsedFace {
+sealed interface CardFace permits FullFace, SmallFace, CartFace, DiscFace, CollapsedFace {
   Node node();
 
   void show(CardModel model, CardMetrics metrics);

@@ -82,7 +82,11 @@ public final class CardMenu {
                       Control.EVERYTHING,
                       item(TEXTS.get("menu.round"), () -> nodes.runRound(node))));
         }
-        if (nodes.canRead()) {
+        if (snapshot.rule().type().hasClocks()) {
+          var clock = ClockMenu.of(snapshot.node(node).orElseThrow(), nodes);
+          menu.getItems().add(lockable(NodeCommands.CLOCK_CONTROL, clock));
+        }
+        if (nodes.canRead() && snapshot.rule().type().isCounter()) {
           var read = item(REQUESTS.get("read.node", node), () -> nodes.read(node));
           menu.getItems().add(lockable(Control.PLUS_MINUS, read));
         }

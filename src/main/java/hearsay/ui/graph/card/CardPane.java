@@ -170,7 +170,7 @@ public final class CardPane extends Pane {
   private boolean canBeDisc(CardModel shown, Box box) {
     var card = cards.get(shown.name());
     return PaintedDisc.canRepresent(shown, plan.metrics(shown.name()))
-        && (shown.armed() == 0 || operations.armed().size() > MAX_CARDS)
+        && (shown.armed() == null || operations.armed().size() > MAX_CARDS)
         && !isInReach(box)
         && !shown.name().equals(pinned)
         && (card == null || !card.isFocusWithin())

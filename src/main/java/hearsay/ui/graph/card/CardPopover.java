@@ -1,6 +1,7 @@
 package hearsay.ui.graph.card;
 
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardPlan;
@@ -70,7 +71,7 @@ public final class CardPopover extends Pane {
       close();
       return;
     }
-    var metrics = CardMetrics.full(em);
+    var metrics = shown.cart() == null ? CardMetrics.full(em) : CardMetrics.cart(em, CardFit.ROOMY);
     card.show(shown, metrics);
     var isLeft = disc.right() + 10 + metrics.width() > getWidth() - 8;
     var x = isLeft ? disc.x() - 10 - metrics.width() : disc.right() + 10;

@@ -70,7 +70,7 @@ final class DiscFace implements CardFace {
   public void show(CardModel model, CardMetrics metrics) {
     var valueSize = valueSize(model, metrics);
     name.setText(model.shortTitle(NAME_CHARACTERS));
-    value.setText(model.value());
+    value.setText(model.shortValue());
     Visibility.set(name, metrics.fit() == CardFit.ROOMY);
     value.setStyle(valueSize > 0 && valueSize < metrics.em() ? Styles.fontSize(valueSize) : "");
     Styles.toggle(disc, "blank", valueSize == 0 && !model.isDown() && !model.isGone());
@@ -116,7 +116,7 @@ final class DiscFace implements CardFace {
 
   /// Returns the font size at which the value fits on the disc, or 0 if it would be illegible.
   static double valueSize(CardModel model, CardMetrics metrics) {
-    var size = metrics.em() * Math.min(1, (double) MOST_DIGITS / model.value().length());
+    var size = metrics.em() * Math.min(1, (double) MOST_DIGITS / model.shortValue().length());
     return size >= CardMetrics.SMALLEST_VALUE ? size : 0;
   }
 

@@ -1,6 +1,7 @@
 package hearsay.ui.graph.card;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Operation;
 import hearsay.journal.snapshot.NodeSnapshot.Lifecycle;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
@@ -56,8 +57,8 @@ final class FullFace implements CardFace {
     menu = new CardMenuButton(node);
     entries = new StateRow(node);
     value = new ValueLabel(node);
-    minus = new OperationButton(operations, node, -1);
-    plus = new OperationButton(operations, node, 1);
+    minus = new OperationButton(operations, node, new Operation.Decrement(1));
+    plus = new OperationButton(operations, node, new Operation.Increment(1));
     name.setMinWidth(Region.USE_PREF_SIZE);
     name.setId("name-" + node);
     Tooltips.install(version, () -> TEXTS.get("version.tip"));

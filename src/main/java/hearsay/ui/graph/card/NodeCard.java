@@ -1,6 +1,7 @@
 package hearsay.ui.graph.card;
 
 import hearsay.base.text.Language;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
@@ -20,6 +21,7 @@ import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.selection.SelectionState;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
@@ -107,8 +109,13 @@ public final class NodeCard extends Region {
     }
     var current = face;
     var hadFocus = isFocusWithin();
-    if (!isSameLanguage || current == null || metrics == null || metrics.size() != size.size()) {
-      current = faceOf(size.size());
+    var isOtherType = shown != null && (shown.cart() == null) != (next.cart() == null);
+    if (!isSameLanguage
+        || isOtherType
+        || current == null
+        || metrics == null
+        || metrics.size() != size.size()) {
+      current = faceOf(size.size(), next.cart() != null);
       replaceFace(current);
     }
     if (!size.equals(metrics)) {
@@ -118,6 +125,7 @@ public final class NodeCard extends Region {
     needsCss |=
         shown == null
             || !shown.state().equals(next.state())
+            || !Objects.equals(shown.cart(), next.cart())
             || !shown.slices().equals(next.slices());
     shown = next;
     metrics = size;
@@ -141,13 +149,15 @@ public final class NodeCard extends Region {
         : super.queryAccessibleAttribute(attribute, parameters);
   }
 
-  private CardFace faceOf(CardSize size) {
+  private CardFace faceOf(CardSize size, boolean isCart) {
     if (name.equals(CollapsedNodes.NAME)) {
       return new CollapsedFace();
     }
     return switch (size) {
-      case FULL -> new FullFace(operations, nodes, name);
-      case SMALL -> new SmallFace(operations, nodes, name);
+      case FULL ->
+          isCart ? new CartFace(operations, nodes, name) : new FullFace(operations, nodes, name);
+      case SMALL ->
+          isCart ? new CartFace(operations, nodes, name) : new SmallFace(operations, nodes, name);
       case DOT -> new DiscFace(name, open);
     };
   }
@@ -174,30 +184,32 @@ public final class NodeCard extends Region {
     Styles.toggle(this, "paused", next.isPaused());
     setFocusTraversable((next.isExternal() || next.isPast()) && size.size() != CardSize.DOT);
     Styles.toggle(this, "selected", next.isSelected());
-    Styles.toggle(this, "armed", next.armed() != 0);
+    Styles.toggle(this, "armed", next.armed() != null);
     Styles.toggle(this, "lost", next.hasLost());
     Styles.toggle(this, "refused", next.lineKind() == CardModel.LineKind.REFUSAL);
     StateCell.colour(this, Replicas.colour(next.title()));
     var isDot = size.size() == CardSize.DOT;
     if (isDot) {
-      badge.setText(next.armed() == 0 ? "" : next.armed() > 0 ? "+1" : "−1");
-    } else if (next.armed() != 0 || next.hasLost()) {
-      badge.setText(next.armed() != 0 ? next.armedText() : next.lostText());
+      badge.setText(next.armed() == null ? "" : CartNames.operation(next.armed()));
+    } else if (next.armed() != null || next.hasLost()) {
+      badge.setText(next.armed() != null ? next.armedText() : next.lostText());
     } else {
       // Small cards stand so close that this badge would hit the request of the card above.
       badge.setText(size.size() == CardSize.FULL ? next.unconfirmedText() : "");
     }
     badge.setVisible(!badge.getText().isEmpty());
     showHighlight(next.highlight(), isDot);
-    showLine(next, isDot);
+    showLine(next, size.size());
   }
 
-  private void showLine(CardModel next, boolean isDot) {
+  private void showLine(CardModel next, CardSize size) {
+    var isDot = size == CardSize.DOT;
     var kind = next.lineKind();
     var hasLine =
         switch (kind) {
           case CHANGE -> false;
-          case EVENT, ROUND -> face instanceof FullFace && !next.isDown();
+          case EVENT, ROUND ->
+              size == CardSize.FULL && !(face instanceof CollapsedFace) && !next.isDown();
           case REFUSAL -> !isDot && !next.isDown();
           case WAITING, CONFIRMED, WARNING, EARLIER -> !isDot;
         };

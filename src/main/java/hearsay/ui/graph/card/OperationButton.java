@@ -1,9 +1,12 @@
 package hearsay.ui.graph.card;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Operation;
+import hearsay.journal.event.CartNames;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.command.OperationCommands;
+import java.util.function.Supplier;
 import javafx.animation.KeyFrame;
 import javafx.animation.KeyValue;
 import javafx.animation.Timeline;
@@ -21,43 +24,67 @@ import javafx.scene.shape.Arc;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// The + or − button of a card. A click applies the update immediately. A Ctrl-click, ⌘-click or
-/// long press queues the update instead.
+/// The + or − button of a counter or an item. A click applies the update immediately. A Ctrl-click,
+/// ⌘-click or long press queues the update instead.
 final class OperationButton extends Button {
   private static final Texts TEXTS = Texts.of(OperationButton.class);
+  private static final Texts CART = Texts.of(OperationButton.class, "cart");
 
   private final HoldRing ring = new HoldRing(this, this::armByHolding);
   private final OperationCommands operations;
   private final String node;
-  private final int amount;
+  private final Operation operation;
   private boolean isArming;
   private boolean wasHeld;
 
-  /// @param amount +1 or -1
-  OperationButton(OperationCommands operations, String node, int amount) {
+  private record Labels(String id, boolean isPlus, String name, Supplier<String> tip) {}
+
+  OperationButton(OperationCommands operations, String node, Operation operation) {
     this.operations = operations;
     this.node = node;
-    this.amount = amount;
+    this.operation = operation;
+    var labels = labels(operation, node);
     var sign = new Region();
-    sign.getStyleClass().addAll("sign", amount > 0 ? "plus-sign" : "minus-sign");
+    sign.getStyleClass().addAll("sign", labels.isPlus() ? "plus-sign" : "minus-sign");
     var picture = new StackPane(sign, ring);
     Visibility.detachWhileHidden(picture.getChildren());
     ring.centerXProperty().bind(picture.widthProperty().divide(2));
     ring.centerYProperty().bind(picture.heightProperty().divide(2));
     setGraphic(picture);
-    Tooltips.install(this, () -> amount > 0 ? TEXTS.get("plus.tip") : TEXTS.get("minus.tip"));
-    setId((amount > 0 ? "plus-" : "minus-") + node);
-    getStyleClass().setAll("operation", amount > 0 ? "plus" : "minus");
-    setAccessibleText(amount > 0 ? TEXTS.get("plus", node) : TEXTS.get("minus", node));
+    Tooltips.install(this, labels.tip());
+    setId(labels.id() + "-" + node);
+    getStyleClass().setAll("operation", labels.isPlus() ? "plus" : "minus");
+    setAccessibleText(labels.name());
     setOnAction(this::operate);
     addEventFilter(MouseEvent.MOUSE_PRESSED, this::pressed);
     addEventFilter(MouseEvent.MOUSE_RELEASED, this::released);
     addEventFilter(ContextMenuEvent.CONTEXT_MENU_REQUESTED, this::menuRequested);
     addEventFilter(KeyEvent.KEY_PRESSED, this::keyPressed);
-    if (amount > 0) {
+    if (operation instanceof Operation.Increment) {
       hoverProperty().addListener(any -> updatePreview());
       focusVisibleProperty().addListener(any -> updatePreview());
     }
+  }
+
+  private static Labels labels(Operation operation, String node) {
+    return switch (operation) {
+      case Operation.Increment _ ->
+          new Labels("plus", true, TEXTS.get("plus", node), () -> TEXTS.get("plus.tip"));
+      case Operation.Decrement _ ->
+          new Labels("minus", false, TEXTS.get("minus", node), () -> TEXTS.get("minus.tip"));
+      case Operation.Add(var item) ->
+          new Labels(
+              "add-" + item.keyword(),
+              true,
+              CART.get("add", CartNames.item(item), node),
+              () -> CART.get("add.tip", CartNames.item(item)));
+      case Operation.Remove(var item) ->
+          new Labels(
+              "remove-" + item.keyword(),
+              false,
+              CART.get("remove", CartNames.item(item), node),
+              () -> CART.get("remove.tip", CartNames.item(item)));
+    };
   }
 
   /// Describes the whole card to screen readers, because the arrow keys move the focus from button
@@ -97,7 +124,7 @@ final class OperationButton extends Button {
   private void released(MouseEvent event) {
     ring.empty();
     if (isArming && contains(event.getX(), event.getY())) {
-      operations.arm(node, amount);
+      operations.arm(node, operation);
     }
     isArming = false;
   }
@@ -111,12 +138,12 @@ final class OperationButton extends Button {
 
   private void armByHolding() {
     wasHeld = true;
-    operations.arm(node, amount);
+    operations.arm(node, operation);
   }
 
   private void operate(ActionEvent event) {
     if (!wasHeld) {
-      operations.operate(node, amount);
+      operations.operate(node, operation);
     }
     wasHeld = false;
     event.consume();

@@ -58,11 +58,11 @@ record PaintedDisc(
     return new PaintedDisc(
         card.name(),
         box,
-        card.value(),
+        card.shortValue(),
         DiscFace.valueSize(card, metrics),
         card.slices(),
         card.hasUnconfirmed(),
-        card.armed() != 0);
+        card.armed() != null);
   }
 
   void paint(Surface surface, Palette palette, boolean isAgreed) {

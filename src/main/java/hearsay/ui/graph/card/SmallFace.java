@@ -1,6 +1,7 @@
 package hearsay.ui.graph.card;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Operation;
 import hearsay.journal.snapshot.NodeSnapshot.Lifecycle;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
@@ -44,9 +45,9 @@ final class SmallFace implements CardFace {
     name.setMinWidth(Region.USE_PREF_SIZE);
     entries = new StateRow(node);
     value = new ValueLabel(node);
-    plus = new OperationButton(operations, node, 1);
+    plus = new OperationButton(operations, node, new Operation.Increment(1));
     // The − follows the +: directly before the value, it would look like a minus sign.
-    minus = new OperationButton(operations, node, -1);
+    minus = new OperationButton(operations, node, new Operation.Decrement(1));
     buttons.setAlignment(Pos.CENTER);
     buttons.getChildren().addAll(plus, minus);
     value.setMinWidth(Region.USE_PREF_SIZE);

@@ -24,6 +24,11 @@ public final class BadgePainter {
   /// The width of a bold digit. Text is not measured, so that layout needs no JavaFX toolkit.
   private static final double CHARACTER_WIDTH = 0.64;
 
+  /// The average width of a character in a line of words, and the height of the line.
+  private static final double LETTER_WIDTH = 0.54;
+
+  private static final double LINE_HEIGHT = 1.2;
+
   private static final int MAX_SINGLE_COLUMN = 3;
 
   private final Palette palette;
@@ -44,6 +49,17 @@ public final class BadgePainter {
     var em = em(content, hasNewState);
     if (content.isBar()) {
       return Box.around(center, BAR_WIDTH * em, em);
+    }
+    if (content.form() == MessageContent.Form.LINES) {
+      var letters =
+          content.cells().stream()
+              .mapToDouble(it -> FIGURE_SIZE * it.figure().length() + it.label().length())
+              .max()
+              .orElse(0);
+      return Box.around(
+          center,
+          em * (LETTER_WIDTH * letters + 4 * CELL_PADDING),
+          em * (LINE_HEIGHT * content.cells().size() + CELL_PADDING));
     }
     var text = 0.0;
     for (var cell : content.cells()) {
@@ -66,6 +82,10 @@ public final class BadgePainter {
     box(surface, frame, (CORNER + FRAME) * em, 1.2, outline);
     if (content.isBar()) {
       bar(surface, content, hasNewState, frame.grown(-1.6 * FRAME * em));
+      return;
+    }
+    if (content.form() == MessageContent.Form.LINES) {
+      lines(surface, content, hasNewState, frame, em);
       return;
     }
     var grid = frame.grown(-FRAME * em / 2);
@@ -95,6 +115,35 @@ public final class BadgePainter {
     var right = box.right() - CELL_PADDING * em;
     surface.text(cell.label(), left, y, Surface.Anchor.START, LABEL_SIZE * em, false, ink);
     surface.text(cell.figure(), right, y, Surface.Anchor.END, FIGURE_SIZE * em, true, ink);
+  }
+
+  private void lines(
+      Surface surface, MessageContent content, boolean hasNewState, Box frame, double em) {
+    if (hasNewState) {
+      box(surface, frame, (CORNER + FRAME) * em, 0, palette.ink());
+    }
+    var ink = hasNewState ? palette.onNode() : palette.muted();
+    var inner = frame.grown(-CELL_PADDING * em);
+    var y = inner.y() + 0.8 * em;
+    for (var line : content.cells()) {
+      if (line.label().isEmpty()) {
+        surface.text(
+            line.figure(),
+            inner.center().x(),
+            y,
+            Surface.Anchor.MIDDLE,
+            FIGURE_SIZE * em,
+            true,
+            ink);
+      } else if (line.figure().isEmpty()) {
+        surface.text(line.label(), inner.center().x(), y, Surface.Anchor.MIDDLE, em, false, ink);
+      } else {
+        surface.text(
+            line.figure(), inner.x(), y, Surface.Anchor.START, FIGURE_SIZE * em, true, ink);
+        surface.text(line.label(), inner.right(), y, Surface.Anchor.END, em, false, ink);
+      }
+      y += LINE_HEIGHT * em;
+    }
   }
 
   private void bar(Surface surface, MessageContent content, boolean hasNewState, Box box) {

@@ -10,15 +10,22 @@ import hearsay.ui.model.entry.Replicas;
 import java.math.BigInteger;
 import java.util.List;
 
-/// What a message's badge shows: PN-counter entries, a versioned counter's version and value, or
-/// the purpose of a quorum message.
-///
-/// @param isBar whether the cells are drawn as a stacked bar without text
-public record MessageContent(List<Cell> cells, boolean isBar) {
+/// What a message's badge shows: PN-counter entries, a versioned counter's version and value, a
+/// cart, or the purpose of a quorum message.
+public record MessageContent(List<Cell> cells, Form form) {
   /// The content of a message that is drawn as a dot.
-  public static final MessageContent NONE = new MessageContent(List.of(), false);
+  public static final MessageContent NONE = new MessageContent(List.of(), Form.GRID);
 
-  /// One entry, the versioned pair, or a word.
+  /// How the cells are drawn.
+  public enum Form {
+    GRID,
+    /// A stacked bar without text.
+    BAR,
+    /// Lines of text, each with its figure before its label.
+    LINES
+  }
+
+  /// One entry, the versioned pair, a word, or a line about a cart.
   ///
   /// @param colour the index of a node colour, [#NEUTRAL] or [#REPLY]
   /// @param updates the cell's weight in a stacked bar
@@ -42,10 +49,22 @@ public record MessageContent(List<Cell> cells, boolean isBar) {
     cells = List.copyOf(cells);
   }
 
-  /// @param maxCells the number of entries above which a stacked bar is drawn
+  public boolean isBar() {
+    return form == Form.BAR;
+  }
+
+  /// @param maxCells the number of entries above which a stacked bar is drawn. Unless a whole row
+  ///   fits, a cart shows only its items.
   static MessageContent of(Message message, Replicas replicas, int maxCells) {
     if (message instanceof Message.Quorum quorum) {
       return ofQuorum(quorum, replicas);
+    }
+    var isBrief = maxCells < Replicas.MAX_ROW_ENTRIES;
+    if (message instanceof Message.CartPush(var cart)) {
+      return CartBadge.of(cart.view(), replicas, isBrief);
+    }
+    if (message instanceof Message.CartPull(var cart)) {
+      return CartBadge.of(cart.view(), replicas, isBrief);
     }
     var pair = LostUpdates.carried(message);
     var cells =
@@ -54,7 +73,7 @@ public record MessageContent(List<Cell> cells, boolean isBar) {
             : List.of(
                 new Cell(
                     "v" + NumberText.of(pair.version()), number(pair.counter()), Cell.NEUTRAL, 1));
-    return new MessageContent(cells, cells.size() > maxCells);
+    return new MessageContent(cells, cells.size() > maxCells ? Form.BAR : Form.GRID);
   }
 
   /// Names a quorum request, or shows the answer in a reply. A write also shows its entry.
@@ -70,7 +89,7 @@ public record MessageContent(List<Cell> cells, boolean isBar) {
           case Message.ReadReply reply ->
               List.of(new Cell(BADGES.get("read_reply"), value(reply), Cell.REPLY, 1));
         };
-    return new MessageContent(cells, false);
+    return new MessageContent(cells, Form.GRID);
   }
 
   /// The sender's value, or an ellipsis if the reply holds only part of the sender's state.

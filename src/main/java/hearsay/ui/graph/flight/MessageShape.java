@@ -1,6 +1,5 @@
 package hearsay.ui.graph.flight;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
@@ -13,7 +12,7 @@ public enum MessageShape {
   STATE,
   /// A digest or pull request, drawn as a diamond.
   DIGEST,
-  /// A message without counter state, drawn as a tiny disc.
+  /// A message without state, drawn as a tiny disc.
   CONTROL,
   /// A quorum write, read or read repair.
   REQUEST,
@@ -36,13 +35,12 @@ public enum MessageShape {
 
   public static MessageShape of(MessageKind kind) {
     return switch (kind) {
-      case DELTA, PUSH -> DELTA;
+      case DELTA, PUSH, CART_PUSH -> DELTA;
       case STATE, REQUEST -> STATE;
-      case DIGEST, PULL -> DIGEST;
+      case DIGEST, PULL, CART_PULL -> DIGEST;
       case WRITE, READ, READ_REPAIR -> REQUEST;
       case WRITE_ACK, READ_REPLY -> REPLY;
       case DIGEST_ACK, PRUNE, GRAFT -> CONTROL;
-      case CART_PULL, CART_PUSH -> throw Unfinished.cart();
     };
   }
 }

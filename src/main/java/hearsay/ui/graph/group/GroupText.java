@@ -1,13 +1,13 @@
 package hearsay.ui.graph.group;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.model.CardModels;
 import hearsay.ui.graph.style.NumberText;
 import java.util.Collection;
 import java.util.Comparator;
@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 /// The label texts for the sides of a partition.
 public final class GroupText {
   private static final Texts TEXTS = Texts.of(GroupText.class);
+  private static final Texts CART = Texts.of(GroupText.class, "cart");
 
   /// The number of node names that fit in a partition side's label.
   private static final int MAX_NAMED = 2;
@@ -41,14 +42,21 @@ public final class GroupText {
     return title(group) + oneWay(snapshot.groups(), group);
   }
 
-  /// Describes a partition side's counter values and one-way links. After the partition has healed,
+  /// Describes a partition side's values and one-way links. After the partition has healed,
   /// describes the updates that the side contributed instead.
   static String describe(ClusterSnapshot snapshot, Group group) {
     var reunion = snapshot.partitionMerge();
-    if (reunion != null && snapshot.rule() == Rule.PN && snapshot.groups().size() == 1) {
+    if (reunion != null && addsUp(snapshot) && snapshot.groups().size() == 1) {
       return contribution(reunion.contributedBy(group));
     }
     return values(snapshot, group) + oneWay(snapshot.groups(), group);
+  }
+
+  private static boolean addsUp(ClusterSnapshot snapshot) {
+    return switch (snapshot.rule().type()) {
+      case PN -> true;
+      case VERSIONED, CART -> false;
+    };
   }
 
   /// Describes how many nodes on a partition side agree with that side's most up-to-date node.
@@ -63,16 +71,21 @@ public final class GroupText {
       return "";
     }
     var front = nodes.stream().max(Comparator.comparing(NodeSnapshot::shownVersion)).orElseThrow();
+    var value = CardModels.value(front, NumberText::of);
     var holding =
-        nodes.stream().filter(node -> node.shownValue().equals(front.shownValue())).count();
-    var value = NumberText.of(front.shownValue());
+        snapshot.rule().type().isCounter()
+            ? nodes.stream().filter(node -> node.shownValue().equals(front.shownValue())).count()
+            : nodes.stream()
+                .filter(node -> CardModels.value(node, NumberText::of).equals(value))
+                .count();
+    var texts = snapshot.rule().type().isCounter() ? TEXTS : CART;
     if (count == 1) {
-      return TEXTS.get("side.one", value);
+      return texts.get("side.one", value);
     }
     if (holding == count) {
-      return count == 2 ? TEXTS.get("side.both", value) : TEXTS.get("side.all", count, value);
+      return count == 2 ? texts.get("side.both", value) : texts.get("side.all", count, value);
     }
-    return TEXTS.get("side.some", count, holding, value);
+    return texts.get("side.some", count, holding, value);
   }
 
   private static String contribution(Map<String, Tally> operations) {

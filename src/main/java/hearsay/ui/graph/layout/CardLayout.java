@@ -1,5 +1,6 @@
 package hearsay.ui.graph.layout;
 
+import hearsay.engine.crdt.DataType;
 import hearsay.journal.event.NodeNames;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
@@ -51,10 +52,23 @@ public final class CardLayout {
   /// The minimum gap, in pixels, between a link and a card it passes. A cut symbol fits in the gap.
   private static final double LINK_CLEARANCE = 6;
 
-  /// The length, in pixels, of a link that has room for a message with one entry.
+  /// The length, in pixels, of a link that has room for a message with one entry, or with a cart.
   private static final double MESSAGE_ROOM = 80;
 
+  private static final double CART_MESSAGE_ROOM = 110;
+
   private CardLayout() {}
+
+  /// Lays out the cards of counters.
+  public static CardPlan plan(
+      double width,
+      double height,
+      Collection<String> nodes,
+      String topology,
+      Map<String, double[]> positions,
+      TextSize text) {
+    return plan(width, height, nodes, topology, positions, text, DataType.PN);
+  }
 
   /// Lays out the nodes in an area of `width` × `height` pixels.
   ///
@@ -65,14 +79,15 @@ public final class CardLayout {
       Collection<String> nodes,
       String topology,
       Map<String, double[]> positions,
-      TextSize text) {
+      TextSize text,
+      DataType type) {
     var names = NodeNames.sorted(nodes);
     var area = new Box(0, 0, Math.max(1, width), Math.max(1, height));
     var shape = topology.toLowerCase(Locale.ROOT);
-    var sizes = sizes(names.size(), area.width() * area.height(), text).toList();
+    var sizes = sizes(names.size(), area.width() * area.height(), text, type).toList();
     var isSmallMesh = names.size() <= FEW && (shape.equals("mesh") || shape.equals("random"));
     return sizes.stream()
-        .skip(isSmallMesh ? sizesHidingLinks(sizes, area, names) : 0)
+        .skip(isSmallMesh ? sizesHidingLinks(sizes, area, names, type) : 0)
         .map(metrics -> place(area, names, shape, positions, metrics))
         .flatMap(Optional::stream)
         .findFirst()
@@ -82,13 +97,15 @@ public final class CardLayout {
   /// The number of candidate card sizes to skip so that no link passes behind a full card and, if
   /// possible, each link has room for a message. The check ignores where the user has dragged
   /// cards, so dragging never resizes them.
-  private static int sizesHidingLinks(List<CardMetrics> sizes, Box area, List<String> names) {
+  private static int sizesHidingLinks(
+      List<CardMetrics> sizes, Box area, List<String> names, DataType type) {
+    var room = type.isCounter() ? MESSAGE_ROOM : CART_MESSAGE_ROOM;
     return sizes.stream()
         .filter(metrics -> metrics.size() == CardSize.FULL)
         .flatMap(metrics -> place(area, names, "mesh", Map.of(), metrics).stream())
         .filter(
             plan -> Clearance.haveLineOfSight(List.copyOf(plan.boxes().values()), LINK_CLEARANCE))
-        .max(Comparator.comparingDouble(plan -> Math.min(MESSAGE_ROOM, shortestLink(plan))))
+        .max(Comparator.comparingDouble(plan -> Math.min(room, shortestLink(plan))))
         .map(plan -> sizes.indexOf(plan.metrics()))
         .orElse(0);
   }
@@ -98,16 +115,26 @@ public final class CardLayout {
   }
 
   /// The sizes to try for `count` cards in an area of `pixels` square pixels, best first.
-  static Stream<CardMetrics> sizes(int count, double pixels, TextSize text) {
-    return candidates(text, count)
+  static Stream<CardMetrics> sizes(int count, double pixels, TextSize text, DataType type) {
+    var cards =
+        switch (type) {
+          case PN, VERSIONED -> counterCards(text, count);
+          case CART -> CartSizes.of(text, count);
+        };
+    return Stream.concat(cards, discs(text, count))
         .filter(metrics -> count * metrics.area() <= maxCoverage(metrics, text, count) * pixels);
   }
 
-  private static Stream<CardMetrics> candidates(TextSize text, int count) {
+  private static Stream<CardMetrics> discs(TextSize text, int count) {
     var name =
         count <= MAX_ALWAYS_NAMED
             ? Math.min(SMALLEST_NAME, text.smallestName())
             : text.smallestName();
+    return steps(3.7 * text.preferred(), SMALLEST_DISC, 0.95)
+        .mapToObj(diameter -> CardMetrics.dot(diameter, name));
+  }
+
+  private static Stream<CardMetrics> counterCards(TextSize text, int count) {
     var full = steps(text.largest(), text.smallest(), 0.96).mapToObj(CardMetrics::full);
     var tight = Stream.of(CardMetrics.tight(text.smallest()));
     // A full card shows its entries, which is worth a smaller font.
@@ -121,10 +148,7 @@ public final class CardLayout {
     var least =
         Stream.of(CardMetrics.small(smallestOfFew(text)))
             .filter(metrics -> count <= MAX_ALWAYS_NAMED && metrics.em() < text.smallest());
-    var discs =
-        steps(3.7 * text.preferred(), SMALLEST_DISC, 0.95)
-            .mapToObj(diameter -> CardMetrics.dot(diameter, name));
-    return Stream.of(full, tight, dense, small, least, discs).flatMap(sizes -> sizes);
+    return Stream.of(full, tight, dense, small, least).flatMap(sizes -> sizes);
   }
 
   /// The minimum font size in a small cluster. It is low so that cards with a + button still fit.
@@ -132,7 +156,7 @@ public final class CardLayout {
     return Math.max(MIN_LECTURE_EM, 0.75 * text.smallest());
   }
 
-  private static DoubleStream steps(double from, double to, double factor) {
+  static DoubleStream steps(double from, double to, double factor) {
     return DoubleStream.concat(
         DoubleStream.iterate(from, size -> size > to, size -> size * factor), DoubleStream.of(to));
   }

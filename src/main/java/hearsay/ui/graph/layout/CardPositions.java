@@ -1,5 +1,6 @@
 package hearsay.ui.graph.layout;
 
+import hearsay.engine.crdt.DataType;
 import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.draw.TextSize;
@@ -40,7 +41,8 @@ public final class CardPositions {
       String topology,
       NodePlacement placement,
       Map<String, double[]> positions,
-      TextSize text) {}
+      TextSize text,
+      DataType type) {}
 
   private record ZoomKey(CardPlan whole, double zoom, TextSize text) {}
 
@@ -67,7 +69,10 @@ public final class CardPositions {
     var wanted = new ZoomKey(whole, zoom, text);
     if (!wanted.equals(zoomKey)) {
       zoomKey = wanted;
-      metrics = zoom == 1 ? whole.metrics() : SemanticZoom.metrics(whole, zoom, graphBounds, text);
+      metrics =
+          zoom == 1
+              ? whole.metrics()
+              : SemanticZoom.metrics(whole, zoom, graphBounds, text, snapshot.rule().type());
     }
     return SemanticZoom.transform(isMotionReduced() ? whole : animated, metrics, zoom, graphBounds);
   }
@@ -97,7 +102,8 @@ public final class CardPositions {
             snapshot.topology(),
             placement,
             Map.copyOf(positions),
-            text);
+            text,
+            snapshot.rule().type());
     if (!wanted.equals(layoutKey)) {
       layoutKey = wanted;
       whole = layout.plan(area, snapshot, positions, text);

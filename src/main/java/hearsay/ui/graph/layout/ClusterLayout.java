@@ -124,7 +124,8 @@ public final class ClusterLayout {
   }
 
   private CardPlan placed(Collection<String> names, Map<String, double[]> dragged) {
-    return CardLayout.plan(width, height, names, snapshot.topology(), dragged, text);
+    return CardLayout.plan(
+        width, height, names, snapshot.topology(), dragged, text, snapshot.rule().type());
   }
 
   private CardPlan withCollapsedCard(CardPlan own, CollapsedNodes collapsed) {

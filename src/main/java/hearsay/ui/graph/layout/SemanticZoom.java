@@ -1,5 +1,6 @@
 package hearsay.ui.graph.layout;
 
+import hearsay.engine.crdt.DataType;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Clearance;
@@ -16,9 +17,10 @@ public final class SemanticZoom {
   private SemanticZoom() {}
 
   /// The largest card size that fits at a zoom factor.
-  static CardMetrics metrics(CardPlan whole, double zoom, Box graphBounds, TextSize text) {
+  static CardMetrics metrics(
+      CardPlan whole, double zoom, Box graphBounds, TextSize text, DataType type) {
     var centers = whole.boxes().values().stream().map(Box::center).toList();
-    return CardLayout.sizes(centers.size(), graphBounds.width() * graphBounds.height(), text)
+    return CardLayout.sizes(centers.size(), graphBounds.width() * graphBounds.height(), text, type)
         .filter(size -> CardMetrics.LARGEST.compare(size, whole.metrics()) < 0)
         .filter(size -> Clearance.areApart(boxes(centers, zoom, size), CardLayout.gap(size) / 2))
         .findFirst()

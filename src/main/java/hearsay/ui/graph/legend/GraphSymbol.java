@@ -1,9 +1,11 @@
 package hearsay.ui.graph.legend;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.Message;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -37,12 +39,17 @@ import javafx.scene.layout.Pane;
 /// A symbol used in the graph. Each has an explanation and a sample that the graph's painters draw.
 public enum GraphSymbol {
   STATE,
+  ITEM,
+  TIMESTAMP,
+  DOT,
+  VECTOR,
   CHANGED,
   RESTARTED,
   UNCONFIRMED,
   DISCS,
   DELTA,
   PAIR,
+  CART,
   REPAIR,
   BAR,
   OLD,
@@ -67,25 +74,30 @@ public enum GraphSymbol {
   /// The position of the sample dot along its link, in percent.
   private static final long DOT_AT = 62;
 
-  /// Whether the symbol can appear in a cluster with the given counter type.
+  /// Whether the symbol can appear in a cluster with the given rule's data type.
   public boolean isUsedUnder(Rule rule) {
-    return switch (this) {
-      case STATE,
-          CHANGED,
-          RESTARTED,
-          UNCONFIRMED,
-          DELTA,
-          REPAIR,
-          BAR,
-          CONTROL,
-          REQUEST,
-          REPLY,
-          TREE ->
-          rule == Rule.PN;
-      case PAIR -> rule != Rule.PN;
-      case DISCS, OLD, UNCHANGED, NEWS, QUESTION, LOST, CUT, ONE_WAY, DOWN, LOSSY, ENCRYPTED ->
-          true;
-    };
+    var own =
+        switch (rule.type()) {
+          case PN ->
+              Set.of(
+                  STATE,
+                  CHANGED,
+                  RESTARTED,
+                  UNCONFIRMED,
+                  DISCS,
+                  DELTA,
+                  REPAIR,
+                  BAR,
+                  CONTROL,
+                  REQUEST,
+                  REPLY,
+                  TREE);
+          case VERSIONED -> Set.of(DISCS, PAIR);
+          case CART -> Set.of(ITEM, TIMESTAMP, DOT, VECTOR, RESTARTED, CART);
+        };
+    return own.contains(this)
+        || Set.of(OLD, UNCHANGED, NEWS, QUESTION, LOST, CUT, ONE_WAY, DOWN, LOSSY, ENCRYPTED)
+            .contains(this);
   }
 
   public String meaning() {
@@ -108,7 +120,8 @@ public enum GraphSymbol {
 
   private void paint(Surface surface, Palette palette, double width, double height, double em) {
     var segment = new Segment(new Point(1, height / 2), new Point(width - 1, height / 2));
-    if (!Set.of(STATE, CHANGED, RESTARTED, UNCONFIRMED, DISCS).contains(this)) {
+    if (!Set.of(STATE, ITEM, TIMESTAMP, DOT, VECTOR, CHANGED, RESTARTED, UNCONFIRMED, DISCS)
+        .contains(this)) {
       new LinkPainter(palette, em)
           .paint(surface, new LinkFrame(List.of(line(segment)), Set.of(), List.of(), Set.of()));
     }
@@ -116,14 +129,21 @@ public enum GraphSymbol {
     var badges = new BadgePainter(palette, 0.9 * em);
     var middle = segment.at(0.5);
     switch (this) {
-      case STATE, CHANGED, RESTARTED, UNCONFIRMED -> paintEntry(surface, palette, middle, em);
+      case STATE, VECTOR, CHANGED, RESTARTED, UNCONFIRMED ->
+          paintEntry(surface, palette, middle, em);
+      case ITEM -> {
+        surface.box(middle.x(), middle.y(), 2.3 * em, 0.8 * em, 0.4 * em, 2, palette.ink());
+        paintWord(surface, CartNames.item(Item.MILK), middle, em, palette.ink());
+      }
+      case TIMESTAMP -> paintWord(surface, CartNames.time(9_250), middle, em, palette.ink());
+      case DOT -> paintWord(surface, "n1·2", middle, em, palette.node(0));
       case DISCS -> {
         surface.ring(middle.x() - 1.5 * em, middle.y(), 0.55 * em, 1.5, palette.link());
         surface.wedge(middle.x(), middle.y(), 0.55 * em, 0, 0.5, palette.node(0));
         surface.ring(middle.x(), middle.y(), 0.55 * em, 1.5, palette.link());
         surface.disc(middle.x() + 1.5 * em, middle.y(), 0.6 * em, palette.good());
       }
-      case DELTA, PAIR, REPAIR, BAR, OLD, REQUEST, REPLY -> {
+      case DELTA, PAIR, CART, REPAIR, BAR, OLD, REQUEST, REPLY -> {
         var bounds = badges.bounds(content(), this != OLD, middle);
         badges.paint(surface, content(), this != OLD, bounds);
         badges.paintArrowhead(surface, this != OLD, bounds, segment);
@@ -135,6 +155,10 @@ public enum GraphSymbol {
       case LOST -> LossSign.paint(surface, palette, middle, dots.radius(), 0);
       case CUT, ONE_WAY, DOWN, LOSSY, TREE, ENCRYPTED -> {}
     }
+  }
+
+  private static void paintWord(Surface surface, String word, Point at, double em, int argb) {
+    surface.text(word, at.x(), at.y() + 0.36 * em, Surface.Anchor.MIDDLE, em, true, argb);
   }
 
   private void paintEntry(Surface surface, Palette palette, Point at, double em) {
@@ -175,13 +199,18 @@ public enum GraphSymbol {
           this == REPLY ? new Message.WriteAck(0) : new Message.Read(0, PnCounter.empty()),
           Replicas.of(ClusterSnapshot.EMPTY));
     }
+    if (this == CART) {
+      var milk = new Cell("", CartNames.item(Item.MILK), Cell.NEUTRAL, 1);
+      return new MessageContent(List.of(milk), MessageContent.Form.LINES);
+    }
     var cells =
         this == PAIR
             ? List.of(new Cell("v4", "2", Cell.NEUTRAL, 1))
             : List.of(
                 new Cell("n1", "3", 0, 3), new Cell("n2", "1", 1, 1), new Cell("n3", "2", 2, 2));
     return new MessageContent(
-        this == BAR ? cells : cells.subList(0, this == REPAIR ? 2 : 1), this == BAR);
+        this == BAR ? cells : cells.subList(0, this == REPAIR ? 2 : 1),
+        this == BAR ? MessageContent.Form.BAR : MessageContent.Form.GRID);
   }
 
   private FlightTable dot(Segment segment, MessageShape kind) {

@@ -1,8 +1,14 @@
 package hearsay.ui.graph.legend;
 
+import static hearsay.engine.crdt.Item.MILK;
+
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.Basis;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.DataType;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.legend.SeenSymbols.Symbol;
 import hearsay.ui.graph.style.Styles;
@@ -23,10 +29,16 @@ import org.jspecify.annotations.Nullable;
 public final class Legend extends Pane {
   private static final Texts TEXTS = Texts.of(Legend.class, "symbols");
 
-  /// One item. `name` selects both its text and the style class of its sample.
+  /// One item.
   ///
+  /// @param name selects the text
+  /// @param style selects the style class of the sample
   /// @param sample the text in the sample; empty for a plain shape
-  private record Item(String name, String sample) {}
+  private record Item(String name, String style, String sample) {
+    Item(String name, String sample) {
+      this(name, name, sample);
+    }
+  }
 
   private List<Item> shown = List.of();
   private Locale language = Language.current();
@@ -50,15 +62,21 @@ public final class Legend extends Pane {
 
   /// Lists the `seen` symbols as they look in this cluster.
   ///
-  /// @param isSetupHidden whether to list only the symbols that all counter types share
+  /// @param isSetupHidden whether to list only the symbols that all data types share
   public void show(
       Set<Symbol> seen, ClusterSnapshot cluster, boolean isSetupHidden, boolean hasServer) {
-    var rule = isSetupHidden || cluster.isTraced() ? null : cluster.rule();
+    var type = isSetupHidden || cluster.isTraced() ? null : cluster.rule().type();
     var hasBadges = !isSetupHidden && Replicas.of(cluster).style() != EntryStyle.DOT;
     var items =
         Stream.of(Symbol.values())
             .filter(symbol -> symbol == Symbol.DISCOVERY ? hasServer : seen.contains(symbol))
-            .flatMap(symbol -> Stream.ofNullable(item(symbol, rule, hasBadges)))
+            .flatMap(
+                symbol ->
+                    Stream.concat(
+                        Stream.ofNullable(item(symbol, type, hasBadges)),
+                        symbol == Symbol.VERSION && type != null
+                            ? basisItems(cluster)
+                            : Stream.empty()))
             .toList();
     if (!items.equals(shown) || !language.equals(Language.current())) {
       shown = items;
@@ -67,25 +85,52 @@ public final class Legend extends Pane {
     }
   }
 
-  /// Returns null if the symbol is not drawn. `rule` is null if the counter type is not known.
-  private static @Nullable Item item(Symbol symbol, @Nullable Rule rule, boolean hasBadges) {
-    var isPn = rule == Rule.PN;
+  /// Returns null if the symbol is not drawn. `type` is null if the data type is not known.
+  private static @Nullable Item item(Symbol symbol, @Nullable DataType type, boolean hasBadges) {
     return switch (symbol) {
-      case VERSION -> rule == null ? null : new Item(isPn ? "count" : "version", "v3");
-      case MESSAGE -> {
-        if (hasBadges) {
-          yield isPn ? new Item("entry", "n1 3") : new Item("pair", "v3 1");
-        }
-        yield new Item("message", "");
-      }
+      case VERSION -> type == null ? null : new Item(type.hasHistory() ? "count" : "version", "v3");
+      case MESSAGE -> type != null && hasBadges ? badge(type) : new Item("message", "");
       case LOST -> new Item("lost", "");
-      case REPLY -> isPn ? new Item("reply", "✓") : null;
-      case DIGEST -> rule == null ? null : new Item(isPn ? "digest" : "pull", "");
+      case REPLY -> type != null && type.supportsQuorums() ? new Item("reply", "✓") : null;
+      case DIGEST -> type == null ? null : new Item(hasDigests(type) ? "digest" : "pull", "");
       case REDUNDANT -> new Item("old", "");
-      case UNCHANGED -> hasBadges || rule == null ? new Item("unchanged", "=") : null;
-      case STATE -> isPn && !hasBadges ? new Item("state", "") : null;
+      case UNCHANGED -> hasBadges || type == null ? new Item("unchanged", "=") : null;
+      case STATE -> type != null && hasDigests(type) && !hasBadges ? new Item("state", "") : null;
       case DISCOVERY -> new Item("discovery", "");
     };
+  }
+
+  private static Item badge(DataType type) {
+    return switch (type) {
+      case PN -> new Item("entry", "n1 3");
+      case VERSIONED -> new Item("pair", "v3 1");
+      case CART -> new Item("cart", "pair", CartNames.item(MILK));
+    };
+  }
+
+  private static boolean hasDigests(DataType type) {
+    return switch (type) {
+      case PN -> true;
+      case VERSIONED, CART -> false;
+    };
+  }
+
+  /// Explains the marks on the cards of carts. A timestamp is spelt out, and needs no item.
+  private static Stream<Item> basisItems(ClusterSnapshot cluster) {
+    var vector = new Item("vector", "entry", "n1:2");
+    return cluster.nodes().values().stream()
+        .limit(1)
+        .flatMap(
+            node ->
+                switch (node.state()) {
+                  case CounterState _ -> Stream.<Item>empty();
+                  case CartState cart ->
+                      switch (cart.view().basis()) {
+                        case Basis.None _, Basis.Timestamp _ -> Stream.<Item>empty();
+                        case Basis.Siblings _ -> Stream.of(vector);
+                        case Basis.Dots _ -> Stream.of(new Item("dot", "n1·1"), vector);
+                      };
+                });
   }
 
   private static Label label(Item item) {
@@ -93,7 +138,7 @@ public final class Legend extends Pane {
         item.sample().isEmpty()
             ? Styles.styled(new Region(), "legend-sign")
             : Styles.styled(new Label(item.sample()), "legend-sample");
-    sign.getStyleClass().add("legend-" + item.name());
+    sign.getStyleClass().add("legend-" + item.style());
     sign.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
     var label = new Label(TEXTS.get("legend." + item.name()), new StackPane(sign));
     return Styles.styled(label, "legend-word");

@@ -3,8 +3,6 @@ package hearsay.ui.graph.model;
 import static java.util.Objects.requireNonNull;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.PnCounter;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
@@ -53,7 +51,8 @@ public record BroadcastPaths(String origin, Set<Link> eager, Map<String, String>
     var isPassedOn = snapshot.environment().bug() != InjectedBug.SILENCE;
     // With this many actors, the tree may have started on only a few links.
     var known = node.state().history();
-var mayBeThin = known.size() > NodeSettings.MAX_FLOODS && !known.tally(node.actor()).equals(Tally.ZERO);
+    var mayBeThin =
+        known.size() > NodeSettings.MAX_FLOODS && !known.tally(node.actor()).equals(Tally.ZERO);
     var eager = HashSet.<Link>newHashSet(open.size());
     for (var link : open) {
       // With few peers, all links start eager. With many, the choice is unknown until the first
@@ -68,10 +67,13 @@ var mayBeThin = known.size() > NodeSettings.MAX_FLOODS && !known.tally(node.acto
   }
 
   private static boolean hasTrees(ClusterSnapshot snapshot) {
-return switch (snapshot.rule().type()) { case PN -> true; case VERSIONED, CART -> false; };
-}
+    return switch (snapshot.rule().type()) {
+      case PN -> true;
+      case VERSIONED, CART -> false;
+    };
+  }
 
-private static Map<String, String> parents(String origin, Set<Link> eager) {
+  private static Map<String, String> parents(String origin, Set<Link> eager) {
     var next = new HashMap<String, TreeSet<String>>();
     eager.forEach(
         link ->

@@ -1,6 +1,5 @@
 package hearsay.ui.graph.model;
 
-import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;

@@ -41,6 +41,14 @@ public record CardMetrics(CardSize size, double em, CardFit fit, double width, d
     return new CardMetrics(CardSize.SMALL, em, CardFit.ROOMY, 8.9 * em, 4.05 * em);
   }
 
+  public static CardMetrics cart(double em, CardFit fit) {
+    return new CardMetrics(CardSize.FULL, em, fit, 17.25 * em, 9.3 * em);
+  }
+
+  public static CardMetrics smallCart(double em) {
+    return new CardMetrics(CardSize.SMALL, em, CardFit.ROOMY, 13.2 * em, 5.8 * em);
+  }
+
   /// Returns the dimensions of a card that has a single line of text.
   public static CardMetrics singleLine(double em) {
     return new CardMetrics(CardSize.SMALL, em, CardFit.TIGHT, 11 * em, 2.1 * em);

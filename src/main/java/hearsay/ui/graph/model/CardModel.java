@@ -1,7 +1,9 @@
 package hearsay.ui.graph.model;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Tally;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -9,20 +11,23 @@ import hearsay.ui.graph.style.AddressText;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The immutable content of a node card.
 ///
 /// @param title the display name
 /// @param titles the titles of all cards, used to abbreviate this one unambiguously
+/// @param value the number, or the items of a cart
 /// @param version for example "v5"; empty if the state is unknown
 /// @param state the entries; without cells if they are unknown or the counter has none
+/// @param cart the cart; null on the card of a counter
 /// @param slices the updates that this node has and another running node lacks
 /// @param unconfirmed the updates in the node's state that are on fewer than W replicas
 /// @param line the latest request, event or rejection, or the time until the next round
 /// @param recoveryText what a crashed node will recover, or why an external node counts as gone;
 ///   else empty
 /// @param group the index of the node's side of a partition; -1 if there is no partition
-/// @param armed the amount of the queued update; 0 for none
+/// @param armed the queued update, if any
 /// @param lost the node's lost updates, without those that were never confirmed
 /// @param isPast whether the card shows history, which disables its buttons
 public record CardModel(
@@ -32,6 +37,7 @@ public record CardModel(
     String value,
     String version,
     CardState state,
+    @Nullable CartContent cart,
     List<Slice> slices,
     Tally unconfirmed,
     String line,
@@ -40,12 +46,14 @@ public record CardModel(
     int group,
     NodeSnapshot.Lifecycle lifecycle,
     boolean isPaused,
-    int armed,
+    @Nullable Operation armed,
     Tally lost,
     boolean isSelected,
     boolean isPast,
     CardHighlight highlight) {
   private static final Texts TEXTS = Texts.of(CardModel.class);
+  private static final Texts CART = Texts.of(CardModel.class, "cart");
+
   private static final Texts STATE = Texts.of(CardModel.class, "state");
 
   /// The content of the status line at the bottom of a card.
@@ -78,6 +86,7 @@ public record CardModel(
         value,
         version,
         state,
+        cart,
         slices,
         unconfirmed,
         isRound ? "" : line,
@@ -103,6 +112,7 @@ public record CardModel(
         value,
         version,
         state.form() == CardState.Form.PROGRESS ? CardState.NONE : state,
+        cart,
         List.of(),
         unconfirmed,
         line,
@@ -156,7 +166,7 @@ public record CardModel(
 
   /// The badge text for a queued update; empty if there is none.
   public String armedText() {
-    return armed == 0 ? "" : TEXTS.get("armed", signed(armed));
+    return armed == null ? "" : TEXTS.get("armed", CartNames.operation(armed));
   }
 
   public boolean hasLost() {
@@ -165,7 +175,12 @@ public record CardModel(
 
   /// The badge text for lost updates, such as "+2 −1 lost"; empty if there are none.
   public String lostText() {
-    return hasLost() ? TEXTS.get("lost", NodeNames.signed(lost)) : "";
+    if (!hasLost()) {
+      return "";
+    }
+    return cart == null
+        ? TEXTS.get("lost", NodeNames.signed(lost))
+        : CART.get("lost", lost.increments());
   }
 
   public boolean hasUnconfirmed() {
@@ -177,8 +192,9 @@ public record CardModel(
     return hasUnconfirmed() ? STATE.get("unconfirmed", NodeNames.signed(unconfirmed)) : "";
   }
 
-  private static String signed(int amount) {
-    return amount > 0 ? "+" + amount : "−" + -amount;
+  /// The value as a disc shows it.
+  public String shortValue() {
+    return cart == null ? value : cart.initials();
   }
 
   public String accessibleText() {
@@ -189,7 +205,9 @@ public record CardModel(
         Stream.of(
                 version.isEmpty()
                     ? lifecycle == NodeSnapshot.Lifecycle.TRACED ? value : ""
-                    : TEXTS.get("spoken", value, version.substring(1)),
+                    : (cart == null ? TEXTS : CART).get("spoken", value, version.substring(1)),
+                cart == null ? "" : String.join("; ", cart.details()),
+                cart == null ? "" : cart.clock(),
                 state.form() == CardState.Form.SUM ? state.entriesText() : "",
                 accessibleState(),
                 group < 0 ? "" : TEXTS.get("spoken.side", Group.letter(group)),

@@ -1,13 +1,15 @@
 package hearsay.ui.graph.model;
 
-import hearsay.engine.crdt.CounterState;
-import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.PnCounter;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +55,7 @@ public final class CardModels {
   /// @param showsCountdown whether cards show the time until their next round as text
   /// @param isPast whether history is shown, which hides queued updates and rejections
   public record UiState(
-      Map<String, Integer> armed,
+      Map<String, Operation> armed,
       Map<String, Detail> refusals,
       String selected,
       boolean showsCountdown,
@@ -60,7 +63,7 @@ public final class CardModels {
       CardMarks marks,
       Map<String, Badge> badges) {
     public UiState(
-        Map<String, Integer> armed,
+        Map<String, Operation> armed,
         Map<String, Detail> refusals,
         String selected,
         boolean showsCountdown,
@@ -72,8 +75,8 @@ public final class CardModels {
       return new UiState(Map.of(), Map.of(), "", showsCountdown, isPast);
     }
 
-    int armed(String node) {
-      return isPast ? 0 : armed.getOrDefault(node, 0);
+    @Nullable Operation armed(String node) {
+      return isPast ? null : armed.get(node);
     }
 
     @Nullable Detail refusal(String node) {
@@ -126,13 +129,12 @@ public final class CardModels {
               node.name(),
               snapshot.displayName(node.name()),
               titles,
-              node.hasKnownValue()
-                  ? numbers.computeIfAbsent(node.shownValue(), NumberText::of)
-                  : UNKNOWN,
+              value(node, number -> numbers.computeIfAbsent(number, NumberText::of)),
               isStateKnown
                   ? "v" + numbers.computeIfAbsent(node.shownVersion(), NumberText::of)
                   : "",
               CardState.of(node, replicas, unconfirmed, slices, uiState.marks()),
+              cart(snapshot, node, replicas, uiState.marks()),
               slices,
               node.isRunning() ? unconfirmed.in(node.state()) : Tally.ZERO,
               line.text(),
@@ -152,18 +154,36 @@ public final class CardModels {
     return models;
   }
 
+  /// Returns what a node shows: a counter's value in the given format, or the items of a cart.
+  public static String value(NodeSnapshot node, Function<BigInteger, String> format) {
+    return switch (node.state()) {
+      case CounterState _ -> node.hasKnownValue() ? format.apply(node.shownValue()) : UNKNOWN;
+      case CartState cart -> CartNames.items(cart.items());
+    };
+  }
+
+  private static @Nullable CartContent cart(
+      ClusterSnapshot snapshot, NodeSnapshot node, Replicas replicas, CardMarks marks) {
+    return switch (node.state()) {
+      case CounterState _ -> null;
+      case CartState cart -> CartContents.of(node, cart, snapshot.cartLedger(), replicas, marks);
+    };
+  }
+
   /// Names the pair that a message has just overwritten, or explains a node's new, unused entry.
   private static Optional<CardLine> stateNote(
       NodeSnapshot node, Replicas replicas, CardMarks marks) {
     var note = "";
     var earlier = marks.earlierStates().get(node.name());
-if (earlier != null && !node.updatedBy().isEmpty()) {
-note = switch (earlier) {
-case VersionedCounter old -> STATE.get("replaced", NumberText.of(old.version()), NumberText.of(old.value()));
-case PnCounter _, CartState _ -> "";
-};
-}
-if (note.isEmpty() && node.isRunning() && replicas.isUnusedAfterRestart(node)) {
+    if (earlier != null && !node.updatedBy().isEmpty()) {
+      note =
+          switch (earlier) {
+            case VersionedCounter old ->
+                STATE.get("replaced", NumberText.of(old.version()), NumberText.of(old.value()));
+            case PnCounter _, CartState _ -> "";
+          };
+    }
+    if (note.isEmpty() && node.isRunning() && replicas.isUnusedAfterRestart(node)) {
       note = STATE.get("restarted", replicas.label(node.actor()), node.name());
     }
     return note.isEmpty()
@@ -251,11 +271,14 @@ if (note.isEmpty() && node.isRunning() && replicas.isUnusedAfterRestart(node)) {
       return false;
     }
     var own = snapshot.running().getFirst();
-    boolean isSumRight = switch (own.state()) {
-case CounterState counter -> counter.value().equals(snapshot.operations().value())
- && snapshot.nodes().values().stream().allMatch(node -> node.lost().equals(Tally.ZERO));
-case CartState _ -> false;
-};
+    boolean isSumRight =
+        switch (own.state()) {
+          case CounterState counter ->
+              counter.value().equals(snapshot.operations().value())
+                  && snapshot.nodes().values().stream()
+                      .allMatch(node -> node.lost().equals(Tally.ZERO));
+          case CartState _ -> false;
+        };
     // The local sum does not include updates made by external nodes.
     return (isSumRight || Verdict.of(snapshot).isConverged())
         && snapshot.nodes().values().stream()

@@ -1,9 +1,9 @@
 package hearsay.ui.graph.model;
 
 import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.graph.style.NumberText;
@@ -37,14 +37,22 @@ public record CardState(Form form, List<CardCell> cells) {
       List<Slice> slices,
       CardMarks marks) {
     return switch (node.state()) {
-case PnCounter state -> ofEntries(node, state, replicas, unconfirmed, slices, marks);
-case VersionedCounter _, CartState _ -> NONE;
-};
-}
+      case PnCounter state -> ofEntries(node, state, replicas, unconfirmed, slices, marks);
+      case VersionedCounter _, CartState _ -> NONE;
+    };
+  }
 
-private static CardState ofEntries(NodeSnapshot node, PnCounter state, Replicas replicas, Unconfirmed unconfirmed, List<Slice> slices, CardMarks marks) {
-// An external node may report a value without sending the entries that add up to it.
-if (marks.isStateHidden() || !node.hasKnownValue() || !node.shownHash().equals(state.hash())) { return NONE; }
+  private static CardState ofEntries(
+      NodeSnapshot node,
+      PnCounter state,
+      Replicas replicas,
+      Unconfirmed unconfirmed,
+      List<Slice> slices,
+      CardMarks marks) {
+    // An external node may report a value without sending the entries that add up to it.
+    if (marks.isStateHidden() || !node.hasKnownValue() || !node.shownHash().equals(state.hash())) {
+      return NONE;
+    }
     if (replicas.style() == EntryStyle.DOT) {
       return node.isRunning() ? progress(slices) : NONE;
     }

@@ -14,6 +14,7 @@ import javafx.scene.Node;
 /// The description of the graph for screen readers: each node's value and links.
 public final class GraphDescription {
   private static final Texts TEXTS = Texts.of(GraphDescription.class);
+  private static final Texts CART = Texts.of(GraphDescription.class, "cart");
 
   /// The maximum number of nodes described individually; larger clusters are only summarised.
   private static final int MAX_DESCRIBED = 12;
@@ -35,10 +36,11 @@ public final class GraphDescription {
             .map(
                 node ->
                     Stream.of(
-                            TEXTS.get(
-                                "heard.says",
-                                now.displayName(node.name()),
-                                node.hasKnownValue() ? node.shownValue().toString() : "?"),
+                            (now.rule().type().isCounter() ? TEXTS : CART)
+                                .get(
+                                    "heard.says",
+                                    now.displayName(node.name()),
+                                    CardModels.value(node, Object::toString)),
                             links(now, node.name()))
                         .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining(", ", "", ".")))

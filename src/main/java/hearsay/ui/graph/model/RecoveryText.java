@@ -1,6 +1,5 @@
 package hearsay.ui.graph.model;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.PnCounter;
@@ -16,6 +15,7 @@ import hearsay.journal.snapshot.PnOperations;
 /// The text that describes what a crashed node will recover from its write-ahead log.
 final class RecoveryText {
   private static final Texts TEXTS = Texts.of(RecoveryText.class);
+  private static final Texts CART = Texts.of(RecoveryText.class, "cart");
 
   private RecoveryText() {}
 
@@ -27,7 +27,7 @@ final class RecoveryText {
       return "";
     }
     if (!environment.isLogged()) {
-      return TEXTS.get("disk.none");
+      return (node.state().rule().type().isCounter() ? TEXTS : CART).get("disk.none");
     }
     if (node.isLogDamaged()) {
       return StoredText.translate(node.activity());
@@ -45,7 +45,7 @@ final class RecoveryText {
                 : TEXTS.get("disk.own", NodeNames.signed(own));
       }
       case VersionedCounter counter -> TEXTS.get("disk.version", counter.version().toString());
-      case CartState _ -> throw Unfinished.cart();
+      case CartState _ -> CART.get("disk.none");
     };
   }
 }

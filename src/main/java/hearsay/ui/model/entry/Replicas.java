@@ -1,7 +1,6 @@
 package hearsay.ui.model.entry;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.BuggyState;
@@ -128,10 +127,13 @@ public final class Replicas {
         && PnOperations.of(node.state()).tally(node.actor()).equals(Tally.ZERO);
   }
 
-  /// Returns the entries to draw for a state or version vector. In a row, all have the same columns, with empty entries for the replicas whose updates it does not have.
+  /// Returns the entries to draw for a state or version vector. In a row, all have the same
+  /// columns, with empty entries for the replicas whose updates it does not have.
   public List<Entry> row(ReplicaState state) {
-    if (!state.rule().type().hasHistory()) { return List.of(); }
-var counter = state.history();
+    if (!state.rule().type().hasHistory()) {
+      return List.of();
+    }
+    var counter = state.history();
     return switch (style) {
       case ROW -> columns.stream().map(actor -> entry(actor, counter.tally(actor))).toList();
       case BAR -> entries(counter);

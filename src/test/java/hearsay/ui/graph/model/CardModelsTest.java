@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.base.text.Language;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.graph.style.NumberText;
@@ -63,7 +64,11 @@ class CardModelsTest {
   void refusalStandsInPlaceOfTheNews() {
     var wishes =
         new CardModels.UiState(
-            Map.of("n1", 1), Map.of("n1", Detail.literal("can't go below 0")), "n1", true, false);
+            Map.of("n1", Operation.of(1)),
+            Map.of("n1", Detail.literal("can't go below 0")),
+            "n1",
+            true,
+            false);
 
     var card = shown(GraphWorld.mesh(2), wishes).get("n1");
 
@@ -77,12 +82,16 @@ class CardModelsTest {
   void pastKnowsNothingOfWhatIsArmedOrWasRefusedNow() {
     var wishes =
         new CardModels.UiState(
-            Map.of("n1", 1), Map.of("n1", Detail.literal("can't go below 0")), "n1", true, true);
+            Map.of("n1", Operation.of(1)),
+            Map.of("n1", Detail.literal("can't go below 0")),
+            "n1",
+            true,
+            true);
 
     var card = shown(GraphWorld.mesh(2), wishes).get("n1");
 
     assertThat(card.lineKind()).isNotEqualTo(CardModel.LineKind.REFUSAL);
-    assertThat(card.armed()).isZero();
+    assertThat(card.armed()).isNull();
     assertThat(card.isPast()).isTrue();
     assertThat(card.isSelected()).as("of who looks, not of the moment").isTrue();
   }

@@ -1,0 +1,128 @@
+package hearsay.ui.graph.card;
+
+import static java.util.Objects.requireNonNull;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Item;
+import hearsay.ui.control.Tooltips;
+import hearsay.ui.control.Visibility;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.model.CardMetrics;
+import hearsay.ui.graph.model.CardModel;
+import hearsay.ui.graph.model.CardSize;
+import hearsay.ui.graph.model.CartContent;
+import hearsay.ui.graph.style.Styles;
+import hearsay.ui.model.command.NodeCommands;
+import hearsay.ui.model.command.OperationCommands;
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+
+/// The full or small card of a cart: a header, the items, and what the rule decides by. In place of
+/// the latter, a crashed node shows a restart button.
+final class CartFace implements CardFace {
+  private static final Texts TEXTS = Texts.of(CartFace.class);
+  private static final Texts CART = Texts.of(CartFace.class, "cart");
+
+  /// Only carts load this style sheet, so that it costs the counter's cards nothing.
+  private static final String SHEET = "/hearsay/assets/styles/cart.css";
+
+  private static final int NAME_CHARACTERS = 8;
+
+  /// The margin, the gap and the heights of the header and the foot, in em.
+  private record Spacing(double margin, double gap, double header, double foot) {
+    static final Spacing FULL = new Spacing(0.5, 0.3, 1.5, 3.3);
+    static final Spacing WITH_DOTS = new Spacing(0.5, 0.3, 1.5, 1.7);
+    static final Spacing SMALL = new Spacing(0.3, 0.15, 1.25, 1.2);
+  }
+
+  private final Pane pane = Styles.styled(new Pane(), "face", "cart-face");
+  private final Label name = Styles.styled(new Label(), "name", "name-chip");
+  private final Label version = Styles.styled(new Label(), "version");
+  private final Label state = Styles.styled(new Label(), "node-state");
+  private final Label clock = Styles.styled(new Label(), "clock");
+  private final Label recovery = Styles.styled(new Label(), "node-aside");
+  private final Button restart = new Button(TEXTS.get("restart"));
+  private final HBox header = Styles.styled(new HBox(), "header");
+  private final HBox down = Styles.styled(new HBox(restart, recovery), "cart-down");
+  private final List<ItemTile> tiles;
+  private final BasisRows basis;
+  private List<String> details = List.of();
+
+  CartFace(OperationCommands operations, NodeCommands nodes, String node) {
+    tiles = Stream.of(Item.values()).map(item -> new ItemTile(operations, node, item)).toList();
+    basis = new BasisRows(node);
+    name.setId("name-" + node);
+    clock.setId("clock-" + node);
+    recovery.setId("disk-" + node);
+    recovery.setWrapText(true);
+    restart.getStyleClass().setAll("restart");
+    restart.setId("restart-" + node);
+    restart.setOnAction(_ -> nodes.restart(node));
+    Stream.of(name, version, state, restart).forEach(it -> it.setMinWidth(Region.USE_PREF_SIZE));
+    Tooltips.install(version, () -> CART.get("version.tip"));
+    Tooltips.install(clock, () -> CART.get("clock.tip"));
+    Tooltips.install(
+        basis, () -> details.isEmpty() ? CART.get("details.none") : String.join("\n", details));
+    var space = new Region();
+    HBox.setHgrow(space, Priority.ALWAYS);
+    header.getChildren().addAll(name, version, state, space, clock, new CardMenuButton(node));
+    for (var row : List.of(header, down)) {
+      row.setAlignment(Pos.CENTER_LEFT);
+      row.setManaged(false);
+    }
+    pane.getStylesheets().add(requireNonNull(CartFace.class.getResource(SHEET)).toExternalForm());
+    pane.getChildren().add(header);
+    pane.getChildren().addAll(tiles);
+    pane.getChildren().addAll(basis, down);
+  }
+
+  @Override
+  public Node node() {
+    return pane;
+  }
+
+  @Override
+  public void show(CardModel model, CardMetrics metrics) {
+    var cart = requireNonNull(model.cart());
+    details = cart.details();
+    name.setText(model.shortTitle(NAME_CHARACTERS));
+    version.setText(model.version());
+    state.setText(model.statusText());
+    clock.setText(cart.clock());
+    recovery.setText(model.recoveryText());
+    Visibility.set(state, model.isDown());
+    Visibility.set(clock, !cart.clock().isEmpty() && !model.isDown());
+    basis.setVisible(!model.isDown());
+    down.setVisible(model.isDown());
+    restart.setDisable(model.isPast());
+    place(model, cart, metrics);
+  }
+
+  private void place(CardModel model, CartContent cart, CardMetrics metrics) {
+    var isSmall = metrics.size() == CardSize.SMALL;
+    var spacing = isSmall ? Spacing.SMALL : cart.hasDots() ? Spacing.WITH_DOTS : Spacing.FULL;
+    var em = metrics.em();
+    var inner = new Box(0, 0, metrics.width(), metrics.height()).grown(-spacing.margin() * em);
+    var gap = spacing.gap() * em;
+    var head = new Box(inner.x(), inner.y(), inner.width(), spacing.header() * em).snapped();
+    var footHeight = spacing.foot() * em;
+    var foot = new Box(inner.x(), inner.bottom() - footHeight, inner.width(), footHeight).snapped();
+    header.resizeRelocate(head.x(), head.y(), head.width(), head.height());
+    down.resizeRelocate(foot.x(), foot.y(), foot.width(), foot.height());
+    basis.show(isSmall ? List.of(cart.summary()) : cart.rows(), foot, isSmall ? 0.9 * em : em);
+    var step = (inner.width() + gap) / tiles.size();
+    var top = head.bottom() + gap;
+    for (var i = 0; i < tiles.size(); i++) {
+      var box = new Box(inner.x() + i * step, top, step - gap, foot.y() - gap - top).snapped();
+      tiles.get(i).show(cart.slots().get(i), box, em, !model.isDown(), model.isPast());
+    }
+  }
+}
