@@ -40,9 +40,9 @@ public final class Announcer {
     }
   }
 
-  /// Announces lesson text and new events. Link events are omitted if the lesson asks the student
-  /// to find a fault, because they would reveal the answer.
-  void onFrame(List<JournalEntry> fresh, boolean isHunt) {
+  /// Announces lesson text and new events. Link and clock events are omitted if the lesson asks the
+  /// student to find a fault, because they would reveal the answer.
+  void onFrame(List<JournalEntry> fresh, boolean isHunt, boolean isStatusHidden) {
     if (fresh.isEmpty() && waiting.isEmpty()) {
       return;
     }
@@ -50,9 +50,14 @@ public final class Announcer {
         SpokenEvents.of(
             fresh.stream()
                 .map(JournalEntry::event)
-                .filter(event -> !isHunt || !(event instanceof JournalEvent.LinkEvent))
+                .filter(
+                    event ->
+                        !isHunt
+                            || !(event instanceof JournalEvent.LinkEvent
+                                || event instanceof JournalEvent.ClockChanged))
                 .toList(),
-            MAX_EVENTS);
+            MAX_EVENTS,
+            isStatusHidden);
     var lines = new ArrayList<>(waiting);
     waiting.clear();
     lines.addAll(events);

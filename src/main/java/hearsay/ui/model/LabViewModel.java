@@ -395,7 +395,7 @@ public final class LabViewModel implements AutoCloseable {
       operations.onEvent(entry.event());
       notices.onEvent(entry.event());
     }
-    announcer.onFrame(reading.fresh(), lessons.isHunt());
+    announcer.onFrame(reading.fresh(), lessons.isHunt(), lessonOwner.question.isStatusHidden());
     if (!reading.fresh().isEmpty()) {
       externalReports.onFrame(now);
     }

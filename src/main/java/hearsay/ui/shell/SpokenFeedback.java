@@ -1,7 +1,6 @@
 package hearsay.ui.shell;
 
 import hearsay.base.text.Texts;
-import hearsay.ui.model.narration.VerdictText;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -37,8 +36,7 @@ public final class SpokenFeedback {
             (before, isLive) -> voice.accept(TEXTS.get(isLive ? "heard.live" : "heard.past")));
     model
         .verdict()
-        .verdictProperty()
-        .map(verdict -> verdict.tone() == VerdictText.Tone.SPREADING ? "" : verdict.text())
+        .announcementProperty()
         .subscribe((before, announcement) -> announce(announcement, voice));
     model.announcer().lineProperty().subscribe(line -> announce(line, voice));
   }

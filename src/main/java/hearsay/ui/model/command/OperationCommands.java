@@ -2,6 +2,7 @@ package hearsay.ui.model.command;
 
 import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
+import hearsay.cluster.Engine;
 import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
@@ -35,6 +36,9 @@ public final class OperationCommands {
 
   /// The index of the [Item] that the digit keys add and remove.
   private int keyItemIndex;
+
+  /// The cluster time of the latest update.
+  private long sharedMillis;
 
   public OperationCommands(CommandGate gate, Captions captions) {
     this.captions = captions;
@@ -111,7 +115,8 @@ public final class OperationCommands {
     refusals.remove(node);
     if (gate.isOpenFor(node)) {
       captions.withdrawOutdated();
-      gate.operate(cluster -> cluster.operate(node, update));
+      var time = sharedTime();
+      gate.operate(cluster -> cluster.operate(node, update, time));
     }
   }
 
@@ -152,8 +157,17 @@ public final class OperationCommands {
     taken.keySet().forEach(refusals::remove);
     if (!taken.isEmpty()) {
       captions.withdrawOutdated();
-      gate.operate(cluster -> cluster.operateConcurrently(taken));
+      var time = sharedTime();
+      gate.operate(cluster -> cluster.operateConcurrently(taken, time));
     }
+  }
+
+  /// Chooses the cluster time of an update once, so that compared clusters give it the same
+  /// timestamp. It is later than that of the previous update, which may not have been applied yet.
+  private long sharedTime() {
+    var next = gate.engines().stream().mapToLong(Engine::nextClockMillis).max().orElse(0);
+    sharedMillis = Math.max(sharedMillis + 1, next);
+    return sharedMillis;
   }
 
   /// Applies the queued updates concurrently. If fewer than two are queued, first queues updates on
@@ -203,6 +217,7 @@ public final class OperationCommands {
   /// state.
   public void clear(boolean isResumed) {
     if (!isResumed) {
+      sharedMillis = 0;
       armed.clear();
     }
     refusals.clear();

@@ -87,6 +87,11 @@ final class SettingsJson {
     ObjectNode tree = MAPPER.valueToTree(LabSettings.DEFAULT);
     overlay(tree.withObject("/looks"), file.deepCopy()); // older files have these at the top level
     overlay(tree, file);
+    if (!file.path("start").path("cluster").hasNonNull("count")) {
+      var cluster = tree.withObject("/start/cluster");
+      Rule.parse(cluster.path("rule").asString(""))
+          .ifPresent(rule -> cluster.put("count", rule.type().defaultNodes()));
+    }
     tree.withObject("/looks/keys/changed")
         .retain(Stream.of(KeyCommand.values()).map(Enum::name).toList())
         .removeIf(JsonNode::isContainer);
