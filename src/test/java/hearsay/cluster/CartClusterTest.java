@@ -113,6 +113,21 @@ class CartClusterTest {
   }
 
   @Test
+  void twoClustersCanGiveAnUpdateTheSameTime() throws IOException {
+    var ahead = start(Rule.LWW, 1);
+    var behind = start(Rule.LWW, 1);
+    ahead.clock().advanceTo(HOUR_MILLIS * 1_000_000);
+    long time = Math.max(ahead.nextClockMillis(), behind.nextClockMillis());
+
+    ahead.operate("n1", new Add(MILK), time).join();
+    behind.operateConcurrently(Map.of("n1", new Add(MILK)), time).join();
+
+    assertThat(times(behind)).isEqualTo(times(ahead)).containsExactly(time);
+    assertThat(behind.journal().latest().clockMillis()).isGreaterThanOrEqualTo(time);
+    assertThat(behind.nextClockMillis()).isGreaterThan(time);
+  }
+
+  @Test
   void slowClockSurvivesARestartAndLosesAWrite() throws IOException {
     var cluster = start(Rule.LWW, 2);
     cluster.setClockOffset("n2", -HOUR_MILLIS);

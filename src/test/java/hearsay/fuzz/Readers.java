@@ -7,6 +7,7 @@ import hearsay.engine.wal.format.FuzzedLogs;
 import hearsay.journal.file.FuzzedSessions;
 import hearsay.teach.lesson.file.FuzzedLessons;
 import hearsay.verify.maelstrom.FuzzedConversations;
+import hearsay.verify.rule.FuzzedStories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ enum Readers {
   LOGS(new FuzzedLogs()),
   SESSIONS(new FuzzedSessions()),
   LESSONS(new FuzzedLessons()),
+  STORIES(new FuzzedStories()),
   REQUESTS(new FuzzedRequests()),
   CONVERSATIONS(new FuzzedConversations());
 

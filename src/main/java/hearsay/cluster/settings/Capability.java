@@ -7,7 +7,7 @@ public enum Capability {
   TIME,
   /// Support for topologies other than a full mesh.
   TOPOLOGY,
-  /// Support for injected bugs and for counter types other than the PN-counter.
+  /// Support for injected bugs and for rules other than the PN-counter.
   RULES,
   /// Support for cutting one direction of a link and for delaying, losing or duplicating messages.
   FAULTS,

@@ -3,7 +3,6 @@ package hearsay.engine.node;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.VersionedCounter;
@@ -205,10 +204,10 @@ public final class NodeCore {
     if (peers.isForgotten(frame.sender())) {
       return ReceiveResult.ignored(Detail.of("sender.gone"));
     }
-    var refusal =
-        settings.rule().type().supportsExternalNodes()
-            ? peers.refusal(frame.sender())
-            : Feature.EXTERNAL_NODES.reason();
+    if (!settings.rule().type().supportsExternalNodes()) {
+      return ReceiveResult.ignored(Detail.of("sender.unknown"));
+    }
+    var refusal = peers.refusal(frame.sender());
     if (refusal != null) {
       return ReceiveResult.ignored(Detail.of("sender.refused", refusal));
     }

@@ -148,7 +148,7 @@ record LogReader(WalSettings settings, SegmentFiles files) {
           "The log in %s belongs to node %s, not to %s: use a separate directory for each node"
               .formatted(settings.directory(), header.node(), settings.node()));
     }
-    if (header.rule() != settings.rule()) {
+    if (!header.rule().equals(settings.rule())) {
       throw new WalException(
           "The log in %s was written with --rule %s, not %s: use a different directory"
               .formatted(settings.directory(), header.rule().keyword(), settings.rule().keyword()));

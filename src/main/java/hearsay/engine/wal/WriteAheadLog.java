@@ -111,7 +111,7 @@ public final class WriteAheadLog implements Log {
   /// @throws WalException if the segment cannot be written
   public void begin(ActorId actor, CounterState state) {
     require(!isBegun && !isClosed, "begin() must be called once, before closing");
-    require(state.rule() == settings.rule(), "the state has the wrong counter type");
+    require(state.rule().equals(settings.rule()), "the state has the wrong counter type");
     try {
       written.replace(actor, state);
       startSegment(0);
@@ -127,7 +127,7 @@ public final class WriteAheadLog implements Log {
   @Override
   public Appended append(ActorId actor, CounterState changed) {
     require(isBegun, "begin() must be called before append()");
-    require(changed.rule() == settings.rule(), "the state has the wrong counter type");
+    require(changed.rule().equals(settings.rule()), "the state has the wrong counter type");
     if (isClosed) {
       return Appended.NotWritten.CLOSED;
     }

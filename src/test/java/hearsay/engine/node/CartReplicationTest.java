@@ -7,7 +7,6 @@ import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CartView;
-import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
@@ -138,7 +137,7 @@ class CartReplicationTest {
 
     var effects = node.step(new Event.FrameReceived(address(9), pull), 0);
 
-    assertThat(handled(effects).reason().arguments()).contains(Feature.EXTERNAL_NODES.reason());
+    assertThat(handled(effects).reason()).isEqualTo(Detail.of("sender.unknown"));
     assertThat(Nodes.sends(effects)).isEmpty();
     assertThat(node.state()).isEqualTo(RecoveredState.empty(Rule.OR_SET));
   }

@@ -82,7 +82,7 @@ public final class LoggedState {
   }
 
   private void putAll(CounterState state) {
-    require(state.rule() == rule, "the state has the wrong counter type");
+    require(state.rule().equals(rule), "the state has the wrong counter type");
     switch (state) {
       case PnCounter counter -> {
         for (int i = 0; i < counter.size(); i++) {
