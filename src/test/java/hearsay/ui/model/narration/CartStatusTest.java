@@ -1,0 +1,191 @@
+package hearsay.ui.model.narration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.base.text.Approvals;
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Item;
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.CartJournal;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.verdict.Verdict;
+import hearsay.ui.QuorumStory;
+import hearsay.ui.model.narration.VerdictText.Tone;
+import hearsay.ui.model.pulse.ShownMoment;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
+
+class CartStatusTest {
+  private static final List<Rule> RULES = Rule.CARTS;
+  private static final Texts CART = Texts.of(CartClaim.class, "cart");
+  private static final String EXCHANGE = " n1>n2 n2>n1 n1>n3";
+  private static final String REMOVAL = "n1+milk n1>n2 n1-milk n2+eggs";
+
+  @ParameterizedTest
+  @CsvSource({
+    "n1+milk n2+eggs,                                       lost, good, good",
+    "n1+milk n1>n2 n1-milk n2+eggs,                         back, back, good",
+    "n1+milk n1>n2 n2+milk n1-milk,                         lost, good, good",
+    "n2+milk n1+milk n1-milk,                               lost, good, good",
+    "n1+milk n1-milk n1+milk,                               good, good, good",
+    "n1+milk n1>n2 n1-milk,                                 good, good, good",
+    "n1+milk n1>n2 n1-milk n2-milk,                         good, good, good",
+    "n1+milk n2+milk n1>n3 n1-milk n2>n1 n2-milk n3>n1,     good, good, good"
+  })
+  void isGreenOnlyForTheExpectedCartAndAlwaysSaysWhy(
+      String story, String lww, String siblings, String orSet) {
+    var results = List.of(lww, siblings, orSet);
+    for (var rule : RULES) {
+      var status = status(play(rule, story + EXCHANGE));
+      var verdict = ((CartClaim.Standing) status.headline()).verdict();
+      var result = results.get(RULES.indexOf(rule));
+
+      assertThat(status.line()).containsInstanceOf(CartClaim.Outcome.class);
+      assertThat(status.text().tone()).isEqualTo(result.equals("good") ? Tone.GOOD : Tone.WRONG);
+      if (!result.equals("good")) {
+        var anomaly = (Verdict.CartAnomaly) verdict;
+        assertThat(result.equals("lost") ? anomaly.lost() : anomaly.cameBack())
+            .containsExactly(Item.MILK);
+      }
+    }
+  }
+
+  @Test
+  void wordsEachStepOfAStory() {
+    var report = new StringBuilder();
+    var stories =
+        List.of(
+            "n1+milk n2+eggs",
+            REMOVAL,
+            "n1+milk n1>n2 n2+milk n1-milk",
+            "n1+milk n2+milk n1>n3 n1-milk n2>n1 n2-milk n3>n1");
+    for (var story : stories) {
+      for (var rule : RULES) {
+        report.append("== %s: %s\n".formatted(rule.keyword(), story));
+        var journal = new CartJournal(rule, "n1", "n2", "n3");
+        var steps = (story + EXCHANGE).split(" ", -1);
+        for (var step : steps) {
+          var status = status(journal.play(step).happens(new JournalEvent.Paused()));
+          var totals = status.totals().isEmpty() ? "" : " | " + status.totalsText();
+          report.append(
+              "%-8s %s | %s%s\n"
+                  .formatted(step, status.text().text(), status.text().detail(), totals));
+        }
+        CartWhy.lines(journal.verdict(), journal.snapshot())
+            .forEach(line -> report.append("Why?     ").append(line).append('\n'));
+      }
+    }
+    Approvals.verify("cart-status", report.toString());
+  }
+
+  @ParameterizedTest
+  @FieldSource("RULES")
+  void theExplanationOutlastsGossipAndAFork(Rule rule) {
+    var journal = play(rule, REMOVAL + EXCHANGE);
+    var explanation = status(journal).line();
+
+    assertThat(status(journal.play("n2>n3 n3>n1 n1>n2")).line()).isEqualTo(explanation);
+    assertThat(status(journal.fork()).line()).isEqualTo(explanation);
+    assertThat(status(journal).announcement()).endsWith(explanation.orElseThrow().text());
+  }
+
+  @Test
+  void anAnomalyKeepsItsCauseAfterLaterWrites() {
+    var story = REMOVAL + EXCHANGE + " n3+bread n3>n1 n3>n2";
+
+    assertThat(reasons(play(Rule.LWW, story)))
+        .isEqualTo(reasons(play(Rule.LWW, REMOVAL + EXCHANGE)));
+    assertThat(reasons(play(Rule.SIBLINGS, story)))
+        .singleElement()
+        .isInstanceOf(CartReason.Inherited.class);
+  }
+
+  @Test
+  void aWriteFromASlowClockIsExplainedAtOnceAndAfterConvergence() {
+    var journal = play(Rule.LWW, "n1+milk n1>n2 n1>n3");
+    journal.happens(new JournalEvent.ClockChanged("n2", -10_000)).play("n2+eggs");
+    var atOnce = (CartClaim.Ineffective) status(journal).line().orElseThrow();
+
+    assertThat(atOnce.reason().write().timeMillis()).isNegative();
+    assertThat(reasons(journal.play("n2>n1 n2>n3"))).containsExactly(atOnce.reason());
+    assertThat(status(journal).totals())
+        .containsExactly(new CartClaim.Expected(Set.of(Item.MILK, Item.EGGS)));
+  }
+
+  @ParameterizedTest
+  @FieldSource("RULES")
+  void aPartitionNamesEachSidesCartAndIsNeverGreen(Rule rule) {
+    var journal = play(rule, "n1+milk n1>n2 n1>n3").cut("n1", "n2").cut("n1", "n3");
+    assertThat(status(journal).text().tone()).isEqualTo(Tone.APART);
+
+    assertThat(status(journal.play("n1-milk")).headline().text())
+        .contains(CART.get("side", "A", CartSentences.contents(Set.of(Item.MILK))).substring(1))
+        .contains(CART.get("empty"));
+  }
+
+  @ParameterizedTest
+  @FieldSource("RULES")
+  void aCrashNamesTheUpdateThatItLost(Rule rule) {
+    var journal = play(rule, "n1+milk n1>n2 n1>n3 n1+eggs").crash("n1");
+    var status = status(journal);
+
+    assertThat(status.text().tone()).isEqualTo(Tone.WRONG);
+    assertThat(status.text().detail()).isEqualTo(CART.get("lost", CART.get("update", "n1", "+eggs")));
+    assertThat(status.restart()).contains("n1");
+    assertThat(status(journal.restart("n1").play("n2>n1")).text().tone()).isEqualTo(Tone.WRONG);
+  }
+
+  @ParameterizedTest
+  @FieldSource("RULES")
+  void invitesTheFirstAddAndNamesOnlyTheRuleDuringAQuestion(Rule rule) {
+    var free = new Audience(true, false, false, false, Optional.empty());
+    var asked = new Audience(false, true, true, false, Optional.empty());
+
+    assertThat(ClaimChecker.claims(status(new CartJournal(rule, "n1", "n2"), free)))
+        .containsExactly(new CartClaim.Invitation(), new CartClaim.Replicated());
+    assertThat(ClaimChecker.claims(status(play(rule, REMOVAL + EXCHANGE), asked)))
+        .containsExactly(new ClusterClaim.Withheld(), new CartClaim.Setup(rule));
+  }
+
+  @Test
+  void speechNamesTheCartAfterAMerge() {
+    var events = play(Rule.OR_SET, "n1+milk n1>n2").entries().getLast().event();
+
+    assertThat(SpokenEvents.of(List.of(events), 1))
+        .containsExactly(CART.get("heard", "n2", "n1", Item.MILK.label().text(), 1));
+  }
+
+  @Test
+  void speechSaysNoMoreThanABadgeWhileTheStatusIsHidden() {
+    var timeout = (JournalEvent.RequestEvent) QuorumStory.timeout();
+
+    assertThat(SpokenEvents.of(List.of(timeout), 1, true))
+        .singleElement()
+        .asString()
+        .endsWith(RequestText.label(timeout.request()));
+  }
+
+  private static CartJournal play(Rule rule, String story) {
+    return new CartJournal(rule, "n1", "n2", "n3").play(story);
+  }
+
+  private static List<CartReason> reasons(CartJournal journal) {
+    return ((CartClaim.Outcome) status(journal).line().orElseThrow()).reasons();
+  }
+
+  private static Status status(CartJournal journal) {
+    return status(journal, Audience.VIEWER);
+  }
+
+  private static Status status(CartJournal journal, Audience audience) {
+    var now = journal.snapshot();
+    var moment = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), 0);
+    return new StoryLine(journal::journal).onFrame(moment, audience);
+  }
+}
