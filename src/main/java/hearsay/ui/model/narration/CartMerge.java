@@ -111,12 +111,19 @@ public final class CartMerge {
       addDropped(item, own, received, result, reasons);
       addDropped(item, received, own, result, reasons);
     }
+    addUnseen(own, result, reasons);
+    if (reasons.isEmpty()) {
+      addUnseen(received, result, reasons);
+    }
+    return reasons;
+  }
+
+  private static void addUnseen(Side side, CartView result, List<CartReason> reasons) {
     for (var dot : dots(result).dots()) {
-      if (!dots(own.view()).dots().contains(dot)) {
+      if (!dots(side.view()).dots().contains(dot)) {
         reasons.add(new CartReason.Unseen(dot));
       }
     }
-    return reasons;
   }
 
   private static void addDropped(

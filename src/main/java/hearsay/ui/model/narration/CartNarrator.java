@@ -188,17 +188,11 @@ final class CartNarrator implements DataNarrator {
         .map(reason -> new CartClaim.Ineffective(reason, sentences.sentence(reason)));
   }
 
-  private static Optional<CartState> carried(Message message) {
-    return message instanceof Message.CartPull(var pulled)
-        ? Optional.of(pulled)
-        : message instanceof Message.CartPush(var pushed) ? Optional.of(pushed) : Optional.empty();
-  }
-
   private Optional<Claim> merge(Arrival arrival) {
     var reasons =
-        carried(arrival.message())
-            .map(cart -> CartMerge.reasons(now, arrival.delivery(), cart))
-            .orElse(List.of());
+        arrival.message() instanceof Message.Cart message
+            ? CartMerge.reasons(now, arrival.delivery(), message.state())
+            : List.<CartReason>of();
     if (reasons.isEmpty()) {
       return Optional.empty();
     }

@@ -79,7 +79,8 @@ final class CartClaimChecker {
       }
       case CartClaim.Ineffective(var reason, _) ->
           assertThat(updates.get(reason.write()).view().basis()).isEqualTo(reason.held());
-      case CartClaim.Lost(var lost, _) -> assertThat(lost).isNotEmpty().noneMatch(it -> it.isIn(kept));
+      case CartClaim.Lost(var lost, _) ->
+          assertThat(lost).isNotEmpty().noneMatch(it -> it.isIn(kept));
     }
   }
 

@@ -2,10 +2,10 @@ package hearsay.ui.model.narration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
-import hearsay.base.text.Detail;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.CartJournal;
 import hearsay.journal.Journal;
@@ -66,7 +66,8 @@ class CartStatusPropertyTest {
         checker.check(status, now);
         var jump = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), 0);
         assertThat(new StoryLine(() -> journal).onFrame(jump)).isEqualTo(status);
-        assertThat(status.text().spoken() + status.totalsText()).doesNotContainPattern(COUNTER_TALK);
+        assertThat(status.text().spoken() + status.totalsText())
+            .doesNotContainPattern(COUNTER_TALK);
         assertThat(String.join(" ", WhyText.of(now, new JournalTimes(journal), 0).lines()))
             .isNotEmpty()
             .doesNotContainPattern(COUNTER_TALK);

@@ -15,7 +15,6 @@ import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -125,8 +124,7 @@ class CartStatusTest {
     assertThat(status(journal).text().tone()).isEqualTo(Tone.APART);
 
     assertThat(status(journal.play("n1-milk")).headline().text())
-        .contains(CART.get("side", "A", CartSentences.contents(Set.of(Item.MILK))).substring(1))
-        .contains(CART.get("empty"));
+        .contains(CartSentences.contents(Set.of(Item.MILK)), CART.get("empty"));
   }
 
   @ParameterizedTest
@@ -136,7 +134,8 @@ class CartStatusTest {
     var status = status(journal);
 
     assertThat(status.text().tone()).isEqualTo(Tone.WRONG);
-    assertThat(status.text().detail()).isEqualTo(CART.get("lost", CART.get("update", "n1", "+eggs")));
+    assertThat(status.text().detail())
+        .isEqualTo(CART.get("lost", CART.get("update", "n1", "+eggs")));
     assertThat(status.restart()).contains("n1");
     assertThat(status(journal.restart("n1").play("n2>n1")).text().tone()).isEqualTo(Tone.WRONG);
   }
