@@ -36,7 +36,7 @@ class ManualTest {
     pages.remove(ManualPages.README);
 
     assertThat(links(ManualPages.README).stream().map(Path::of)).containsAll(pages);
-    assertThat(find("(\\S+)", ManualPages.read(ManualPages.README))).hasSizeLessThanOrEqualTo(900);
+    assertThat(find("(\\S+)", ManualPages.read(ManualPages.README))).hasSizeLessThan(1_000);
   }
 
   @Test

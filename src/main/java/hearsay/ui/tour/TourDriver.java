@@ -1,5 +1,6 @@
 package hearsay.ui.tour;
 
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.NodeNames;
@@ -135,7 +136,7 @@ final class TourDriver {
   void queueUpdate(String node, int amount) {
     robot.hold(
         (amount > 0 ? "plus-" : "minus-") + node,
-        () -> viewModel().operations().armed().getOrDefault(node, 0) == amount);
+        () -> Operation.of(amount).equals(viewModel().operations().armed().get(node)));
   }
 
   /// Waits until a message other than a digest is about halfway along its link.

@@ -6,6 +6,7 @@ import static hearsay.base.text.Wording.LAB;
 import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.Link;
@@ -115,7 +116,8 @@ class LabViewModelTest {
     viewModel.operations().arm("n2", -1);
     viewModel.operations().arm("n1", 1);
 
-    assertThat(viewModel.operations().armed()).containsExactlyInAnyOrderEntriesOf(Map.of("n2", -1));
+    assertThat(viewModel.operations().armed())
+        .containsExactlyInAnyOrderEntriesOf(Map.of("n2", Operation.of(-1)));
   }
 
   @Test

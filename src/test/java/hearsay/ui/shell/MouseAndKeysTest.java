@@ -3,6 +3,7 @@ package hearsay.ui.shell;
 import static hearsay.base.text.Wording.GRAPH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.engine.crdt.Operation;
 import hearsay.journal.event.Link;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
@@ -28,7 +29,8 @@ class MouseAndKeysTest {
   void aClickWithCtrlArmsAndAnotherDisarms() {
     clickWithCtrl("#plus-n2");
 
-    assertThat(lab.onFx(() -> lab.viewModel().operations().armed().get("n2"))).isEqualTo(1);
+    assertThat(lab.onFx(() -> lab.viewModel().operations().armed().get("n2")))
+        .isEqualTo(Operation.of(1));
 
     clickWithCtrl("#plus-n2");
     assertThat(lab.onFx(() -> lab.viewModel().operations().armed().isEmpty())).isTrue();

@@ -5,6 +5,7 @@ import static hearsay.base.platform.OperatingSystem.WINDOWS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.platform.OperatingSystem;
+import hearsay.engine.crdt.Operation;
 import java.util.List;
 import java.util.Map;
 import javafx.event.Event;
@@ -41,7 +42,7 @@ class PlatformInputTest {
     assertThat(queued()).as("a second press").containsOnlyKeys("n1");
 
     tap(WINDOWS, KeyCode.DIGIT3, "ctrl shift");
-    assertThat(queued()).containsEntry("n3", -1);
+    assertThat(queued()).containsEntry("n3", Operation.of(-1));
   }
 
   @Test
@@ -82,7 +83,7 @@ class PlatformInputTest {
     lab.until(() -> centre("#node-n1").distance(centre("#node-n2")) > before * 1.2);
   }
 
-  private Map<String, Integer> queued() {
+  private Map<String, Operation> queued() {
     return lab.onFx(() -> Map.copyOf(lab.viewModel().operations().armed()));
   }
 

@@ -13,7 +13,6 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.message.Captions;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javafx.beans.property.SimpleStringProperty;
@@ -50,18 +49,9 @@ public final class OperationCommands {
     return !gate.refusal().isEmpty();
   }
 
-  /// The amount (+1 or -1) of each node's queued counter update.
-  public Map<String, Integer> armed() {
-    var amounts = new HashMap<String, Integer>();
-    armed
-        .updates()
-        .get()
-        .forEach(
-            (node, update) ->
-                amounts.put(
-                    node,
-                    update instanceof Operation.OnCounter counted ? counted.signedAmount() : 1));
-    return amounts;
+  /// Each node's queued update.
+  public Map<String, Operation> armed() {
+    return armed.updates().get();
   }
 
   public ObservableValue<Map<String, Operation>> armedProperty() {
@@ -197,7 +187,7 @@ public final class OperationCommands {
       case PN, VERSIONED -> Operation.of(1);
       case CART -> {
         var milk = new Operation.Add(Item.MILK);
-        yield armed.updates().get().containsValue(milk) ? new Operation.Add(Item.EGGS) : milk;
+        yield armed().containsValue(milk) ? new Operation.Add(Item.EGGS) : milk;
       }
     };
   }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.entry;
 
 import hearsay.cluster.process.TinyEngine;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
@@ -157,7 +158,7 @@ class TimelineTest {
     timeline.backToLive();
     lab.pulse();
 
-    assertThat(lab.model().operations().armed()).containsExactly(entry("n2", 1));
+    assertThat(lab.model().operations().armed()).containsExactly(entry("n2", Operation.of(1)));
   }
 
   @Test
