@@ -1,6 +1,5 @@
 package hearsay.verify.conformance;
 
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.http.HttpCaller;
 import hearsay.engine.protocol.PeerAddress;
 import java.io.Closeable;
@@ -96,7 +95,7 @@ final class CaseContext implements Closeable {
 
   Oracle oracle(FakePeer listener, TestConnection dialled)
       throws IOException, InterruptedException {
-    return target.rule() == Rule.PN
+    return target.isPn()
         ? pn(listener, dialled)
         : new VersionedOracle(listener, dialled, target.timeout().toNanos());
   }

@@ -1,7 +1,7 @@
 package hearsay.verify.conformance;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.http.HttpCaller;
 import hearsay.engine.net.tls.TlsRejection;
@@ -66,7 +66,7 @@ public final class ConformanceSuite {
                   DiscoveryCases.pn(),
                   RestartCases.pn());
           case VERSIONED -> Stream.of(VersionedCases.all());
-          case CART -> throw Unfinished.cart();
+          case CART -> throw Feature.EXTERNAL_NODES.refused();
         };
     return Stream.concat(common, own)
         .flatMap(List::stream)
@@ -106,7 +106,7 @@ public final class ConformanceSuite {
 
   private ConformanceReport run(List<Case> wanted) throws InterruptedException {
     var results = new ArrayList<CaseResult>();
-    boolean isOneByOne = target.rule() == Rule.VERSIONED;
+    boolean isOneByOne = !target.isPn();
     try (var together = Executors.newFixedThreadPool(PARALLELISM, Thread.ofVirtual().factory());
         var alone = Executors.newSingleThreadExecutor(Thread.ofVirtual().factory())) {
       var underWay = new ArrayList<Future<CaseResult>>();

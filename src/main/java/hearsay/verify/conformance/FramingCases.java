@@ -3,7 +3,6 @@ package hearsay.verify.conformance;
 import static hearsay.verify.conformance.Topic.FRAMING;
 
 import hearsay.engine.crdt.PnCounter;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Codec;
 import hearsay.engine.protocol.Frame;
@@ -102,7 +101,7 @@ final class FramingCases {
   private static void skipsOtherCounterType(CaseContext context)
       throws IOException, InterruptedException {
     var other =
-        context.target().rule() == Rule.PN
+        context.target().isPn()
             ? new Message.Push(new VersionedCounter(7, 7))
             : new Message.Delta(PnCounter.empty());
     var update = context.nextUpdate();

@@ -2,7 +2,6 @@ package hearsay.verify.conformance;
 
 import static hearsay.verify.conformance.Topic.LIVENESS;
 
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Codec;
 import hearsay.engine.protocol.Frame;
@@ -68,7 +67,7 @@ final class LivenessCases {
   private static void sendQueries(CaseContext context, PeerAddress sender)
       throws IOException, InterruptedException {
     var query =
-        context.target().rule() == Rule.PN
+        context.target().isPn()
             ? new Message.Digest(context.pn().digestOf(context.pn().replica()))
             : new Message.Pull(VersionedCounter.ZERO);
     var connection = context.dial();

@@ -2,6 +2,7 @@ package hearsay.verify.conformance;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.tls.Identity;
 import hearsay.engine.protocol.PeerAddress;
@@ -27,6 +28,16 @@ public record NodeUnderTest(
 
   public NodeUnderTest {
     require(timeout.isPositive(), "the timeout must be positive");
+    Feature.EXTERNAL_NODES.require(rule);
+  }
+
+  /// Whether the node runs the PN-counter rather than the versioned counter.
+  boolean isPn() {
+    return switch (rule.type()) {
+      case PN -> true;
+      case VERSIONED -> false;
+      case CART -> throw Feature.EXTERNAL_NODES.refused();
+    };
   }
 
   @FunctionalInterface

@@ -1,6 +1,5 @@
 package hearsay.verify.conformance;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
@@ -230,13 +229,12 @@ final class PnOracle implements Oracle {
       case Message.Quorum quorum -> replica = replica.merge(quorum.entries());
       case Message.Digest(var theirs) -> digest = theirs;
       case Message.DigestAck(var theirs) -> digest = theirs;
-      case Message.Pull _, Message.Push _ ->
+      case Message.Pull _, Message.Push _, Message.CartPull _, Message.CartPush _ ->
           throw new CaseFailedException(
               "The node is being checked as a PN-counter, but it sent a " + message.kind() + ".");
       case Message.Prune _, Message.Graft _ -> {
         // Broadcast tree messages do not change the state.
       }
-      case Message.CartPull _, Message.CartPush _ -> throw Unfinished.cart();
     }
   }
 

@@ -1,7 +1,7 @@
 package hearsay.verify.conformance;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
@@ -87,7 +87,7 @@ final class SilenceDetector {
               new Message.Delta(PnCounter.of(actor, new Tally(1, 0))),
               new Message.Request(new ActorId("check", 0), new ActorId("check~", 0), empty),
               new Message.Digest(StateDigest.of(actor, empty)));
-      case CART -> throw Unfinished.cart();
+      case CART -> throw Feature.EXTERNAL_NODES.refused();
     };
   }
 }

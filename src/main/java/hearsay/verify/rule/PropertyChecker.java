@@ -2,13 +2,16 @@ package hearsay.verify.rule;
 
 import hearsay.base.text.Texts;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The check of each [Property] on the states that the nodes hold.
-record PropertyChecker<S>(Subject<S> subject, List<Property> properties) {
+final class PropertyChecker<S> {
   private static final Texts TEXTS = Texts.of(PropertyChecker.class);
 
   /// A state with its origin: a node's own state, or the merge of two terms.
@@ -27,9 +30,22 @@ record PropertyChecker<S>(Subject<S> subject, List<Property> properties) {
     }
   }
 
+  private final Subject<S> subject;
+  private final List<Property> properties;
+
+  /// The combinations of states on which the laws of merging have held. Many stories share one.
+  private final Set<List<S>> lawful = new HashSet<>();
+
+  PropertyChecker(Subject<S> subject, List<Property> properties) {
+    this.subject = subject;
+    this.properties = List.copyOf(properties);
+  }
+
   /// Returns the first property that is broken in `after`, or by the step that led to it.
   Optional<Violation> check(Situation<S> before, Step step, Situation<S> after) {
-    var terms = distinctStates(after);
+    var distinct = distinctStates(after);
+    var states = List.copyOf(distinct.keySet());
+    List<Term<S>> terms = lawful.contains(states) ? List.of() : List.copyOf(distinct.values());
     for (var property : properties) {
       var violation =
           switch (property) {
@@ -43,16 +59,17 @@ record PropertyChecker<S>(Subject<S> subject, List<Property> properties) {
         return violation;
       }
     }
+    lawful.add(states);
     return Optional.empty();
   }
 
-  private List<Term<S>> distinctStates(Situation<S> situation) {
+  private Map<S, Term<S>> distinctStates(Situation<S> situation) {
     var terms = new LinkedHashMap<S, Term<S>>();
     for (int node = 1; node <= situation.size(); node++) {
       var state = situation.state(node);
       terms.putIfAbsent(state, new Named<>(Step.nodeName(node), state));
     }
-    return List.copyOf(terms.values());
+    return terms;
   }
 
   private Optional<Violation> idempotent(List<Term<S>> terms) {

@@ -43,7 +43,7 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
   public List<String> lines() {
     var settings = schedule.settings();
     var lines = new ArrayList<String>();
-    if (settings.rule() == Rule.VERSIONED) {
+    if (!Counters.isPn(settings.rule())) {
       lines.add("Versioned counter");
       lines.add("Merge must preserve both states' updates, but here the highest version wins.");
     } else {
@@ -57,7 +57,7 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
     for (var step : steps) {
       lines.add("  " + (lines.size() - 2) + ". " + step);
     }
-    var then = settings.rule() == Rule.VERSIONED ? "Final status: " : "Result: ";
+    var then = Counters.isPn(settings.rule()) ? "Result: " : "Final status: ";
     // Incarnation numbers are irrelevant to these examples.
     lines.add(then + violation.text().replaceAll("#[0-9a-f]+", "") + ".");
     return lines;
@@ -130,7 +130,7 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
       }
     }
     var schedule = new Schedule(settings, actions);
-    return (settings.rule() == Rule.PN ? Simulation.run(schedule).violation() : loss(schedule))
+    return (Counters.isPn(settings.rule()) ? Simulation.run(schedule).violation() : loss(schedule))
         .map(
             violation ->
                 new Counterexample(steps.stream().map(Step::text).toList(), schedule, violation));

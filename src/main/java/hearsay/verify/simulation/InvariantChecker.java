@@ -8,6 +8,7 @@ import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.Effect;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.PnOperations;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.TreeMap;
@@ -112,14 +113,16 @@ final class InvariantChecker {
   }
 
   void promised(ActorId actor, CounterState state) {
-    if (state instanceof PnCounter entries) {
+    var entries = Counters.entries(state);
+    if (entries != null) {
       var account = account(actor);
       account.submitted = account.submitted.max(entries.tally(actor));
     }
   }
 
   void durable(ActorId actor, CounterState state) {
-    if (state instanceof PnCounter entries) {
+    var entries = Counters.entries(state);
+    if (entries != null) {
       var account = account(actor);
       account.published = account.published.max(entries.tally(actor));
     }
@@ -127,7 +130,7 @@ final class InvariantChecker {
 
   /// Records a node's change of replica ID and checks the operations carried over to the new ID.
   void renewed(ActorId before, ActorId after, CounterState state) {
-    var moved = ((PnCounter) state).tally(after);
+    var moved = PnOperations.of(state).tally(after);
     var old = account(before);
     old.mayBeLost = true;
     check(
@@ -165,7 +168,8 @@ final class InvariantChecker {
   }
 
   void checkRecovered(String node, CounterState state) {
-    if (state instanceof PnCounter entries) {
+    var entries = Counters.entries(state);
+    if (entries != null) {
       accounts.forEach(
           (actor, account) -> {
             if (actor.name().equals(node)) {
@@ -196,7 +200,8 @@ final class InvariantChecker {
   /// Checks that a node restarting with the same replica ID recovered all acknowledged operations.
   /// Otherwise, a peer's higher totals would overwrite the node's new operations in a merge.
   void checkResumed(ActorId actor, CounterState state) {
-    if (state instanceof PnCounter entries) {
+    var entries = Counters.entries(state);
+    if (entries != null) {
       var acknowledged = account(actor).acknowledged;
       check(
           Invariant.DURABILITY,
@@ -211,7 +216,9 @@ final class InvariantChecker {
   /// Checks that a merge did not change the node's own entry, unless the node took a new replica
   /// ID.
   void checkMerge(ActorId actor, CounterState before, CounterState after) {
-    if (before instanceof PnCounter then && after instanceof PnCounter now) {
+    var then = Counters.entries(before);
+    var now = Counters.entries(after);
+    if (then != null && now != null) {
       check(
           Invariant.HONESTY,
           now.tally(actor).equals(then.tally(actor)),
@@ -243,11 +250,11 @@ final class InvariantChecker {
 
   void checkChange(String node, CounterState before, CounterState after) {
     switch (after) {
-      case PnCounter now -> checkChange(node, (PnCounter) before, now);
+      case PnCounter now -> checkChange(node, PnOperations.of(before), now);
       case VersionedCounter now -> {
         check(
             Invariant.MEMORY,
-            ((VersionedCounter) before).adopts(now),
+            Counters.isAdopted(before, now),
             "%s went from %s to %s",
             node,
             before,

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.Effect;
 import hearsay.engine.node.Event;
@@ -240,7 +239,7 @@ final class Machine {
   ///
   /// @param onReply receives the local outcome, which does not involve other replicas
   private void submit(long increments, long decrements, Consumer<Outcome> onReply) {
-    if (world.settings().rule() == Rule.PN) {
+    if (Counters.isPn(world.settings().rule())) {
       pendingOperations.add(new Operation(new Tally(increments, decrements), onReply));
     } else {
       for (long i = 0; i < increments + decrements; i++) {

@@ -116,7 +116,7 @@ final class ScheduleGenerator {
   }
 
   private ScheduledAction operation() {
-    boolean isSingle = settings.rule() == Rule.VERSIONED || random.nextInt(4) > 0;
+    boolean isSingle = !Counters.isPn(settings.rule()) || random.nextInt(4) > 0;
     long most = isSingle ? 1 : random.nextLong(1, 1_000_000_000);
     return random.nextInt(3) > 0
         ? new ScheduledAction.Operate(node(), most, 0)

@@ -3,7 +3,6 @@ package hearsay.verify.simulation;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.fault.LinkFaults;
@@ -129,7 +128,7 @@ public final class Simulation {
       if (links.size() < present * (present - 1)) {
         world.coverage().hit(CoveragePoint.FAR_APART);
       }
-      if (schedule.settings().rule() == Rule.PN) {
+      if (Counters.isPn(schedule.settings().rule())) {
         lost = world.invariants().checkTotal(known, world.network().mergedState());
         world.quorums().checkConverged(world.network().mergedState().value().longValue());
         if (lost > 0) {
@@ -166,13 +165,14 @@ public final class Simulation {
 
   private void start() {
     var settings = schedule.settings();
-    if (settings.historicalActors() > 0 && settings.rule() == Rule.PN) {
+    if (settings.historicalActors() > 0 && Counters.isPn(settings.rule())) {
       var historicalActors = new TreeMap<ActorId, Tally>();
       for (int i = 0; i < settings.historicalActors(); i++) {
         historicalActors.put(new ActorId("n0", i), new Tally(i + 1, i % 3));
       }
-      initialState = PnCounter.of(historicalActors);
-      world.invariants().addHistoricalActors((PnCounter) initialState);
+      var entries = PnCounter.of(historicalActors);
+      initialState = entries;
+      world.invariants().addHistoricalActors(entries);
     }
     world
         .recorder()

@@ -1,6 +1,5 @@
 package hearsay.verify.simulation;
 
-import hearsay.engine.crdt.Rule;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -67,7 +66,7 @@ public final class SimulationBatch {
       virtualNanos += outcome.virtualNanos();
       intervals = Math.max(intervals, outcome.intervals());
       withLosses += outcome.lost() > 0 ? 1 : 0;
-      versionedRuns += schedule.settings().rule() == Rule.VERSIONED ? 1 : 0;
+      versionedRuns += Counters.isPn(schedule.settings().rule()) ? 0 : 1;
       targets.stream()
           .filter(outcome.coverage()::containsKey)
           .forEach(point -> coverage.merge(point, 1L, Long::sum));

@@ -2,6 +2,7 @@ package hearsay.verify.simulation;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
@@ -33,6 +34,7 @@ public record SimulationSettings(
   public static final int MAX_NODES = 100;
 
   public SimulationSettings {
+    Feature.SIMULATOR.require(rule);
     require(nodes >= 1 && nodes <= MAX_NODES, "a simulated cluster must have 1 to 100 nodes");
     require(hopNanos >= 0 && diskNanos >= 0, "latencies must not be negative");
     require(maxDrift >= 0 && maxDrift <= 0.5, "clock drift must be between 0 and 0.5");

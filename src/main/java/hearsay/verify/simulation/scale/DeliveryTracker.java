@@ -2,7 +2,7 @@ package hearsay.verify.simulation.scale;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
-import hearsay.engine.crdt.PnCounter;
+import hearsay.journal.snapshot.PnOperations;
 import java.util.Arrays;
 
 /// Records how many hops an update took to reach each node. The thread that runs a shard writes
@@ -24,7 +24,7 @@ final class DeliveryTracker {
   }
 
   void stateChanged(int node, int sender, CounterState after) {
-    if (hops[node] == NEVER && ((PnCounter) after).tally(actor).increments() >= total) {
+    if (hops[node] == NEVER && PnOperations.of(after).tally(actor).increments() >= total) {
       hops[node] = hops[sender] + 1;
     }
   }
