@@ -5,6 +5,10 @@ import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
 import hearsay.cli.window.LabLauncher;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.JournalEvent.FrameDelivered;
+import hearsay.ui.model.message.Captions;
+import hearsay.ui.model.pulse.PulseListener;
+import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.format.PaceScale;
@@ -33,14 +37,7 @@ final class StoryWindow {
   /// Starts the story on another thread. Must be called on the JavaFX thread.
   private static void start(LabViewModel lab, Story story) {
     var caption = new AtomicReference<@Nullable Phrase>();
-    lab.pulses()
-        .add(
-            _ -> {
-              var next = caption.getAndSet(null);
-              if (next != null) {
-                lab.captions().showText(next);
-              }
-            });
+    lab.pulses().add(new StepCaptions(lab.captions(), caption));
     lab.pace().setHopNanos(PaceScale.LECTURE_NANOS);
     var cluster = lab.cluster();
     try (var thread = new SerialExecutor("hearsay-story")) {
@@ -68,6 +65,31 @@ final class StoryWindow {
       captions.accept(TEXTS.phrase("window.end"));
     } catch (StoryException | RuntimeException e) { // usually the user has changed the cluster
       captions.accept(TEXTS.phrase("window.stopped", String.valueOf(e.getMessage())));
+    }
+  }
+
+  /// Shows the player's captions, and withdraws one when a message arrives, so that the message bar
+  /// can explain the merge.
+  private static final class StepCaptions implements PulseListener {
+    private final Captions captions;
+    private final AtomicReference<@Nullable Phrase> pending;
+    private String shown = "";
+
+    StepCaptions(Captions captions, AtomicReference<@Nullable Phrase> pending) {
+      this.captions = captions;
+      this.pending = pending;
+    }
+
+    @Override
+    public void onFrame(ShownMoment showing) {
+      if (showing.fresh().stream().anyMatch(it -> it.event() instanceof FrameDelivered)) {
+        captions.withdraw(shown);
+      }
+      var next = pending.getAndSet(null);
+      if (next != null) {
+        shown = next.toString();
+        captions.showText(next);
+      }
     }
   }
 }

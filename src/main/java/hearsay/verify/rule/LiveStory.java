@@ -26,8 +26,10 @@ import java.util.function.IntConsumer;
 public final class LiveStory {
   private static final Texts TEXTS = Texts.of(LiveStory.class);
 
-  /// The pause after a step, in message delays.
-  private static final int PAUSE_HOPS = 2;
+  /// The pauses after an update and after a merge, in message delays. A merge has more to explain.
+  private static final int UPDATE_PAUSE_HOPS = 2;
+
+  private static final int MERGE_PAUSE_HOPS = 4;
 
   /// The shortest pause, which gives each update a later timestamp than the one before.
   private static final long MIN_PAUSE_NANOS = 2_000_000;
@@ -65,7 +67,7 @@ public final class LiveStory {
   public List<Bookmark> play(IntConsumer onStep) throws StoryException, InterruptedException {
     var bookmarks = new ArrayList<Bookmark>();
     cluster.steps().sever(cluster.links(), TEXTS.get("live.isolated"));
-    pause();
+    pause(UPDATE_PAUSE_HOPS);
     for (var step : story.steps()) {
       int position = bookmarks.size() + 1;
       onStep.accept(position);
@@ -73,7 +75,7 @@ public final class LiveStory {
         case Step.Apply apply -> apply(apply, position);
         case Step.Merge merge -> merge(merge, position);
       }
-      pause();
+      pause(step instanceof Step.Merge ? MERGE_PAUSE_HOPS : UPDATE_PAUSE_HOPS);
       bookmarks.add(new Bookmark(cluster.journal().end(), step.toString()));
     }
     return bookmarks;
@@ -99,8 +101,8 @@ public final class LiveStory {
     }
   }
 
-  private void pause() throws StoryException, InterruptedException {
-    long pauseNanos = Math.max(MIN_PAUSE_NANOS, PAUSE_HOPS * cluster.clock().hopClusterNanos());
+  private void pause(int hops) throws StoryException, InterruptedException {
+    long pauseNanos = Math.max(MIN_PAUSE_NANOS, hops * cluster.clock().hopClusterNanos());
     long endNanos = cluster.nowNanos() + pauseNanos;
     await(() -> cluster.nowNanos() >= endNanos);
   }

@@ -86,7 +86,7 @@ class RuleCommandTest {
 
   @ParameterizedTest
   @CsvSource({
-    "rule, play",
+    "rule, --help",
     "rule check, RULE",
     "rule check crdt, or-set",
     "rule check lww --save run.png, .hearsay",
