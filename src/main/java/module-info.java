@@ -66,6 +66,8 @@ module hearsay {
       info.picocli;
   opens hearsay.cli.option to
       info.picocli;
+  opens hearsay.cli.rule to
+      info.picocli;
   opens hearsay.cli.server to
       info.picocli;
   opens hearsay.cli.support to

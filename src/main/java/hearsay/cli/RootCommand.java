@@ -4,6 +4,7 @@ import hearsay.cli.lesson.LessonCommand;
 import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.NumberConverters;
 import hearsay.cli.option.PathConverter;
+import hearsay.cli.rule.RuleCommand;
 import hearsay.cli.server.DiscoveryCommand;
 import hearsay.cli.server.NodeCommand;
 import hearsay.cli.server.TlsCommand;
@@ -53,6 +54,7 @@ public final class RootCommand implements Callable<Integer> {
           TourCommand.class,
           ExportCommand.class,
           LessonCommand.class,
+          RuleCommand.class,
           SimulateCommand.class,
           NodeCommand.class,
           DiscoveryCommand.class,

@@ -77,7 +77,8 @@ class RuleCommandTest {
   void lawsOnlyLeavesOutMeaning() {
     var file = directory.resolve("none.hearsay");
 
-    assertThat(run("rule", "check", "siblings", "--laws-only", "--json", "--save=" + file)).isZero();
+    assertThat(run("rule", "check", "siblings", "--laws-only", "--json", "--save=" + file))
+        .isZero();
 
     assertThat(out.toString()).startsWith("{\"passed\":true,\"broken\":null,\"story\":[],");
     assertThat(err.toString()).isNotBlank();
