@@ -155,6 +155,7 @@ final class ChartPane extends Pane {
         end,
         moment,
         now.isLive(),
+        shown.rule().type().isCounter(),
         selectedNode(),
         shown.nodes().values().stream()
             .filter(shown::isGone)
@@ -188,6 +189,7 @@ final class ChartPane extends Pane {
         now.endMillis(),
         now.cursorMillis(),
         old.isLive(),
+        old.hasValues(),
         old.selectedNode(),
         old.departedNodes(),
         old.mouseX(),

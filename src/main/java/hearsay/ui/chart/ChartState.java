@@ -7,6 +7,7 @@ import java.util.Set;
 ///
 /// @param originMillis the time displayed as 0:00
 /// @param endMillis the time at the right edge
+/// @param hasValues whether the nodes hold counters, whose values can be plotted
 /// @param selectedNode the selected node, or empty
 /// @param departedNodes external nodes that have left but still have values in the journal
 /// @param mouseX the mouse's x coordinate, or NaN if the mouse is outside the chart
@@ -16,6 +17,7 @@ record ChartState(
     double endMillis,
     double cursorMillis,
     boolean isLive,
+    boolean hasValues,
     String selectedNode,
     Set<String> departedNodes,
     double mouseX,

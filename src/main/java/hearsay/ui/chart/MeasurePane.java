@@ -53,6 +53,7 @@ public final class MeasurePane extends StackPane {
   @FXML private HBox applyFirst;
   @FXML private Button gossipApplyFirst;
   @FXML private Button cancelTrials;
+  @FXML private Label trialsAbout;
   @FXML private Label trialsProgress;
   @FXML private VBox trialsResults;
   @FXML private Pane chart;
@@ -132,7 +133,9 @@ public final class MeasurePane extends StackPane {
   private void bindTrials() {
     LocalizedBindings.bind(runTrials.textProperty(), () -> TEXTS.get("trials.start", Trials.RUNS));
     runTrials.setOnAction(_ -> trials.start(originNode()));
-    runTrials.disableProperty().bind(gate.obstacleProperty().isNotEmpty());
+    var isRefused = trials.refusalProperty().isNotEmpty();
+    runTrials.disableProperty().bind(gate.obstacleProperty().isNotEmpty().or(isRefused));
+    Visibility.bind(trialsAbout, isRefused.not());
     var isRunning = trials.progressProperty().isNotEmpty();
     // Edited settings must be applied first, or the results would not match the fields.
     Visibility.bind(applyFirst, isChanged.and(isRunning.not()));
@@ -140,7 +143,12 @@ public final class MeasurePane extends StackPane {
     cancelTrials.setOnAction(_ -> trials.cancel());
     Visibility.bind(cancelTrials, isRunning);
     List.of(runTrials, cancelTrials).forEach(FormControls::ignoreSecondClick);
-    trialsProgress.textProperty().bind(trials.progressProperty());
+    trialsProgress
+        .textProperty()
+        .bind(
+            Bindings.when(isRefused)
+                .then(trials.refusalProperty())
+                .otherwise(trials.progressProperty()));
     LocalizedBindings.bind(
         trialsWords.textProperty(), () -> TrialsDrawing.of(trials.runs()).text(), trials.runs());
     LocalizedBindings.bind(

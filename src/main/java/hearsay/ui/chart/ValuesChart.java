@@ -6,6 +6,7 @@ import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.settings.Appearance;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.layout.StackPane;
 
 /// The Values tab, which shows a [ValuesDrawing]. JavaFX thread only.
@@ -16,7 +17,15 @@ public final class ValuesChart extends StackPane {
       PulseListeners pulses, Timeline timeline, Appearance appearance, SelectionState insight) {
     setId("valuesChart");
     var chart = new ChartPane(pulses, timeline, appearance, insight, new ValuesDrawing());
-    LocalizedBindings.bind(chart.accessibleHelpProperty(), () -> TEXTS.get("values"));
+    var hasValues = new SimpleBooleanProperty(true);
+    pulses.add(now -> hasValues.set(now.snapshot().rule().type().isCounter()));
+    LocalizedBindings.bind(
+        chart.accessibleHelpProperty(),
+        () ->
+            hasValues.get()
+                ? TEXTS.get("values")
+                : Texts.of(ValuesChart.class, "cart").get("states"),
+        hasValues);
     getChildren().add(chart);
   }
 }

@@ -16,9 +16,11 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /// A step chart of each node's value, shaded between the minimum and maximum values. A subchart
-/// shows the number of distinct replica states.
+/// shows the number of distinct replica states. Carts get only that chart, because equal sizes
+/// would suggest that they agree.
 final class ValuesDrawing implements TimeChartRenderer {
   private static final Texts TEXTS = Texts.of(ValuesDrawing.class);
+  private static final Texts CART = Texts.of(ValuesDrawing.class, "cart");
 
   /// The maximum number of nodes drawn in distinct colours; larger clusters get grey lines.
   private static final int MAX_COLOURED = Replicas.COLOURS;
@@ -45,6 +47,10 @@ final class ValuesDrawing implements TimeChartRenderer {
     if (nodes.isEmpty()) {
       return TEXTS.get("values.none");
     }
+    var states = states((int) nodes.stream().map(NodeSnapshot::shownHash).distinct().count());
+    if (!moment.hasValues()) {
+      return CART.get("spoken", nodes.size(), states);
+    }
     for (var node : nodes) {
       if (node.name().equals(moment.selectedNode())) {
         return TEXTS.get(
@@ -58,7 +64,7 @@ final class ValuesDrawing implements TimeChartRenderer {
         nodes.size(),
         ValueAxis.format(values.getMin()),
         ValueAxis.format(values.getMax()),
-        states((int) nodes.stream().map(NodeSnapshot::shownHash).distinct().count()));
+        states);
   }
 
   static String states(int states) {
@@ -106,14 +112,21 @@ final class ValuesDrawing implements TimeChartRenderer {
     TimeAxis draw() {
       double margin = Math.min(14 * em, 0.25 * surface.width());
       var plot = backdrop.plot(5 * em, margin);
-      var values = axis(plot);
       var times = backdrop.axis(plot, series);
       backdrop.drawTimeAxis(times, plot, series);
+      var strip = backdrop.strip(plot.left(), plot.width());
+      if (!moment.hasValues()) {
+        states(times, new Area(plot.left(), plot.top(), plot.width(), strip.bottom() - plot.top()));
+        backdrop.drawCursors(times, plot);
+        legend(times, plot, "");
+        return times;
+      }
+      var values = axis(plot);
       values.draw(surface, colors, 0.5 * em);
       band(times, values);
       var highlighted = highlightedNode(times, values, plot);
       lines(times, values, highlighted);
-      states(times, plot);
+      states(times, strip);
       backdrop.drawCursors(times, plot);
       endLabels(values, plot, highlighted);
       legend(times, plot, highlighted);
@@ -224,8 +237,7 @@ final class ValuesDrawing implements TimeChartRenderer {
       }
     }
 
-    private void states(TimeAxis times, Area plot) {
-      var strip = backdrop.strip(plot.left(), plot.width());
+    private void states(TimeAxis times, Area strip) {
       int highest = 1;
       for (int bucket = 0; bucket < series.size(); bucket++) {
         highest = Math.max(highest, series.states(bucket));
@@ -286,11 +298,17 @@ final class ValuesDrawing implements TimeChartRenderer {
 
     private void legend(TimeAxis times, Area plot, String highlighted) {
       if (!backdrop.isMouseOver(plot)) {
-        var signs = new ArrayList<>(List.of(TEXTS.get("values"), TEXTS.get("values.grey")));
+        var signs =
+            new ArrayList<>(
+                moment.hasValues()
+                    ? List.of(TEXTS.get("values"), TEXTS.get("values.grey"))
+                    : List.of(CART.get("states"), CART.get("why")));
         if (IntStream.range(0, series.size()).anyMatch(bucket -> series.cuts(bucket) > 0)) {
           signs.add(TEXTS.get("values.cut"));
         }
-        signs.add(TEXTS.get("values.below"));
+        if (moment.hasValues()) {
+          signs.add(TEXTS.get("values.below"));
+        }
         backdrop.drawLegend(plot, colors.muted(), signs);
         return;
       }

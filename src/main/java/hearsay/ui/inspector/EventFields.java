@@ -3,9 +3,13 @@ package hearsay.ui.inspector;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.crdt.Update;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.quorum.ConsistencyLevel;
@@ -13,6 +17,7 @@ import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.analysis.FaultText;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.FrameKey;
@@ -21,12 +26,15 @@ import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.Requests;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.event.TraceNote;
 import hearsay.journal.file.StoredNames;
+import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.inspector.content.InspectorFormat;
 import hearsay.ui.inspector.content.Row;
+import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.format.TimeFormat;
 import hearsay.ui.model.narration.RequestText;
@@ -42,10 +50,14 @@ import org.jspecify.annotations.Nullable;
 /// appear automatically.
 final class EventFields {
   private static final Texts TEXTS = Texts.of(EventFields.class);
+  private static final Texts CART = Texts.of(EventFields.class, "cart");
 
   private static final String NANOS = "Nanos";
 
   private static final int MAX_LISTED = 8;
+
+  private static final List<String> COUNTER_FIELDS = List.of("increments", "decrements");
+  private static final List<String> CART_FIELDS = List.of("update", "operation");
 
   private EventFields() {}
 
@@ -53,15 +65,26 @@ final class EventFields {
     var rows = new ArrayList<Row>();
     var isNoted = note(event) != null;
     for (var component : event.getClass().getRecordComponents()) {
-      var type = component.getType();
-      // For events imported from a trace, only names, links and the note are meaningful.
-      if (isNoted
-          ? type == String.class || type == Link.class || type == TraceNote.class
-          : type != TraceNote.class) {
+      if (isShown(component, isNoted, context.snapshot().rule().type().isCounter())) {
         rows.add(Row.labelled(name(component), value(context, component, event)));
       }
     }
     return rows;
+  }
+
+  private static boolean isShown(RecordComponent component, boolean isNoted, boolean isCounter) {
+    var type = component.getType();
+    // For events imported from a trace, only names, links and the note are meaningful.
+    if (isNoted) {
+      return type == String.class || type == Link.class || type == TraceNote.class;
+    }
+    if (type == TraceNote.class) {
+      return false;
+    }
+    // An event describes a counter's updates by their totals, and a cart's update by itself.
+    return isCounter
+        ? !CART_FIELDS.contains(storedName(component))
+        : !COUNTER_FIELDS.contains(storedName(component));
   }
 
   private static @Nullable TraceNote note(JournalEvent event) {
@@ -100,18 +123,27 @@ final class EventFields {
   private static String text(InspectionContext context, String name, @Nullable Object value) {
     return switch (value) {
       case null -> "–";
-      case Tally tally -> NodeNames.signed(tally);
+      case Tally tally ->
+          context.snapshot().rule().type().isCounter()
+              ? NodeNames.signed(tally)
+              : CART.get("updates", tally.increments());
+      case Long millis when name.equals("offsetMillis") -> NodeCommands.clockName(millis);
+      case OperationLedger ledger -> text(context, name, PnOperations.sum(ledger.acknowledged()));
+      case Operation operation -> CartNames.operation(operation);
+      case Update update ->
+          CART.get(
+              "update",
+              CartNames.operation(update.operation()),
+              text(context, "", update.replica()),
+              update.number(),
+              CartNames.time(update.timeMillis()));
       case Long nanos when name.endsWith("At" + NANOS) -> context.timeText(nanos);
       case Long nanos when name.equals("due" + NANOS) || name.equals("from" + NANOS) ->
           context.timeText(nanos);
       case Long nanos when name.endsWith(NANOS) -> TimeFormat.span(nanos);
       case Number number -> number.toString();
       case Boolean isSo -> TEXTS.get(isSo ? "value.yes" : "value.no");
-      case CounterState state ->
-          TEXTS.get(
-              "value.state",
-              InspectorFormat.number(state.value()),
-              InspectorFormat.number(state.version()));
+      case ReplicaState state -> state(state);
       case ActorId actor -> InspectorFormat.actor(actor, Replicas.of(context.snapshot()));
       case TraceNote note ->
           note.value() == null
@@ -133,6 +165,15 @@ final class EventFields {
       case Detail detail -> detail.isEmpty() ? "–" : detail.text();
       case String text -> text.isEmpty() ? "–" : StoredText.translate(text);
       default -> value.toString().isEmpty() ? "–" : value.toString();
+    };
+  }
+
+  private static String state(ReplicaState state) {
+    var version = InspectorFormat.number(state.version());
+    return switch (state) {
+      case CounterState counter ->
+          TEXTS.get("value.state", InspectorFormat.number(counter.value()), version);
+      case CartState cart -> CART.get("state", CartNames.items(cart.items()), version);
     };
   }
 

@@ -13,6 +13,7 @@ import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
 import hearsay.ui.inspector.content.Tone;
 import hearsay.ui.model.format.TimeFormat;
+import hearsay.ui.model.narration.CartMerge;
 import hearsay.ui.model.selection.Selection;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -42,13 +43,26 @@ final class EventInspection {
         position < context.end() ? "" : TEXTS.get("event.future"),
         Tone.QUIET,
         List.of(
-            Section.of("", new Row.Text(EventText.line(entry, context::snapshot), Tone.PLAIN)),
+            description(context, entry),
             when(context, entry, zone),
             Section.of(
                 TEXTS.get("event.fields"),
                 SectionColumn.FACTS,
                 EventFields.of(context, entry.event()))),
         actions(context, entry));
+  }
+
+  private static Section description(InspectionContext context, JournalEntry entry) {
+    var rows = new ArrayList<Row>();
+    rows.add(new Row.Text(EventText.line(entry, context::snapshot), Tone.PLAIN));
+    if (entry.event() instanceof JournalEvent.OperationsApplied applied
+        && applied.update() != null) {
+      var why = CartMerge.explain(context.snapshot(), applied);
+      if (!why.isEmpty()) {
+        rows.add(Row.text(why));
+      }
+    }
+    return Section.of("", SectionColumn.FACTS, rows);
   }
 
   private static Section when(InspectionContext context, JournalEntry entry, ZoneId zone) {

@@ -1,14 +1,15 @@
 package hearsay.ui.inspector;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.inspector.content.Cell;
 import hearsay.ui.inspector.content.InspectorFormat;
@@ -30,17 +31,31 @@ final class MergeSection {
   private static final Comparator<ActorId> ORDER =
       Comparator.comparing(ActorId::name, NodeNames.ORDER).thenComparing(Comparator.naturalOrder());
 
+  private record Pair(ReplicaState one, ReplicaState other) {}
+
   private MergeSection() {}
 
-  static Section of(NodeSnapshot one, NodeSnapshot other, InjectedBug bug, Replicas replicas) {
-    return switch (one.state()) {
-      case PnCounter mine when other.state() instanceof PnCounter theirs ->
-          merge(one.name(), mine, other.name(), theirs, outcome(one, other, bug), replicas);
-      case VersionedCounter mine when other.state() instanceof VersionedCounter theirs ->
+  static Section of(
+      ClusterSnapshot snapshot, NodeSnapshot one, NodeSnapshot other, InjectedBug bug) {
+    var title = title(one.name(), other.name());
+    return switch (new Pair(one.state(), other.state())) {
+      case Pair(PnCounter mine, PnCounter theirs) ->
+          merge(
+              one.name(),
+              mine,
+              other.name(),
+              theirs,
+              outcome(one, other, bug),
+              Replicas.of(snapshot));
+      case Pair(VersionedCounter mine, VersionedCounter theirs) ->
           adoption(one.name(), mine, other.name(), theirs);
-      case PnCounter _, VersionedCounter _ ->
-          Section.of(title(one.name(), other.name()), Row.text(TEXTS.get("compare.rules")));
-      case CartState _ -> throw Unfinished.cart();
+      case Pair(CartState mine, CartState theirs) ->
+          Section.of(
+              title,
+              SectionColumn.FACTS,
+              CartMergeSections.comparison(snapshot, one.name(), mine, other.name(), theirs));
+      case Pair(PnCounter _, _), Pair(VersionedCounter _, _), Pair(CartState _, _) ->
+          Section.of(title, Row.text(TEXTS.get("compare.rules")));
     };
   }
 

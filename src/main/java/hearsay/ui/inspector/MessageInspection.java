@@ -1,6 +1,5 @@
 package hearsay.ui.inspector;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Texts;
 import hearsay.engine.protocol.FrameFieldMap;
 import hearsay.engine.protocol.MessageKind;
@@ -19,7 +18,6 @@ import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
 import hearsay.ui.inspector.content.Tone;
-import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.format.TimeFormat;
 import hearsay.ui.model.selection.Selection;
 import java.util.ArrayList;
@@ -32,6 +30,7 @@ import java.util.regex.Pattern;
 record MessageInspection(
     InspectionContext context, FrameHistory story, JournalEvent.FrameSent sent) {
   private static final Texts TEXTS = Texts.of(MessageInspection.class);
+  private static final Texts CART = Texts.of(MessageInspection.class, "cart");
 
   /// The maximum number of message bytes displayed; the clipboard still gets the whole message.
   private static final int MAX_BYTES = 512;
@@ -47,6 +46,10 @@ record MessageInspection(
 
   /// Matches the index in a field name such as "entry 2 name".
   private static final Pattern NUMBER = Pattern.compile("\\d+");
+
+  /// A cart's history is encoded like a PN-counter, but these fields mean something else in it.
+  private static final List<String> HISTORY_FIELDS =
+      List.of("part.entries", "part.entry_n_increments", "part.entry_n_decrements");
 
   /// Builds the inspector content for a message. `story` is empty if the message has not been sent
   /// yet or is no longer in the journal.
@@ -89,9 +92,8 @@ record MessageInspection(
     var sections = new ArrayList<Section>();
     sections.add(Section.of("", Row.text(meaning(sent.message().kind()))));
     sections.add(transitSection());
-    sections.add(
-        PayloadSection.of(
-            sent.message(), firstDelivery(), sent.link().to(), Replicas.of(context.snapshot())));
+    sections.addAll(
+        PayloadSection.of(context.snapshot(), sent.message(), firstDelivery(), sent.link().to()));
     var bytes = MessageBytes.of(senderSnapshot(), sent);
     bytes.ifPresent(
         known -> {
@@ -239,10 +241,10 @@ record MessageInspection(
     return end instanceof JournalEvent.FrameLost;
   }
 
-  private static Section fields(byte[] bytes) {
+  private Section fields(byte[] bytes) {
     var rows = new ArrayList<Row>();
     var all = FrameFieldMap.of(bytes);
-    all.stream().limit(MAX_FIELDS).map(MessageInspection::fieldRow).forEach(rows::add);
+    all.stream().limit(MAX_FIELDS).map(this::fieldRow).forEach(rows::add);
     if (all.size() > MAX_FIELDS) {
       rows.add(Row.text(TEXTS.get("parts.more", all.size() - MAX_FIELDS)));
     }
@@ -256,14 +258,16 @@ record MessageInspection(
         Action.of(TEXTS.get("do.go_to.sending"), new Action.Command.GoTo(position)));
   }
 
-  private static Row.Field fieldRow(FrameFieldMap.Field part) {
+  private Row.Field fieldRow(FrameFieldMap.Field part) {
     return new Row.Field(fieldName(part.name()), fieldValue(part), part.offset(), part.length());
   }
 
-  private static String fieldName(String name) {
+  private String fieldName(String name) {
     var number = NUMBER.matcher(name);
     var key = "part." + number.replaceAll("n").replace(' ', '_');
-    return number.reset().find() ? TEXTS.get(key, number.group()) : TEXTS.get(key);
+    var isHistory = !sent.message().kind().type().isCounter() && HISTORY_FIELDS.contains(key);
+    var texts = isHistory ? CART : TEXTS;
+    return number.reset().find() ? texts.get(key, number.group()) : texts.get(key);
   }
 
   private static String fieldValue(FrameFieldMap.Field part) {
@@ -296,9 +300,17 @@ record MessageInspection(
     return switch (kind) {
       case DIGEST, DIGEST_ACK -> TEXTS.get("effect.equal");
       case PRUNE, GRAFT, WRITE_ACK, READ -> TEXTS.get("effect.noted");
-      case PULL, PUSH, REQUEST, DELTA, STATE, WRITE, READ_REPLY, READ_REPAIR ->
+      case PULL,
+          PUSH,
+          REQUEST,
+          DELTA,
+          STATE,
+          WRITE,
+          READ_REPLY,
+          READ_REPAIR,
+          CART_PULL,
+          CART_PUSH ->
           TEXTS.get("effect.knew");
-      case CART_PULL, CART_PUSH -> throw Unfinished.cart();
     };
   }
 }

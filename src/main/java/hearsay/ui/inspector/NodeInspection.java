@@ -1,6 +1,5 @@
 package hearsay.ui.inspector;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
@@ -34,6 +33,7 @@ import java.util.stream.Stream;
 /// The inspector content for a node: its replica ID, state, sockets, peers, last message and log.
 record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory history) {
   private static final Texts TEXTS = Texts.of(NodeInspection.class);
+  private static final Texts CART = Texts.of(NodeInspection.class, "cart");
   private static final int MAX_LOG_ENTRIES = 3;
 
   /// Builds the inspector content for a node. If `compared` names another node, the content
@@ -49,16 +49,12 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
     }
     var sections = new ArrayList<Section>();
     sections.add(identity());
-    sections.add(state());
+    sections.addAll(state());
     requests().ifPresent(sections::add);
     var other = context.snapshot().nodes().get(compared);
     if (other != null && !compared.equals(node.name())) {
       sections.add(
-          MergeSection.of(
-              node,
-              other,
-              context.snapshot().environment().bug(),
-              Replicas.of(context.snapshot())));
+          MergeSection.of(context.snapshot(), node, other, context.snapshot().environment().bug()));
     }
     sections.add(SocketsSection.of(context, node));
     if (!node.isExternal()) {
@@ -102,17 +98,20 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
     };
   }
 
-  private Section state() {
+  private List<Section> state() {
     return switch (node.state()) {
       case PnCounter state ->
-          VectorSection.of(context.snapshot(), node.name(), state, history.change());
+          List.of(VectorSection.of(context.snapshot(), node.name(), state, history.change()));
       case VersionedCounter state ->
-          Section.of(
-              TEXTS.get("state"),
-              Row.labelled(TEXTS.get("state.counter"), withPrevious(state, CounterState::value)),
-              Row.labelled(TEXTS.get("state.version"), withPrevious(state, CounterState::version)),
-              Row.text(TEXTS.get("state.rule")));
-      case CartState _ -> throw Unfinished.cart();
+          List.of(
+              Section.of(
+                  TEXTS.get("state"),
+                  Row.labelled(
+                      TEXTS.get("state.counter"), withPrevious(state, CounterState::value)),
+                  Row.labelled(
+                      TEXTS.get("state.version"), withPrevious(state, CounterState::version)),
+                  Row.text(TEXTS.get("state.rule"))));
+      case CartState cart -> CartSections.of(context, node, cart, history.change());
     };
   }
 
@@ -120,13 +119,18 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
   private String withPrevious(CounterState state, Function<CounterState, BigInteger> number) {
     var now = InspectorFormat.number(number.apply(state));
     var change = history.change();
-    return change == null || !change.after().equals(state)
-        ? now
-        : TEXTS.get(
-            "state.was",
-            now,
-            InspectorFormat.number(number.apply(change.before().asCounterUnfinished())),
-            change.cause(context.snapshot()));
+    if (change == null || !change.after().equals(state)) {
+      return now;
+    }
+    return switch (change.before()) {
+      case CounterState before ->
+          TEXTS.get(
+              "state.was",
+              now,
+              InspectorFormat.number(number.apply(before)),
+              change.cause(context.snapshot()));
+      case CartState _ -> now;
+    };
   }
 
   private Optional<Section> requests() {
@@ -219,6 +223,9 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
   }
 
   private Section log() {
+    if (!context.snapshot().rule().type().supportsLog()) {
+      return Section.of(TEXTS.get("log"), Row.text(CART.get("log.none")));
+    }
     if (!context.snapshot().environment().isLogged()) {
       return Section.of(TEXTS.get("log"), Row.text(TEXTS.get("log.none")));
     }

@@ -1,6 +1,5 @@
 package hearsay.ui.inspector;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
@@ -11,6 +10,7 @@ import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.StateDigest;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.inspector.content.Cell;
 import hearsay.ui.inspector.content.InspectorFormat;
@@ -29,25 +29,27 @@ record PayloadSection(
     JournalEvent.@Nullable FrameDelivered delivery, String receiver, Replicas replicas) {
   private static final Texts TEXTS = Texts.of(PayloadSection.class);
 
-  /// Builds the payload section. `delivery` is empty if the message is in flight or was lost.
-  static Section of(
+  /// Builds the sections about a payload. `delivery` is empty if the message is in flight or was
+  /// lost.
+  static List<Section> of(
+      ClusterSnapshot snapshot,
       Message message,
       Optional<JournalEvent.FrameDelivered> delivery,
-      String receiver,
-      Replicas replicas) {
-    var carried = new PayloadSection(delivery.orElse(null), receiver, replicas);
+      String receiver) {
+    var carried = new PayloadSection(delivery.orElse(null), receiver, Replicas.of(snapshot));
     return switch (message) {
-      case Message.Pull(var state) -> carried.versioned(state);
-      case Message.Push(var state) -> carried.versioned(state);
-      case Message.Digest(var summary) -> carried.summary(summary);
-      case Message.DigestAck(var summary) -> carried.summary(summary);
-      case Message.Request request -> carried.entries(request.entries());
-      case Message.Delta(var entries) -> carried.entries(entries);
-      case Message.State(var entries) -> carried.entries(entries);
-      case Message.Quorum quorum -> carried.entries(quorum.entries());
-      case Message.Prune(var actors) -> carried.actors(actors);
-      case Message.Graft(var actors) -> carried.actors(actors);
-      case Message.CartPull _, Message.CartPush _ -> throw Unfinished.cart();
+      case Message.Pull(var state) -> List.of(carried.versioned(state));
+      case Message.Push(var state) -> List.of(carried.versioned(state));
+      case Message.Digest(var summary) -> List.of(carried.summary(summary));
+      case Message.DigestAck(var summary) -> List.of(carried.summary(summary));
+      case Message.Request request -> List.of(carried.entries(request.entries()));
+      case Message.Delta(var entries) -> List.of(carried.entries(entries));
+      case Message.State(var entries) -> List.of(carried.entries(entries));
+      case Message.Quorum quorum -> List.of(carried.entries(quorum.entries()));
+      case Message.Prune(var actors) -> List.of(carried.actors(actors));
+      case Message.Graft(var actors) -> List.of(carried.actors(actors));
+      case Message.CartPull(var cart) -> CartMergeSections.ofMessage(snapshot, cart, delivery);
+      case Message.CartPush(var cart) -> CartMergeSections.ofMessage(snapshot, cart, delivery);
     };
   }
 
@@ -94,16 +96,18 @@ record PayloadSection(
 
   private boolean isChanged(ActorId actor) {
     return delivery != null
-        && delivery.before() instanceof PnCounter before
-        && delivery.after() instanceof PnCounter after
-        && !before.tally(actor).equals(after.tally(actor));
+        && !delivery
+            .before()
+            .history()
+            .tally(actor)
+            .equals(delivery.after().history().tally(actor));
   }
 
   private String effectText(ActorId actor, Tally sent, boolean isChanged) {
-    if (delivery == null || !(delivery.before() instanceof PnCounter before)) {
+    if (delivery == null || !delivery.before().rule().type().hasHistory()) {
       return "";
     }
-    var had = before.tally(actor);
+    var had = delivery.before().history().tally(actor);
     if (!isChanged) {
       return TEXTS.get(had.covers(sent) ? "carried.entry.known" : "carried.entry.refused");
     }

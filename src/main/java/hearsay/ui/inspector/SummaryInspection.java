@@ -2,9 +2,12 @@ package hearsay.ui.inspector;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.node.InjectedBug;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.StoredText;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.inspector.content.Inspection;
@@ -13,6 +16,7 @@ import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
 import hearsay.ui.inspector.content.Tone;
+import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.narration.QuorumSummary;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.util.ArrayList;
@@ -21,6 +25,7 @@ import java.util.List;
 /// The cluster summary, shown when nothing is selected.
 final class SummaryInspection {
   private static final Texts TEXTS = Texts.of(SummaryInspection.class);
+  private static final Texts CART = Texts.of(SummaryInspection.class, "cart");
 
   private SummaryInspection() {}
 
@@ -76,16 +81,43 @@ final class SummaryInspection {
                 totals.severed())));
     rows.add(
         Row.labelled(TEXTS.get("make.sockets"), TEXTS.get("make.sockets.open", totals.sockets())));
-    var isAlone = snapshot.external().isAllLocal();
-    rows.add(
-        Row.labelled(
-            TEXTS.get("make.acknowledged"),
-            isAlone ? acknowledged(context) : TEXTS.get("make.here", acknowledged(context))));
+    rows.addAll(
+        switch (snapshot.rule().type()) {
+          case PN, VERSIONED -> counterRows(context);
+          case CART -> cartRows(snapshot);
+        });
     rows.add(
         Row.labelled(
             TEXTS.get("make.log"),
             TEXTS.get(snapshot.environment().isLogged() ? "make.log.every" : "make.log.none")));
     return Section.of(TEXTS.get("make"), SectionColumn.SUMMARY, rows);
+  }
+
+  private static List<Row> counterRows(InspectionContext context) {
+    var sum = acknowledged(context);
+    var isAlone = context.snapshot().external().isAllLocal();
+    return List.of(
+        Row.labelled(TEXTS.get("make.acknowledged"), isAlone ? sum : TEXTS.get("make.here", sum)));
+  }
+
+  private static List<Row> cartRows(ClusterSnapshot snapshot) {
+    var rows = new ArrayList<Row>();
+    rows.add(
+        Row.labelled(
+            TEXTS.get("make.acknowledged"),
+            CART.get("updates", snapshot.operations().increments())));
+    rows.add(
+        Row.labelled(CART.get("summary.expected"), CartNames.items(ExpectedCart.ofAll(snapshot))));
+    var clocks =
+        NodeNames.sorted(snapshot.nodes().keySet()).stream()
+            .flatMap(name -> snapshot.node(name).stream())
+            .filter(node -> node.clockOffsetMillis() != 0)
+            .map(node -> node.name() + ": " + NodeCommands.clockName(node.clockOffsetMillis()))
+            .toList();
+    if (!clocks.isEmpty()) {
+      rows.add(Row.labelled(CART.get("summary.clocks"), String.join(", ", clocks)));
+    }
+    return rows;
   }
 
   private static String nodes(InspectionContext context) {

@@ -1,10 +1,14 @@
 package hearsay.ui.inspector;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -22,9 +26,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The section that compares two clusters node by node, showing values and missing updates.
+/// The section that compares two clusters node by node, showing states and missing updates.
 final class TwinSection {
   private static final Texts TEXTS = Texts.of(TwinSection.class);
+  private static final Texts CART = Texts.of(TwinSection.class, "cart");
 
   private TwinSection() {}
 
@@ -53,7 +58,10 @@ final class TwinSection {
     if (same > 0) {
       rows.add(Row.text(TEXTS.get("beside.others", same)));
     }
-    return Section.of(TEXTS.get("beside"), SectionColumn.TWIN, rows);
+    return Section.of(
+        TEXTS.get("beside"),
+        here.rule().type().isCounter() ? SectionColumn.TWIN : SectionColumn.TWIN_CARTS,
+        rows);
   }
 
   private static Row row(
@@ -72,12 +80,15 @@ final class TwinSection {
   }
 
   private static String stateText(@Nullable NodeSnapshot node) {
-    return node == null
-        ? "–"
-        : TEXTS.get(
-            "beside.says",
-            NodeNames.number(node.shownValue()),
-            NodeNames.number(node.shownVersion()));
+    if (node == null) {
+      return "–";
+    }
+    var shown =
+        switch (node.state()) {
+          case CounterState _ -> NodeNames.number(node.shownValue());
+          case CartState cart -> CartNames.items(cart.items());
+        };
+    return TEXTS.get("beside.says", shown, NodeNames.number(node.shownVersion()));
   }
 
   private static String missingText(@Nullable NodeSnapshot one, @Nullable NodeSnapshot other) {
@@ -86,21 +97,30 @@ final class TwinSection {
     }
     var here = missing(one.state(), other.state());
     var there = missing(other.state(), one.state());
-    return here.equals(Tally.ZERO)
-        ? there.equals(Tally.ZERO) ? "" : TEXTS.get("beside.there", NodeNames.signed(there))
-        : there.equals(Tally.ZERO)
-            ? TEXTS.get("beside.here", NodeNames.signed(here))
-            : TEXTS.get("beside.both", NodeNames.signed(here), NodeNames.signed(there));
+    var type = one.state().rule().type();
+    if (here.equals(Tally.ZERO)) {
+      return there.equals(Tally.ZERO) ? "" : TEXTS.get("beside.there", updates(type, there));
+    }
+    return there.equals(Tally.ZERO)
+        ? TEXTS.get("beside.here", updates(type, here))
+        : TEXTS.get("beside.both", updates(type, here), updates(type, there));
+  }
+
+  private static String updates(DataType type, Tally tally) {
+    return switch (type) {
+      case PN, VERSIONED -> NodeNames.signed(tally);
+      case CART -> CART.get("updates", tally.increments());
+    };
   }
 
   /// Returns the operations in `other` that `one` is missing. Counter entries are matched by node
   /// name, because replica IDs differ between the two compared clusters.
   private static Tally missing(ReplicaState one, ReplicaState other) {
-    if (!(one instanceof PnCounter mine && other instanceof PnCounter theirs)) {
-      return Tally.ZERO; // a versioned counter has no per-node entries
+    if (!one.rule().type().hasHistory() || !other.rule().type().hasHistory()) {
+      return Tally.ZERO;
     }
-    var own = byName(mine);
-    return byName(theirs).entrySet().stream()
+    var own = byName(one.history());
+    return byName(other.history()).entrySet().stream()
         .map(
             entry ->
                 PnOperations.minus(entry.getValue(), own.getOrDefault(entry.getKey(), Tally.ZERO)))

@@ -139,14 +139,12 @@ final class VectorSection {
   /// Describes how the last state change affected the counter entry of `actor`; empty if it did
   /// not.
   private String changed(ActorId actor, Tally now) {
-    if (last == null
-        || !(last.before() instanceof PnCounter before
-            && last.after() instanceof PnCounter after)) {
+    if (last == null) {
       return "";
     }
-    var old = before.tally(actor);
+    var old = last.before().history().tally(actor);
     // The change may be newer than the displayed state.
-    if (old.equals(now) || !after.tally(actor).equals(now)) {
+    if (old.equals(now) || !last.after().history().tally(actor).equals(now)) {
       return "";
     }
     return old.equals(Tally.ZERO)
@@ -155,7 +153,7 @@ final class VectorSection {
   }
 
   private static Tally own(NodeSnapshot node, ActorId actor) {
-    return node.state() instanceof PnCounter state ? state.tally(actor) : Tally.ZERO;
+    return node.state().history().tally(actor);
   }
 
   /// Formats the increments and decrements of `tally`. Either total is omitted if it is the same in

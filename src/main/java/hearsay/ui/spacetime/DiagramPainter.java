@@ -299,6 +299,7 @@ public final class DiagramPainter {
     switch (shape.mark().kind()) {
       case OPERATION -> surface.disc(shape.x(), shape.y(), radius, color);
       case READ_STARTED -> surface.ring(shape.x(), shape.y(), radius, 1.6, color);
+      case CLOCK_CHANGED -> clock(shape.x(), shape.y(), 1.5 * radius, color);
       case CONFIRMED -> surface.square(shape.x(), shape.y(), radius, color);
       case REFUSED, IN_DOUBT, UNCONFIRMED -> cross(shape.x(), shape.y(), radius, 1.6, color);
       case CRASHED, FAILED, STARTED, REMOVED, GONE -> {
@@ -309,6 +310,13 @@ public final class DiagramPainter {
         }
       }
     }
+  }
+
+  private void clock(double x, double y, double radius, int color) {
+    surface.disc(x, y, radius, colors.diagramBackground());
+    surface.ring(x, y, radius, 1.6, color);
+    surface.line(x, y, x, y - 0.65 * radius, 1.4, color);
+    surface.line(x, y, x + 0.55 * radius, y, 1.4, color);
   }
 
   private void flag(double x) {

@@ -2,6 +2,7 @@ package hearsay.ui.timeline;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.analysis.EventText;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
@@ -9,7 +10,7 @@ import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.settings.PaneChoice;
 import java.util.EnumSet;
 import java.util.Locale;
-import java.util.function.UnaryOperator;
+import java.util.function.Supplier;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
@@ -33,9 +34,9 @@ final class EventFilterBar extends HBox {
   private final EventSearch search;
   private final Label count = new Label();
 
-  EventFilterBar(SelectionState selection, PaneChoice panes, UnaryOperator<String> title) {
+  EventFilterBar(SelectionState selection, PaneChoice panes, Supplier<ClusterSnapshot> latest) {
     this.selection = selection;
-    search = new EventSearch(panes);
+    search = new EventSearch(panes, () -> latest.get().rule().type());
     getStyleClass().add("event-filters");
     kindMenu.setId("eventKinds");
     LocalizedBindings.bindAccessibleText(kindMenu);
@@ -51,7 +52,7 @@ final class EventFilterBar extends HBox {
         () ->
             selected.get().isEmpty()
                 ? TEXTS.get("node.selected")
-                : TEXTS.get("node.only", title.apply(selected.get())),
+                : TEXTS.get("node.only", latest.get().displayName(selected.get())),
         selected);
     onlyNode.disableProperty().bind(selected.isEmpty().and(onlyNode.selectedProperty().not()));
     count.setId("eventCount");

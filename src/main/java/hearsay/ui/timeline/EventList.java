@@ -59,8 +59,7 @@ public final class EventList extends VBox {
       PulseListeners pulses) {
     this.selection = selection;
     this.timeline = timeline;
-    filters =
-        new EventFilterBar(selection, panes, node -> timeline.journal().latest().displayName(node));
+    filters = new EventFilterBar(selection, panes, () -> timeline.journal().latest());
     setId("eventList");
     getStyleClass().add("event-list");
     list.setId("events");

@@ -2,6 +2,8 @@ package hearsay.ui.timeline;
 
 import hearsay.base.text.Printable;
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.JournalEvent;
@@ -134,11 +136,7 @@ record EventQuery(List<Predicate<ListedEvent>> terms, boolean hasKind) {
           case FROM -> listed -> isAny(value, ends(listed.event(), true), listed);
           case TO -> listed -> isAny(value, ends(listed.event(), false), listed);
           case KIND -> kind(value);
-          case VALUE ->
-              compared(
-                  sign,
-                  value,
-                  event -> state(event).map(state -> state.asCounterUnfinished().value()));
+          case VALUE -> compared(sign, value, event -> state(event).flatMap(EventQuery::value));
           case VERSION -> compared(sign, value, event -> state(event).map(ReplicaState::version));
           case BYTES -> compared(sign, value, EventQuery::bytes);
         };
@@ -216,6 +214,13 @@ record EventQuery(List<Predicate<ListedEvent>> terms, boolean hasKind) {
           JournalEvent.GossipEvent _,
           JournalEvent.DiscoveryEvent _ ->
           Optional.empty();
+    };
+  }
+
+  private static Optional<BigInteger> value(ReplicaState state) {
+    return switch (state) {
+      case CounterState counter -> Optional.of(counter.value());
+      case CartState _ -> Optional.empty();
     };
   }
 

@@ -3,12 +3,14 @@ package hearsay.ui.timeline;
 import static hearsay.ui.control.MenuItems.item;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.DataType;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.model.settings.PaneChoice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.scene.control.MenuButton;
@@ -23,10 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class EventSearch {
   private static final Texts TEXTS = Texts.of(EventSearch.class);
 
-  private static final List<String> EXAMPLES =
-      List.of("lost", "node", "way", "value", "not", "regex");
-
   private final PaneChoice panes;
+  private final Supplier<DataType> type;
   private final TextField field = new TextField();
   private final MenuButton menu = new MenuButton();
   private final ReadOnlyStringWrapper problem = new ReadOnlyStringWrapper("");
@@ -36,7 +36,8 @@ final class EventSearch {
   /// name.
   private @Nullable String queryToSave;
 
-  EventSearch(PaneChoice panes) {
+  EventSearch(PaneChoice panes, Supplier<DataType> type) {
+    this.type = type;
     this.panes = panes;
     field.setId("eventSearch");
     LocalizedBindings.onLanguageChange(field, this::prompt);
@@ -98,7 +99,12 @@ final class EventSearch {
     if (!items.isEmpty()) {
       items.add(new SeparatorMenuItem());
     }
-    for (var example : EXAMPLES) {
+    var ofState =
+        switch (type.get()) {
+          case PN, VERSIONED -> "value";
+          case CART -> "item";
+        };
+    for (var example : List.of("lost", "node", "way", ofState, "not", "regex")) {
       var text = TEXTS.get("example." + example);
       items.add(
           item(TEXTS.get("example", text, TEXTS.get("finds." + example)), () -> search(text)));

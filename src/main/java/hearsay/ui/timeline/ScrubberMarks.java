@@ -20,7 +20,8 @@ final class ScrubberMarks implements JournalCursor.Reader {
     CUT,
     HEAL,
     CRASH,
-    RESTART
+    RESTART,
+    CLOCK
   }
 
   record Mark(Kind kind, long wallMillis, long position) {}
@@ -89,6 +90,7 @@ final class ScrubberMarks implements JournalCursor.Reader {
     var wasCut = !severed.isEmpty();
     switch (entry.event()) {
       case JournalEvent.OperationsApplied _ -> mark(Kind.OPERATION, entry);
+      case JournalEvent.ClockChanged _ -> mark(Kind.CLOCK, entry);
       case JournalEvent.NodeCrashed(var node) -> {
         down.add(node);
         mark(Kind.CRASH, entry);

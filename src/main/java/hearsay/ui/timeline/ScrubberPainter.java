@@ -117,6 +117,12 @@ record ScrubberPainter(GraphicsContext pen, Palette colors, ScrubberAxis axis, d
         pen.setStroke(color(colors.ink()));
         pen.strokeOval(x - size, top, 2 * size, 2 * size);
       }
+      case CLOCK -> {
+        pen.setStroke(color(colors.accent()));
+        pen.strokeOval(x - size, top, 2 * size, 2 * size);
+        pen.strokePolyline(
+            new double[] {x, x, x + 0.7 * size}, new double[] {top, top + size, top + size}, 3);
+      }
       case CRASH -> {
         pen.setStroke(color(colors.cutText()));
         pen.strokeLine(x - size, top, x + size, bottom);

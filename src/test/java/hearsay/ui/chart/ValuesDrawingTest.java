@@ -23,7 +23,17 @@ class ValuesDrawingTest {
     double end = series.endMillis();
     var moment =
         new ChartState(
-            series.startMillis(), end, end, true, "", gone, Double.NaN, Double.NaN, false, 12);
+            series.startMillis(),
+            end,
+            end,
+            true,
+            true,
+            "",
+            gone,
+            Double.NaN,
+            Double.NaN,
+            false,
+            12);
     var svg = new SvgSurface(900, 200, "");
     new ValuesDrawing().draw(new ChartSurface(svg, 900, 200, 12), series, moment);
     return svg.document();

@@ -8,9 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Story;
-import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.inspector.content.Row;
-import hearsay.ui.model.entry.Replicas;
 import org.junit.jupiter.api.Test;
 
 class ComparisonTest {
@@ -42,11 +40,7 @@ class ComparisonTest {
     var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1).click("n2", 3);
 
     assertThat(
-            MergeSection.of(
-                    story.node("n1"),
-                    story.node("n2"),
-                    InjectedBug.SUMS,
-                    Replicas.of(ClusterSnapshot.EMPTY))
+            MergeSection.of(story.snapshot(), story.node("n1"), story.node("n2"), InjectedBug.SUMS)
                 .rows())
         .endsWith(Row.text(INSPECTOR.text("compare.mistaken", "n1", "3", "n2", "4")));
   }

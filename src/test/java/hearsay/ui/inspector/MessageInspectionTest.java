@@ -20,7 +20,6 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.inspector.content.Inspection;
 import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
-import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.selection.Selection;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -63,10 +62,11 @@ class MessageInspectionTest {
 
     var rows =
         PayloadSection.of(
+                ClusterSnapshot.EMPTY,
                 new Message.State(theirs.plus(new ActorId("clock", 0), 7, 7)),
                 Optional.of(delivery),
-                "n2",
-                Replicas.of(ClusterSnapshot.EMPTY))
+                "n2")
+            .getFirst()
             .rows();
 
     assertThat(rows).hasSize(3);
@@ -89,7 +89,8 @@ class MessageInspectionTest {
             new FrameKey(1, 1, 0), link, sent.kind(), Reception.KNEW, Detail.NONE, own, own);
 
     assertThat(
-            PayloadSection.of(sent, Optional.of(delivery), "n2", Replicas.of(ClusterSnapshot.EMPTY))
+            PayloadSection.of(ClusterSnapshot.EMPTY, sent, Optional.of(delivery), "n2")
+                .getFirst()
                 .rows()
                 .toString())
         .contains(INSPECTOR.text("carried.entry.refused"));

@@ -1,11 +1,12 @@
 package hearsay.ui.export.page;
 
-import hearsay.engine.crdt.Tally;
+import hearsay.base.text.Texts;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.analysis.QuickRun;
 import hearsay.journal.analysis.StepSize;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -15,10 +16,10 @@ import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.LinkSnapshot;
-import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.layout.ClusterLayout;
 import hearsay.ui.graph.link.LinkDegradation;
+import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.format.PointInTime;
 import hearsay.ui.model.history.Playback;
@@ -26,14 +27,12 @@ import hearsay.ui.model.settings.DetailLevel;
 import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
@@ -68,13 +67,11 @@ final class PageData {
   private final Session session;
   private final ObjectNode page = JsonNodeFactory.instance.objectNode();
   private final Map<String, Integer> nodes = new LinkedHashMap<>();
-  private final Map<String, ArrayNode> states = new HashMap<>();
-  private final Map<String, NodeSnapshot> seen = new HashMap<>();
   private final Map<Link, ArrayNode> links = new LinkedHashMap<>();
-  private final Set<String> left = new HashSet<>();
+
   private final Map<Link, LinkStatus> linkStates = new HashMap<>();
   private final PageEntries entries = new PageEntries();
-  private final Map<String, Integer> rows = new HashMap<>();
+  private final PageStates states = new PageStates(entries, this::nodeIndex);
   private final PageRequests requests = new PageRequests();
   private final PageMessages frames;
   private final PageCaptions captions;
@@ -184,17 +181,20 @@ final class PageData {
     switch (entry.event()) {
       case JournalEvent.FrameEvent frame -> frames.add(frame, time.ticks(entry.atNanos()));
       case JournalEvent.OperationsApplied applied -> {
-        var mark =
-            operations
-                .addArray()
-                .add(time.millis())
-                .add(time.ticks(entry.atNanos()))
-                .add(nodeIndex(applied.node()));
-        if (applied.note() == null) {
-          mark.add(applied.increments() - applied.decrements());
-        } else {
+        var mark = mark(entry, applied.node());
+        if (applied.note() != null) {
           mark.add(applied.note().text());
+        } else if (applied.update() != null) {
+          mark.add(CartNames.operation(applied.update().operation()));
+        } else {
+          mark.add(applied.increments() - applied.decrements());
         }
+      }
+      case JournalEvent.ClockChanged(var node, var offsetMillis) -> {
+        var label =
+            Texts.of(PageData.class, "cart").get("clock", NodeCommands.clockName(offsetMillis));
+        mark(entry, node).add(label).add(true);
+        areLinksDirty = true;
       }
       case JournalEvent.ClusterEvent _, JournalEvent.NodeEvent _, JournalEvent.LinkEvent _ ->
           areLinksDirty = true;
@@ -204,41 +204,19 @@ final class PageData {
     }
   }
 
+  /// Starts a mark in the diagram. The caller adds its label and, for a clock change, `true`.
+  private ArrayNode mark(JournalEntry entry, String node) {
+    return operations
+        .addArray()
+        .add(time.millis())
+        .add(time.ticks(entry.atNanos()))
+        .add(nodeIndex(node));
+  }
+
   private void sample(ClusterSnapshot shown) {
     tick(time.ticks(shown.atNanos()));
     entries.advanceTo(shown);
-    for (var node : shown.nodes().values()) {
-      var before = seen.put(node.name(), node);
-      var isGone = shown.isGone(node);
-      var hasComeOrGone = isGone ? left.add(node.name()) : left.remove(node.name());
-      Integer row = node.hasKnownValue() ? entries.row(node.state()) : PageEntries.NO_ROW;
-      var isNewRow = !row.equals(rows.put(node.name(), row));
-      if (before == null || hasComeOrGone || isNewRow || !isSame(before, node)) {
-        state(node.name())
-            .add(time.millis())
-            .add(shown.displayName(node.name()))
-            .add(node.hasKnownValue() ? NodeNames.number(node.shownValue()) : "?")
-            .add(node.isTraced() ? "" : NodeNames.number(node.shownVersion()))
-            .add(row)
-            .add(isGone ? "left" : node.lifecycle().name().toLowerCase(Locale.ROOT))
-            .add(node.hasKnownValue() && !node.isDown() && !isGone ? node.shownValue() : null)
-            .add(node.lost().equals(Tally.ZERO) ? "" : NodeNames.signed(node.lost()));
-      }
-    }
-    for (var gone : new TreeSet<>(seen.keySet())) {
-      if (!shown.nodes().containsKey(gone)) {
-        seen.remove(gone);
-        state(gone)
-            .add(time.millis())
-            .add(shown.displayName(gone))
-            .add("")
-            .add("")
-            .add(PageEntries.NO_ROW)
-            .add("gone")
-            .addNull()
-            .add("");
-      }
-    }
+    states.sample(shown, time.millis());
     frames.sample(shown);
     requests.sample(shown, time);
     if (areLinksDirty || shown.hasSeenExternal()) {
@@ -286,23 +264,6 @@ final class PageData {
       }
     }
     clock.add(time.millis()).add(ticks);
-  }
-
-  @SuppressWarnings("ReferenceEquality") // fast path for an unchanged snapshot
-  private static boolean isSame(NodeSnapshot one, NodeSnapshot other) {
-    return one == other
-        || (one.lifecycle() == other.lifecycle()
-            && one.hasKnownValue() == other.hasKnownValue()
-            && (!one.isTraced() || one.shownValue().equals(other.shownValue()))
-            && one.lost().equals(other.lost())
-            && (one.reported() == null) == (other.reported() == null)
-            && one.actor().equals(other.actor())
-            && one.shownHash().equals(other.shownHash()));
-  }
-
-  private ArrayNode state(String node) {
-    nodeIndex(node);
-    return states.computeIfAbsent(node, _ -> JsonNodeFactory.instance.arrayNode());
   }
 
   /// The state of both directions of a link.
@@ -367,7 +328,7 @@ final class PageData {
     session.layout().forEach((node, at) -> positions.put(node, new double[] {at.x(), at.y()}));
     var text = TextSize.of(DetailLevel.EXPLORE, false, 1);
     var plan =
-        ClusterLayout.plan(WIDTH, HEIGHT, states.keySet(), layoutSnapshot, positions, text)
+        ClusterLayout.plan(WIDTH, HEIGHT, states.nodes(), layoutSnapshot, positions, text)
             .snapped();
     page.put("card", plan.metrics().size().name().toLowerCase(Locale.ROOT));
     page.put("em", plan.metrics().em());
@@ -382,7 +343,7 @@ final class PageData {
       if (box != null) {
         card.putArray("box").add(box.x()).add(box.y()).add(box.width()).add(box.height());
       }
-      card.set("states", state(node));
+      card.set("states", states.of(node));
       card.set("requests", requests.of(node));
     }
     var pairs = page.putArray("links");

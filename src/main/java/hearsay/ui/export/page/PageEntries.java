@@ -1,13 +1,20 @@
 package hearsay.ui.export.page;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.ReplicaState;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LostUpdates;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.ui.graph.flight.CartBadge;
 import hearsay.ui.graph.flight.MessageContent;
+import hearsay.ui.graph.model.CardCell;
+import hearsay.ui.graph.model.CardMarks;
+import hearsay.ui.graph.model.CartContents;
 import hearsay.ui.model.entry.Entry;
 import hearsay.ui.model.entry.EntryStyle;
 import hearsay.ui.model.entry.Replicas;
@@ -15,10 +22,12 @@ import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The rows of entries that an exported page draws on cards and messages. Each distinct row and
-/// cell is stored once and referred to by its index.
+/// The rows of entries, and the carts, that an exported page draws on cards and messages. Each
+/// distinct row and cell is stored once and referred to by its index.
 final class PageEntries {
   static final int NO_ROW = -1;
 
@@ -28,31 +37,50 @@ final class PageEntries {
   /// @param weight the number of updates, which sizes the cell in a stacked bar
   private record Cell(String label, String text, String colour, double weight) {}
 
-  private record Row(boolean isBar, List<Integer> cells) {}
-
   private final Map<Cell, Integer> cells = new LinkedHashMap<>();
-  private final Map<Row, Integer> rows = new LinkedHashMap<>();
-  private Replicas replicas = Replicas.of(ClusterSnapshot.EMPTY);
+  private final Map<JsonNode, Integer> rows = new LinkedHashMap<>();
+  private ClusterSnapshot snapshot = ClusterSnapshot.EMPTY;
+  private Replicas replicas = Replicas.of(snapshot);
 
   /// Sets the snapshot that determines the labels and style of subsequent rows.
   void advanceTo(ClusterSnapshot snapshot) {
+    this.snapshot = snapshot;
     replicas = Replicas.of(snapshot);
   }
 
-  int row(ReplicaState state) {
-    if (state instanceof VersionedCounter && replicas.style() != EntryStyle.DOT) {
-      return index(
-          false,
-          List.of(
-              field("version", state.version()),
-              field("value", state.asCounterUnfinished().value())));
+  int row(NodeSnapshot node) {
+    if (!node.hasKnownValue()) {
+      return NO_ROW;
     }
-    return row(replicas.row(state));
+    return switch (node.state()) {
+      case CounterState counter -> row(counter);
+      case CartState cart ->
+          index(
+              PageCarts.card(
+                  CartContents.of(node, cart, snapshot.cartLedger(), replicas, CardMarks.NONE),
+                  this::vector));
+    };
+  }
+
+  int row(CounterState state) {
+    return switch (state) {
+      case PnCounter entries -> row(replicas.row(entries));
+      case VersionedCounter pair ->
+          replicas.style() == EntryStyle.DOT
+              ? NO_ROW
+              : index(
+                  false, List.of(field("version", pair.version()), field("value", pair.value())));
+    };
   }
 
   int row(Message message) {
-    if (replicas.style() == EntryStyle.DOT || message instanceof Message.Pull) {
+    if (replicas.style() == EntryStyle.DOT
+        || message instanceof Message.Pull
+        || message instanceof Message.CartPull) {
       return NO_ROW;
+    }
+    if (message instanceof Message.CartPush(var cart)) {
+      return index(PageCarts.message(CartBadge.of(cart.view(), replicas, false)));
     }
     if (message instanceof Message.Quorum quorum) {
       return index(
@@ -70,6 +98,16 @@ final class PageEntries {
         ? NO_ROW
         : index(
             replicas.style() == EntryStyle.BAR, entries.stream().map(PageEntries::cell).toList());
+  }
+
+  private int vector(List<CardCell> vector) {
+    return index(
+        false,
+        vector.stream()
+            .map(
+                cell ->
+                    new Cell(cell.label(), cell.figure(), "node-" + cell.colour(), cell.updates()))
+            .toList());
   }
 
   private static Cell field(String key, BigInteger number) {
@@ -95,8 +133,13 @@ final class PageEntries {
   }
 
   private int index(boolean isBar, List<Cell> row) {
-    var indexes = row.stream().map(cell -> cells.computeIfAbsent(cell, _ -> cells.size())).toList();
-    return rows.computeIfAbsent(new Row(isBar, indexes), _ -> rows.size());
+    var indexes = JsonNodeFactory.instance.arrayNode().add(isBar);
+    row.forEach(cell -> indexes.add(cells.computeIfAbsent(cell, _ -> cells.size())));
+    return index(indexes);
+  }
+
+  private int index(JsonNode row) {
+    return rows.computeIfAbsent(row, _ -> rows.size());
   }
 
   void writeTo(ObjectNode page) {
@@ -104,9 +147,6 @@ final class PageEntries {
     for (var cell : cells.keySet()) {
       cellList.addArray().add(cell.label()).add(cell.text()).add(cell.colour()).add(cell.weight());
     }
-    var rowList = page.putArray("rows");
-    for (var row : rows.keySet()) {
-      row.cells().forEach(rowList.addArray().add(row.isBar())::add);
-    }
+    page.putArray("rows").addAll(rows.keySet());
   }
 }

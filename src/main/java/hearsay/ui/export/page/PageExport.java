@@ -60,10 +60,18 @@ public final class PageExport {
   }
 
   private static String page(Session session, String title, ObjectNode data) throws IOException {
-    data.put("title", ClusterChoice.titled(title, session.journal().latest().rule()))
+    var rule = session.journal().latest().rule();
+    data.put("title", ClusterChoice.titled(title, rule))
+        .put("hasValues", rule.type().isCounter())
         .put("language", Language.current().toLanguageTag());
     var texts = data.putObject("texts");
     TEXT_KEYS.forEach(key -> texts.put(key, TEXTS.get(key)));
+    var cartKeys =
+        switch (rule.type()) {
+          case PN, VERSIONED -> List.<String>of();
+          case CART -> List.of("digest", "taught");
+        };
+    cartKeys.forEach(key -> texts.put(key, Texts.of(PageExport.class, "cart").get(key)));
     // Node names are untrusted and must not be able to close the script element.
     var json = data.toString().replace("<", "\\u003c");
     return resource("page.html")
@@ -76,6 +84,7 @@ public final class PageExport {
             "/* page.js */",
             resource("data.js")
                 + resource("entries.js")
+                + resource("carts.js")
                 + resource("graph.js")
                 + resource("charts.js")
                 + resource("page.js"))

@@ -46,6 +46,10 @@ public record SectionColumn(double ems, boolean isFigures, boolean isRightAligne
   public static final List<SectionColumn> TWIN =
       List.of(figures(2.8), figures(5), figures(5), rest());
 
+  /// Like [#TWIN], but the carts wrap.
+  public static final List<SectionColumn> TWIN_CARTS =
+      List.of(figures(2.8), rest(), rest(), rest());
+
   /// Columns for a frame field's name and value.
   public static final List<SectionColumn> FIELDS =
       List.of(text(5.6), new SectionColumn(0, true, false));
@@ -59,6 +63,10 @@ public record SectionColumn(double ems, boolean isFigures, boolean isRightAligne
   /// Columns for hop count, node, arrival time and the message that delivered the update.
   public static final List<SectionColumn> TRACE =
       List.of(text(3.2), figures(3), figures(4), note());
+
+  /// Columns for an update of a cart: its dot, operation and timestamp, and a note.
+  public static final List<SectionColumn> UPDATES =
+      List.of(figures(3), text(4), figures(5), note());
 
   /// Columns for a symbol, a name and a note.
   public static final List<SectionColumn> WITH_SYMBOL = List.of(text(1.3), text(3.2), rest());

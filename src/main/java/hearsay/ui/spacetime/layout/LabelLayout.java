@@ -243,7 +243,7 @@ final class LabelLayout {
     var role =
         switch (kind) {
           case OPERATION -> Role.ACCENT;
-          case READ_STARTED, CONFIRMED -> Role.PLAIN;
+          case READ_STARTED, CONFIRMED, CLOCK_CHANGED -> Role.PLAIN;
           case REFUSED, IN_DOUBT, UNCONFIRMED, CRASHED, FAILED, GONE -> Role.CUT;
           case STARTED, REMOVED -> Role.MUTED;
         };

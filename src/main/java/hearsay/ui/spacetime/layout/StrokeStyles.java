@@ -119,7 +119,7 @@ public final class StrokeStyles {
   public int color(MarkShape shape) {
     var plain =
         switch (shape.mark().kind()) {
-          case OPERATION, READ_STARTED -> nodeColor(shape.mark().node());
+          case OPERATION, READ_STARTED, CLOCK_CHANGED -> nodeColor(shape.mark().node());
           case CONFIRMED -> colors.good();
           case REFUSED, IN_DOUBT, UNCONFIRMED, CRASHED, FAILED, GONE -> colors.cut();
           case STARTED, REMOVED -> colors.muted();

@@ -86,6 +86,6 @@ final class DepartureTracker {
     }
     state.nextCheckMillis = entry.wallMillis() + CHECK_INTERVAL_MILLIS;
     lifetimes.end(node, entry.position(), entry.atNanos());
-    return NodeMark.mark(entry, node, NodeMark.Kind.GONE, 0, 0);
+    return NodeMark.mark(entry, node, NodeMark.Kind.GONE);
   }
 }

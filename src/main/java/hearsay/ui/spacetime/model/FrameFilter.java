@@ -1,6 +1,5 @@
 package hearsay.ui.spacetime.model;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.JournalEvent;
@@ -46,9 +45,8 @@ public enum FrameFilter {
 
   static boolean carriesUpdate(MessageKind kind) {
     return switch (kind) {
-      case DELTA, STATE, PUSH, WRITE, WRITE_ACK, READ, READ_REPLY, READ_REPAIR -> true;
-      case PULL, DIGEST, DIGEST_ACK, REQUEST, PRUNE, GRAFT -> false;
-      case CART_PULL, CART_PUSH -> throw Unfinished.cart();
+      case DELTA, STATE, PUSH, CART_PUSH, WRITE, WRITE_ACK, READ, READ_REPLY, READ_REPAIR -> true;
+      case PULL, CART_PULL, DIGEST, DIGEST_ACK, REQUEST, PRUNE, GRAFT -> false;
     };
   }
 }

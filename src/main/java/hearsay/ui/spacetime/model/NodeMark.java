@@ -1,12 +1,15 @@
 package hearsay.ui.spacetime.model;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Tally;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.TraceNote;
+import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.narration.RequestText;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// A marker for a local event on a node's line, such as an update or a crash.
 ///
 /// @param tally the increments and decrements involved, if any
+/// @param operation the add or remove of a cart, or null
+/// @param clockOffsetMillis the offset to which the clock was set
 /// @param note the annotation from an imported trace, or null
 /// @param request the read or quorum write that the marker belongs to, or null
 public record NodeMark(
@@ -23,6 +28,8 @@ public record NodeMark(
     String node,
     Kind kind,
     Tally tally,
+    @Nullable Operation operation,
+    long clockOffsetMillis,
     @Nullable TraceNote note,
     @Nullable ClientRequest request) {
   private static final Texts TEXTS = Texts.of(NodeMark.class);
@@ -38,6 +45,7 @@ public record NodeMark(
     CONFIRMED,
     /// A request ended without a quorum, or a read returned a stale value.
     UNCONFIRMED,
+    CLOCK_CHANGED,
     CRASHED,
     FAILED,
     STARTED,
@@ -49,27 +57,50 @@ public record NodeMark(
   static Optional<NodeMark> of(JournalEntry entry) {
     return switch (entry.event()) {
       case JournalEvent.OperationsApplied event -> {
+        var update = event.update();
         var tally = new Tally(event.increments(), event.decrements());
-        yield Optional.of(
-            new NodeMark(
-                entry.position(),
-                entry.atNanos(),
-                event.node(),
-                Kind.OPERATION,
-                tally,
-                event.note(),
-                null));
+        yield ofUpdates(
+            entry,
+            event.node(),
+            Kind.OPERATION,
+            tally,
+            update == null ? null : update.operation(),
+            event.note());
       }
       case JournalEvent.OperationsRefused event ->
-          mark(entry, event.node(), Kind.REFUSED, event.increments(), event.decrements());
+          ofUpdates(
+              entry,
+              event.node(),
+              Kind.REFUSED,
+              new Tally(event.increments(), event.decrements()),
+              event.operation(),
+              null);
       case JournalEvent.OperationsInDoubt event ->
-          mark(entry, event.node(), Kind.IN_DOUBT, event.increments(), event.decrements());
+          ofUpdates(
+              entry,
+              event.node(),
+              Kind.IN_DOUBT,
+              new Tally(event.increments(), event.decrements()),
+              null,
+              null);
+      case JournalEvent.ClockChanged(var node, var offsetMillis) ->
+          Optional.of(
+              new NodeMark(
+                  entry.position(),
+                  entry.atNanos(),
+                  node,
+                  Kind.CLOCK_CHANGED,
+                  Tally.ZERO,
+                  null,
+                  offsetMillis,
+                  null,
+                  null));
       case JournalEvent.RequestEvent event when isMark(event) ->
           Optional.of(ofRequest(entry, event.request()));
-      case JournalEvent.NodeCrashed event -> mark(entry, event.node(), Kind.CRASHED, 0, 0);
-      case JournalEvent.NodeFailed event -> mark(entry, event.node(), Kind.FAILED, 0, 0);
-      case JournalEvent.NodeStarted event -> mark(entry, event.node(), Kind.STARTED, 0, 0);
-      case JournalEvent.NodeRemoved event -> mark(entry, event.node(), Kind.REMOVED, 0, 0);
+      case JournalEvent.NodeCrashed event -> mark(entry, event.node(), Kind.CRASHED);
+      case JournalEvent.NodeFailed event -> mark(entry, event.node(), Kind.FAILED);
+      case JournalEvent.NodeStarted event -> mark(entry, event.node(), Kind.STARTED);
+      case JournalEvent.NodeRemoved event -> mark(entry, event.node(), Kind.REMOVED);
       case JournalEvent.ClusterEvent _,
           JournalEvent.NodeEvent _,
           JournalEvent.OperationEvent _,
@@ -89,7 +120,15 @@ public record NodeMark(
           case STALE, UNKNOWN, FAILED -> Kind.UNCONFIRMED;
         };
     return new NodeMark(
-        entry.position(), entry.atNanos(), request.node(), kind, Tally.ZERO, null, request);
+        entry.position(),
+        entry.atNanos(),
+        request.node(),
+        kind,
+        Tally.ZERO,
+        null,
+        0,
+        null,
+        request);
   }
 
   static boolean isMark(JournalEvent event) {
@@ -100,17 +139,31 @@ public record NodeMark(
             && request.isRead()
             && request.required() > 1)
         || event instanceof JournalEvent.RequestEnded
+        || event instanceof JournalEvent.ClockChanged
         || event instanceof JournalEvent.NodeCrashed
         || event instanceof JournalEvent.NodeFailed
         || event instanceof JournalEvent.NodeStarted
         || event instanceof JournalEvent.NodeRemoved;
   }
 
-  static Optional<NodeMark> mark(
-      JournalEntry entry, String node, Kind kind, long increments, long decrements) {
-    var tally = new Tally(increments, decrements);
+  static Optional<NodeMark> mark(JournalEntry entry, String node, Kind kind) {
+    return ofUpdates(entry, node, kind, Tally.ZERO, null, null);
+  }
+
+  private static Optional<NodeMark> ofUpdates(
+      JournalEntry entry,
+      String node,
+      Kind kind,
+      Tally tally,
+      @Nullable Operation operation,
+      @Nullable TraceNote note) {
     return Optional.of(
-        new NodeMark(entry.position(), entry.atNanos(), node, kind, tally, null, null));
+        new NodeMark(
+            entry.position(), entry.atNanos(), node, kind, tally, operation, 0, note, null));
+  }
+
+  private String updates() {
+    return operation == null ? NodeNames.signed(tally) : CartNames.operation(operation);
   }
 
   private static String noteText(TraceNote note) {
@@ -125,11 +178,12 @@ public record NodeMark(
 
   public String text() {
     return switch (kind) {
-      case OPERATION -> note == null ? NodeNames.signed(tally) : noteText(note);
-      case REFUSED -> TEXTS.get("mark.refused", NodeNames.signed(tally));
-      case IN_DOUBT -> TEXTS.get("mark.in_doubt", NodeNames.signed(tally));
+      case OPERATION -> note == null ? updates() : noteText(note);
+      case REFUSED -> TEXTS.get("mark.refused", updates());
+      case IN_DOUBT -> TEXTS.get("mark.in_doubt", updates());
       case READ_STARTED -> TEXTS.get("mark.read");
       case CONFIRMED, UNCONFIRMED -> RequestText.label(Objects.requireNonNull(request));
+      case CLOCK_CHANGED -> TEXTS.get("mark.clock", NodeCommands.clockName(clockOffsetMillis));
       case CRASHED -> TEXTS.get("mark.crashed");
       case FAILED -> TEXTS.get("mark.failed");
       case STARTED -> TEXTS.get("mark.started");

@@ -116,10 +116,11 @@ function drawDiagram(now) {
   }
   pen.setLineDash([]);
   const written = []; // the end of the last label, by node
-  for (const [made, at, number, amount] of data.operations) {
+  for (const [made, at, number, amount, isClock] of data.operations) {
     if (at < begin || made > time) continue;
-    pen.fillStyle = colour(nodes[number].colour);
-    pen.beginPath(); pen.arc(x(at), y(number), 4.5, 0, 7); pen.fill();
+    pen.fillStyle = pen.strokeStyle = colour(nodes[number].colour);
+    pen.beginPath(); pen.arc(x(at), y(number), 4.5, 0, 7);
+    if (isClock) pen.stroke(); else pen.fill();
     const words = typeof amount === 'string' ? amount : (amount < 0 ? '−' : '+') + Math.abs(amount);
     if (x(at) < written[number]) continue;
     written[number] = x(at) + pen.measureText(words).width + 3;

@@ -1,5 +1,5 @@
 // Draws counter entries on cards and messages. A row is [isBar, ...cell indexes]; a cell is [label, text, colour, weight].
-const cellsOf = row => (data.rows[row] ?? []).slice(1).map(index => data.cells[index]);
+const cellsOf = row => (Array.isArray(data.rows[row]) ? data.rows[row].slice(1) : []).map(index => data.cells[index]);
 const isBar = row => data.rows[row]?.[0];
 const originColour = row => cellsOf(row).length === 1 ? cellsOf(row)[0][2] : 'ink';
 // The estimated width of a character, in ems. Measuring text on every frame would be slow.
@@ -36,5 +36,6 @@ function drawMessage(parent, row, angle, width, height) {
   const reach = Math.min((width / 2 + 3) / Math.abs(Math.cos(angle)), (height / 2 + 3) / Math.abs(Math.sin(angle)));
   svg('path', parent, { d: `M${reach + 1}-6l12 6l-12 6z`, transform: `rotate(${angle * 180 / Math.PI})` });
   svg('rect', parent, { x: -width / 2 - 3, y: -height / 2 - 3, width: width + 6, height: height + 6, rx: 6 });
-  drawEntries(parent, row, [-width / 2, -height / 2, width, height]);
+  if (linesOf(row)) drawLines(parent, linesOf(row), height);
+  else drawEntries(parent, row, [-width / 2, -height / 2, width, height]);
 }

@@ -34,7 +34,7 @@ const nodes = data.nodes.map(node => {
     : text('value', width / 2, isDot ? inDisc : height * (hasRow ? 0.57 : isFull ? 0.68 : 0.88), size);
   const chip = svg('rect', isDot ? null : card, { x: pad, y: pad, height: 1.5 * em, rx: 4, fill: `var(--${node.colour})` });
   const label = isDot ? text('name middle', isNamed ? width / 2 : -1e4, 0.4 * height, 0.27 * width) : text('name chip', pad + 0.4 * em, header, em);
-  const version = text('version', isFull ? width - pad : -1e4, header, em);
+  const version = text('version', isFull || !isDot && !data.hasValues ? width - pad : -1e4, header, em);
   const life = text('life loss', width / 2, height + 0.6 * em, em), loss = text('life loss', width / 2, 0.35 * em, em);
   const request = text('life loss', width / 2, height + 1.1 * em, em);
   const room = isDot ? 0.85 * width : isInline ? 0.4 * width : width - (isFull ? 5 : 1.4) * em, entries = card.insertBefore(svg('g'), life);
@@ -63,16 +63,18 @@ function showNode(node, time) {
   node.loss.textContent = state.lost ? `${state.lost} ${say.lost}` : '';
   node.request.textContent = isDown(state) ? '' : status;
   node.request.style.fill = `var(--${tone})`;
-  node.whole.textContent = state.title;
+  node.whole.textContent = [state.title, cartOf(state.row)?.details].filter(Boolean).join(': ');
   fitted(state.title, text => { node.label.textContent = text; return node.label.getComputedTextLength() <= node.room; });
-  node.value.textContent = state.value;
+  const cart = cartOf(state.row);
+  node.value.textContent = !cart ? state.value : node.isDot ? cart.initials : '';
   node.value.setAttribute('font-size', node.size);
   node.value.setAttribute('font-size', node.size * Math.min(1, node.valueRoom / node.value.getComputedTextLength()));
   node.version.textContent = state.version && 'v' + (state.version.length > 6 ? brief(Number(state.version.replace(/\D/g, ''))) : state.version);
   node.life.textContent = state.life === 'running' || data.card !== 'full' ? '' : say[state.life];
   node.chip.setAttribute('width', node.label.getComputedTextLength() + 0.8 * em);
   node.entries.replaceChildren();
-  if (node.rowBox) drawEntries(node.entries, state.row, node.rowBox, state.before);
+  if (cart && !node.isDot) drawCart(node.entries, cart, cartOf(state.before) ?? cart, node.box, em, data.card === 'full');
+  else if (node.rowBox) drawEntries(node.entries, state.row, node.rowBox, state.before);
   return state;
 }
 
@@ -132,8 +134,9 @@ function showFrames(now, time) {
     const isLost = outcome === 2, stays = isLost ? LOST : 0;
     if (left > time || took <= 0 && !isLost || now >= sent + took + stays || flying.childElementCount >= SHOWN_FRAMES) continue;
     const part = Math.min(1, (now - sent) / Math.max(1, took)) * (isLost ? 0.6 : 1);
-    const hasEntries = row >= 0 && data.card !== 'dot', isNew = isNews(ink, now - sent), height = (isNew ? 2.1 : 1.5) * em;
-    const width = hasEntries && messageWidth(row, height), room = hasEntries ? [width + 2 * em, height + 2 * em] : [0, 0];
+    const hasEntries = row >= 0 && data.card !== 'dot', isNew = isNews(ink, now - sent), high = (isNew ? 2.1 : 1.5) * em;
+    const [width, height] = linesOf(row) ? linesSize(linesOf(row), 0.45 * high) : [hasEntries && messageWidth(row, high), high];
+    const room = hasEntries ? [width + 2 * em, height + 2 * em] : [0, 0];
     const [x1, y1] = edge(data.nodes[from], data.nodes[to], room), [x2, y2] = edge(data.nodes[to], data.nodes[from], room);
     const lane = (hasEntries ? 0.55 * height : 5) / Math.max(1, Math.hypot(x2 - x1, y2 - y1)); // each direction has its own lane
     const transform = `translate(${x1 + (x2 - x1) * part - (y2 - y1) * lane} ${y1 + (y2 - y1) * part + (x2 - x1) * lane})`;
@@ -171,8 +174,9 @@ function showWords(time, states) {
     const others = isCut => links.filter(link => link.isThere && link.isCut === isCut && (link.from === number || link.to === number))
       .map(link => states[link.from === number ? link.to : link.from].title).join(', ');
     const linked = others(false), severed = others(true);
-    return [filled(say.node, states[number].title, states[number].value), states[number].status, linked && filled(say.linked, linked),
-      severed && filled(say.severed, severed)].filter(Boolean).join(', ');
+    const cart = cartOf(states[number].row);
+    return [filled(say.node, states[number].title, states[number].value), cart?.details, cart?.clock, states[number].status,
+      linked && filled(say.linked, linked), severed && filled(say.severed, severed)].filter(Boolean).join(', ');
   });
   graph.setAttribute('aria-label', say.graph + ': ' + described.filter(Boolean).join('; '));
 }

@@ -229,7 +229,7 @@ class DiagramLayoutTest {
   }
 
   private static DiagramFrame.MarkShape crash(String node, double x, double y) {
-    var mark = new NodeMark(0, 0, node, NodeMark.Kind.CRASHED, Tally.ZERO, null, null);
+    var mark = new NodeMark(0, 0, node, NodeMark.Kind.CRASHED, Tally.ZERO, null, 0, null, null);
     return new DiagramFrame.MarkShape(mark, x, y, DiagramFrame.Emphasis.PLAIN, false);
   }
 
