@@ -69,20 +69,8 @@ public final class EventText {
       case JournalEvent.NodeRemoved removed -> TEXTS.get("node.removed", removed.node());
       case JournalEvent.ClockChanged changed -> clock(changed);
       case JournalEvent.AmnesiaChanged(var isOn) -> TEXTS.get(isOn ? "amnesia.on" : "amnesia.off");
-      case JournalEvent.OperationClicked(var node, var operation, _) ->
-          TEXTS.get("operation.clicked", CartNames.operation(operation), node);
-      case JournalEvent.OperationsApplied applied -> applied(applied);
-      case JournalEvent.OperationsRefused(var node, var up, var down, var reason, var operation) ->
-          withReason(
-              TEXTS.get(
-                  "operation.refused",
-                  node,
-                  operation == null ? signed(up, down) : CartNames.operation(operation)),
-              reason);
-      case JournalEvent.OperationsInDoubt(var node, var up, var down, var reason) ->
-          withReason(TEXTS.get("operation.doubt", node, signed(up, down)), reason);
+      case JournalEvent.OperationEvent operation -> operation(operation);
       case JournalEvent.ConsistencyChanged changed -> RequestText.of(changed.consistency());
-      case JournalEvent.RequestEvent step -> RequestText.of(step.request());
       case JournalEvent.FrameSent sent -> FrameText.sent(sent);
       case JournalEvent.FrameUnsent unsent -> FrameText.unsent(unsent);
       case JournalEvent.FrameHeld held -> FrameText.held(held);
@@ -204,6 +192,24 @@ public final class EventText {
   public static String gossip(GossipSettings gossip) {
     return TEXTS.get(
         "cluster.gossip", gossip.fanout(), gossip.syncIntervalMillis(), gossip.maxSyncPeers());
+  }
+
+  private static String operation(JournalEvent.OperationEvent event) {
+    return switch (event) {
+      case JournalEvent.OperationClicked(var node, var operation, _) ->
+          TEXTS.get("operation.clicked", CartNames.operation(operation), node);
+      case JournalEvent.OperationsApplied applied -> applied(applied);
+      case JournalEvent.OperationsRefused(var node, var up, var down, var reason, var operation) ->
+          withReason(
+              TEXTS.get(
+                  "operation.refused",
+                  node,
+                  operation == null ? signed(up, down) : CartNames.operation(operation)),
+              reason);
+      case JournalEvent.OperationsInDoubt(var node, var up, var down, var reason) ->
+          withReason(TEXTS.get("operation.doubt", node, signed(up, down)), reason);
+      case JournalEvent.RequestEvent step -> RequestText.of(step.request());
+    };
   }
 
   private static String applied(JournalEvent.OperationsApplied applied) {
