@@ -123,8 +123,10 @@ public final class FlightTable {
     var hasRoom =
         informative + redundant <= MAX_REDUNDANT_ENTRIES
             && !snapshot.operations().acknowledged().isEmpty();
-    Function<Message, MessageContent> redundantContent =
-        message -> (hasRoom && transfersState(message) ? content : none).apply(message);
+    // Every round of carts ends in a redundant state, which would be too loud at full size.
+var isBrief = !snapshot.rule().type().isCounter() && plan.metrics().size() == CardSize.FULL;
+var quiet = isBrief ? contents(snapshot, CardSize.SMALL) : content;
+Function<Message, MessageContent> redundantContent = message -> (hasRoom && transfersState(message) ? quiet : none).apply(message);
     var dots = dots(sample.informative(), true, plan, arrivals, content);
     markCopies(dots);
     dots.addAll(dots(sample.redundant(), false, plan, arrivals, redundantContent));
@@ -233,7 +235,7 @@ public final class FlightTable {
         MessageContent.NONE);
   }
 
-  /// Returns the same messages as plain discs, which look alike for both counter types.
+  /// Returns the same messages as plain discs, which look alike for all data types.
   public FlightTable withoutContent() {
     var plain = dots.stream().map(dot -> dot.withoutContent(MessageShape.DELTA, dot.hasNewState()));
     return new FlightTable(plain.toList(), isBeforeFirstUpdate, omitted);

@@ -59,12 +59,8 @@ public record MessageContent(List<Cell> cells, Form form) {
     if (message instanceof Message.Quorum quorum) {
       return ofQuorum(quorum, replicas);
     }
-    var isBrief = maxCells < Replicas.MAX_ROW_ENTRIES;
-    if (message instanceof Message.CartPush(var cart)) {
-      return CartBadge.of(cart.view(), replicas, isBrief);
-    }
-    if (message instanceof Message.CartPull(var cart)) {
-      return CartBadge.of(cart.view(), replicas, isBrief);
+    if (message instanceof Message.Cart cart) {
+      return CartBadge.of(cart.state().view(), replicas, maxCells < Replicas.MAX_ROW_ENTRIES);
     }
     var pair = LostUpdates.carried(message);
     var cells =

@@ -52,10 +52,11 @@ public final class CardLayout {
   /// The minimum gap, in pixels, between a link and a card it passes. A cut symbol fits in the gap.
   private static final double LINK_CLEARANCE = 6;
 
-  /// The length, in pixels, of a link that has room for a message with one entry, or with a cart.
+  /// The length, in pixels, of a link that has room for  a message with one entry.
   private static final double MESSAGE_ROOM = 80;
 
-  private static final double CART_MESSAGE_ROOM = 110;
+  /// The same for a message with a cart, in em. Among more than three carts, badges move aside.
+private static final double CART_MESSAGE_EMS = 7;
 
   private CardLayout() {}
 
@@ -99,20 +100,22 @@ public final class CardLayout {
   /// cards, so dragging never resizes them.
   private static int sizesHidingLinks(
       List<CardMetrics> sizes, Box area, List<String> names, DataType type) {
-    var room = type.isCounter() ? MESSAGE_ROOM : CART_MESSAGE_ROOM;
+    
     return sizes.stream()
         .filter(metrics -> metrics.size() == CardSize.FULL)
         .flatMap(metrics -> place(area, names, "mesh", Map.of(), metrics).stream())
         .filter(
             plan -> Clearance.haveLineOfSight(List.copyOf(plan.boxes().values()), LINK_CLEARANCE))
-        .max(Comparator.comparingDouble(plan -> Math.min(room, shortestLink(plan))))
+        .max(Comparator.comparingDouble(plan -> messageRoom(plan, type)))
         .map(plan -> sizes.indexOf(plan.metrics()))
         .orElse(0);
   }
 
-  private static double shortestLink(CardPlan plan) {
-    return Clearance.shortestLink(List.copyOf(plan.boxes().values()));
-  }
+  /// How much of a message fits on the shortest link, from 0 to 1.
+private static double messageRoom(CardPlan plan, DataType type) {
+var needed = type.isCounter() || plan.boxes().size() > 3 ? MESSAGE_ROOM : CART_MESSAGE_EMS * plan.metrics().em();
+return Math.min(1, Clearance.shortestLink(List.copyOf(plan.boxes().values())) / needed);
+}
 
   /// The sizes to try for `count` cards in an area of `pixels` square pixels, best first.
   static Stream<CardMetrics> sizes(int count, double pixels, TextSize text, DataType type) {
