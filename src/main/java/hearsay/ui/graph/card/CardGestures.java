@@ -122,6 +122,10 @@ public final class CardGestures {
       selectionState.selectedNodeProperty().set(card.name());
       if (button == null) {
         card.requestFocus(); // arrow keys continue from here, and no text field gets the digits
+        var tile = picked(event, ItemTile.class);
+        if (tile != null) {
+          tile.addIfAbsent();
+        }
       }
       if (card.name().equals(CollapsedNodes.NAME)) {
         openMenu(event.getScreenX(), event.getScreenY());
@@ -130,11 +134,16 @@ public final class CardGestures {
   }
 
   private static @Nullable ButtonBase button(MouseEvent event) {
+    return picked(event, ButtonBase.class);
+  }
+
+  /// The innermost node of a type under the mouse.
+  private static <T> @Nullable T picked(MouseEvent event, Class<T> type) {
     for (var node = event.getPickResult().getIntersectedNode();
         node != null;
         node = node.getParent()) {
-      if (node instanceof ButtonBase button) {
-        return button;
+      if (type.isInstance(node)) {
+        return type.cast(node);
       }
     }
     return null;

@@ -71,6 +71,13 @@ final class ItemTile extends Pane {
     showTexts(slot, name, 2 * inset, left - 2.5 * inset, em);
   }
 
+  /// Handles a click beside the buttons. Only the + button adds an item again.
+  void addIfAbsent() {
+    if (add.isVisible() && !remove.isVisible()) {
+      add.fire();
+    }
+  }
+
   /// Centres the name and the dots vertically. An ellipsis stands for dots that do not fit.
   private void showTexts(CartContent.Slot slot, String name, double x, double width, double em) {
     var dots = slot.dots();

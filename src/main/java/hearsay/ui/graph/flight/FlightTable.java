@@ -124,9 +124,10 @@ public final class FlightTable {
         informative + redundant <= MAX_REDUNDANT_ENTRIES
             && !snapshot.operations().acknowledged().isEmpty();
     // Every round of carts ends in a redundant state, which would be too loud at full size.
-var isBrief = !snapshot.rule().type().isCounter() && plan.metrics().size() == CardSize.FULL;
-var quiet = isBrief ? contents(snapshot, CardSize.SMALL) : content;
-Function<Message, MessageContent> redundantContent = message -> (hasRoom && transfersState(message) ? quiet : none).apply(message);
+    var isBrief = !snapshot.rule().type().isCounter() && plan.metrics().size() == CardSize.FULL;
+    var quiet = isBrief ? contents(snapshot, CardSize.SMALL) : content;
+    Function<Message, MessageContent> redundantContent =
+        message -> (hasRoom && transfersState(message) ? quiet : none).apply(message);
     var dots = dots(sample.informative(), true, plan, arrivals, content);
     markCopies(dots);
     dots.addAll(dots(sample.redundant(), false, plan, arrivals, redundantContent));

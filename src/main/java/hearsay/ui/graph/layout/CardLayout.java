@@ -52,11 +52,11 @@ public final class CardLayout {
   /// The minimum gap, in pixels, between a link and a card it passes. A cut symbol fits in the gap.
   private static final double LINK_CLEARANCE = 6;
 
-  /// The length, in pixels, of a link that has room for  a message with one entry.
+  /// The length, in pixels, of a link that has room for a message with one entry.
   private static final double MESSAGE_ROOM = 80;
 
   /// The same for a message with a cart, in em. Among more than three carts, badges move aside.
-private static final double CART_MESSAGE_EMS = 7;
+  private static final double CART_MESSAGE_EMS = 7;
 
   private CardLayout() {}
 
@@ -100,7 +100,7 @@ private static final double CART_MESSAGE_EMS = 7;
   /// cards, so dragging never resizes them.
   private static int sizesHidingLinks(
       List<CardMetrics> sizes, Box area, List<String> names, DataType type) {
-    
+
     return sizes.stream()
         .filter(metrics -> metrics.size() == CardSize.FULL)
         .flatMap(metrics -> place(area, names, "mesh", Map.of(), metrics).stream())
@@ -112,10 +112,13 @@ private static final double CART_MESSAGE_EMS = 7;
   }
 
   /// How much of a message fits on the shortest link, from 0 to 1.
-private static double messageRoom(CardPlan plan, DataType type) {
-var needed = type.isCounter() || plan.boxes().size() > 3 ? MESSAGE_ROOM : CART_MESSAGE_EMS * plan.metrics().em();
-return Math.min(1, Clearance.shortestLink(List.copyOf(plan.boxes().values())) / needed);
-}
+  private static double messageRoom(CardPlan plan, DataType type) {
+    var needed =
+        type.isCounter() || plan.boxes().size() > 3
+            ? MESSAGE_ROOM
+            : CART_MESSAGE_EMS * plan.metrics().em();
+    return Math.min(1, Clearance.shortestLink(List.copyOf(plan.boxes().values())) / needed);
+  }
 
   /// The sizes to try for `count` cards in an area of `pixels` square pixels, best first.
   static Stream<CardMetrics> sizes(int count, double pixels, TextSize text, DataType type) {

@@ -114,10 +114,11 @@ public final class CartContents {
 
   private CartContent content(boolean hasDots, List<Row> rows, Row summary, List<String> details) {
     var offsetMillis = marks.isStateHidden() ? 0 : node.clockOffsetMillis();
+    var isUnused = rows.isEmpty() && cart.history().isEmpty() && !marks.isStateHidden();
     return new CartContent(
         Stream.of(Item.values()).map(item -> slot(item, hasDots)).toList(),
         hasDots,
-        List.copyOf(rows),
+        isUnused ? List.of(Row.of(CART.get("unused"))) : List.copyOf(rows),
         summary,
         offsetMillis == 0 ? "" : CART.get("clock", NodeCommands.clockName(offsetMillis)),
         List.copyOf(details));

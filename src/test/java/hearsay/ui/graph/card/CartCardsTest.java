@@ -25,6 +25,7 @@ import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 
@@ -65,6 +66,15 @@ class CartCardsTest {
     press("remove-milk-n2");
     until(model, () -> !button("remove-milk-n1").isVisible());
     assertThat(onFx(() -> view.getScene().getFocusOwner().getId())).isEqualTo("add-milk-n2");
+  }
+
+  @Test
+  void clickOnAnItemAddsIt(FxRobot robot) {
+    until(model, () -> view.lookup("#item-eggs-n1") != null);
+
+    robot.clickOn("#item-eggs-n1");
+
+    until(model, () -> texts("item-eggs-n2").equals(List.of("eggs", "n1·1")));
   }
 
   @Test

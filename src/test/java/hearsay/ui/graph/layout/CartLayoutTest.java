@@ -2,13 +2,13 @@ package hearsay.ui.graph.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import hearsay.ui.graph.geometry.Clearance;
 import hearsay.engine.crdt.Rule;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.CartWorld;
+import hearsay.ui.graph.geometry.Clearance;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.model.settings.DetailLevel;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,15 +16,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CartLayoutTest {
   @Test
-void threeCartsOnAProjectorLeaveRoomForAMessage() {
-var snapshot = new CartWorld(Rule.OR_SET, 3).snapshot();
-var plan = ClusterLayout.plan(1366, 470, snapshot, Map.of(), TextSize.of(DetailLevel.LECTURE, true, 1));
+  void threeCartsOnAProjectorLeaveRoomForAMessage() {
+    var snapshot = new CartWorld(Rule.OR_SET, 3).snapshot();
+    var plan =
+        ClusterLayout.plan(
+            1366, 470, snapshot, Map.of(), TextSize.of(DetailLevel.LECTURE, true, 1));
 
-assertThat(plan.metrics().em()).isGreaterThan(18);
-assertThat(Clearance.shortestLink(List.copyOf(plan.boxes().values()))).isGreaterThan(6 * plan.metrics().em());
-}
+    assertThat(plan.metrics().em()).isGreaterThan(18);
+    assertThat(Clearance.shortestLink(List.copyOf(plan.boxes().values())))
+        .isGreaterThan(6 * plan.metrics().em());
+  }
 
-/// The areas are those of a 1366×768 window, whole and in the comparison view.
+  /// The areas are those of a 1366×768 window, whole and in the comparison view.
   @ParameterizedTest
   @CsvSource({
     "1366, 520, false, 6, 14",
