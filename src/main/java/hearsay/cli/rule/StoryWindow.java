@@ -17,6 +17,7 @@ import hearsay.verify.rule.Story;
 import hearsay.verify.rule.StoryException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -38,12 +39,15 @@ final class StoryWindow {
   private static void start(LabViewModel lab, Story story) {
     var caption = new AtomicReference<@Nullable Phrase>();
     lab.pulses().add(new StepCaptions(lab.captions(), caption));
+    var firstFrame = new CountDownLatch(1);
+    lab.pulses().add(_ -> firstFrame.countDown());
     lab.pace().setHopNanos(PaceScale.LECTURE_NANOS);
     var cluster = lab.cluster();
     try (var thread = new SerialExecutor("hearsay-story")) {
       var _ =
           thread.submit(
               () -> {
+                firstFrame.await();
                 // The slider's command is only queued, and the first step must already be slow.
                 cluster.time().setHopNanos(PaceScale.LECTURE_NANOS);
                 play(new LiveStory(cluster, story), story, caption::set);
