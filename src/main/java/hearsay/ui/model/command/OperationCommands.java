@@ -203,11 +203,12 @@ public final class OperationCommands {
     armed.onFrame(now);
   }
 
-  /// Forgets refused updates. Queued updates are kept only if the new cluster resumes the old
-  /// state.
+  /// Forgets refused updates. Queued updates and the digit keys' item are kept only if the new
+  /// cluster resumes the old state.
   public void clear(boolean isResumed) {
     if (!isResumed) {
       sharedMillis = 0;
+      keyItemIndex = 0;
       armed.clear();
     }
     refusals.clear();

@@ -78,6 +78,11 @@ class CartCommandsTest {
 
       operations.nextKeyItem();
       assertThat(operations.keyOperation(true)).isEqualTo(new Operation.Remove(MILK));
+
+      operations.nextKeyItem();
+      lab.model().choice().startOver(Rule.LWW);
+      lab.until(() -> lab.now().rule().equals(Rule.LWW));
+      assertThat(operations.keyOperation(false)).isEqualTo(new Operation.Add(MILK));
     }
   }
 
