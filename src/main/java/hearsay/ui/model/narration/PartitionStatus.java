@@ -3,6 +3,7 @@ package hearsay.ui.model.narration;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.ReplicaState;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
@@ -65,7 +66,7 @@ final class PartitionStatus {
             .distinct()
             .toList();
     return carts.size() == 1
-        ? texts.get("side", side.letter(), CartSentences.contents(carts.getFirst()))
+        ? texts.get("side", side.letter(), CartNames.items(carts.getFirst()))
         : texts.get("side.mixed", side.letter());
   }
 }

@@ -7,6 +7,7 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.CartJournal;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.QuorumStory;
@@ -124,7 +125,7 @@ class CartStatusTest {
     assertThat(status(journal).text().tone()).isEqualTo(Tone.APART);
 
     assertThat(status(journal.play("n1-milk")).headline().text())
-        .contains(CartSentences.contents(Set.of(Item.MILK)), CART.get("empty"));
+        .contains(CartNames.items(Set.of(Item.MILK)), CartNames.items(Set.of()));
   }
 
   @ParameterizedTest
