@@ -2,11 +2,13 @@ package hearsay.teach.lesson;
 
 import static java.util.stream.Collectors.joining;
 
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
+import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.syntax.SyntaxException;
 import java.math.BigDecimal;
 import java.util.List;
@@ -22,26 +24,67 @@ public sealed interface Command {
     return new CommandParser(text).parse();
   }
 
-  /// An update, such as `add 3 at n1` or `subtract 1 at n2`.
-  record Operate(String node, int amount) implements Command {
+  /// Returns the updates that this command makes.
+  default List<Operate> updates() {
+    return switch (this) {
+      case Operate update -> List.of(update);
+      case Together(var operations) ->
+          operations.entrySet().stream()
+              .map(each -> new Operate(each.getKey(), each.getValue()))
+              .toList();
+      case Command _ -> List.of();
+    };
+  }
+
+  /// An update, such as `add 3 at n1`, `subtract 1 at n2` or `remove milk at n3`.
+  record Operate(String node, Operation operation) implements Command {
+    /// Creates an increment for a positive amount and a decrement for a negative one.
+    public Operate(String node, int amount) {
+      this(node, Operation.of(amount));
+    }
+
     @Override
     public String toString() {
-      return (amount < 0 ? "subtract " : "add ") + Math.abs(amount) + " at " + node;
+      var action =
+          switch (operation) {
+            case Operation.Increment(long amount) -> "add " + amount;
+            case Operation.Decrement(long amount) -> "subtract " + amount;
+            case Operation.Add(var item) -> "add " + item.keyword();
+            case Operation.Remove(var item) -> "remove " + item.keyword();
+          };
+      return action + " at " + node;
     }
   }
 
-  /// Concurrent updates, all applied before any message is delivered: `together n1 +1, n4 -2`.
-  record Together(Map<String, Integer> amounts) implements Command {
+  /// Concurrent updates, all applied before any message is delivered: `together n1 +1, n4 -2` or
+  /// `together n1 +milk, n2 -eggs`.
+  record Together(Map<String, Operation> operations) implements Command {
     public Together {
-      amounts = Map.copyOf(amounts);
+      operations = Map.copyOf(operations);
     }
 
     @Override
     public String toString() {
       return "together "
-          + NodeNames.sorted(amounts.keySet()).stream()
-              .map(node -> node + " %+d".formatted(amounts.get(node)))
+          + NodeNames.sorted(operations.keySet()).stream()
+              .map(node -> node + " " + operations.get(node))
               .collect(joining(", "));
+    }
+  }
+
+  /// Sets a node's clock: `clock n1 30 s fast`, `clock n1 5 min slow` or `clock n1 correct`.
+  record SetClock(String node, long offsetMillis) implements Command {
+    @Override
+    public String toString() {
+      long millis = Math.abs(offsetMillis);
+      var span =
+          millis % 60_000 == 0
+              ? millis / 60_000 + " min"
+              : BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString() + " s";
+      return "clock "
+          + node
+          + " "
+          + (millis == 0 ? "correct" : span + (offsetMillis > 0 ? " fast" : " slow"));
     }
   }
 
@@ -181,10 +224,11 @@ public sealed interface Command {
   }
 
   /// Starts a fresh cluster with the current cluster's size and topology. If `rule` is null, the
-  /// counter type also stays the same.
+  /// rule also stays the same.
   record StartOver(@Nullable Rule rule) implements Command {
     /// The rule names that lesson files accept. `part0` is an alias of `versioned`.
-    public static final List<String> RULE_NAMES = List.of("pn", "versioned", "part0");
+    public static final List<String> RULE_NAMES =
+        List.of("pn", "versioned", "part0", "lww", "siblings", "or-set");
 
     @Override
     public String toString() {
@@ -206,12 +250,17 @@ public sealed interface Command {
     }
   }
 
-  /// Waits until every update has been delivered to all reachable nodes and every request has
-  /// ended.
-  record Wait() implements Command {
+  /// Waits for a condition: `wait until has(n2, milk)`.
+  record Wait(Expression condition) implements Command {
+    /// Creates a plain `wait`, which lasts until every update has been delivered to all reachable
+    /// nodes and every request has ended.
+    public Wait() {
+      this(Expression.SETTLED);
+    }
+
     @Override
     public String toString() {
-      return "wait";
+      return condition.equals(Expression.SETTLED) ? "wait" : "wait until " + condition.text();
     }
   }
 

@@ -1,12 +1,16 @@
 package hearsay.teach.lesson;
 
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Item;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
+import hearsay.teach.lesson.expression.Expression;
+import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.syntax.SyntaxException;
 import hearsay.teach.lesson.syntax.Token;
 import hearsay.teach.lesson.syntax.TokenStream;
@@ -18,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The parser for one lesson [Command].
 final class CommandParser {
@@ -25,7 +30,9 @@ final class CommandParser {
       List.of(
           "add",
           "subtract",
+          "remove",
           "together",
+          "clock",
           "read",
           "consistency",
           "cut",
@@ -48,9 +55,13 @@ final class CommandParser {
 
   private static final BigDecimal MAX_PERCENT = BigDecimal.valueOf(100);
 
+  private static final List<String> ITEMS = Stream.of(Item.values()).map(Item::keyword).toList();
+
+  private final String text;
   private final TokenStream line;
 
   CommandParser(String text) {
+    this.text = text;
     line = new TokenStream(text);
   }
 
@@ -66,8 +77,10 @@ final class CommandParser {
 
   private Command command(String verb) {
     return switch (verb) {
-      case "add" -> operate(1);
-      case "subtract" -> operate(-1);
+      case "add" -> operate(operation(false));
+      case "subtract" -> operate(new Operation.Decrement(amount()));
+      case "remove" -> operate(new Operation.Remove(item()));
+      case "clock" -> clock();
       case "together" -> together();
       case "read" -> read();
       case "consistency" -> new Command.SetConsistency(consistency());
@@ -86,19 +99,71 @@ final class CommandParser {
       case "start" -> startOver();
       case "pause" -> new Command.Pause();
       case "play" -> new Command.Play();
-      case "wait" -> new Command.Wait();
+      case "wait" -> line.takeIf("until") ? new Command.Wait(condition()) : new Command.Wait();
       default -> new Command.Remember(line.word("a name for the snapshot").text());
     };
   }
 
-  private Command operate(int sign) {
-    int amount = amount();
+  private Command operate(Operation operation) {
     line.expect("at");
-    return new Command.Operate(node(), sign * amount);
+    return new Command.Operate(node(), operation);
+  }
+
+  /// Reads the amount or the item of an update.
+  private Operation operation(boolean isMinus) {
+    if (line.peek().kind() == Token.Kind.WORD && !line.peek().is("at")) {
+      return isMinus ? new Operation.Remove(item()) : new Operation.Add(item());
+    }
+    return Operation.of(isMinus ? -amount() : amount());
+  }
+
+  private Item item() {
+    return Item.parse(line.oneOf(ITEMS)).orElseThrow();
+  }
+
+  private Command clock() {
+    var node = node();
+    if (line.takeIf("correct")) {
+      return new Command.SetClock(node, 0);
+    }
+    if (line.peek().kind() != Token.Kind.NUMBER) {
+      throw line.unexpected("'correct' or an offset, such as 30 s fast");
+    }
+    var span = line.take();
+    int unitMillis = line.oneOf(List.of("s", "min")).equals("s") ? 1_000 : 60_000;
+    var millis = new BigDecimal(span.text()).multiply(BigDecimal.valueOf(unitMillis));
+    if (millis.stripTrailingZeros().scale() > 0
+        || millis.compareTo(BigDecimal.valueOf(ClusterSettings.MAX_CLOCK_OFFSET_MILLIS)) > 0) {
+      throw new SyntaxException(
+          span.column(),
+          "expected whole milliseconds, up to %d min"
+              .formatted(ClusterSettings.MAX_CLOCK_OFFSET_MILLIS / 60_000));
+    }
+    int sign = line.oneOf(List.of("fast", "slow")).equals("fast") ? 1 : -1;
+    return new Command.SetClock(node, sign * millis.longValueExact());
+  }
+
+  /// Parses the rest of the line as a condition.
+  private Expression condition() {
+    int start = line.peek().column() - 1;
+    while (line.peek().kind() != Token.Kind.END) {
+      line.take();
+    }
+    Expression condition;
+    try {
+      condition = Expression.parse(text.substring(start).stripTrailing());
+    } catch (SyntaxException malformed) {
+      throw new SyntaxException(start + malformed.column(), String.valueOf(malformed.getMessage()));
+    }
+    if (condition.type() != Value.Type.TRUTH) {
+      throw new SyntaxException(
+          start + 1, "expected a condition, but this is " + condition.type().text());
+    }
+    return condition;
   }
 
   private Command together() {
-    var amounts = new LinkedHashMap<String, Integer>();
+    var operations = new LinkedHashMap<String, Operation>();
     do {
       var token = line.peek();
       var node = node();
@@ -106,12 +171,11 @@ final class CommandParser {
       if (!isMinus) {
         line.expect("+");
       }
-      int amount = amount();
-      if (amounts.put(node, isMinus ? -amount : amount) != null) {
+      if (operations.put(node, operation(isMinus)) != null) {
         throw twice(token);
       }
     } while (line.takeIf(","));
-    return new Command.Together(amounts);
+    return new Command.Together(operations);
   }
 
   private Command read() {
@@ -183,10 +247,16 @@ final class CommandParser {
 
   private Command startOver() {
     line.expect("over");
-    return new Command.StartOver(
-        line.takeIf("with")
-            ? Rule.parse(line.oneOf(Command.StartOver.RULE_NAMES)).orElseThrow()
-            : null);
+    return new Command.StartOver(line.takeIf("with") ? rule() : null);
+  }
+
+  private Rule rule() {
+    if (line.takeIf("or")) { // a hyphen is a token of its own
+      line.expect("-");
+      line.expect("set");
+      return Rule.OR_SET;
+    }
+    return Rule.parse(line.oneOf(Command.StartOver.RULE_NAMES)).orElseThrow();
   }
 
   private Topology topology() {

@@ -70,7 +70,9 @@ public record Lesson(
   /// controls are unlocked by then. A hunt's fault stays the same however it is probed.
   public boolean dependsOnStudent(int page) {
     return pages.get(page).task() instanceof Page.Task.Question question
-        && (kind != Kind.HUNT || question.form() == Page.Form.NUMBER)
+        && (kind != Kind.HUNT
+            || question.form() == Page.Form.NUMBER
+            || question.form() == Page.Form.CART)
         && pages.stream().limit(page + 1L).anyMatch(each -> !each.unlocks().isEmpty());
   }
 

@@ -157,7 +157,9 @@ public record Page(
     /// A set of nodes, such as one side of a partition.
     SIDE,
     /// A ranking of all options.
-    ORDER
+    ORDER,
+    /// The items in a cart.
+    CART
   }
 
   /// A possible answer to a question.

@@ -1,6 +1,8 @@
 package hearsay.ui.lesson;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Item;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -10,6 +12,7 @@ import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.grade.TypedNumber;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.Visibility;
+import hearsay.ui.model.lesson.LessonAnswer;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -48,6 +51,7 @@ record AnswerForm(
       case LINK -> singleChoice(links(), Value.UndirectedLink::new, NodeNames::undirected);
       case SIDE -> nodeSet();
       case ORDER -> order();
+      case CART -> cart();
     };
   }
 
@@ -156,6 +160,25 @@ record AnswerForm(
           buttons.forEach(button -> button.setSelected(names.contains(button.getText())));
         });
     flow.getChildren().addAll(buttons);
+    return flow;
+  }
+
+  private Region cart() {
+    var flow = new FlowPane();
+    flow.getStyleClass().add("answers");
+    for (var item : Item.values()) {
+      var button = new ToggleButton(CartNames.item(item));
+      button.setOnAction(_ -> draft.set(LessonAnswer.toggled(draft.get(), item)));
+      draft.subscribe(
+          chosen ->
+              button.setSelected(chosen instanceof Value.Cart(var items) && items.contains(item)));
+      flow.getChildren().add(button);
+    }
+    var nothing = new Value.Cart(Set.of());
+    var empty = new ToggleButton(nothing.label());
+    empty.setOnAction(_ -> draft.set(empty.isSelected() ? nothing : null));
+    draft.subscribe(chosen -> empty.setSelected(nothing.equals(chosen)));
+    flow.getChildren().add(empty);
     return flow;
   }
 

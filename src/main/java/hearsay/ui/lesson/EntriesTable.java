@@ -33,8 +33,8 @@ final class EntriesTable extends GridPane {
   void show(ClusterSnapshot cluster) {
     var states = new LinkedHashMap<String, PnCounter>();
     for (var node : cluster.running()) {
-      if (node.state() instanceof PnCounter state && states.size() <= LIMIT) {
-        states.put(node.name(), state);
+      if (node.state().rule().type().hasHistory() && states.size() <= LIMIT) {
+        states.put(node.name(), node.state().history());
       }
     }
     var rows = rows(states, Replicas.of(cluster));

@@ -10,6 +10,7 @@ import hearsay.teach.lesson.Page.Option;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.util.ArrayList;
+import java.util.Optional;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
@@ -25,9 +26,9 @@ record WhatIfView(Lessons lessons, Option shown) {
             label(TEXTS.get("world"), "lesson-world"),
             label(TEXTS.get("world.differs", differences(shown.scenario())), "lesson-say"));
     var parts = column.getChildren();
-    if (shown.scenario().rule() == Rule.VERSIONED) {
-      parts.add(label(TEXTS.get("world.versioned"), "lesson-say"));
-    }
+    Optional.ofNullable(shown.scenario().rule())
+        .flatMap(WhatIfView::note)
+        .ifPresent(note -> parts.add(label(note, "lesson-say")));
     if (!shown.feedback().isEmpty()) {
       parts.add(label(TEXTS.get("world.because"), "quiet"));
       parts.add(label(lessons.text(shown.feedback()), "lesson-say"));
@@ -35,6 +36,13 @@ record WhatIfView(Lessons lessons, Option shown) {
     parts.add(PageParts.wide("worldBack", TEXTS.get("world.back"), lessons.comparison()::leave));
     column.getStyleClass().add("lesson-body");
     return column;
+  }
+
+  private static Optional<String> note(Rule rule) {
+    return switch (rule.type()) {
+      case VERSIONED -> Optional.of(TEXTS.get("world.versioned"));
+      case PN, CART -> Optional.empty();
+    };
   }
 
   private String differences(AlternativeSetup scenario) {

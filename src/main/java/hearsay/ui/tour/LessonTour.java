@@ -132,6 +132,7 @@ public final class LessonTour {
     return switch (question.form()) {
       case CHOICE, NUMBER -> new Value.Count(BigInteger.ONE);
       case NODE -> new Value.Node("n1");
+      case CART -> new Value.Cart(Set.of());
       case SIDE -> new Value.Nodes(Set.of("n1"));
       case ORDER ->
           new Value.Ranking(IntStream.rangeClosed(1, question.options().size()).boxed().toList());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import hearsay.base.text.Approvals;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
@@ -147,8 +148,10 @@ class CommandTest {
     return switch (random.nextInt(19)) {
       case 0 -> new Command.Operate(node(random), amount(random));
       case 1 -> {
-        var amounts = new HashMap<String, Integer>();
-        random.ints(1 + random.nextInt(4)).forEach(_ -> amounts.put(node(random), amount(random)));
+        var amounts = new HashMap<String, Operation>();
+        random
+            .ints(1 + random.nextInt(4))
+            .forEach(_ -> amounts.put(node(random), Operation.of(amount(random))));
         yield new Command.Together(amounts);
       }
       case 2 -> new Command.Cut(links(random, 1));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.Link;
 import hearsay.journal.file.Session;
+import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.file.LessonFile;
@@ -16,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -37,6 +39,7 @@ class LessonHintsTest {
           entry("(?:\\+ on|increment) (n\\d)( twice)?", LessonHintsTest::increment),
           entry("(n\\d)–(n\\d)", LessonHintsTest::clickLink),
           entry("between (n\\d) and (n\\d)", LessonHintsTest::clickLink),
+          entry("(add|remove) (milk|eggs|bread) at (n\\d)", LessonHintsTest::edit),
           entry("heal all", (user, _) -> user.model.links().healAll()),
           entry(
               "halves",
@@ -121,6 +124,11 @@ class LessonHintsTest {
       user.model.operations().operate(found.group(1), 1);
       user.until(() -> !user.lessons.cluster().operations().increments().equals(before));
     }
+  }
+
+  private static void edit(LessonDriver user, MatchResult found) {
+    var update = (Command.Operate) Command.parse(found.group().toLowerCase(Locale.ROOT));
+    user.model.operations().operate(update.node(), update.operation());
   }
 
   private static void clickLink(LessonDriver user, MatchResult found) {

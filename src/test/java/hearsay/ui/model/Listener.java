@@ -111,6 +111,7 @@ final class Listener {
       case CHOICE, NUMBER -> new Value.Count(BigInteger.ONE);
       case NODE -> new Value.Node("n1");
       case LINK -> new Value.UndirectedLink(new Link("n1", "n2"));
+      case CART -> new Value.Cart(Set.of());
       case SIDE -> new Value.Nodes(Set.of("n1"));
       case ORDER ->
           new Value.Ranking(IntStream.rangeClosed(1, question.options().size()).boxed().toList());

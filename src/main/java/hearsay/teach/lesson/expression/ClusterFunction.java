@@ -1,14 +1,19 @@
 package hearsay.teach.lesson.expression;
 
+import static hearsay.teach.lesson.expression.Value.Type.CART;
 import static hearsay.teach.lesson.expression.Value.Type.COUNT;
+import static hearsay.teach.lesson.expression.Value.Type.ITEM;
 import static hearsay.teach.lesson.expression.Value.Type.LINK;
 import static hearsay.teach.lesson.expression.Value.Type.NODE;
 import static hearsay.teach.lesson.expression.Value.Type.NODES;
 import static hearsay.teach.lesson.expression.Value.Type.TRUTH;
 
+import hearsay.engine.crdt.DataType;
 import hearsay.journal.event.ClientRequest.Status;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.ExpectedCart;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -34,6 +39,7 @@ enum ClusterFunction {
   HOPS("hops(n1, n2)", COUNT, ClusterQueries::hops),
   HOPS_OF_NEWS("hops", COUNT, (all, _) -> ClusterQueries.hops(all)),
   READ("read(n1)", COUNT, RequestQueries::readValue),
+  ANSWERS("answers(n1)", COUNT, RequestQueries::answers),
   CONFIRMED("confirmed", COUNT, (all, _) -> ClusterQueries.count(all.requests().confirmed())),
   UNKNOWN("unknown", COUNT, (all, _) -> ClusterQueries.count(all.requests().unknown())),
   WAITING("waiting", COUNT, (all, _) -> ClusterQueries.count(all.requests().waiting().size())),
@@ -56,9 +62,17 @@ enum ClusterFunction {
   FAULTY("faulty", LINK, (all, _) -> ClusterQueries.faulty(all)),
   SIDE("side(n1)", NODES, ClusterQueries::side),
   BEHIND("behind", NODES, (all, _) -> ClusterQueries.behind(all)),
-  ONLY("only(n1, n2)", NODES, (_, names) -> new Value.Nodes(Set.copyOf(names)));
+  ONLY("only(n1, n2)", NODES, (_, names) -> new Value.Nodes(Set.copyOf(names))),
+  CART_OF("cart(n1)", CART, CartQueries::cart),
+  EXPECTED("expected", CART, (all, _) -> new Value.Cart(ExpectedCart.ofAll(all))),
+  ITEMS("items(milk, eggs)", CART, (_, keywords) -> CartQueries.items(keywords)),
+  EMPTY("empty", CART, (_, _) -> new Value.Cart(Set.of())),
+  HAS("has(n1, milk)", TRUTH, CartQueries::has),
+  SIBLINGS("siblings(n1)", COUNT, CartQueries::siblings),
+  SEEN("seen(n1, n2)", COUNT, CartQueries::seen),
+  CLOCK("clock(n1)", COUNT, CartQueries::clockSeconds);
 
-  private static final Pattern EXAMPLE = Pattern.compile("n[12]");
+  private static final Pattern EXAMPLE = Pattern.compile("n[12]|milk|eggs");
 
   private final String usage;
   private final Value.Type type;
@@ -67,7 +81,8 @@ enum ClusterFunction {
   private final Query answer;
 
   interface Query {
-    Value of(ClusterSnapshot cluster, List<String> nodes);
+    /// Evaluates the function on the names of nodes and the keywords of items.
+    Value of(ClusterSnapshot cluster, List<String> arguments);
   }
 
   ClusterFunction(String usage, Value.Type type, Query answer) {
@@ -94,13 +109,76 @@ enum ClusterFunction {
     return usage.contains("->");
   }
 
-  boolean acceptsArity(int nodes) {
-    return this == ONLY ? nodes > 0 : nodes == EXAMPLE.matcher(usage).results().count();
+  boolean acceptsArity(int arguments) {
+    return (this == ONLY || this == ITEMS)
+        ? arguments > 0
+        : arguments == EXAMPLE.matcher(usage).results().count();
+  }
+
+  /// Returns the type of an argument, counted from 0. It is the same for all overloads.
+  Value.Type argumentType(int index) {
+    return this == ITEMS || (this == HAS && index == 1) ? ITEM : NODE;
+  }
+
+  /// Whether the function has a meaning in a cluster of this data type.
+  boolean appliesTo(DataType dataType) {
+    return switch (this) {
+      case VALUE,
+          TOTAL,
+          LOST_OF,
+          LOST,
+          VISITORS,
+          VISITOR,
+          STUCK,
+          READ,
+          ANSWERS,
+          CONFIRMED,
+          UNKNOWN,
+          WAITING,
+          CONFIRMED_AT,
+          UNKNOWN_AT,
+          ANSWERED,
+          STALE,
+          FAILED ->
+          dataType.isCounter();
+      case CART_OF, EXPECTED, ITEMS, EMPTY, HAS, SIBLINGS, SEEN ->
+          switch (dataType) {
+            case CART -> true;
+            case PN, VERSIONED -> false;
+          };
+      case CLOCK -> dataType.hasClocks();
+      case VERSION,
+          ACTORS_OF,
+          ACTORS,
+          CLICKS,
+          NODES_RUNNING,
+          GROUPS,
+          CUTS,
+          TRUTHS,
+          FRAMES,
+          SOCKETS,
+          HOPS,
+          HOPS_OF_NEWS,
+          SETTLED,
+          CONVERGED,
+          AGREED,
+          RUNNING,
+          CUT,
+          CUT_ONE_WAY,
+          HEARS,
+          SAME,
+          LINK_BETWEEN,
+          FAULTY,
+          SIDE,
+          BEHIND,
+          ONLY ->
+          true;
+    };
   }
 
   /// Whether the function's result depends only on its arguments and not on the cluster state.
   boolean isLiteral() {
-    return this == LINK_BETWEEN || this == ONLY;
+    return this == LINK_BETWEEN || this == ONLY || this == ITEMS || this == EMPTY;
   }
 
   /// Whether the function is a condition on the states of all nodes.
@@ -110,7 +188,7 @@ enum ClusterFunction {
 
   /// Whether the function's result can change when the nodes passed to it receive updates.
   boolean dependsOnDelivery() {
-    return this == VALUE || this == VERSION || this == SAME || this == HEARS;
+    return EnumSet.of(VALUE, VERSION, SAME, HEARS, CART_OF, HAS, SIBLINGS, SEEN).contains(this);
   }
 
   Value evaluate(ClusterSnapshot cluster, List<String> nodes) {

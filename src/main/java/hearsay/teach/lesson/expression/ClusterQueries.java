@@ -1,10 +1,9 @@
 package hearsay.teach.lesson.expression;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.fault.LinkFaults;
@@ -58,7 +57,7 @@ final class ClusterQueries {
   }
 
   private static int size(NodeSnapshot node) {
-    return node.state() instanceof PnCounter state ? state.size() : 0;
+    return node.state().history().size();
   }
 
   static Value total(ClusterSnapshot cluster) {
@@ -79,7 +78,7 @@ final class ClusterQueries {
   }
 
   private static Map<String, Tally> lostByNode(ClusterSnapshot cluster) {
-    return cluster.rule() == Rule.PN
+    return cluster.rule().type().hasHistory()
         ? PnOperations.byNode(PnOperations.lost(cluster))
         : cluster.operations().lineages().lostByNode();
   }
@@ -89,7 +88,14 @@ final class ClusterQueries {
   }
 
   static Value distinctValues(ClusterSnapshot cluster) {
-    return count(cluster.running().stream().map(NodeSnapshot::shownValue).distinct().count());
+    return count(cluster.running().stream().map(ClusterQueries::shown).distinct().count());
+  }
+
+  private static Value shown(NodeSnapshot node) {
+    return switch (node.state()) {
+      case CounterState _ -> new Value.Count(node.shownValue());
+      case CartState cart -> new Value.Cart(cart.items());
+    };
   }
 
   static Value frames(ClusterSnapshot cluster) {
@@ -146,7 +152,7 @@ final class ClusterQueries {
   }
 
   static Value converged(ClusterSnapshot cluster) {
-    return new Value.Bool(Verdict.of(cluster) instanceof Verdict.Converged);
+    return new Value.Bool(Verdict.of(cluster).isConverged());
   }
 
   private static List<String> externalNodes(ClusterSnapshot cluster) {
@@ -260,10 +266,13 @@ final class ClusterQueries {
   }
 
   private static boolean changes(ReplicaState sent, ReplicaState known) {
-    return switch (known) {
-      case PnCounter own -> sent instanceof PnCounter other && !own.covers(other);
-      case VersionedCounter own -> sent instanceof VersionedCounter other && own.adopts(other);
-      case CartState _ -> throw Unfinished.cart();
+    return switch (sent) {
+      case PnCounter _, CartState _ -> !known.history().covers(sent.history());
+      case VersionedCounter other ->
+          switch (known) {
+            case VersionedCounter own -> own.adopts(other);
+            case PnCounter _, CartState _ -> false;
+          };
     };
   }
 }

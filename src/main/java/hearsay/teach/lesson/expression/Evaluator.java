@@ -57,9 +57,11 @@ record Evaluator(Snapshots snapshots, String every) {
     return new Evaluator(snapshots, node.name());
   }
 
-  List<String> names(List<Term> nodes) {
-    return nodes.stream()
-        .map(node -> evaluate(node) instanceof Value.Node(var name) ? name : "")
+  /// Returns the names of the nodes and the keywords of the items.
+  List<String> names(List<Term> arguments) {
+    return arguments.stream()
+        .map(this::evaluate)
+        .map(value -> value instanceof Value.Node(var name) ? name : value.text())
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package hearsay.teach.lesson.expression;
 
+import hearsay.engine.crdt.DataType;
 import java.util.List;
 import java.util.Set;
 
@@ -41,6 +42,9 @@ public interface Expression {
   Set<String> nodes();
 
   Set<String> snapshotNames();
+
+  /// Returns the names of the expression's functions that have no meaning for a data type.
+  List<String> functionsNotFor(DataType dataType);
 
   default boolean holds(Snapshots snapshots) {
     return evaluate(snapshots) instanceof Value.Bool(boolean isTrue) && isTrue;

@@ -1,5 +1,6 @@
 package hearsay.teach.lesson.expression;
 
+import hearsay.engine.crdt.Item;
 import hearsay.teach.lesson.syntax.SyntaxException;
 import hearsay.teach.lesson.syntax.Token;
 import hearsay.teach.lesson.syntax.TokenStream;
@@ -184,6 +185,11 @@ final class ExpressionParser {
         Arrays.stream(ClusterFunction.values())
             .filter(function -> function.keyword().equals(word.text()))
             .toList();
+    if (Item.parse(word.text()).isPresent()) {
+      throw new SyntaxException(
+          word.column(),
+          "an item must be an argument: use items(%1$s) or has(n1, %1$s)".formatted(word.text()));
+    }
     if (named.isEmpty()) {
       throw TokenStream.unknown(word, words());
     }
@@ -192,8 +198,9 @@ final class ExpressionParser {
     if (line.takeIf("(")) {
       do {
         int column = line.peek().column();
-        nodes.add(expression());
-        require(nodes.getLast(), Value.Type.NODE, column);
+        var type = named.getFirst().argumentType(nodes.size());
+        nodes.add(type == Value.Type.ITEM ? item() : expression());
+        require(nodes.getLast(), type, column);
         isOneWay |= line.peek().is("->");
       } while (line.takeIf(",") || line.takeIf("->"));
       line.expect(")");
@@ -205,6 +212,11 @@ final class ExpressionParser {
         .map(function -> new Term.Call(function, nodes))
         .orElseThrow(
             () -> new SyntaxException(word.column(), "wrong arguments: use " + usages(named)));
+  }
+
+  private Term item() {
+    var keyword = line.oneOf(Arrays.stream(Item.values()).map(Item::keyword).toList());
+    return new Term.Constant(new Value.OneItem(Item.parse(keyword).orElseThrow()));
   }
 
   private static String usages(List<ClusterFunction> functions) {

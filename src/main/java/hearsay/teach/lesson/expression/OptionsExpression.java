@@ -1,5 +1,6 @@
 package hearsay.teach.lesson.expression;
 
+import hearsay.engine.crdt.DataType;
 import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.List;
@@ -60,6 +61,14 @@ record OptionsExpression(boolean isOrder, List<Expression> options) implements E
     return options.stream()
         .flatMap(option -> option.snapshotNames().stream())
         .collect(Collectors.toUnmodifiableSet());
+  }
+
+  @Override
+  public List<String> functionsNotFor(DataType dataType) {
+    return options.stream()
+        .flatMap(option -> option.functionsNotFor(dataType).stream())
+        .distinct()
+        .toList();
   }
 
   @Override

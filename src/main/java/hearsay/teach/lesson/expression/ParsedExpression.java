@@ -1,5 +1,7 @@
 package hearsay.teach.lesson.expression;
 
+import hearsay.engine.crdt.DataType;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -33,6 +35,18 @@ record ParsedExpression(String text, Term term) implements Expression {
   public Set<String> snapshotNames() {
     return found(
         part -> part instanceof Term.At(_, var moment) ? Stream.of(moment) : Stream.empty());
+  }
+
+  @Override
+  public List<String> functionsNotFor(DataType dataType) {
+    return found(
+            part ->
+                part instanceof Term.Call(var function, _) && !function.appliesTo(dataType)
+                    ? Stream.of(function.keyword())
+                    : Stream.empty())
+        .stream()
+        .sorted()
+        .toList();
   }
 
   @Override

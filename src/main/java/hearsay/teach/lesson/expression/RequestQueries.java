@@ -17,6 +17,12 @@ final class RequestQueries {
     return new Value.Count(read.flatMap(ClientRequest::value).orElse(BigInteger.ZERO));
   }
 
+  /// Counts the replicas that have answered a node's last read.
+  static Value answers(ClusterSnapshot cluster, List<String> node) {
+    return ClusterQueries.count(
+        cluster.requests().lastRead(node.getFirst()).map(ClientRequest::answers).orElse(0));
+  }
+
   static ClusterFunction.Query lastWriteIs(Status status) {
     return (cluster, node) -> hasStatus(cluster.requests().lastWrite(node.getFirst()), status);
   }

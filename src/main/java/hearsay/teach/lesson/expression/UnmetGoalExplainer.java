@@ -1,6 +1,5 @@
 package hearsay.teach.lesson.expression;
 
-import hearsay.base.contract.Unfinished;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Explanation;
@@ -35,9 +34,9 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
           format("at", moment, explain(part, evaluator.at(moment)));
       case Term.Comparison comparison -> ofComparison(comparison, evaluator);
       case Term.Call(var function, var nodes) when function.type() == Value.Type.TRUTH ->
-          ofStatement(function, evaluator.names(nodes), evaluator);
+          ofStatement(function, nodes, evaluator);
       case Term.Not(Term.Call(var function, var nodes)) ->
-          format(key(function) + ".still", evaluator.names(nodes).toArray());
+          format(key(function) + ".still", labels(nodes, evaluator));
       case Term.Call _,
           Term.Not _,
           Term.Constant _,
@@ -48,7 +47,7 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
     };
   }
 
-  private String ofStatement(ClusterFunction function, List<String> nodes, Evaluator evaluator) {
+  private String ofStatement(ClusterFunction function, List<Term> nodes, Evaluator evaluator) {
     var waiting = evaluator.cluster().requests().waiting();
     if (function == ClusterFunction.SETTLED && !waiting.isEmpty()) {
       return format("waiting", waiting.size());
@@ -57,25 +56,34 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
       return missingUpdates(evaluator.cluster(), List.of())
           .orElseGet(() -> format(state(evaluator.cluster())));
     }
-    var statement = format(key(function) + ".not_yet", nodes.toArray());
+    var statement = format(key(function) + ".not_yet", labels(nodes, evaluator));
     return function.dependsOnDelivery()
-        ? withMissingUpdates(statement, evaluator.cluster(), nodes)
+        ? withMissingUpdates(statement, evaluator.cluster(), evaluator.names(nodes))
         : statement;
+  }
+
+  private static Object[] labels(List<Term> arguments, Evaluator evaluator) {
+    return arguments.stream().map(evaluator::evaluate).map(Value::label).toArray();
   }
 
   private static String state(ClusterSnapshot cluster) {
     return switch (Verdict.of(cluster)) {
-      case Verdict.Converged _, Verdict.Spreading _, Verdict.Partitioned _ -> "spreading";
-      case Verdict.Stuck _, Verdict.Full _, Verdict.Diverged _ -> "stuck";
+      case Verdict.Converged _,
+          Verdict.CartConverged _,
+          Verdict.Spreading _,
+          Verdict.Partitioned _ ->
+          "spreading";
+      case Verdict.Stuck _, Verdict.Full _, Verdict.Diverged _, Verdict.CartDiverged _ -> "stuck";
       case Verdict.Overcounted _ -> "overcounted";
       case Verdict.HeldOnlyByCrashed _, Verdict.StoppedByError _ -> "held_by_crashed";
       case Verdict.AgreeButWrong _,
           Verdict.AgreeWithExternal _,
           Verdict.LostWithCrash _,
+          Verdict.CartLostWithCrash _,
           Verdict.LostToAmnesia _ ->
           "lost_some";
       case Verdict.NoneRunning _, Verdict.NotChecked _ -> "nobody_runs";
-      case Verdict.OfCart _ -> throw Unfinished.cart();
+      case Verdict.CartAnomaly _ -> "unexpected_cart";
     };
   }
 
@@ -91,14 +99,14 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
     var value = evaluator.evaluate(term);
     if (!(term instanceof Term.Call(var function, var nodes))
         || !texts().containsKey(key(function))) {
-      return format("found", term, value.text());
+      return format("found", term, value.label());
     }
     if (function == ClusterFunction.READ
         && !evaluator.holds(new Term.Call(ClusterFunction.ANSWERED, nodes))) {
-      return ofStatement(ClusterFunction.ANSWERED, evaluator.names(nodes), evaluator);
+      return ofStatement(ClusterFunction.ANSWERED, nodes, evaluator);
     }
     var parts = new ArrayList<Object>();
-    parts.add(value instanceof Value.Count(var number) ? number : value.text());
+    parts.add(value instanceof Value.Count(var number) ? number : value.label());
     evaluator.names(nodes).forEach(node -> parts.add(evaluator.cluster().displayName(node)));
     return format(key(function), parts.toArray());
   }
@@ -107,8 +115,8 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
   private String describeExpected(Term.Comparison comparison, Value value) {
     var of = comparison.left();
     return switch (comparison.relation()) {
-      case EQUAL -> format("equal", withUnit(of, number(value), value.text()));
-      case DIFFERENT -> format("different", withUnit(of, number(value), value.text()));
+      case EQUAL -> format("equal", withUnit(of, number(value), value.label()));
+      case DIFFERENT -> format("different", withUnit(of, number(value), value.label()));
       case LESS -> format("at_most", withUnit(of, number(value).subtract(BigInteger.ONE)));
       case AT_MOST -> format("at_most", withUnit(of, number(value)));
       case MORE -> format("at_least", withUnit(of, number(value).add(BigInteger.ONE)));
@@ -154,12 +162,12 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
     return Explanation.of(cluster).missing().stream()
         .filter(lack -> nodes.isEmpty() || lack.nodes().stream().anyMatch(nodes::contains))
         .findFirst()
-        .map(lack -> text(lack) + (isDetailed ? remedy(cluster) : ""));
+        .map(lack -> text(lack, cluster) + (isDetailed ? remedy(cluster) : ""));
   }
 
-  private String text(Explanation.Missing lack) {
+  private String text(Explanation.Missing lack, ClusterSnapshot cluster) {
     return format(
-        isDetailed ? "lack.told" : "lack",
+        isDetailed && cluster.rule().type().isCounter() ? "lack.told" : "lack",
         lack.nodes().size(),
         NodeNames.list(lack.nodes()),
         NodeNames.printable(lack.origin()),

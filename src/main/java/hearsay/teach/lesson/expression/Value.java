@@ -1,5 +1,7 @@
 package hearsay.teach.lesson.expression;
 
+import hearsay.engine.crdt.Item;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import java.math.BigInteger;
@@ -29,6 +31,16 @@ public sealed interface Value {
     }
   }
 
+  /// An item, as an argument of a function.
+  record OneItem(Item item) implements Value {}
+
+  /// The contents of a cart.
+  record Cart(Set<Item> items) implements Value {
+    public Cart {
+      items = Item.setOf(items);
+    }
+  }
+
   /// An ordering of a question's options, which are numbered from 1.
   record Ranking(List<Integer> options) implements Value {
     public Ranking {
@@ -44,10 +56,21 @@ public sealed interface Value {
       case UndirectedLink _ -> Type.LINK;
       case Nodes _ -> Type.NODES;
       case Ranking _ -> Type.RANKING;
+      case OneItem _ -> Type.ITEM;
+      case Cart _ -> Type.CART;
     };
   }
 
-  /// Formats the value for display, such as "5", "n1–n4" or "n1, n2".
+  /// Formats the value for display, with the names of items in the current language.
+  default String label() {
+    return switch (this) {
+      case OneItem(var item) -> CartNames.item(item);
+      case Cart(var items) -> CartNames.items(items);
+      case Bool _, Count _, Node _, UndirectedLink _, Nodes _, Ranking _ -> text();
+    };
+  }
+
+  /// Formats the value without translating it, such as "5", "n1–n4", "n1, n2" or "milk, eggs".
   default String text() {
     return switch (this) {
       case Bool(boolean isTrue) -> isTrue ? "yes" : "no";
@@ -56,6 +79,11 @@ public sealed interface Value {
       case UndirectedLink(var link) ->
           link.from().isEmpty() ? "no link" : NodeNames.undirected(link);
       case Nodes(var names) -> names.isEmpty() ? "no node" : NodeNames.list(names);
+      case OneItem(var item) -> item.keyword();
+      case Cart(var items) ->
+          items.isEmpty()
+              ? "empty"
+              : items.stream().map(Item::keyword).collect(Collectors.joining(", "));
       case Ranking(var options) ->
           options.stream().map(String::valueOf).collect(Collectors.joining(", "));
     };
@@ -67,7 +95,9 @@ public sealed interface Value {
     NODE("a node"),
     LINK("a link"),
     NODES("a set of nodes"),
-    RANKING("an ordering");
+    RANKING("an ordering"),
+    ITEM("an item"),
+    CART("a cart");
 
     private final String text;
 

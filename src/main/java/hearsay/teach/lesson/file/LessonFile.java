@@ -113,6 +113,7 @@ public final class LessonFile {
 
   private static void check(Lesson lesson, ParseContext context) {
     new TextCheck(lesson, context).run();
+    new DataTypeCheck(lesson, context).run();
     new ReferenceCheck(lesson, context).run();
     new ContentCheck(lesson, context).run();
   }

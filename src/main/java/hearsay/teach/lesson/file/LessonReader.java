@@ -1,6 +1,7 @@
 package hearsay.teach.lesson.file;
 
 import hearsay.base.text.Quantities;
+import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.AlternativeSetup;
@@ -21,7 +22,6 @@ final class LessonReader {
   /// The maximum cluster size in a lesson, limited so that an audience can tell the nodes apart.
   private static final int MAX_NODES = 100;
 
-  private static final int DEFAULT_NODES = 5;
   private static final long DEFAULT_HOP_NANOS = 1_200_000_000L;
   private static final long MAX_HOP_NANOS = 5_000_000_000L;
 
@@ -159,18 +159,24 @@ final class LessonReader {
 
   private Lesson.Setup needs(YamlSection lesson) {
     var defaults =
-        new Lesson.Setup(Rule.PN, DEFAULT_NODES, Topology.MESH, false, DEFAULT_HOP_NANOS);
+        new Lesson.Setup(
+            Rule.PN, DataType.PN.defaultNodes(), Topology.MESH, false, DEFAULT_HOP_NANOS);
     return lesson.get(
         "needs",
         defaults,
         value -> {
           var needs = value.section(KnownKeys.NEEDS);
-          return new Lesson.Setup(
-              needs.get("rule", defaults.rule(), LessonReader::rule),
-              needs.get("nodes", DEFAULT_NODES, nodes -> nodes.integer(1, MAX_NODES)),
-              needs.get("topology", defaults.topology(), LessonReader::topology),
-              needs.isOn("log"),
-              needs.get("hop", DEFAULT_HOP_NANOS, this::hopNanos));
+          var rule = needs.get("rule", defaults.rule(), LessonReader::rule);
+          int maxNodes = Math.min(MAX_NODES, rule.type().maxNodes());
+          var setup =
+              new Lesson.Setup(
+                  rule,
+                  needs.get(
+                      "nodes", rule.type().defaultNodes(), nodes -> nodes.integer(1, maxNodes)),
+                  needs.get("topology", defaults.topology(), LessonReader::topology),
+                  needs.isOn("log"),
+                  needs.get("hop", DEFAULT_HOP_NANOS, this::hopNanos));
+          return context.recordPlace(setup, value.place());
         });
   }
 

@@ -87,12 +87,16 @@ final class ReferenceCheck {
   }
 
   private void checkExpression(Expression expression) {
-    expression.nodes().forEach(node -> checkNode(expression, node));
+    checkExpression(expression, expression);
+  }
+
+  private void checkExpression(Object part, Expression expression) {
+    expression.nodes().forEach(node -> checkNode(part, node));
     for (var moment : new TreeSet<>(expression.snapshotNames())) {
       if (!snapshotNames.contains(moment)) {
         var hint = NearestWord.hint(moment, snapshotNames);
         context.failAt(
-            expression,
+            part,
             "'%s' has not been remembered at this point%s"
                 .formatted(
                     moment, hint.isEmpty() ? ": add 'remember " + moment + "' earlier" : hint));
@@ -103,7 +107,9 @@ final class ReferenceCheck {
   private void checkCommand(Command command) {
     switch (command) {
       case Command.Remember(var moment) -> remember(command, moment);
-      case Command.Join(int count) -> nodes += count;
+      case Command.Join(int count) -> join(command, count);
+      case Command.Wait(var condition) -> checkExpression(command, condition);
+      case Command.SetClock(var node, _) -> checkNode(command, node);
       case Command.Rewire(var next) -> topology = next;
       case Command.Operate(var node, _) -> checkNode(command, node);
       case Command.Read(var node) -> checkNode(command, node);
@@ -116,23 +122,29 @@ final class ReferenceCheck {
         checkNode(command, node);
         removedNodes.add(node);
       }
-      case Command.Together(var amounts) -> checkNodes(command, amounts.keySet());
+      case Command.Together(var operations) -> checkNodes(command, operations.keySet());
       case Command.Split(var groups) -> groups.forEach(group -> checkNodes(command, group));
       case Command.Cut(var links) -> checkLinks(command, links);
       case Command.Heal(var links) -> checkLinks(command, links);
       case Command.Lose(_, var links) -> checkLinks(command, links);
-      case Command.Amnesia _,
-          Command.StartExternalNode _,
-          Command.Pause _,
-          Command.Play _,
-          Command.Wait _ -> {}
+      case Command.Amnesia _, Command.StartExternalNode _, Command.Pause _, Command.Play _ -> {}
+    }
+  }
+
+  private void join(Command command, int count) {
+    nodes += count;
+    if (nodes - removedNodes.size() > rule.type().maxNodes()) {
+      context.failAt(
+          command,
+          "'rule: %s' allows at most %d nodes: add fewer"
+              .formatted(rule.keyword(), rule.type().maxNodes()));
     }
   }
 
   private void checkConsistency(Command command, Consistency consistency) {
     int replicas = nodes - removedNodes.size();
     int required = Math.max(consistency.write().count(), consistency.read().count());
-    if (rule != Rule.PN && !consistency.isEventual()) {
+    if (rule.type().isCounter() && !rule.type().supportsQuorums() && !consistency.isEventual()) {
       context.failAt(command, "the versioned counter does not support quorums: use 'rule: pn'");
     } else if (required > replicas) {
       context.failAt(
@@ -203,6 +215,7 @@ final class ReferenceCheck {
       case Command.Crash _, Command.Restart _ -> Optional.of(Control.CRASH);
       case Command.Join _, Command.Leave _ -> Optional.of(Control.NODES);
       case Command.Lose _,
+          Command.SetClock _,
           Command.SetConsistency _,
           Command.Amnesia _,
           Command.Rewire _,

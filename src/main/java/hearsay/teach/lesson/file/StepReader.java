@@ -128,6 +128,7 @@ final class StepReader {
       case NODE -> answer(ask, Value.Type.NODE);
       case LINK -> answer(ask, Value.Type.LINK);
       case SIDE -> answer(ask, Value.Type.NODES);
+      case CART -> answer(ask, Value.Type.CART);
     };
   }
 

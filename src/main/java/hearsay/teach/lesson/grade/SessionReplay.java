@@ -131,6 +131,7 @@ final class SessionReplay {
           || event instanceof JournalEvent.RequestStarted
           || event instanceof JournalEvent.RequestEnded
           || event instanceof JournalEvent.LinkFaultsChanged
+          || event instanceof JournalEvent.ClockChanged
           || event instanceof JournalEvent.TopologyChanged
           || event instanceof JournalEvent.NodeCrashed
           || event instanceof JournalEvent.NodeStarted;

@@ -1,5 +1,6 @@
 package hearsay.teach.lesson.grade;
 
+import hearsay.engine.crdt.Item;
 import hearsay.journal.event.Link;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The parser for a student's answer. The regular expressions in this class expect lower-case text
 /// in which the Turkish `ı` has been replaced by `i`.
@@ -47,6 +49,9 @@ record TypedAnswer(Form form, List<LocalizedText> options) {
           "none|nobody|no (?:nodes?|links?)|niemand|kein(?:er?)?(?: knoten| verbindung)?"
               + "|hiçbiri|(?:düğüm |bağlanti )?yok");
 
+  private static final Pattern EMPTY_CART =
+      Pattern.compile("empty|nothing|none|leer|nichts|boş|bos|hiçbir şey|hiçbiri");
+
   static TypedAnswer to(Page.Task.Question question) {
     return new TypedAnswer(
         question.form(), question.options().stream().map(Page.Option::text).toList());
@@ -67,11 +72,24 @@ record TypedAnswer(Form form, List<LocalizedText> options) {
         var agrees =
             second.isPresent()
                 ? second.equals(answer)
-                : !DOUBT.matcher(remark).lookingAt() && !CORRECTION.matcher(remark).find();
+                : !DOUBT.matcher(remark).lookingAt()
+                    && !CORRECTION.matcher(remark).find()
+                    && !namesOtherItem(remark, answer.get());
         return agrees ? answer : Optional.empty();
       }
     }
     return Optional.empty();
+  }
+
+  /// Whether a remark might extend a cart, as in "milk (eggs too)".
+  private static boolean namesOtherItem(String remark, Value answer) {
+    return answer instanceof Value.Cart(var items)
+        && Stream.of(Item.values())
+            .filter(item -> !items.contains(item))
+            .anyMatch(
+                item ->
+                    Stream.of(remark.split("\\P{L}+"))
+                        .anyMatch(word -> word.matches(spellings(item))));
   }
 
   private Optional<Value> value(String typed) {
@@ -81,6 +99,7 @@ record TypedAnswer(Form form, List<LocalizedText> options) {
       case NUMBER -> TypedNumber.parse(text.replaceFirst(UNIT, "")).map(Value.Count::new);
       case CHOICE -> option(text).map(number -> new Value.Count(BigInteger.valueOf(number)));
       case ORDER -> order(text).map(Value.Ranking::new);
+      case CART -> cart(text).map(Value.Cart::new);
       case NODE ->
           nodes(text)
               .filter(names -> names.size() <= 1)
@@ -107,6 +126,29 @@ record TypedAnswer(Form form, List<LocalizedText> options) {
     return !names.isEmpty() && names.stream().allMatch(name -> name.matches("n[1-9]\\d*|[1-9]"))
         ? Optional.of(names.stream().map(name -> name.replaceFirst("^n?", "n")).toList())
         : Optional.empty();
+  }
+
+  private static Optional<Set<Item>> cart(String text) {
+    if (EMPTY_CART.matcher(text).matches()) {
+      return Optional.of(Set.of());
+    }
+    var words = parts(text.replaceFirst("^(?:only|nur|yalnizca|sadece) ", ""));
+    var items =
+        words.stream()
+            .flatMap(word -> Stream.of(Item.values()).filter(item -> word.matches(spellings(item))))
+            .toList();
+    // In "-milk", the dash could mean that the milk is gone.
+    return !items.isEmpty() && items.size() == words.size() && !text.contains("-")
+        ? Optional.of(Item.setOf(items))
+        : Optional.empty();
+  }
+
+  private static String spellings(Item item) {
+    return switch (item) {
+      case MILK -> "milk|milch|s[üu]t";
+      case EGGS -> "eggs?|ei(?:er)?|yumurta(?:lar)?";
+      case BREAD -> "bread|brot|ekmek";
+    };
   }
 
   private static List<String> parts(String text) {

@@ -5,13 +5,11 @@ import static java.util.stream.Collectors.toMap;
 
 import hearsay.cluster.Engine;
 import hearsay.cluster.link.Partitions;
-import hearsay.engine.crdt.Operation;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.teach.lesson.Command;
 import java.io.IOException;
 import java.util.Collection;
-import java.util.Map;
 import java.util.Set;
 
 /// Executes lesson commands on a cluster.
@@ -26,8 +24,9 @@ public final class CommandRunner {
   /// @throws IOException if a port or write-ahead log cannot be opened
   public static void perform(Engine cluster, Command command) throws IOException {
     switch (command) {
-      case Command.Operate(var node, int amount) -> cluster.operate(node, amount).join();
-      case Command.Together(var amounts) -> fire(cluster, amounts);
+      case Command.Operate(var node, var operation) -> cluster.operate(node, operation).join();
+      case Command.Together(var operations) -> cluster.operateConcurrently(operations).join();
+      case Command.SetClock(var node, long millis) -> cluster.setClockOffset(node, millis);
       case Command.Read(var node) -> {
         var _ = cluster.read(node);
       }
@@ -55,13 +54,6 @@ public final class CommandRunner {
       case Command.StartOver _, Command.Wait _, Command.Remember _ ->
           require(false, "the lesson player handles this command");
     }
-  }
-
-  private static void fire(Engine cluster, Map<String, Integer> amounts) {
-    Map<String, Operation> together =
-        amounts.entrySet().stream()
-            .collect(toMap(Map.Entry::getKey, entry -> Operation.of(entry.getValue())));
-    cluster.operateConcurrently(together).join();
   }
 
   private static void heal(Engine cluster, Set<Link> links) {

@@ -29,7 +29,7 @@ sealed interface Instruction {
     for (var command : commands) {
       instructions.add(
           switch (command) {
-            case Command.Wait _ -> new Await(Expression.SETTLED);
+            case Command.Wait(var condition) -> new Await(condition);
             case Command.Remember(var name) -> new Remember(name);
             case Command _ -> new Perform(command);
           });

@@ -262,8 +262,9 @@ public final class LessonPlayer {
     var commands = new ArrayList<>(question.reveal().commands());
     // The reveal needs a running cluster, and the student may have paused to think.
     if (snapshots.now().isPaused()) {
-      int firstWait = commands.indexOf(new Command.Wait());
-      commands.add(firstWait < 0 ? commands.size() : firstWait, new Command.Play());
+      long beforeWait =
+          commands.stream().takeWhile(each -> !(each instanceof Command.Wait)).count();
+      commands.add((int) beforeWait, new Command.Play());
     }
     enqueue(commands);
   }
@@ -458,6 +459,10 @@ public final class LessonPlayer {
   }
 
   private Expression awaited() {
+    if (script.peek() instanceof Instruction.Await(var condition)
+        && !condition.equals(Expression.SETTLED)) {
+      return condition;
+    }
     return switch (page().task()) {
       case Task.Turn turn when phase == Phase.TURN -> turn.goal();
       case Task.Question question when phase == Phase.REVEALING -> question.reveal().ready();

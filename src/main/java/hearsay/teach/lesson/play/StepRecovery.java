@@ -22,8 +22,8 @@ record StepRecovery(Lesson lesson, int page) {
     return (page == 0 && hasUpdates) || !now.links().keySet().containsAll(begin.links().keySet());
   }
 
-  /// Returns instructions that undo the student's faults and consistency changes, and resume a
-  /// paused cluster.
+  /// Returns instructions that undo the student's faults and changes to clocks and consistency, and
+  /// resume a paused cluster.
   ///
   /// @param begin the snapshot taken when the student's task began
   List<Instruction> repair(ClusterSnapshot begin, ClusterSnapshot now) {
@@ -38,6 +38,12 @@ record StepRecovery(Lesson lesson, int page) {
       var restart = new Command.Restart(node.name());
       if (!node.isExternal() && !isInEffect(new Command.Crash(node.name()), restart)) {
         commands.add(restart);
+      }
+    }
+    for (var node : begin.running()) {
+      long offsetMillis = node.clockOffsetMillis();
+      if (now.node(node.name()).filter(it -> it.clockOffsetMillis() != offsetMillis).isPresent()) {
+        commands.add(new Command.SetClock(node.name(), offsetMillis));
       }
     }
     var healed = new HashSet<>(begin.cutLinks());

@@ -15,7 +15,7 @@ public record ValueText(Question question, Function<LocalizedText, String> trans
           option(number.intValueExact());
       case Value.Ranking(var options) ->
           options.stream().map(this::option).collect(Collectors.joining(", "));
-      default -> value.text();
+      default -> value.label();
     };
   }
 

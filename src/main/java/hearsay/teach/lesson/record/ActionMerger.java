@@ -1,5 +1,6 @@
 package hearsay.teach.lesson.record;
 
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.Link;
 import hearsay.teach.lesson.Command;
@@ -7,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -18,17 +18,14 @@ final class ActionMerger {
   /// Tries to merge a concurrent update into the last action, and returns true on success.
   static boolean mergeConcurrent(List<RecordedAction> actions, long end, Command.Operate click) {
     var last = actions.isEmpty() ? null : actions.getLast();
-    var others =
-        switch (last == null ? null : last.command()) {
-          case Command.Operate(var node, int amount) -> Map.of(node, amount);
-          case Command.Together(var amounts) -> amounts;
-          case null, default -> Map.<String, Integer>of();
-        };
-    if (last == null || others.isEmpty() || others.containsKey(click.node())) {
+    var all = new HashMap<String, Operation>();
+    if (last != null) {
+      last.command().updates().forEach(other -> all.put(other.node(), other.operation()));
+    }
+    if (last == null || all.isEmpty() || all.containsKey(click.node())) {
       return false;
     }
-    var all = new HashMap<>(others);
-    all.put(click.node(), click.amount());
+    all.put(click.node(), click.operation());
     actions.set(
         actions.size() - 1,
         new RecordedAction(last.begin(), end, last.wallMillis(), new Command.Together(all)));
@@ -54,12 +51,16 @@ final class ActionMerger {
   /// Merges two commands where possible. Returns an empty list if they cancel out.
   private static List<Command> merge(Command first, Command second) {
     return switch (second) {
-      case Command.Operate(var node, int more)
-          when first instanceof Command.Operate(var same, int amount)
+      case Command.Operate(var node, Operation.OnCounter more)
+          when first instanceof Command.Operate(var same, Operation.OnCounter earlier)
               && same.equals(node)
-              && Integer.signum(amount) == Integer.signum(more)
-              && Math.abs((long) amount + more) <= Tally.MAX_PER_REQUEST ->
-          List.of(new Command.Operate(node, amount + more));
+              && Integer.signum(earlier.signedAmount()) == Integer.signum(more.signedAmount())
+              && Math.abs((long) earlier.signedAmount() + more.signedAmount())
+                  <= Tally.MAX_PER_REQUEST ->
+          List.of(new Command.Operate(node, earlier.signedAmount() + more.signedAmount()));
+      case Command.SetClock(var node, _)
+          when first instanceof Command.SetClock(var same, _) && same.equals(node) ->
+          List.of(second);
       case Command.Cut(var more) when first instanceof Command.Cut(var links) ->
           List.of(new Command.Cut(union(links, more)));
       case Command.Heal(var more) when first instanceof Command.Heal(var links) ->

@@ -1,7 +1,5 @@
 package hearsay.teach.lesson.record;
 
-import hearsay.base.contract.Unfinished;
-import hearsay.engine.crdt.Operation;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -46,11 +44,7 @@ final class ActionReader {
       case JournalEvent.NodeEvent event -> accept(entry, event);
       case JournalEvent.LinkEvent event -> accept(entry, event);
       case JournalEvent.OperationClicked(var node, var operation, long together) -> {
-        var command =
-            switch (operation) {
-              case Operation.OnCounter counted -> new Command.Operate(node, counted.signedAmount());
-              case Operation.OnCart _ -> throw Unfinished.cart();
-            };
+        var command = new Command.Operate(node, operation);
         if (together != batch
             || !ActionMerger.mergeConcurrent(actions, entry.position() + 1, command)) {
           add(entry, command);
@@ -89,6 +83,8 @@ final class ActionReader {
           add(entry, nodes.add(node) ? new Command.Join(1) : new Command.Restart(node));
         }
       }
+      case JournalEvent.ClockChanged(var node, long millis) ->
+          add(entry, new Command.SetClock(node, millis));
       case JournalEvent.NodeCrashed(var node) -> add(entry, new Command.Crash(node));
       case JournalEvent.NodeRemoved(var node) -> {
         if (nodes.remove(node)) {
@@ -100,7 +96,6 @@ final class ActionReader {
           JournalEvent.LogAppended _,
           JournalEvent.StateFilled _,
           JournalEvent.ActorRenewed _ -> {}
-      case JournalEvent.ClockChanged _ -> throw Unfinished.cart();
     }
   }
 

@@ -1,12 +1,13 @@
 package hearsay.teach.lesson.record;
 
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
-import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,25 +39,24 @@ public record DivergencePoint(JournalEntry action, long realPosition) {
         .findFirst();
   }
 
-  /// Merges the PN-counters of all running nodes and returns the value and version of the result.
-  /// Returns an empty list if the nodes use versioned counters.
-  private static List<BigInteger> mergedState(ClusterSnapshot moment) {
-    return moment.running().stream()
-        .map(NodeSnapshot::state)
-        .filter(PnCounter.class::isInstance)
-        .map(PnCounter.class::cast)
-        .reduce(PnCounter::merge)
-        .map(DivergencePoint::valueAndVersion)
-        .orElse(List.of());
+  /// Merges the histories of all running nodes. The result is empty for versioned counters.
+  private static List<Object> mergedState(ClusterSnapshot moment) {
+    return summary(
+        moment.running().stream()
+            .map(node -> node.state().history())
+            .reduce(PnCounter.empty(), PnCounter::merge));
   }
 
-  private static Map<String, List<BigInteger>> eachNode(ClusterSnapshot moment) {
+  private static Map<String, List<Object>> eachNode(ClusterSnapshot moment) {
     return moment.running().stream()
-        .collect(Collectors.toMap(NodeSnapshot::name, node -> valueAndVersion(node.state())));
+        .collect(Collectors.toMap(NodeSnapshot::name, node -> summary(node.state())));
   }
 
   /// Returns a state's value and version. Unlike replica IDs, these can be compared across runs.
-  private static List<BigInteger> valueAndVersion(ReplicaState state) {
-    return List.of(state.asCounterUnfinished().value(), state.version());
+  private static List<Object> summary(ReplicaState state) {
+    return switch (state) {
+      case CounterState counter -> List.of(counter.value(), state.version());
+      case CartState cart -> List.of(cart.items(), state.version());
+    };
   }
 }

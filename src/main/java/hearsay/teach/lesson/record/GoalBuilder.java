@@ -1,14 +1,21 @@
 package hearsay.teach.lesson.record;
 
+import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.PnOperations;
 import hearsay.teach.lesson.Command;
+import hearsay.teach.lesson.expression.Expression;
+import hearsay.teach.lesson.expression.Snapshots;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -31,31 +38,51 @@ final class GoalBuilder {
   /// Returns a condition that the commands made true, or an empty string if nothing changed.
   static String of(Collection<Command> commands, ClusterSnapshot before, ClusterSnapshot after) {
     var goal = new GoalBuilder(before, after);
-    goal.addTotal(commands);
+    var updates = commands.stream().flatMap(command -> command.updates().stream()).toList();
+    switch (after.rule().type()) {
+      case PN, VERSIONED -> goal.addTotal(updates);
+      case CART -> goal.addItems(updates);
+    }
     goal.addNodes();
     goal.addLinks();
     return String.join(" and ", goal.conditions);
   }
 
-  private void addTotal(Collection<Command> commands) {
+  private void addTotal(List<Command.Operate> updates) {
     var total = after.operations().value();
     if (!total.equals(before.operations().value())) {
       var signs =
-          commands.stream()
-              .flatMap(command -> amounts(command).stream())
-              .map(Integer::signum)
+          updates.stream()
+              .map(update -> update.operation().tally().decrements() == 0 ? 1 : -1)
               .collect(Collectors.toSet());
       var relation = signs.size() > 1 ? " = " : signs.contains(1) ? " >= " : " <= ";
       conditions.add("total" + relation + total);
     }
   }
 
-  private static Collection<Integer> amounts(Command command) {
-    return switch (command) {
-      case Command.Operate(_, int amount) -> List.of(amount);
-      case Command.Together(var amounts) -> amounts.values();
-      case Command _ -> List.of();
-    };
+  /// Requires each writer's updates, and those of their effects that were still visible at the end.
+  private void addItems(List<Command.Operate> updates) {
+    var end = new Snapshots(after, Map.of());
+    var all = new LinkedHashSet<String>();
+    for (var update : updates) {
+      long made =
+          PnOperations.byNode(after.operations().acknowledged())
+              .getOrDefault(update.node(), Tally.ZERO)
+              .increments();
+      all.add("clicks(" + update.node() + ") >= " + made);
+      if (update.operation() instanceof Operation.OnCart edit) {
+        var effect =
+            "%shas(%s, %s)"
+                .formatted(
+                    edit instanceof Operation.Remove ? "not " : "",
+                    update.node(),
+                    edit.item().keyword());
+        if (Expression.parse(effect).holds(end)) {
+          all.add(effect);
+        }
+      }
+    }
+    conditions.addAll(all);
   }
 
   private void addNodes() {

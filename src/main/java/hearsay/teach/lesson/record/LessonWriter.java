@@ -1,7 +1,6 @@
 package hearsay.teach.lesson.record;
 
 import hearsay.base.text.Printable;
-import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEvent.ClusterStarted;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -139,8 +138,13 @@ final class LessonWriter {
 
   private void writeQuestion(RecordedPage page) {
     line("    ask:");
-    line("      form: number # or choice, node, link, side, order");
-    line("      answer: %s # evaluated on the cluster after the reveal", answer(page));
+    var question =
+        switch (start.rule().type()) {
+          case PN, VERSIONED -> List.of("number", counterAnswer(page));
+          case CART -> List.of("cart", "cart(" + questionNode(page) + ")");
+        };
+    line("      form: %s # or choice, node, link, side, order", question.getFirst());
+    line("      answer: %s # evaluated on the cluster after the reveal", question.getLast());
     line("      reveal:");
     writeCommands("        do:", page.commands());
     writeUntil("        ", page.isSettledAfter());
@@ -148,7 +152,7 @@ final class LessonWriter {
   }
 
   /// Asks for the result of the page's last command if that is a read, or else for a node's value.
-  private static String answer(RecordedPage page) {
+  private static String counterAnswer(RecordedPage page) {
     return !page.commands().isEmpty() && page.commands().getLast() instanceof Command.Read(var node)
         ? "read(" + node + ")"
         : "value(" + questionNode(page) + ")";
@@ -176,7 +180,12 @@ final class LessonWriter {
 
   /// Whether no update can be lost, regardless of message timing.
   private boolean isLossless() {
-    return start.rule() == Rule.PN
+    var keepsAll =
+        switch (start.rule().type()) {
+          case PN -> true;
+          case VERSIONED, CART -> false;
+        };
+    return keepsAll
         && pages.stream()
             .flatMap(page -> page.commands().stream())
             .noneMatch(

@@ -65,6 +65,7 @@ final class Phrases {
           "hint.nodes";
       case Command.Amnesia _,
           Command.Read _,
+          Command.SetClock _,
           Command.SetConsistency _,
           Command.StartOver _,
           Command.Pause _,
@@ -78,7 +79,8 @@ final class Phrases {
   private static Collection<String> nodes(Command command) {
     return switch (command) {
       case Command.Operate(var node, _) -> List.of(node);
-      case Command.Together(var amounts) -> amounts.keySet();
+      case Command.Together(var operations) -> operations.keySet();
+      case Command.SetClock(var node, _) -> List.of(node);
       case Command.Cut(var links) -> ends(links);
       case Command.Heal(var links) -> ends(links);
       case Command.Lose(_, var links) -> ends(links);

@@ -36,7 +36,9 @@ record RecordedPage(
       for (var act : ActionMerger.merge(own)) {
         var before = journal.snapshotAt(act.begin());
         var isTimingRelevant =
-            act.command() instanceof Command.Read || !before.consistency().isEventual();
+            act.command() instanceof Command.Read
+                || !before.consistency().isEventual()
+                || !before.rule().type().isCounter();
         if (isTimingRelevant && !commands.isEmpty() && isSettled(before)) {
           commands.add(new Command.Wait());
         }
@@ -72,7 +74,11 @@ record RecordedPage(
   /// Whether the lesson must run this page's commands itself, because a goal would not cover them.
   boolean isDemonstration() {
     return commands.stream()
-        .anyMatch(it -> it instanceof Command.Read || it instanceof Command.SetConsistency);
+        .anyMatch(
+            it ->
+                it instanceof Command.Read
+                    || it instanceof Command.SetConsistency
+                    || it instanceof Command.SetClock);
   }
 
   boolean isQuestion() {

@@ -3,6 +3,8 @@ package hearsay.teach.lesson.record;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
@@ -15,6 +17,7 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Verdict;
+import hearsay.teach.lesson.expression.Value;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -175,7 +178,7 @@ public final class Rerun {
         waitForAction(cluster, entry, lastNanos, hopNanos);
         lastNanos = entry.atNanos();
         done.add(new DivergencePoint(entry, cluster.journal().end()));
-        perform(cluster, event);
+        perform(cluster, entry);
         progress.accept(ACTIONS_FRACTION * done.size() / actions);
         topology = event instanceof JournalEvent.TopologyChanged next ? next.topology() : topology;
       }
@@ -191,6 +194,7 @@ public final class Rerun {
           JournalEvent.NodeCrashed _,
           JournalEvent.NodeRemoved _,
           JournalEvent.ConsistencyChanged _,
+          JournalEvent.ClockChanged _,
           JournalEvent.AmnesiaChanged _ ->
           true;
       case JournalEvent.RequestStarted(var request) -> request.isRead();
@@ -235,17 +239,38 @@ public final class Rerun {
     }
   }
 
-  private static void perform(Cluster cluster, JournalEvent event) throws IOException {
+  /// Returns the correct time of a recorded click, or 0 without clocks. Reusing it keeps the order
+  /// of the timestamps, although a rerun shortens the pauses.
+  private long clockMillis(JournalEntry click, String node) {
+    if (!start.rule().type().hasClocks()) {
+      return 0;
+    }
+    var then = journal.snapshotAt(click.position());
+    for (var entry :
+        entries.subList((int) (click.position() - beginning.position()), entries.size())) {
+      if (entry.event() instanceof JournalEvent.OperationsApplied applied
+          && applied.node().equals(node)
+          && applied.update() != null) {
+        return applied.update().timeMillis()
+            - then.node(node).map(NodeSnapshot::clockOffsetMillis).orElse(0L);
+      }
+    }
+    return then.clockMillis();
+  }
+
+  private void perform(Cluster cluster, JournalEntry entry) throws IOException {
+    var event = entry.event();
     switch (event) {
       case JournalEvent.OperationClicked(var node, var operation, _) -> {
         if (cluster.isRunning(node)) {
-          cluster.operate(node, operation).join();
+          cluster.operate(node, operation, clockMillis(entry, node)).join();
         }
       }
       case JournalEvent.ConsistencyChanged(var levels) -> cluster.setConsistency(levels);
       case JournalEvent.RequestStarted(var read) -> {
         var _ = cluster.read(read.node());
       }
+      case JournalEvent.ClockChanged(var node, long millis) -> cluster.setClockOffset(node, millis);
       case JournalEvent.AmnesiaChanged(boolean isOn) -> cluster.setAmnesia(isOn);
       case JournalEvent.TopologyChanged(var words, _) -> cluster.setTopology(Topology.parse(words));
       case JournalEvent.NodeCrashed(var node) -> cluster.crash(node);
@@ -308,9 +333,13 @@ public final class Rerun {
   }
 
   private static String text(NodeSnapshot node) {
+    var shown =
+        switch (node.state()) {
+          case CounterState counter -> counter.value().toString();
+          case CartState cart -> new Value.Cart(cart.items()).text();
+        };
     return node.isRunning()
-        ? "shows %s at version %s"
-            .formatted(node.state().asCounterUnfinished().value(), node.state().version())
+        ? "shows %s at version %s".formatted(shown, node.state().version())
         : "is down";
   }
 }

@@ -1,5 +1,6 @@
 package hearsay.teach.lesson.record;
 
+import hearsay.engine.crdt.Operation;
 import hearsay.journal.Journal;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -81,22 +82,24 @@ public record WhatIf(Lesson lesson, int page, Journal real, long revealedAt) {
     return new Page(LocalizedText.NONE, Set.of(), commands, until, new Page.Task.Read());
   }
 
-  /// Sums each node's increments (key "n1+") and decrements (key "n1-") since the last `start
-  /// over`.
+  /// Sums each node's updates since the last `start over`, under keys such as "n1+", "n1-" and
+  /// "n1+milk".
   private static Map<String, Long> updates(List<Command> commands) {
     var sums = new HashMap<String, Long>();
     for (var command : commands) {
-      switch (command) {
-        case Command.Operate(var node, int amount) -> add(sums, node, amount);
-        case Command.Together(var all) -> all.forEach((node, amount) -> add(sums, node, amount));
-        case Command.StartOver _ -> sums.clear();
-        case Command _ -> {}
+      if (command instanceof Command.StartOver) {
+        sums.clear();
+      }
+      for (var update : command.updates()) {
+        switch (update.operation()) {
+          case Operation.Increment(long amount) ->
+              sums.merge(update.node() + "+", amount, Long::sum);
+          case Operation.Decrement(long amount) ->
+              sums.merge(update.node() + "-", amount, Long::sum);
+          case Operation.OnCart edit -> sums.merge(update.node() + edit, 1L, Long::sum);
+        }
       }
     }
     return sums;
-  }
-
-  private static void add(Map<String, Long> sums, String node, long amount) {
-    sums.merge(node + (amount < 0 ? "-" : "+"), amount, Long::sum);
   }
 }

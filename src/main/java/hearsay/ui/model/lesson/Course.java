@@ -15,7 +15,15 @@ public final class Course {
           new Unit("consistency", List.of("happens-before", "cant-have-it-all")),
           new Unit(
               "quorums",
-              List.of("stale-read", "timeout-and-retry", "last-ticket", "crashed-or-cut-off")),
+              List.of(
+                  "stale-read",
+                  "timeout-and-retry",
+                  "new-then-old",
+                  "last-ticket",
+                  "crashed-or-cut-off")),
+          new Unit(
+              "conflicts",
+              List.of("last-writer", "wrong-clock", "version-vectors", "removed-item", "or-set")),
           new Unit("gossip", List.of("one-way", "lossy", "late-joiner", "rumour")),
           new Unit("systems", List.of("crash-and-recover", "never-forgets", "own-node")),
           new Unit("challenges", List.of("corner", "one-bridge", "three-truths", "one-by-one")),

@@ -1,5 +1,6 @@
 package hearsay.ui.model.lesson;
 
+import hearsay.engine.crdt.Item;
 import hearsay.journal.event.Link;
 import hearsay.teach.lesson.Page.Form;
 import hearsay.teach.lesson.Page.Task.Question;
@@ -52,8 +53,8 @@ public final class LessonAnswer {
     firstEnd.set("");
   }
 
-  /// Selects the answer option, node or link endpoint numbered `digit`. Returns whether the key
-  /// press was consumed.
+  /// Selects the answer option, node, item or link endpoint numbered `digit`. Returns whether the
+  /// key press was consumed.
   public boolean press(int digit) {
     return lessons.openQuestion().filter(question -> press(question, digit)).isPresent();
   }
@@ -66,6 +67,7 @@ public final class LessonAnswer {
       }
       case NODE, SIDE -> choose(node);
       case LINK -> chooseEnd(node);
+      case CART -> chooseItem(digit);
       case NUMBER, ORDER -> {
         return false;
       }
@@ -79,6 +81,26 @@ public final class LessonAnswer {
       draft.set(new Value.Count(BigInteger.valueOf(number)));
     }
     return isThere;
+  }
+
+  /// The digit after those of the items chooses the empty cart.
+  private void chooseItem(int digit) {
+    var items = Item.values();
+    if (digit == items.length + 1) {
+      toggleDraft(new Value.Cart(Set.of()));
+    } else if (digit >= 1 && digit <= items.length) {
+      draft.set(toggled(draft.get(), items[digit - 1]));
+    }
+  }
+
+  /// Adds an item to a draft cart or takes it out. Returns null if no item remains, because an
+  /// empty cart must be chosen explicitly.
+  public static @Nullable Value toggled(@Nullable Value cart, Item item) {
+    var items = new HashSet<>(cart instanceof Value.Cart(var chosen) ? chosen : Set.<Item>of());
+    if (!items.remove(item)) {
+      items.add(item);
+    }
+    return items.isEmpty() ? null : new Value.Cart(items);
   }
 
   private void chooseEnd(String node) {

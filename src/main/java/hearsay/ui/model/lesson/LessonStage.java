@@ -166,7 +166,8 @@ final class LessonStage implements LessonCluster {
       return Set.of(Control.PLUS_MINUS);
     } else if (event instanceof JournalEvent.LinkFaultsChanged) {
       return Set.of(Control.CUT, Control.HEAL, Control.PARTITION);
-    } else if (event instanceof JournalEvent.ConsistencyChanged) {
+    } else if (event instanceof JournalEvent.ConsistencyChanged
+        || event instanceof JournalEvent.ClockChanged) {
       return Set.of(Control.EVERYTHING);
     } else if (event instanceof JournalEvent.TopologyChanged) {
       return Set.of(Control.NODES);

@@ -68,7 +68,10 @@ final class PreviousSetup {
       return;
     }
     var current = choice.settings(choice.current());
-    var wanted = saved.withDiscovery(current.discovery()).withListenConfig(current.listenConfig());
+    var wanted =
+        saved
+            .withDiscovery(choice.discoveryFor(saved.rule()))
+            .withListenConfig(current.listenConfig());
     if (state == State.STARTING || (wanted.equals(current) && isHealthy())) {
       forget();
     } else {

@@ -43,7 +43,8 @@ class LessonFileTest {
       var page = lesson.pages().getFirst();
       var left = (Command.Operate) page.entryCommands().getFirst();
 
-      assertThat(page.text().in("en")).contains("n1 adds " + left.amount() + " ");
+      assertThat(page.text().in("en"))
+          .contains("n1 adds " + left.operation().tally().increments() + " ");
       amounts.addAll(page.entryCommands());
     }
 

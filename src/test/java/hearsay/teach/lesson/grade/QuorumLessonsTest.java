@@ -17,6 +17,7 @@ class QuorumLessonsTest {
         "cant-have-it-all",
         "stale-read",
         "timeout-and-retry",
+        "new-then-old",
         "last-ticket",
         "crashed-or-cut-off"
       })

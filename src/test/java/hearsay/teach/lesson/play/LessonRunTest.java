@@ -4,6 +4,7 @@ import static hearsay.base.text.Wording.SHORTFALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Link;
 import hearsay.teach.lesson.AlternativeSetup;
@@ -43,7 +44,9 @@ class LessonRunTest {
         List.of(NOTHING_LOST),
         Lessons.turn(Expression.parse("cut(n1, n2)"), cut),
         Lessons.page(
-            List.of(new Command.Together(Map.of("n1", 1, "n2", 1))), Expression.ALWAYS, question));
+            List.of(new Command.Together(Map.of("n1", Operation.of(1), "n2", Operation.of(1)))),
+            Expression.ALWAYS,
+            question));
   }
 
   @Test

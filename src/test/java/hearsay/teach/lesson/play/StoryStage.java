@@ -1,5 +1,6 @@
 package hearsay.teach.lesson.play;
 
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
@@ -22,7 +23,8 @@ final class StoryStage implements LessonCluster {
   void work() {
     for (var command : queue) {
       switch (command) {
-        case Command.Operate(var node, int amount) -> story.click(node, amount);
+        case Command.Operate(var node, Operation.OnCounter update) ->
+            story.click(node, update.signedAmount());
         case Command.Pause _ -> story.happens(new JournalEvent.Paused());
         case Command other -> trouble = "can't " + other;
       }
