@@ -74,13 +74,11 @@ final class PageEntries {
   }
 
   int row(Message message) {
-    if (replicas.style() == EntryStyle.DOT
-        || message instanceof Message.Pull
-        || message instanceof Message.CartPull) {
+    if (replicas.style() == EntryStyle.DOT || message instanceof Message.Pull) {
       return NO_ROW;
     }
-    if (message instanceof Message.CartPush(var cart)) {
-      return index(PageCarts.message(CartBadge.of(cart.view(), replicas, false)));
+    if (message instanceof Message.Cart cart) {
+      return index(PageCarts.message(CartBadge.of(cart.state().view(), replicas, false)));
     }
     if (message instanceof Message.Quorum quorum) {
       return index(

@@ -196,13 +196,13 @@ final class LabelLayout {
     }
   }
 
-  /// Labels the selected marker first, then the markers of updates, and finally those of node
-  /// crashes and node starts.
+  /// Labels the selected marker first, then the markers of updates and clocks, and finally those of
+  /// node crashes and node starts.
   void marks(List<MarkShape> marks) {
     marks.stream().filter(MarkShape::isSelected).forEach(this::mark);
     var operations =
         marks.stream()
-            .filter(shape -> shape.mark().kind() == NodeMark.Kind.OPERATION && !shape.isSelected())
+            .filter(shape -> isAction(shape.mark().kind()) && !shape.isSelected())
             .toList();
     if (lanes.pitch() >= SMALLEST * em || operations.size() <= MAX_CLOSE_OPERATIONS) {
       operations.forEach(this::mark);
@@ -211,7 +211,7 @@ final class LabelLayout {
     var before = NodeMark.Kind.OPERATION;
     for (var shape : marks) {
       var kind = shape.mark().kind();
-      if (kind != NodeMark.Kind.OPERATION
+      if (!isAction(kind)
           && !shape.isSelected()
           && (kind != NodeMark.Kind.STARTED || kind != before)
           && !wouldCover(shape, marks)) {
@@ -219,6 +219,11 @@ final class LabelLayout {
       }
       before = kind;
     }
+  }
+
+  /// Whether the marker shows what the user did to a node's data or clock.
+  private static boolean isAction(NodeMark.Kind kind) {
+    return kind == NodeMark.Kind.OPERATION || kind == NodeMark.Kind.CLOCK_CHANGED;
   }
 
   private boolean wouldCover(MarkShape shape, List<MarkShape> marks) {
@@ -242,12 +247,12 @@ final class LabelLayout {
     }
     var role =
         switch (kind) {
-          case OPERATION -> Role.ACCENT;
-          case READ_STARTED, CONFIRMED, CLOCK_CHANGED -> Role.PLAIN;
+          case OPERATION, CLOCK_CHANGED -> Role.ACCENT;
+          case READ_STARTED, CONFIRMED -> Role.PLAIN;
           case REFUSED, IN_DOUBT, UNCONFIRMED, CRASHED, FAILED, GONE -> Role.CUT;
           case STARTED, REMOVED -> Role.MUTED;
         };
-    if (kind != NodeMark.Kind.OPERATION) {
+    if (!isAction(kind)) {
       tryPlace(beside(shape, role));
       return;
     }

@@ -124,6 +124,10 @@ function drawDiagram(now) {
     const words = typeof amount === 'string' ? amount : (amount < 0 ? '−' : '+') + Math.abs(amount);
     if (x(at) < written[number]) continue;
     written[number] = x(at) + pen.measureText(words).width + 3;
+    pen.save();
+    Object.assign(pen, { strokeStyle: colour('back'), lineWidth: 4, lineJoin: 'round' }); // keeps arrows off the label
+    pen.strokeText(words, x(at) - 9, y(number) - 13);
+    pen.restore();
     pen.fillText(words, x(at) - 9, y(number) - 13);
   }
   drawOutcomes(pen, x, y);

@@ -134,7 +134,8 @@ function showFrames(now, time) {
     const isLost = outcome === 2, stays = isLost ? LOST : 0;
     if (left > time || took <= 0 && !isLost || now >= sent + took + stays || flying.childElementCount >= SHOWN_FRAMES) continue;
     const part = Math.min(1, (now - sent) / Math.max(1, took)) * (isLost ? 0.6 : 1);
-    const hasEntries = row >= 0 && data.card !== 'dot', isNew = isNews(ink, now - sent), high = (isNew ? 2.1 : 1.5) * em;
+    const isNew = isNews(ink, now - sent), high = (isNew ? 2.1 : 1.5) * em;
+    const isIdlePull = linesOf(row) && kind === DIAMOND && !isNew, hasEntries = row >= 0 && data.card !== 'dot' && !isIdlePull;
     const [width, height] = linesOf(row) ? linesSize(linesOf(row), 0.45 * high) : [hasEntries && messageWidth(row, high), high];
     const room = hasEntries ? [width + 2 * em, height + 2 * em] : [0, 0];
     const [x1, y1] = edge(data.nodes[from], data.nodes[to], room), [x2, y2] = edge(data.nodes[to], data.nodes[from], room);

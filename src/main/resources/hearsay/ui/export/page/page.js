@@ -64,7 +64,7 @@ const MESSAGE = data.rows.length && data.card !== 'dot' ? 'M-9-6H3L9 0L3 6H-9Z' 
 });
 if (data.real.length) byId('speed').selectedOptions[0].textContent = say.slowed;
 graph.classList.add(data.card);
-if (!data.hasValues) byId('values').style.display = 'none';
+document.body.classList.toggle('carts', !data.hasValues);
 byId('play').onclick = keys[' '];
 byId('theme').onclick = keys.d;
 byId('moment').oninput = event => jump(Number(event.target.value));

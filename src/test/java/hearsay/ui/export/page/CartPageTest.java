@@ -52,7 +52,7 @@ class CartPageTest {
     var items = doesMilkReturn ? List.of(Item.MILK, Item.EGGS) : List.of(Item.EGGS);
 
     try (var reader = new Phone(browser.get(), profile, page.toUri())) {
-      reader.awaits("byId('values').style.display", "none");
+      reader.awaits("getComputedStyle(byId('values')).display", "none");
       reader.says("jump(data.end)");
 
       assertThat(reader.says(ITEMS)).isEqualTo(CartNames.items(items));
