@@ -20,9 +20,4 @@ public sealed interface ReplicaState permits CounterState, CartState {
   /// Returns this state as a counter, in a feature that refuses other data types before it starts,
   /// such as the write-ahead log or the simulator. All other code must switch on the state.
   CounterState asCounter();
-
-  /// Marks code that does not handle carts yet.
-  default CounterState asCounterUnfinished() {
-    return this instanceof CounterState counter ? counter : history();
-  }
 }
