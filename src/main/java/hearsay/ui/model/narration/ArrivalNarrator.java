@@ -52,9 +52,9 @@ final class ArrivalNarrator {
       return Optional.empty();
     }
     if (showing.isJump()) {
-      replay(now.position());
+      replay(now);
     } else {
-      follow(showing.before(), showing.fresh());
+      follow(showing.before(), showing.fresh(), now);
     }
     // Entries can lag behind the clock, so the time of a frame must not advance the queue.
     var lateNanos = showing.clusterNanos() - readAtNanos;
@@ -62,32 +62,37 @@ final class ArrivalNarrator {
     return Optional.ofNullable(due).filter(arrival -> arrival.isCurrent(now));
   }
 
-  private void replay(long position) {
+  private void replay(ClusterSnapshot now) {
     clear();
+    var position = now.position();
     var source = journal.get();
     var from = Math.max(source.begin(), position - MAX_REPLAYED);
     var entries = source.read(from, (int) Math.max(0, position - from));
     int first = entries.size();
-    while (first > 0 && !startsAfresh(entries.get(first - 1).event())) {
+    while (first > 0 && !startsAfresh(entries.get(first - 1).event(), now)) {
       first--;
     }
     if (first < entries.size()) {
       var before = source.snapshotAt(entries.get(first).position());
-      follow(before, entries.subList(first, entries.size()));
+      follow(before, entries.subList(first, entries.size()), now);
     }
   }
 
-  private static boolean startsAfresh(JournalEvent event) {
+  /// A cart's merge outlasts a change of links, because a story cuts each link after one merge.
+  private static boolean startsAfresh(JournalEvent event, ClusterSnapshot now) {
+    if (event instanceof JournalEvent.LinkFaultsChanged) {
+      return now.rule().type().isCounter();
+    }
     return event instanceof JournalEvent.OperationsApplied || RecentEvents.changesNetwork(event);
   }
 
-  private void follow(ClusterSnapshot before, List<JournalEntry> entries) {
+  private void follow(ClusterSnapshot before, List<JournalEntry> entries, ClusterSnapshot now) {
     isPaused = before.isPaused();
     clockRate = before.clockRate();
     var sent = new HashMap<FrameKey, Message>();
     for (var entry : entries) {
       var event = entry.event();
-      if (startsAfresh(event)) {
+      if (startsAfresh(event, now)) {
         clear();
       } else if (event instanceof JournalEvent.Paused || event instanceof JournalEvent.Resumed) {
         isPaused = event instanceof JournalEvent.Paused;

@@ -130,6 +130,14 @@ class CartStatusTest {
 
   @ParameterizedTest
   @FieldSource("RULES")
+  void aMergeIsStillExplainedAfterItsLinkIsCut(Rule rule) {
+    var journal = play(rule, "n1+milk n1>n2").cut("n1", "n2");
+
+    assertThat(status(journal).line()).containsInstanceOf(CartClaim.Merge.class);
+  }
+
+  @ParameterizedTest
+  @FieldSource("RULES")
   void aCrashNamesTheUpdateThatItLost(Rule rule) {
     var journal = play(rule, "n1+milk n1>n2 n1>n3 n1+eggs").crash("n1");
     var status = status(journal);
