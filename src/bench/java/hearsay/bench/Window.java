@@ -1,26 +1,34 @@
 package hearsay.bench;
 
+import hearsay.engine.crdt.Rule;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
 /// The frame rate of the window at one update per second, with the software renderer.
 record Window(Venue venue) implements Benchmark {
-  private static final List<Integer> MANY = List.of(60, 150, 1_000);
+  private static final List<WindowProbe> MANY =
+      List.of(
+          new WindowProbe(60, Rule.PN),
+          new WindowProbe(150, Rule.PN),
+          new WindowProbe(1_000, Rule.PN),
+          new WindowProbe(12, Rule.OR_SET));
 
   static List<WindowProbe> probes() {
-    return MANY.stream().map(WindowProbe::new).toList();
+    return MANY;
   }
 
   @Override
   public List<Figure> run(Effort effort) throws IOException, InterruptedException {
     var figures = new ArrayList<Figure>();
     // In a small size all of them are the same few nodes.
-    for (var nodes : effort.equals(Effort.QUICK) ? MANY.subList(0, 1) : MANY) {
-      var run = ProbeRun.of(new WindowProbe(nodes).name(), effort, venue.windowOptions());
+    for (var probe : effort.equals(Effort.QUICK) ? MANY.subList(0, 1) : MANY) {
+      var run = ProbeRun.of(probe.name(), effort, venue.windowOptions());
       figures.add(
           Figure.of(
-                  "Explore, %d nodes, a click a second".formatted(nodes),
+                  "Explore, %d %s, a click a second"
+                      .formatted(
+                          probe.nodes(), probe.rule().type().isCounter() ? "nodes" : "cart nodes"),
                   Journalling.ON,
                   Unit.FRAMES_PER_SECOND,
                   run.value("clicked-pictures"))

@@ -2,6 +2,8 @@ package hearsay.bench;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Item;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.LabViewModel;
@@ -21,7 +23,7 @@ import javafx.stage.Stage;
 /// The real window over real nodes: shown, left alone in Explore, and clicked once a second.
 ///
 /// @param nodes of the cluster, at most a few in a small size
-record WindowProbe(int nodes) implements Probe {
+record WindowProbe(int nodes, Rule rule) implements Probe {
   /// After the last change rounds back off, to ten sync intervals at most; by then they have.
   static final Duration SETTLING = Duration.ofSeconds(12);
 
@@ -30,7 +32,7 @@ record WindowProbe(int nodes) implements Probe {
 
   @Override
   public String name() {
-    return "window-" + nodes;
+    return "window-" + nodes + (rule.type().isCounter() ? "" : "-cart");
   }
 
   @Override
@@ -38,8 +40,7 @@ record WindowProbe(int nodes) implements Probe {
     var isQuick = effort.equals(Effort.QUICK);
     var size = isQuick ? Math.min(nodes, effort.nodes()) : nodes;
     var settings =
-        new ClusterSettings(
-            size, Rule.PN, Topology.MESH.grownTo(nodes), PaceScale.LECTURE_NANOS, 1);
+        new ClusterSettings(size, rule, Topology.MESH.grownTo(nodes), PaceScale.LECTURE_NANOS, 1);
     var started = new CompletableFuture<Void>();
     Platform.startup(() -> started.complete(null));
     started.join();
@@ -61,7 +62,10 @@ record WindowProbe(int nodes) implements Probe {
             var node = "n" + (click % size + 1);
             onScreen(
                 () -> {
-                  lab.operations().operate(node, 1);
+                  lab.operations()
+                      .operate(
+                          node,
+                          rule.type().isCounter() ? Operation.of(1) : new Operation.Add(Item.MILK));
                   return node;
                 });
             rest(isQuick ? effort.span() : Duration.ofSeconds(1));
