@@ -1,7 +1,6 @@
 package hearsay.engine.crdt;
 
 import hearsay.base.text.Detail;
-import java.util.Locale;
 import java.util.Optional;
 
 /// A feature that only some data types support. Settings enforce it, and menus and options show the
@@ -35,7 +34,16 @@ public enum Feature {
 
   /// Returns a clause that says what this feature needs.
   public Detail reason() {
-    return Detail.of("feature." + name().toLowerCase(Locale.ROOT));
+    return switch (this) {
+      case QUORUMS -> Detail.of("feature.quorums");
+      case LOG -> Detail.of("feature.log");
+      case INJECTED_BUGS -> Detail.of("feature.injected_bugs");
+      case OTHER_ENGINES -> Detail.of("feature.other_engines");
+      case STANDALONE_NODES -> Detail.of("feature.standalone_nodes");
+      case DISCOVERY -> Detail.of("feature.discovery");
+      case EXTERNAL_NODES -> Detail.of("feature.external_nodes");
+      case SIMULATOR -> Detail.of("feature.simulator");
+    };
   }
 
   /// Returns the [#reason] if the rule does not support this feature.

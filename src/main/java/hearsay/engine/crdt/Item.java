@@ -34,6 +34,10 @@ public enum Item {
 
   /// Returns the translatable name, as it is written inside a sentence.
   public Detail label() {
-    return Detail.of("item." + keyword());
+    return switch (this) {
+      case MILK -> Detail.of("item.milk");
+      case EGGS -> Detail.of("item.eggs");
+      case BREAD -> Detail.of("item.bread");
+    };
   }
 }
