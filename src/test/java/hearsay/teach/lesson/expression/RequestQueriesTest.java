@@ -41,7 +41,8 @@ class RequestQueriesTest {
   })
   void conditionsFollowTheRequestAndExplainThemselves(int amount, Status status, String expected) {
     var story = Story.of(Rule.PN, "n1", "n2").click("n1", 7).tell("n1", "n2");
-    var state = status == Status.FAILED ? null : story.snapshot().running().getFirst().state();
+    var state =
+        status == Status.FAILED ? null : story.snapshot().running().getFirst().state().asCounter();
     story.happens(
         new JournalEvent.RequestStarted(
             new ClientRequest(
@@ -66,7 +67,7 @@ class RequestQueriesTest {
                   status,
                   2,
                   2,
-                  state.asCounter())));
+                  state)));
     }
     var now = new Snapshots(story.snapshot(), Map.of());
 
