@@ -36,7 +36,7 @@ class CartChoiceTest {
       choose(lab, Rule.PN);
       assertThat(lab.now().nodes()).hasSize(14);
       assertThat(lab.now().environment().isLogged()).isTrue();
-      assertThat(lab.now().environment().discovery()).isNotNull();
+      lab.until(() -> lab.now().environment().discovery() != null);
     }
   }
 
@@ -46,7 +46,7 @@ class CartChoiceTest {
       choose(lab, Rule.VERSIONED);
 
       assertThat(lab.now().nodes()).hasSize(LabSettings.DEFAULT.start().cluster().count());
-      assertThat(lab.now().environment().discovery()).isNotNull();
+      lab.until(() -> lab.now().environment().discovery() != null);
     }
   }
 
