@@ -29,12 +29,13 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
 /// The controller of the status bar. The headline always describes the moment shown. Prompts and
-/// feedback on commands borrow the line under it. Font sizes depend only on the bar's width, so the
-/// bar never moves the graph and both halves of a comparison match.
+/// feedback on commands borrow the line under it. The height is fixed, so the bar never moves the
+/// graph. Font sizes follow the bar's width, so both halves of a comparison match.
 public final class VerdictController {
   private static final Texts TEXTS = Texts.of(VerdictController.class);
   private static final PseudoClass TROUBLE = PseudoClass.getPseudoClass("trouble");
   private static final PseudoClass NOTICE = PseudoClass.getPseudoClass("notice");
+  private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
 
   private enum Width {
     WIDE,
@@ -87,6 +88,7 @@ public final class VerdictController {
     Tooltips.install(why, () -> TEXTS.get("why.tip"));
     bindStatus();
     bindWidth();
+    shrinkLongHeadlines();
     HBox.setHgrow(note, Priority.ALWAYS);
     messages.getChildren().add(note);
     var bookmarks = viewModel.timeline().bookmarkModel();
@@ -137,6 +139,20 @@ public final class VerdictController {
         .bind(
             Bindings.createBooleanBinding(
                 () -> totals.getWidth() >= MIN_TOTALS_EM * em.get(), totals.widthProperty(), em));
+  }
+
+  /// Gives a headline that does not fit a smaller font, until its text or the bar's width changes.
+  private void shrinkLongHeadlines() {
+    words
+        .textTruncatedProperty()
+        .subscribe(
+            isCut -> {
+              if (isCut) {
+                words.pseudoClassStateChanged(LONG, true);
+              }
+            });
+    Stream.<Observable>of(words.textProperty(), pill.widthProperty())
+        .forEach(cause -> cause.subscribe(() -> words.pseudoClassStateChanged(LONG, false)));
   }
 
   private static void selectPseudoClass(Node node, Enum<?>[] values, Enum<?> present) {
