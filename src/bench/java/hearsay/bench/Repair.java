@@ -141,8 +141,7 @@ final class Repair implements Benchmark {
                     Message.Pull _,
                     Message.Push _ ->
                     0;
-                case Message.CartPull _, Message.CartPush _ ->
-                    throw new AssertionError("not a counter");
+                case Message.Whole _ -> throw new AssertionError("not a counter");
               };
         }
       }

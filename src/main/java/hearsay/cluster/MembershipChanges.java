@@ -131,7 +131,8 @@ final class MembershipChanges {
             settings.seed(),
             settings.isLogged(),
             settings.bug(),
-            settings.gossip()));
+            settings.gossip(),
+            settings.ruleName()));
   }
 
   private void journalPace() {

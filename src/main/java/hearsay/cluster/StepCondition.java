@@ -5,6 +5,7 @@ import hearsay.cluster.member.Members;
 import hearsay.cluster.observe.FrameMatcher;
 import hearsay.cluster.observe.RequestJournaler;
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.VersionedCounter;
@@ -59,7 +60,8 @@ record StepCondition(
 
   private static boolean hasUpdates(ReplicaState sender, ReplicaState receiver) {
     return switch (receiver) {
-      case PnCounter _, CartState _ -> !receiver.history().covers(sender.history());
+      case PnCounter _, CartState _, CustomCounterState _ ->
+          !receiver.history().covers(sender.history());
       case VersionedCounter _ -> sender.version().compareTo(receiver.version()) > 0;
     };
   }

@@ -1,6 +1,7 @@
 package hearsay.journal;
 
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.VersionedCounter;
@@ -57,6 +58,7 @@ final class EntryWeight {
       case VersionedCounter _ -> 0;
       // The view takes a few times as much space as the payload that it shows.
       case CartState cart -> cart.history().bytes() + 4 * cart.payload().length();
+      case CustomCounterState _ -> 0; // TODO67
     };
   }
 }

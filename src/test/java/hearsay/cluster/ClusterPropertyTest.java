@@ -172,7 +172,8 @@ class ClusterPropertyTest {
           Verdict.Full _,
           Verdict.StoppedByError _ ->
           false;
-      case Verdict.OfCart _ -> throw new AssertionError("not a counter");
+      case Verdict.OfCart _, Verdict.CounterDiverged _, Verdict.MergeFailed _ ->
+          throw new AssertionError("not a counter");
     };
   }
 }

@@ -3,6 +3,7 @@ package hearsay.journal;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
@@ -202,6 +203,7 @@ public final class Story {
           case PnCounter state ->
               state.plus(actors.get(node), Math.max(amount, 0), Math.max(-amount, 0));
           case VersionedCounter state -> steps(state, amount);
+          case CustomCounterState _ -> throw new AssertionError("not a built-in counter");
         });
     return before;
   }
@@ -244,6 +246,7 @@ public final class Story {
         switch (states.get(to)) {
           case PnCounter pn -> pn.plus(new ActorId(foreign, 1), 1, 0);
           case VersionedCounter versioned -> versioned.increment();
+          case CustomCounterState _ -> throw new AssertionError("not a built-in counter");
         };
     return lose(send(foreign, to, message(state)));
   }
@@ -252,6 +255,7 @@ public final class Story {
     return switch (state) {
       case PnCounter pn -> new Message.State(pn);
       case VersionedCounter versioned -> new Message.Push(versioned);
+      case CustomCounterState _ -> throw new AssertionError("not a built-in counter");
     };
   }
 

@@ -21,7 +21,7 @@ public final class EnumConverters {
       var rule =
           Rule.parse(text)
               .orElseThrow(() -> unknown(text, Rule.COUNTERS.stream().map(Rule::keyword)));
-      if (!rule.type().isCounter()) {
+      if (!Rule.COUNTERS.contains(rule)) {
         throw new TypeConversionException(CommandTexts.get("cart.command", rule.keyword()));
       }
       return rule;
@@ -37,7 +37,7 @@ public final class EnumConverters {
 
   private static Rule toRule(String text) {
     return Rule.parse(text)
-        .orElseThrow(() -> unknown(text, Stream.of(Rule.values()).map(Rule::keyword)));
+        .orElseThrow(() -> unknown(text, Rule.BUILT_IN.stream().map(Rule::keyword)));
   }
 
   private static InjectedBug toBug(String text) {

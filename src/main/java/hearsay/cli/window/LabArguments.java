@@ -182,7 +182,8 @@ public final class LabArguments {
     return rule == null
         || switch (rule.type()) {
           case PN -> true;
-          case VERSIONED, CART -> false;
+          // TODO67
+          case VERSIONED, CART, CUSTOM_COUNTER -> false;
         };
   }
 

@@ -76,7 +76,7 @@ public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSn
     boolean isRenewed =
         switch (snapshot.rule().type()) {
           case PN -> true;
-          case VERSIONED, CART -> false;
+          case VERSIONED, CART, CUSTOM_COUNTER -> false;
         };
     if (!isRenewed || snapshot.environment().bug() != InjectedBug.NONE) {
       return snapshot;
@@ -113,7 +113,8 @@ public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSn
         base.listenConfig(),
         base.gossip(),
         bug.appliesTo(snapshot.rule(), base.isLogged()) ? bug : InjectedBug.NONE,
-        snapshot.consistency());
+        snapshot.consistency(),
+        base.custom());
   }
 
   public boolean isServerStopped() {

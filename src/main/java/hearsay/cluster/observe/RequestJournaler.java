@@ -1,6 +1,8 @@
 package hearsay.cluster.observe;
 
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.Journal;
@@ -105,6 +107,7 @@ public final class RequestJournaler {
         case null -> false;
         case PnCounter writes -> !PnOperations.of(result).covers(writes);
         case VersionedCounter newest -> result.version().compareTo(newest.version()) < 0;
+        case CustomCounterState _ -> throw Feature.QUORUMS.refused();
       };
     }
 

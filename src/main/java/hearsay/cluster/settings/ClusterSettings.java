@@ -6,10 +6,12 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.rule.CustomRule;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.Topology;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The initial configuration of a cluster. Settings that need a [Feature] which the rule lacks, or
 /// too many nodes, cause an [IllegalArgumentException] with a user-facing message.
@@ -20,6 +22,7 @@ import java.util.Optional;
 /// @param isLogged whether each node keeps a write-ahead log in a temporary directory
 /// @param bug the injected bug, which must apply to these settings; see [InjectedBug#appliesTo]
 /// @param consistency the initial levels; always eventual unless [#supportsQuorums]
+/// @param custom the code of a [custom][Rule#isCustom] rule, and null for a built-in one
 public record ClusterSettings(
     int nodes,
     Rule rule,
@@ -31,7 +34,8 @@ public record ClusterSettings(
     ListenConfig listenConfig,
     GossipSettings gossip,
     InjectedBug bug,
-    Consistency consistency) {
+    Consistency consistency,
+    @Nullable CustomRule custom) {
   /// The default host, which other machines cannot reach.
   public static final String LOOPBACK = "127.0.0.1";
 
@@ -77,7 +81,8 @@ public record ClusterSettings(
         listenConfig,
         gossip,
         bug,
-        Consistency.EVENTUAL);
+        Consistency.EVENTUAL,
+        null);
   }
 
   public ClusterSettings withConsistency(Consistency other) {
@@ -92,11 +97,21 @@ public record ClusterSettings(
         listenConfig,
         gossip,
         bug,
-        other);
+        other,
+        custom);
   }
 
   /// Returns a copy with another rule, and without the nodes and features that it does not support.
   public ClusterSettings withRule(Rule other) {
+    return withRule(other, other == rule ? custom : null);
+  }
+
+  /// Like the other overload, for a rule that the user wrote.
+  public ClusterSettings withRule(CustomRule other) {
+    return withRule(other.rule(), other);
+  }
+
+  private ClusterSettings withRule(Rule other, @Nullable CustomRule code) {
     var type = other.type();
     return new ClusterSettings(
         Math.min(nodes, type.maxNodes()),
@@ -109,7 +124,8 @@ public record ClusterSettings(
         listenConfig,
         gossip,
         type.supportsInjectedBugs() ? bug : InjectedBug.NONE,
-        consistency);
+        consistency,
+        code);
   }
 
   public ClusterSettings withTopology(Topology other) {
@@ -124,7 +140,8 @@ public record ClusterSettings(
         listenConfig,
         gossip,
         bug,
-        consistency);
+        consistency,
+        custom);
   }
 
   public ClusterSettings withLog(boolean logged) {
@@ -139,7 +156,8 @@ public record ClusterSettings(
         listenConfig,
         gossip,
         bug,
-        consistency);
+        consistency,
+        custom);
   }
 
   public ClusterSettings withDiscovery(DiscoveryChoice choice) {
@@ -154,7 +172,8 @@ public record ClusterSettings(
         listenConfig,
         gossip,
         bug,
-        consistency);
+        consistency,
+        custom);
   }
 
   public ClusterSettings withHost(String address) {
@@ -174,7 +193,8 @@ public record ClusterSettings(
         other,
         gossip,
         bug,
-        consistency);
+        consistency,
+        custom);
   }
 
   public ClusterSettings withGossip(GossipSettings other) {
@@ -189,7 +209,8 @@ public record ClusterSettings(
         listenConfig,
         other,
         bug,
-        consistency);
+        consistency,
+        custom);
   }
 
   /// Returns a copy with the given bug injected. If the bug requires a particular rule or
@@ -207,7 +228,13 @@ public record ClusterSettings(
         listenConfig,
         gossip,
         other,
-        consistency);
+        consistency,
+        other == InjectedBug.NONE ? custom : null);
+  }
+
+  /// Returns the name of the custom rule, or null for a built-in one.
+  public @Nullable String ruleName() {
+    return custom == null ? null : custom.name();
   }
 
   /// Whether W and R may exceed 1, which requires a correctly replicated PN-counter.
@@ -226,6 +253,7 @@ public record ClusterSettings(
         switch (rule.type()) {
           case PN, VERSIONED -> "refused.nodes";
           case CART -> "refused.cart_nodes";
+          case CUSTOM_COUNTER -> "refused.custom_nodes";
         };
     return nodes <= max
         ? Optional.empty()
@@ -247,6 +275,9 @@ public record ClusterSettings(
   public ClusterSettings {
     require(nodes >= 1 && nodes <= MAX_NODES, "a cluster must have 1 to 1000 nodes");
     require(hopNanos >= 0 && hopNanos <= 5_000_000_000L, "the message delay must be 0 to 5 s");
+    require(
+        custom == null ? !rule.isCustom() : custom.rule() == rule,
+        "a custom rule needs its code, and no other rule has any");
     checkNodes(rule, nodes);
     if (isLogged) {
       Feature.LOG.require(rule);

@@ -27,6 +27,9 @@ public sealed interface Basis {
     }
   }
 
+  /// The state of a rule that the user wrote, as its language prints it.
+  record Printed(String text) implements Basis {}
+
   /// One version of the cart, with its version vector.
   record Sibling(Set<Item> items, PnCounter vector) {
     public Sibling {

@@ -2,20 +2,17 @@ package hearsay.engine.crdt;
 
 import static hearsay.base.contract.Contract.require;
 
-import java.math.BigInteger;
 import java.util.Set;
 
-/// The state of a cart. Only its rule can read the payload; all other code uses the view, so a
-/// recording opens without the rule.
+/// The state of a cart.
 ///
 /// @param history a version vector in which each add or remove increments its writer's entry. It
 ///   tells which updates the node has seen, even if the rule discarded them.
-/// @param payload the rule's state as canonical text, so that equal states have equal payloads
 /// @param view what the rule shows for the payload
 public record CartState(Rule rule, PnCounter history, String payload, CartView view)
-    implements ReplicaState {
+    implements WholeState {
   public CartState {
-    require(Rule.CARTS.contains(rule), "a cart must have a cart's rule");
+    require(rule.type() == DataType.CART, "a cart must have a cart's rule");
   }
 
   public Set<Item> items() {
@@ -23,13 +20,8 @@ public record CartState(Rule rule, PnCounter history, String payload, CartView v
   }
 
   @Override
-  public BigInteger version() {
-    return history.version();
-  }
-
-  @Override
-  public StateHash hash() {
-    return StateHash.of(history, payload);
+  public PnCounter updates() {
+    return history;
   }
 
   @Override

@@ -3,7 +3,8 @@ package hearsay.engine.crdt;
 import java.math.BigInteger;
 
 /// A state whose value is a number.
-public sealed interface CounterState extends ReplicaState permits PnCounter, VersionedCounter {
+public sealed interface CounterState extends ReplicaState
+    permits PnCounter, VersionedCounter, CustomCounterState {
   BigInteger value();
 
   @Override

@@ -6,24 +6,26 @@ package hearsay.engine.crdt;
 public enum DataType {
   PN,
   VERSIONED,
-  CART;
+  CART,
+  /// A counter that the user wrote. It has a history and is replicated whole, like a cart.
+  CUSTOM_COUNTER;
 
   private static final int MAX_COUNTER_NODES = 1_000;
-  private static final int MAX_CART_NODES = 12;
+  private static final int MAX_WHOLE_STATE_NODES = 12;
   private static final int DEFAULT_COUNTER_NODES = 5;
   private static final int DEFAULT_CART_NODES = 3;
 
   /// Whether the state is a [CounterState], whose value is a number.
   public boolean isCounter() {
     return switch (this) {
-      case PN, VERSIONED -> true;
+      case PN, VERSIONED, CUSTOM_COUNTER -> true;
       case CART -> false;
     };
   }
 
   public boolean accepts(Operation operation) {
     return switch (this) {
-      case PN, VERSIONED -> operation instanceof Operation.OnCounter;
+      case PN, VERSIONED, CUSTOM_COUNTER -> operation instanceof Operation.OnCounter;
       case CART -> operation instanceof Operation.OnCart;
     };
   }
@@ -31,7 +33,7 @@ public enum DataType {
   public boolean supportsQuorums() {
     return switch (this) {
       case PN -> true;
-      case VERSIONED, CART -> false;
+      case VERSIONED, CART, CUSTOM_COUNTER -> false;
     };
   }
 
@@ -39,7 +41,7 @@ public enum DataType {
   public boolean supportsLog() {
     return switch (this) {
       case PN, VERSIONED -> true;
-      case CART -> false;
+      case CART, CUSTOM_COUNTER -> false;
     };
   }
 
@@ -47,21 +49,21 @@ public enum DataType {
   public boolean supportsExternalNodes() {
     return switch (this) {
       case PN, VERSIONED -> true;
-      case CART -> false;
+      case CART, CUSTOM_COUNTER -> false;
     };
   }
 
   public boolean supportsInjectedBugs() {
     return switch (this) {
       case PN -> true;
-      case VERSIONED, CART -> false;
+      case VERSIONED, CART, CUSTOM_COUNTER -> false;
     };
   }
 
   /// Whether a state has one entry per replica, and so tells which updates its node has seen.
   public boolean hasHistory() {
     return switch (this) {
-      case PN, CART -> true;
+      case PN, CART, CUSTOM_COUNTER -> true;
       case VERSIONED -> false;
     };
   }
@@ -69,7 +71,7 @@ public enum DataType {
   /// Whether updates carry a timestamp from a clock that the user can set.
   public boolean hasClocks() {
     return switch (this) {
-      case PN, VERSIONED -> false;
+      case PN, VERSIONED, CUSTOM_COUNTER -> false;
       case CART -> true;
     };
   }
@@ -77,13 +79,13 @@ public enum DataType {
   public int maxNodes() {
     return switch (this) {
       case PN, VERSIONED -> MAX_COUNTER_NODES;
-      case CART -> MAX_CART_NODES;
+      case CART, CUSTOM_COUNTER -> MAX_WHOLE_STATE_NODES;
     };
   }
 
   public int defaultNodes() {
     return switch (this) {
-      case PN, VERSIONED -> DEFAULT_COUNTER_NODES;
+      case PN, VERSIONED, CUSTOM_COUNTER -> DEFAULT_COUNTER_NODES;
       case CART -> DEFAULT_CART_NODES;
     };
   }

@@ -25,10 +25,10 @@ public enum Feature {
       case OTHER_ENGINES ->
           switch (type) {
             case PN -> true;
-            case VERSIONED, CART -> false;
+            case VERSIONED, CART, CUSTOM_COUNTER -> false;
           };
       case STANDALONE_NODES, DISCOVERY, EXTERNAL_NODES -> type.supportsExternalNodes();
-      case SIMULATOR -> type.isCounter();
+      case SIMULATOR -> Rule.COUNTERS.contains(rule);
     };
   }
 

@@ -3,7 +3,7 @@ package hearsay.engine.crdt;
 import java.math.BigInteger;
 
 /// The immutable state of a replica. Equal states have equal hashes and versions.
-public sealed interface ReplicaState permits CounterState, CartState {
+public sealed interface ReplicaState permits CounterState, WholeState {
   /// Returns the number of operations that a PN-counter includes or a cart has seen, or the
   /// unsigned version number of a versioned counter.
   BigInteger version();

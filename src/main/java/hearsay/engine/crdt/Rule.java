@@ -2,7 +2,6 @@ package hearsay.engine.crdt;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// What a cluster replicates and how it merges. A node ignores messages meant for another rule.
 public enum Rule {
@@ -16,7 +15,14 @@ public enum Rule {
   /// A cart that keeps concurrent versions as siblings and shows their union.
   SIBLINGS("siblings", DataType.CART),
   /// A cart that is an observed-remove set, in which an add wins over a concurrent remove.
-  OR_SET("or-set", DataType.CART);
+  OR_SET("or-set", DataType.CART),
+  /// A counter whose functions the user wrote.
+  CUSTOM_COUNTER("custom-counter", DataType.CUSTOM_COUNTER),
+  /// A cart whose functions the user wrote.
+  CUSTOM_CART("custom-cart", DataType.CART);
+
+  /// The rules that an option, a lesson, a preset or a setting can name.
+  public static final List<Rule> BUILT_IN = List.of(PN, VERSIONED, LWW, SIBLINGS, OR_SET);
 
   public static final List<Rule> COUNTERS = List.of(PN, VERSIONED);
 
@@ -30,9 +36,10 @@ public enum Rule {
     this.type = type;
   }
 
-  /// Parses a [#keyword], a [#storedName] or a constant's name, ignoring case.
+  /// Parses a [#keyword], a [#storedName] or a constant's name, ignoring case. Only the rules in
+  /// [#BUILT_IN] can be named.
   public static Optional<Rule> parse(String text) {
-    return Stream.of(values())
+    return BUILT_IN.stream()
         .filter(
             rule ->
                 rule.keyword.equalsIgnoreCase(text)
@@ -50,8 +57,13 @@ public enum Rule {
   public String storedName() {
     return switch (type) {
       case VERSIONED -> "part0";
-      case PN, CART -> keyword;
+      case PN, CART, CUSTOM_COUNTER -> keyword;
     };
+  }
+
+  /// Whether the user wrote the rule, so that a cluster needs its code to run.
+  public boolean isCustom() {
+    return this == CUSTOM_COUNTER || this == CUSTOM_CART;
   }
 
   public DataType type() {

@@ -117,7 +117,8 @@ final class CartReplication implements Replication {
           Message.State _,
           Message.Prune _,
           Message.Graft _,
-          Message.Quorum _ ->
+          Message.Quorum _,
+          Message.CustomCounter _ ->
           ReceiveResult.otherRule(message.kind(), state.rule());
     };
   }

@@ -3,6 +3,7 @@ package hearsay.engine.node;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.VersionedCounter;
@@ -61,6 +62,7 @@ public final class NodeCore {
               new VersionedReplication(settings.actor(), state, peers, round, outbox);
           case CartState state ->
               new CartReplication(settings.actor(), state, peers, round, outbox);
+          case CustomCounterState _ -> throw new UnsupportedOperationException();
         };
     boolean isLogged = settings.recovered().kind() == RecoveredState.Kind.LOG;
     this.localOperations =

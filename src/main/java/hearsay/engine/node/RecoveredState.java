@@ -40,7 +40,7 @@ public record RecoveredState(ReplicaState state, Kind kind, boolean isActorNew, 
     return switch (rule.type()) {
       case PN -> PnCounter.empty();
       case VERSIONED -> VersionedCounter.ZERO;
-      case CART -> CartReplication.empty(rule);
+      case CART, CUSTOM_COUNTER -> CartReplication.empty(rule);
     };
   }
 

@@ -81,7 +81,7 @@ final class VersionedReplication implements Replication {
           Message.Prune _,
           Message.Graft _,
           Message.Quorum _,
-          Message.Cart _ ->
+          Message.Whole _ ->
           ReceiveResult.otherRule(message.kind(), Rule.VERSIONED);
     };
   }

@@ -3,15 +3,19 @@ package hearsay.engine.protocol;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CartView;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.WholeState;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /// Encodes and decodes the body of a [Message.Cart]; see `docs/protocol.md`. The view travels
 /// beside the payload, so that a message can be decoded and shown without calling its rule.
@@ -20,14 +24,22 @@ public final class CartCodec {
   public static final int MAX_BODY_BYTES = 64 << 10;
 
   /// The rules and the items, each at the index that is its wire code.
-  private static final List<Rule> RULES = List.of(Rule.LWW, Rule.SIBLINGS, Rule.OR_SET);
+  private static final List<Rule> RULES =
+      List.of(Rule.LWW, Rule.SIBLINGS, Rule.OR_SET, Rule.CUSTOM_CART);
 
   private static final List<Item> ITEMS = List.of(Item.MILK, Item.EGGS, Item.BREAD);
+
+  /// The most digits that the value of a custom counter may have.
+  public static final int MAX_VALUE_DIGITS = 100;
+
+  private static final Pattern VALUE =
+      Pattern.compile("0|-?[1-9][0-9]{0," + (MAX_VALUE_DIGITS - 1) + "}");
 
   private static final int NONE = 0;
   private static final int TIMESTAMP = 1;
   private static final int SIBLINGS = 2;
   private static final int DOTS = 3;
+  private static final int PRINTED = 4;
 
   private static final int MIN_SIBLING_BYTES = 1 + 1;
   private static final int MIN_DOT_BYTES = 1 + Wire.MIN_ACTOR_BYTES + 1;
@@ -36,25 +48,44 @@ public final class CartCodec {
   private CartCodec() {}
 
   /// Whether a message can carry this state.
-  public static boolean fits(CartState state) {
+  public static boolean fits(WholeState state) {
     var out = new ByteWriter(USUAL_BYTES);
     write(out, state);
     return out.size() <= MAX_BODY_BYTES;
   }
 
-  static void write(ByteWriter out, CartState state) {
-    var payload = state.payload().getBytes(StandardCharsets.UTF_8);
-    out.u8(RULES.indexOf(state.rule()));
-    Codec.entries(out, state.history());
-    out.varint(payload.length);
-    out.bytes(payload);
-    writeItems(out, state.items());
-    writeBasis(out, state.view().basis());
+  static void write(ByteWriter out, WholeState state) {
+    switch (state) {
+      case CartState cart -> {
+        out.u8(RULES.indexOf(cart.rule()));
+        Codec.entries(out, cart.history());
+        writeText(out, cart.payload());
+        writeItems(out, cart.items());
+        writeBasis(out, cart.view().basis());
+      }
+      case CustomCounterState counter -> {
+        Codec.entries(out, counter.history());
+        Codec.entries(out, counter.updates());
+        writeText(out, counter.payload());
+        writeText(out, counter.value().toString());
+        writeText(out, counter.text());
+      }
+    }
+  }
+
+  private static void writeText(ByteWriter out, String text) {
+    var bytes = text.getBytes(StandardCharsets.UTF_8);
+    out.varint(bytes.length);
+    out.bytes(bytes);
   }
 
   private static void writeBasis(ByteWriter out, Basis basis) {
     switch (basis) {
       case Basis.None _ -> out.u8(NONE);
+      case Basis.Printed(var text) -> {
+        out.u8(PRINTED);
+        writeText(out, text);
+      }
       case Basis.Timestamp(var timeMillis, var writer) -> {
         out.u8(TIMESTAMP);
         out.u64(timeMillis);
@@ -87,14 +118,28 @@ public final class CartCodec {
 
   static CartState read(MessageReader reader) {
     var in = reader.in();
-    return new CartState(readRule(in), readVector(reader), readPayload(in), readView(reader));
+    return new CartState(readRule(in), readVector(reader), readText(in), readView(reader));
+  }
+
+  static CustomCounterState readCounter(MessageReader reader) {
+    var in = reader.in();
+    return new CustomCounterState(
+        reader.entries(), readVector(reader), readText(in), readValue(in), readText(in));
+  }
+
+  private static BigInteger readValue(ByteReader in) {
+    var text = readText(in);
+    if (!VALUE.matcher(text).matches()) {
+      throw malformed("a counter's value is not a decimal number within the limit");
+    }
+    return new BigInteger(text);
   }
 
   static Rule readRule(ByteReader in) {
     return readCode(in, RULES, "a cart has an unknown rule");
   }
 
-  private static String readPayload(ByteReader in) {
+  private static String readText(ByteReader in) {
     var bytes = in.bytes(in.count(1));
     var payload = new String(bytes, StandardCharsets.UTF_8);
     if (!Arrays.equals(payload.getBytes(StandardCharsets.UTF_8), bytes)) {
@@ -111,6 +156,7 @@ public final class CartCodec {
     var in = reader.in();
     return switch (in.u8()) {
       case NONE -> new Basis.None();
+      case PRINTED -> new Basis.Printed(readText(in));
       case TIMESTAMP -> new Basis.Timestamp(in.u64(), reader.actor());
       case SIBLINGS ->
           new Basis.Siblings(

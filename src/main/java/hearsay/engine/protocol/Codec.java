@@ -38,7 +38,7 @@ public final class Codec {
       case Message.Quorum quorum -> inBody(out, () -> quorum(out, quorum));
       case Message.Prune(var actors) -> inBody(out, () -> actors(out, actors));
       case Message.Graft(var actors) -> inBody(out, () -> actors(out, actors));
-      case Message.Cart cart -> inBody(out, () -> CartCodec.write(out, cart.state()));
+      case Message.Whole whole -> inBody(out, () -> CartCodec.write(out, whole.state()));
     }
     return out.toByteArray();
   }

@@ -54,6 +54,7 @@ public final class FrameFieldMap {
       case DIGEST, DIGEST_ACK -> summary();
       case REQUEST -> request();
       case CART_PULL, CART_PUSH -> cart();
+      case COUNTER_PULL, COUNTER_PUSH -> customCounter();
       case WRITE, WRITE_ACK, READ, READ_REPLY -> quorum(kind);
       case DELTA, STATE, READ_REPAIR -> {
         bodyLength();
@@ -94,18 +95,32 @@ public final class FrameFieldMap {
     int ruleAt = position();
     add("rule", CartCodec.readRule(in).keyword(), ruleAt);
     entries();
-    int lengthAt = position();
-    int length = in.count(1);
-    add("payload length", Integer.toString(length), lengthAt);
-    if (length > 0) {
-      text("payload", length);
-    }
+    countedText("payload");
     int viewAt = position();
     var items = CartCodec.readView(new MessageReader(in)).items();
     add(
         "view",
         items.isEmpty() ? "-" : items.stream().map(Item::keyword).collect(Collectors.joining(" ")),
         viewAt);
+  }
+
+  private void customCounter() {
+    bodyLength();
+    entries();
+    int updatesAt = position();
+    add("updates", new MessageReader(in).entries().version().toString(), updatesAt);
+    countedText("payload");
+    countedText("value");
+    countedText("state");
+  }
+
+  private void countedText(String name) {
+    int lengthAt = position();
+    int length = in.count(1);
+    add(name + " length", Integer.toString(length), lengthAt);
+    if (length > 0) {
+      text(name, length);
+    }
   }
 
   private void hash() {

@@ -66,7 +66,8 @@ final class FrameHeader {
           READ_REPLY,
           READ_REPAIR ->
           endOfBody(bytes, offset, available, Codec.MAX_BODY_BYTES);
-      case CART_PULL, CART_PUSH -> endOfBody(bytes, offset, available, CartCodec.MAX_BODY_BYTES);
+      case CART_PULL, CART_PUSH, COUNTER_PULL, COUNTER_PUSH ->
+          endOfBody(bytes, offset, available, CartCodec.MAX_BODY_BYTES);
     };
   }
 

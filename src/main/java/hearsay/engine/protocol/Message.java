@@ -4,15 +4,18 @@ import static hearsay.base.contract.Contract.require;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.crdt.WholeState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A protocol message. The versioned counter uses [Pull] and [Push], carts use [CartPull] and
-/// [CartPush], and the PN-counter uses the rest.
+/// [CartPush], a custom counter uses [CounterPull] and [CounterPush], and the PN-counter uses the
+/// rest.
 public sealed interface Message {
   MessageKind kind();
 
@@ -31,7 +34,7 @@ public sealed interface Message {
       case Quorum quorum -> quorum.entries().size();
       case Prune(var actors) -> actors.size();
       case Graft(var actors) -> actors.size();
-      case Cart cart -> cart.state().history().size();
+      case Whole whole -> whole.state().history().size();
     };
   }
 
@@ -189,14 +192,43 @@ public sealed interface Message {
     }
   }
 
-  /// A message of a cart. All cart rules use the same kinds, so the state names its rule.
-  sealed interface Cart extends Message {
-    CartState state();
+  /// A message that carries the sender's whole state, which names its rule.
+  sealed interface Whole extends Message {
+    WholeState state();
+
+    /// Whether the sender asks for the receiver's state in reply.
+    default boolean isPull() {
+      return this instanceof CartPull || this instanceof CounterPull;
+    }
+
+    static Whole pull(WholeState state) {
+      return switch (state) {
+        case CartState cart -> new CartPull(cart);
+        case CustomCounterState counter -> new CounterPull(counter);
+      };
+    }
+
+    static Whole push(WholeState state) {
+      return switch (state) {
+        case CartState cart -> new CartPush(cart);
+        case CustomCounterState counter -> new CounterPush(counter);
+      };
+    }
 
     @Override
     default boolean isFor(Rule rule) {
       return state().rule().equals(rule);
     }
+  }
+
+  sealed interface Cart extends Whole {
+    @Override
+    CartState state();
+  }
+
+  sealed interface CustomCounter extends Whole {
+    @Override
+    CustomCounterState state();
   }
 
   /// A message that carries the sender's whole cart and asks for a [CartPush] in reply.
@@ -212,6 +244,22 @@ public sealed interface Message {
     @Override
     public MessageKind kind() {
       return MessageKind.CART_PUSH;
+    }
+  }
+
+  /// A message that carries the sender's custom counter and asks for a [CounterPush] in reply.
+  record CounterPull(CustomCounterState state) implements CustomCounter {
+    @Override
+    public MessageKind kind() {
+      return MessageKind.COUNTER_PULL;
+    }
+  }
+
+  /// A message that carries the sender's custom counter.
+  record CounterPush(CustomCounterState state) implements CustomCounter {
+    @Override
+    public MessageKind kind() {
+      return MessageKind.COUNTER_PUSH;
     }
   }
 

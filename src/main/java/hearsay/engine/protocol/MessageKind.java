@@ -20,7 +20,9 @@ public enum MessageKind {
   READ_REPLY(0x33, DataType.PN),
   READ_REPAIR(0x34, DataType.PN),
   CART_PULL(0x40, DataType.CART),
-  CART_PUSH(0x41, DataType.CART);
+  CART_PUSH(0x41, DataType.CART),
+  COUNTER_PULL(0x42, DataType.CUSTOM_COUNTER),
+  COUNTER_PUSH(0x43, DataType.CUSTOM_COUNTER);
 
   private static final @Nullable MessageKind[] BY_CODE = new MessageKind[256];
 

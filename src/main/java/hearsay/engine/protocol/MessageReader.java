@@ -39,6 +39,8 @@ record MessageReader(ByteReader in) {
       case READ_REPAIR -> new Message.ReadRepair(entries());
       case CART_PULL -> new Message.CartPull(CartCodec.read(this));
       case CART_PUSH -> new Message.CartPush(CartCodec.read(this));
+      case COUNTER_PULL -> new Message.CounterPull(CartCodec.readCounter(this));
+      case COUNTER_PUSH -> new Message.CounterPush(CartCodec.readCounter(this));
     };
   }
 

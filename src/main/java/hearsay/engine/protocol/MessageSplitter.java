@@ -26,7 +26,7 @@ public final class MessageSplitter {
           Message.Digest _,
           Message.DigestAck _,
           Message.Write _,
-          Message.Cart _ ->
+          Message.Whole _ ->
           List.of(message);
       case Message.Request request ->
           cut(message, request.entries().size(), pageSize, (from, to) -> part(request, from, to));

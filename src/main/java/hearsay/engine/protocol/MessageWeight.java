@@ -3,6 +3,7 @@ package hearsay.engine.protocol;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import java.util.List;
 
@@ -28,6 +29,7 @@ public final class MessageWeight {
       case Message.Prune(var actors) -> of(actors);
       case Message.Graft(var actors) -> of(actors);
       case Message.Cart cart -> of(cart.state());
+      case Message.CustomCounter counter -> of(counter.state());
     };
   }
 
@@ -41,6 +43,7 @@ public final class MessageWeight {
           BYTES_PER_ENTRY * message.size();
       case Message.Prune _ -> received(message);
       case Message.Cart cart -> of(cart.state());
+      case Message.CustomCounter counter -> of(counter.state());
     };
   }
 
@@ -48,12 +51,20 @@ public final class MessageWeight {
     int view =
         switch (cart.view().basis()) {
           case Basis.None _, Basis.Timestamp _ -> 0;
+          case Basis.Printed(var text) -> text.length();
           case Basis.Siblings(var siblings) ->
               siblings.stream().mapToInt(sibling -> BYTES_PER_ACTOR + of(sibling.vector())).sum();
           case Basis.Dots(var dots, var seen) ->
               dots.stream().mapToInt(dot -> of(dot.replica())).sum() + of(seen);
         };
     return of(cart.history()) + cart.payload().length() + view;
+  }
+
+  private static int of(CustomCounterState state) {
+    return of(state.history())
+        + of(state.updates())
+        + state.payload().length()
+        + state.text().length();
   }
 
   private static int of(PnCounter entries) {

@@ -15,14 +15,14 @@ public final class CartRules {
   /// Its functions throw [IllegalArgumentException] for a payload that is malformed or not
   /// canonical, and for an argument or a result longer than [#MAX_PAYLOAD_CHARS].
   ///
-  /// @throws IllegalArgumentException if `rule` is not a rule for carts
+  /// @throws IllegalArgumentException if `rule` is not a built-in rule for carts
   public static MergeRule<String, CartView> of(Rule rule) {
     return switch (rule) {
       case LWW -> new Encoded<>(new LastWriterWins(), new LastWriterWinsCodec());
       case SIBLINGS -> new Encoded<>(new Siblings(), new SiblingsCodec());
       case OR_SET -> new Encoded<>(new OrSet(), new OrSetCodec());
-      case PN, VERSIONED ->
-          throw new IllegalArgumentException(rule.keyword() + " is not a rule for carts");
+      case PN, VERSIONED, CUSTOM_COUNTER, CUSTOM_CART ->
+          throw new IllegalArgumentException(rule.keyword() + " is not a built-in rule for carts");
     };
   }
 

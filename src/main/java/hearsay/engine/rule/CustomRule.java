@@ -1,6 +1,7 @@
 package hearsay.engine.rule;
 
 import hearsay.engine.crdt.Item;
+import hearsay.engine.crdt.Rule;
 import java.math.BigInteger;
 import java.util.Set;
 
@@ -16,6 +17,10 @@ public interface CustomRule extends MergeRule<String, CustomRule.View> {
   /// Whether the rule is a counter, whose views are all [Count]s, or a cart, whose views are all
   /// [Cart]s.
   boolean isCounter();
+
+  default Rule rule() {
+    return isCounter() ? Rule.CUSTOM_COUNTER : Rule.CUSTOM_CART;
+  }
 
   /// Returns the one payload that stands for all states equal to this one. It is a valid state too.
   String canonical(String payload);

@@ -96,7 +96,7 @@ final class OperationQueue {
     switch (rule.type()) {
       case PN -> start(batch(first));
       case VERSIONED -> startSeries(first);
-      case CART -> applyAlone(first);
+      case CART, CUSTOM_COUNTER -> applyAlone(first);
     }
     return true;
   }

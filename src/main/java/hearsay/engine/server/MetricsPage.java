@@ -1,6 +1,8 @@
 package hearsay.engine.server;
 
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.net.http.HttpService;
@@ -121,6 +123,7 @@ record MetricsPage(
     return switch (state) {
       case PnCounter counter -> counter.size();
       case VersionedCounter _ -> 0;
+      case CustomCounterState _ -> throw Feature.STANDALONE_NODES.refused();
     };
   }
 

@@ -100,7 +100,7 @@ final class OperationRoutes {
         switch (node.settings().rule().type()) {
           case PN -> Tally.MAX_PER_REQUEST;
           case VERSIONED -> MAX_VERSIONED;
-          case CART -> throw Feature.STANDALONE_NODES.refused();
+          case CART, CUSTOM_COUNTER -> throw Feature.STANDALONE_NODES.refused();
         };
     return QueryParameters.count(request, "by", max);
   }

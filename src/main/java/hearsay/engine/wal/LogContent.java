@@ -3,6 +3,7 @@ package hearsay.engine.wal;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
@@ -29,6 +30,7 @@ public final class LogContent {
     return switch (newCommit) {
       case PnCounter commit -> unlogged(newActor, newState.history()).merge(commit);
       case VersionedCounter commit -> commit;
+      case CustomCounterState _ -> throw Feature.LOG.refused();
     };
   }
 
@@ -41,7 +43,7 @@ public final class LogContent {
       }
       case VersionedCounter counter ->
           counter.equals(committed == null ? state : committed) ? null : counter;
-      case CartState _ -> throw Feature.LOG.refused();
+      case CartState _, CustomCounterState _ -> throw Feature.LOG.refused();
     };
   }
 

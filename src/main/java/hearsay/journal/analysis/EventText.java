@@ -113,6 +113,7 @@ public final class EventText {
           TEXTS.get(isListed ? "discovery.listed" : "discovery.unlisted", node);
       case JournalEvent.Warned(var node, var text) ->
           node.isEmpty() ? StoredText.translate(text) : withReason(node, text);
+      case JournalEvent.RuleFailed _ -> ""; // TODO67
     };
   }
 

@@ -87,6 +87,7 @@ public final class FrameText {
       case Message.CartPush(var state) ->
           TEXTS.get("content.cart_push", CartNames.items(state.items()));
       case Message.Prune _, Message.Graft _, Message.Quorum _ -> kind(message.kind());
+      case Message.CustomCounter _ -> ""; // TODO67
     };
   }
 }

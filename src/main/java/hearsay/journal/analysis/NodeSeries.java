@@ -107,6 +107,7 @@ final class NodeSeries {
             putValue(bucket, from, summary.value().doubleValue());
         case Message.Push(var state) -> putValue(bucket, from, state.value().doubleValue());
         case Message.Pull(var state) -> putValue(bucket, from, state.value().doubleValue());
+        // TODO67
         case Message.Request _,
             Message.Delta _,
             Message.State _,
@@ -114,7 +115,8 @@ final class NodeSeries {
             Message.Graft _,
             Message.Quorum _,
             Message.CartPull _,
-            Message.CartPush _ -> {}
+            Message.CartPush _,
+            Message.CustomCounter _ -> {}
       }
     }
   }

@@ -1,6 +1,7 @@
 package hearsay.journal.analysis;
 
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.VersionedCounter;
@@ -42,7 +43,8 @@ sealed interface OperationTracker {
             ? new ByPath(applied.node(), entry, bug.affectsMerge())
             : entry;
       }
-      case CartState _ -> new ByTotals(PnOperations.totals(applied));
+      // TODO67
+      case CartState _, CustomCounterState _ -> new ByTotals(PnOperations.totals(applied));
       case VersionedCounter after ->
           new ByLineage(
               applied.node(),

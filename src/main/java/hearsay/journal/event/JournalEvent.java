@@ -62,6 +62,7 @@ public sealed interface JournalEvent {
   /// value is stored as null, so that older releases can read the recording.
   ///
   /// @param isLogged whether the nodes have write-ahead logs
+  /// @param ruleName the name of a custom rule, and null for a built-in one
   record ClusterStarted(
       Rule rule,
       String topology,
@@ -69,7 +70,8 @@ public sealed interface JournalEvent {
       long seed,
       boolean isLogged,
       @Nullable InjectedBug bug,
-      @Nullable GossipSettings customGossip)
+      @Nullable GossipSettings customGossip,
+      @Nullable String ruleName)
       implements ClusterEvent {
     public ClusterStarted {
       bug = bug == InjectedBug.NONE ? null : bug;
@@ -78,6 +80,17 @@ public sealed interface JournalEvent {
 
     public ClusterStarted(Rule rule, String topology, long hopNanos, long seed, boolean isLogged) {
       this(rule, topology, hopNanos, seed, isLogged, null, null);
+    }
+
+    public ClusterStarted(
+        Rule rule,
+        String topology,
+        long hopNanos,
+        long seed,
+        boolean isLogged,
+        @Nullable InjectedBug bug,
+        @Nullable GossipSettings customGossip) {
+      this(rule, topology, hopNanos, seed, isLogged, bug, customGossip, null);
     }
   }
 
@@ -176,6 +189,9 @@ public sealed interface JournalEvent {
 
   /// An internal error stopped a node and closed its connections. The node can be restarted.
   record NodeFailed(String node, Detail reason) implements NodeEvent {}
+
+  /// A custom rule failed on a node, which refused the update or message and keeps running.
+  record RuleFailed(String node, Detail reason) implements NodeEvent {}
 
   record NodeRemoved(String node) implements NodeEvent {}
 

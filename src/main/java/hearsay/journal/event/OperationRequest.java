@@ -2,6 +2,7 @@ package hearsay.journal.event;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
@@ -30,7 +31,8 @@ public record OperationRequest(
 
     boolean happenedAfter(Application other) {
       return switch (before) {
-        case PnCounter _, CartState _ ->
+        // TODO67
+        case PnCounter _, CartState _, CustomCounterState _ ->
             before.history().tally(other.actor()).covers(other.total());
         case VersionedCounter _ ->
             !other.numbers().isEmpty() && causalPast.containsAll(other.numbers());

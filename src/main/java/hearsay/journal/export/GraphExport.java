@@ -92,7 +92,8 @@ final class GraphExport {
     return bug != InjectedBug.NONE
         ? "injected bug: " + InjectedBugText.name(bug)
         : switch (snapshot.rule().type()) {
-          case PN -> "";
+          // TODO67
+          case PN, CUSTOM_COUNTER -> "";
           case VERSIONED -> "versioned counter";
           case CART -> "cart: " + snapshot.rule().keyword();
         };

@@ -109,7 +109,8 @@ final class StoredCarts {
   private static void checkSize(CartState cart) {
     int rows =
         switch (cart.view().basis()) {
-          case Basis.None _, Basis.Timestamp _ -> 1;
+          // TODO67
+          case Basis.None _, Basis.Timestamp _, Basis.Printed _ -> 1;
           case Basis.Siblings(var siblings) -> siblings.size();
           case Basis.Dots(var dots, _) -> dots.size();
         };

@@ -3,6 +3,7 @@ package hearsay.journal.file;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CartView;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
@@ -83,7 +84,7 @@ public final class StoredNames {
     subtype(
         JournalEvent.ClusterStarted.class,
         "ClusterStarted",
-        "rule topology hopNanos seed isLogged mistake tuned");
+        "rule topology hopNanos seed isLogged mistake tuned ruleName");
     subtype(JournalEvent.Forked.class, "Forked", "fromPosition fromNanos operations requests");
     subtype(JournalEvent.AmnesiaChanged.class, "AmnesiaChanged", "isOn");
     subtype(JournalEvent.Paused.class, "Paused", "");
@@ -212,6 +213,15 @@ public final class StoredNames {
     members(CartLedger.Entry.class, "update seen");
   }
 
+  // Custom rules
+  static {
+    subtype(JournalEvent.RuleFailed.class, "RuleFailed", "node reason");
+    subtype(Message.CounterPull.class, "CounterPull", "state");
+    subtype(Message.CounterPush.class, "CounterPush", "state");
+    subtype(Basis.Printed.class, "Printed", "text");
+    members(CustomCounterState.class, "history updates payload value text");
+  }
+
   // The base snapshot
   static {
     members(
@@ -233,7 +243,7 @@ public final class StoredNames {
     members(
         InFlightMessage.class,
         "frame link message position sentAtNanos dueNanos isForeign lineage heardOf");
-    members(Environment.class, "isLogged isAmnesiac discovery begunWith tuned departed");
+    members(Environment.class, "isLogged isAmnesiac discovery begunWith tuned departed ruleName");
     members(DiscoverySnapshot.class, "url isEmbedded isRunning note contacts listed");
     members(DiscoverySnapshot.Contact.class, "errand isOk detail atNanos isRegistered");
     members(Environment.Departed.class, "address name position");
@@ -244,12 +254,13 @@ public final class StoredNames {
 
   // Enums
   static {
-    members(Rule.class, "PN PART0 LWW SIBLINGS OR_SET");
+    members(Rule.class, "PN PART0 LWW SIBLINGS OR_SET CUSTOM_COUNTER CUSTOM_CART");
     members(InjectedBug.class, "NONE ADDITION SUMS CLOCK SILENCE HASTE AMNESIA");
     members(
         MessageKind.class,
         "PULL PUSH DIGEST DIGEST_ACK REQUEST DELTA STATE PRUNE GRAFT "
-            + "WRITE WRITE_ACK READ READ_REPLY READ_REPAIR CART_PULL CART_PUSH");
+            + "WRITE WRITE_ACK READ READ_REPLY READ_REPAIR CART_PULL CART_PUSH "
+            + "COUNTER_PULL COUNTER_PUSH");
     members(Reception.class, "TAUGHT KNEW REFUSED IGNORED");
     members(PeerState.class, "ACTIVE SUSPECT GONE");
     members(JournalEvent.DiscoveryRequest.class, "REGISTER HEARTBEAT PEERS DEREGISTER");

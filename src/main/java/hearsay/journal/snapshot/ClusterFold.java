@@ -2,6 +2,7 @@ package hearsay.journal.snapshot;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
@@ -153,6 +154,7 @@ final class ClusterFold {
       case JournalEvent.DiscoveryListed event -> environment.listed(event, nodes.listed(event));
       case JournalEvent.OperationsInDoubt event -> operationsInDoubt(event);
       case JournalEvent.Warned event -> nodes.setActivity(event.node(), event.text(), atNanos);
+      case JournalEvent.RuleFailed _ -> {} // TODO67
     }
   }
 
@@ -169,7 +171,8 @@ final class ClusterFold {
     operations =
         new OperationFold(
             switch (rule.type()) {
-              case PN, VERSIONED -> OperationLedger.EMPTY;
+              // TODO67
+              case PN, VERSIONED, CUSTOM_COUNTER -> OperationLedger.EMPTY;
               case CART -> OperationLedger.EMPTY.withCart(CartLedger.EMPTY);
             });
     reachability = Reachability.EMPTY;
@@ -346,7 +349,10 @@ final class ClusterFold {
       case VersionedCounter after ->
           operations.delivered(
               event.link(), nodes.isUnobserved(event.link().from()), flight, changedState, after);
-      case PnCounter _, CartState _ -> {} // the state itself tells what the node has seen
+      // TODO67
+      case PnCounter _,
+          CartState _,
+          CustomCounterState _ -> {} // the state itself tells what the node has seen
     }
     if (changedState) {
       // Drop the summary if only some sides have merged, or if the update is from outside.

@@ -2,6 +2,7 @@ package hearsay.journal.snapshot;
 
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
@@ -21,6 +22,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -97,6 +99,11 @@ public record ClusterSnapshot(
     var fold = new ClusterFold(this);
     entries.forEach(fold::accept);
     return fold.snapshot();
+  }
+
+  /// Returns the name of a [custom][Rule#isCustom] rule, or an empty string for a built-in one.
+  public String ruleName() {
+    return Objects.requireNonNullElse(environment.ruleName(), "");
   }
 
   public Optional<NodeSnapshot> node(String name) {
@@ -248,7 +255,8 @@ public record ClusterSnapshot(
     return switch (receiver.state()) {
       case PnCounter _ -> wouldChangeEntries(flight, receiver);
       case VersionedCounter own -> LostUpdates.isAbove(flight.message(), own);
-      case CartState _ -> flight.hasUpdatesFor(receiver);
+      // TODO67
+      case CartState _, CustomCounterState _ -> flight.hasUpdatesFor(receiver);
     };
   }
 
@@ -278,7 +286,8 @@ public record ClusterSnapshot(
   /// Counts the operations that exist only in in-flight messages and would be lost by forking.
   public Tally heldOnlyByFrames() {
     return switch (rule.type()) {
-      case PN, CART ->
+      // TODO67
+      case PN, CART, CUSTOM_COUNTER ->
           PnOperations.sum(
               PnOperations.missing(
                   PnOperations.stored(this), BuggyState.of(PnOperations.inFlight(this)).counter()));
@@ -312,7 +321,8 @@ public record ClusterSnapshot(
             .filter(other -> !names.contains(other.name()))
             .toList();
     return switch (rule.type()) {
-      case PN, CART ->
+      // TODO67
+      case PN, CART, CUSTOM_COUNTER ->
           PnOperations.sum(
               PnOperations.missing(
                   sent.stream()
@@ -367,7 +377,8 @@ public record ClusterSnapshot(
       return trackedRequests.confirmedState();
     }
     return switch (rule.type()) {
-      case PN, CART -> PnOperations.of(operations.acknowledged());
+      // TODO67
+      case PN, CART, CUSTOM_COUNTER -> PnOperations.of(operations.acknowledged());
       case VERSIONED ->
           inOrder(node -> !node.isExternal()).stream()
               .map(node -> node.state().asCounter())

@@ -15,13 +15,15 @@ import org.pcollections.PVector;
 /// @param initialBug the bug injected at the start, or null; [#bug] returns the current bug
 /// @param customGossip null for the default gossip settings
 /// @param departed external nodes that have left, oldest first, or null if there are none
+/// @param ruleName the name of a custom rule, and null for a built-in one
 public record Environment(
     boolean isLogged,
     boolean isAmnesiac,
     @Nullable DiscoverySnapshot discovery,
     @Nullable InjectedBug initialBug,
     @Nullable GossipSettings customGossip,
-    @Nullable PVector<Departed> departed) {
+    @Nullable PVector<Departed> departed,
+    @Nullable String ruleName) {
   public static final Environment NONE = new Environment(false, false, null, null);
 
   public Environment(
@@ -29,11 +31,12 @@ public record Environment(
       boolean isAmnesiac,
       @Nullable DiscoverySnapshot discovery,
       @Nullable InjectedBug initialBug) {
-    this(isLogged, isAmnesiac, discovery, initialBug, null, null);
+    this(isLogged, isAmnesiac, discovery, initialBug, null, null, null);
   }
 
   static Environment of(JournalEvent.ClusterStarted start) {
-    return new Environment(start.isLogged(), false, null, start.bug(), start.customGossip(), null);
+    return new Environment(
+        start.isLogged(), false, null, start.bug(), start.customGossip(), null, start.ruleName());
   }
 
   /// An external node that left at the given journal position. Another node may reuse the address.

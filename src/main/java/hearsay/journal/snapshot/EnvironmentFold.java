@@ -116,6 +116,7 @@ final class EnvironmentFold {
             discovery,
             environment.initialBug(),
             environment.customGossip(),
-            departed);
+            departed,
+            environment.ruleName());
   }
 }

@@ -2,6 +2,7 @@ package hearsay.journal.snapshot;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
@@ -274,7 +275,12 @@ final class NodeFold {
             case Message.Delta delta -> merge(draft, delta.entries());
             case Message.State state -> merge(draft, state.entries());
             case Message.Quorum quorum -> merge(draft, quorum.entries());
-            case Message.Prune _, Message.Graft _, Message.CartPull _, Message.CartPush _ -> {}
+            // TODO67
+            case Message.Prune _,
+                Message.Graft _,
+                Message.CartPull _,
+                Message.CartPush _,
+                Message.CustomCounter _ -> {}
           }
         });
   }
@@ -324,7 +330,8 @@ final class NodeFold {
   private static boolean isInferredFromEntries(NodeDraft node) {
     return switch (node.state) {
       case PnCounter _ -> true;
-      case VersionedCounter _, CartState _ -> false;
+      // TODO67
+      case VersionedCounter _, CartState _, CustomCounterState _ -> false;
     };
   }
 

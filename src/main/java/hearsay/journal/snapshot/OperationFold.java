@@ -2,6 +2,7 @@ package hearsay.journal.snapshot;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Rule;
@@ -69,7 +70,9 @@ final class OperationFold {
           ledger = ledger.acknowledging(event.actor(), PnOperations.minus(own, known));
         }
       }
-      case CartState _ -> {} // a cart starts empty or in a fork, and has no log
+      // TODO67
+      case CartState _,
+          CustomCounterState _ -> {} // a cart starts empty or in a fork, and has no log
       case VersionedCounter state -> {
         var lineages = ledger.lineages();
         var unseen = lineages.unreported(event.node(), state);
@@ -139,7 +142,8 @@ final class OperationFold {
     var total = Tally.ZERO;
     int firstNumber = ledger.lineages().next();
     switch (event.after()) {
-      case PnCounter _, CartState _ -> {
+      // TODO67
+      case PnCounter _, CartState _, CustomCounterState _ -> {
         before = event.before().history().tally(actor);
         total = event.after().history().tally(actor);
       }

@@ -51,6 +51,7 @@ public final class PnOperations {
           Message.Prune _,
           Message.Graft _ ->
           PnCounter.empty();
+      case Message.CustomCounter counter -> counter.state().history();
     };
   }
 

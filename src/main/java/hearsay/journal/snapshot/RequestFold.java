@@ -2,6 +2,7 @@ package hearsay.journal.snapshot;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.event.ClientRequest;
@@ -151,6 +152,7 @@ final class RequestFold {
               .merge(PnOperations.of(Map.of(writer, counter.tally(writer))));
       case VersionedCounter counter ->
           counter.version().compareTo(confirmedState.version()) > 0 ? counter : confirmedState;
+      case CustomCounterState _ -> confirmedState; // TODO67
     };
   }
 }

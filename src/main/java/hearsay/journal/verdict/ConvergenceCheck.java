@@ -26,7 +26,8 @@ final class ConvergenceCheck {
       return new Verdict.NoneRunning();
     }
     return switch (snapshot.rule().type()) {
-      case PN -> checkPn(snapshot, running);
+      // TODO67
+      case PN, CUSTOM_COUNTER -> checkPn(snapshot, running);
       case VERSIONED -> new VersionedConvergenceCheck(snapshot, running).check();
       case CART -> CartConvergenceCheck.check(snapshot, running);
     };

@@ -1,5 +1,6 @@
 package hearsay.journal.verdict;
 
+import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.Update;
@@ -184,6 +185,18 @@ public sealed interface Verdict {
 
   /// The verdict when the same updates have led to different states, which no correct rule allows.
   record CartDiverged() implements OfCart {}
+
+  /// The verdict when the same updates have led to different states of a custom counter.
+  ///
+  /// @param total the true total of those updates
+  record CounterDiverged(BigInteger total) implements Verdict {}
+
+  /// The verdict when the listed nodes cannot catch up, because their custom rule fails to merge.
+  record MergeFailed(List<String> nodes, Detail reason) implements Verdict {
+    public MergeFailed {
+      nodes = List.copyOf(nodes);
+    }
+  }
 
   /// Whether all running nodes agree on the correct result of all acknowledged operations.
   default boolean isConverged() {

@@ -55,6 +55,7 @@ final class VerdictDescription {
               ? TEXTS.get("nobody")
               : TEXTS.get("nobody.stopped", NodeNames.list(failed));
       case Verdict.NotChecked _ -> TEXTS.get("traced");
+      case Verdict.CounterDiverged _, Verdict.MergeFailed _ -> ""; // TODO67
       case Verdict.OfCart cart -> ofCart(cart);
     };
   }

@@ -40,7 +40,8 @@ record CartRows(ClusterSnapshot snapshot, Replicas replicas) {
   /// Returns what the rule decides by, unabridged.
   List<Row> basis(CartView cart) {
     return switch (cart.basis()) {
-      case Basis.None _ -> List.of();
+      // TODO67
+      case Basis.None _, Basis.Printed _ -> List.of();
       case Basis.Timestamp stamp ->
           List.of(Row.labelled(CART.get("timestamp"), CartText.timestamp(stamp, replicas)));
       case Basis.Siblings(var siblings) ->

@@ -3,6 +3,7 @@ package hearsay.ui.inspector;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
@@ -54,7 +55,10 @@ final class MergeSection {
               title,
               SectionColumn.FACTS,
               CartMergeSections.comparison(snapshot, one.name(), mine, other.name(), theirs));
-      case Pair(PnCounter _, _), Pair(VersionedCounter _, _), Pair(CartState _, _) ->
+      case Pair(PnCounter _, _),
+          Pair(VersionedCounter _, _),
+          Pair(CartState _, _),
+          Pair(CustomCounterState _, _) -> // TODO67
           Section.of(title, Row.text(TEXTS.get("compare.rules")));
     };
   }

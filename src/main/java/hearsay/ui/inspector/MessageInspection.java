@@ -309,7 +309,9 @@ record MessageInspection(
           READ_REPLY,
           READ_REPAIR,
           CART_PULL,
-          CART_PUSH ->
+          COUNTER_PULL,
+          CART_PUSH,
+          COUNTER_PUSH ->
           TEXTS.get("effect.knew");
     };
   }

@@ -3,6 +3,7 @@ package hearsay.ui.inspector;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.peer.PeerState;
@@ -112,6 +113,7 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
                       TEXTS.get("state.version"), withPrevious(state, CounterState::version)),
                   Row.text(TEXTS.get("state.rule"))));
       case CartState cart -> CartSections.of(context, node, cart, history.change());
+      case CustomCounterState _ -> List.of(); // TODO67
     };
   }
 
@@ -293,6 +295,7 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
               "log.whole",
               InspectorFormat.number(state.version()),
               InspectorFormat.number(state.value()));
+      case CustomCounterState _ -> ""; // TODO67
     };
   }
 }

@@ -50,6 +50,7 @@ record PayloadSection(
       case Message.Graft(var actors) -> List.of(carried.actors(actors));
       case Message.CartPull(var cart) -> CartMergeSections.ofMessage(snapshot, cart, delivery);
       case Message.CartPush(var cart) -> CartMergeSections.ofMessage(snapshot, cart, delivery);
+      case Message.CustomCounter _ -> List.of(); // TODO67
     };
   }
 

@@ -83,7 +83,8 @@ final class SummaryInspection {
         Row.labelled(TEXTS.get("make.sockets"), TEXTS.get("make.sockets.open", totals.sockets())));
     rows.addAll(
         switch (snapshot.rule().type()) {
-          case PN, VERSIONED -> counterRows(context);
+          // TODO67
+          case PN, VERSIONED, CUSTOM_COUNTER -> counterRows(context);
           case CART -> cartRows(snapshot);
         });
     rows.add(

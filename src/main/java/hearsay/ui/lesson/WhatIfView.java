@@ -41,7 +41,8 @@ record WhatIfView(Lessons lessons, Option shown) {
   private static Optional<String> note(Rule rule) {
     return switch (rule.type()) {
       case VERSIONED -> Optional.of(TEXTS.get("world.versioned"));
-      case PN, CART -> Optional.empty();
+      // TODO67
+      case PN, CART, CUSTOM_COUNTER -> Optional.empty();
     };
   }
 

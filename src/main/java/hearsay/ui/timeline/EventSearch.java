@@ -101,7 +101,8 @@ final class EventSearch {
     }
     var ofState =
         switch (type.get()) {
-          case PN, VERSIONED -> "value";
+          // TODO67
+          case PN, VERSIONED, CUSTOM_COUNTER -> "value";
           case CART -> "item";
         };
     for (var example : List.of("lost", "node", "way", ofState, "not", "regex")) {

@@ -66,7 +66,7 @@ public final class ConformanceSuite {
                   DiscoveryCases.pn(),
                   RestartCases.pn());
           case VERSIONED -> Stream.of(VersionedCases.all());
-          case CART -> throw Feature.EXTERNAL_NODES.refused();
+          case CART, CUSTOM_COUNTER -> throw Feature.EXTERNAL_NODES.refused();
         };
     return Stream.concat(common, own)
         .flatMap(List::stream)

@@ -36,7 +36,7 @@ public record NodeUnderTest(
     return switch (rule.type()) {
       case PN -> true;
       case VERSIONED -> false;
-      case CART -> throw Feature.EXTERNAL_NODES.refused();
+      case CART, CUSTOM_COUNTER -> throw Feature.EXTERNAL_NODES.refused();
     };
   }
 

@@ -229,7 +229,11 @@ final class PnOracle implements Oracle {
       case Message.Quorum quorum -> replica = replica.merge(quorum.entries());
       case Message.Digest(var theirs) -> digest = theirs;
       case Message.DigestAck(var theirs) -> digest = theirs;
-      case Message.Pull _, Message.Push _, Message.CartPull _, Message.CartPush _ ->
+      case Message.Pull _,
+          Message.Push _,
+          Message.CartPull _,
+          Message.CartPush _,
+          Message.CustomCounter _ ->
           throw new CaseFailedException(
               "The node is being checked as a PN-counter, but it sent a " + message.kind() + ".");
       case Message.Prune _, Message.Graft _ -> {

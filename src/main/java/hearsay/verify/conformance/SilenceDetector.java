@@ -87,7 +87,7 @@ final class SilenceDetector {
               new Message.Delta(PnCounter.of(actor, new Tally(1, 0))),
               new Message.Request(new ActorId("check", 0), new ActorId("check~", 0), empty),
               new Message.Digest(StateDigest.of(actor, empty)));
-      case CART -> throw Feature.EXTERNAL_NODES.refused();
+      case CART, CUSTOM_COUNTER -> throw Feature.EXTERNAL_NODES.refused();
     };
   }
 }

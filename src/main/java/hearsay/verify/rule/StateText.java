@@ -28,7 +28,8 @@ final class StateText {
   static String of(CartView view) {
     var items = new Value.Items(view.items()).text();
     return switch (view.basis()) {
-      case Basis.None _ -> items;
+      // TODO67
+      case Basis.None _, Basis.Printed _ -> items;
       case Basis.Timestamp(long time, var writer) ->
           TEXTS.get("state.timestamp", items, Long.toString(time), writer.name());
       case Basis.Siblings(var siblings) -> {

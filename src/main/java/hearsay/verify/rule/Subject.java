@@ -14,7 +14,8 @@ import java.util.function.Function;
 public record Subject<S>(MergeRule<S, Value> rule, Meaning meaning, Function<S, String> describer) {
   public static Subject<?> of(Rule rule) {
     return switch (rule.type()) {
-      case PN -> ofCounter(new CounterRules.Pn(), Meaning.COUNTER, StateText::of);
+      // TODO67
+      case PN, CUSTOM_COUNTER -> ofCounter(new CounterRules.Pn(), Meaning.COUNTER, StateText::of);
       case VERSIONED ->
           ofCounter(new CounterRules.Versioned(), Meaning.UNSIGNED_COUNTER, StateText::of);
       case CART -> {

@@ -1,6 +1,7 @@
 package hearsay.verify.simulation;
 
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
@@ -15,7 +16,7 @@ final class Counters {
     return switch (rule.type()) {
       case PN -> true;
       case VERSIONED -> false;
-      case CART -> throw Feature.SIMULATOR.refused();
+      case CART, CUSTOM_COUNTER -> throw Feature.SIMULATOR.refused();
     };
   }
 
@@ -24,13 +25,14 @@ final class Counters {
     return switch (state) {
       case PnCounter entries -> entries;
       case VersionedCounter _ -> null;
+      case CustomCounterState _ -> throw Feature.SIMULATOR.refused();
     };
   }
 
   /// Whether a node may go from one state to another by the rule of the versioned counter.
   static boolean isAdopted(CounterState before, VersionedCounter after) {
     return switch (before) {
-      case PnCounter _ -> false;
+      case PnCounter _, CustomCounterState _ -> false;
       case VersionedCounter known -> known.adopts(after);
     };
   }

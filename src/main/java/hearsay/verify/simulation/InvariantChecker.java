@@ -3,6 +3,8 @@ package hearsay.verify.simulation;
 import hearsay.base.text.Language;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
@@ -267,6 +269,7 @@ final class InvariantChecker {
             now,
             operations);
       }
+      case CustomCounterState _ -> throw Feature.SIMULATOR.refused();
     }
   }
 

@@ -2,6 +2,8 @@ package hearsay.verify.simulation;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
@@ -344,6 +346,7 @@ public final class Simulation {
                     switch (state) {
                       case PnCounter counter -> counter.equals(one);
                       case VersionedCounter counter -> counter.version().equals(one.version());
+                      case CustomCounterState _ -> throw Feature.SIMULATOR.refused();
                     });
   }
 }

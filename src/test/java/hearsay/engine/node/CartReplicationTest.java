@@ -117,7 +117,7 @@ class CartReplicationTest {
   @EnumSource
   void messagesOfEveryOtherRuleAreIgnored(Rule rule) {
     var node = Nodes.node(rule, 3);
-    for (var other : Rule.values()) {
+    for (var other : Rule.BUILT_IN) {
       if (other != rule) {
         var sender = Nodes.node(other, 2);
         var message = Nodes.sends(sender.step(new Event.RoundRequested(), 0)).getFirst().message();

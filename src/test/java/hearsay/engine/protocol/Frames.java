@@ -50,6 +50,8 @@ public final class Frames {
               Histories.state(random, 2));
       case READ_REPAIR -> new Message.ReadRepair(Histories.state(random, 2));
       case CART_PULL -> new Message.CartPull(CartSamples.any(random));
+      case COUNTER_PULL -> new Message.CounterPull(CustomSamples.counter(random));
+      case COUNTER_PUSH -> new Message.CounterPush(CustomSamples.counter(random));
       case CART_PUSH -> new Message.CartPush(CartSamples.any(random));
     };
   }

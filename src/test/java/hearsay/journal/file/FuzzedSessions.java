@@ -32,7 +32,7 @@ public final class FuzzedSessions implements FuzzedReader {
   @Override
   public List<byte[]> examples() throws IOException {
     var examples = new ArrayList<byte[]>();
-    for (var rule : Rule.values()) {
+    for (var rule : Rule.BUILT_IN) {
       var story =
           rule.type().isCounter()
               ? RandomStory.of(rule, 1, EVENTS).entries()

@@ -3,6 +3,7 @@ package hearsay.ui.inspector;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
@@ -90,6 +91,7 @@ public final class InspectedStory {
         switch (before) {
           case PnCounter state -> state.plus(node(node).actor(), 1, 0);
           case VersionedCounter state -> state.increment();
+          case CustomCounterState _ -> throw new AssertionError("not a built-in counter");
         };
     states.put(node, after);
     return happens(new JournalEvent.OperationsApplied(node, 1, 0, before, after));
@@ -101,6 +103,7 @@ public final class InspectedStory {
         switch (states.get(from)) {
           case PnCounter state -> new Message.Delta(state);
           case VersionedCounter state -> new Message.Push(state);
+          case CustomCounterState _ -> throw new AssertionError("not a built-in counter");
         };
     return send(from, to, message);
   }

@@ -21,7 +21,17 @@ public record ReceiveResult(Reception reception, Detail reason) {
   /// Whether this result shows that the node now has all of the sender's updates.
   boolean isCatchingUp(MessageKind kind) {
     return switch (kind) {
-      case DIGEST, DIGEST_ACK, REQUEST, STATE, PULL, PUSH, CART_PULL, CART_PUSH -> reason.isEmpty();
+      case DIGEST,
+          DIGEST_ACK,
+          REQUEST,
+          STATE,
+          PULL,
+          PUSH,
+          CART_PULL,
+          CART_PUSH,
+          COUNTER_PULL,
+          COUNTER_PUSH ->
+          reason.isEmpty();
       case DELTA, PRUNE, GRAFT, WRITE, WRITE_ACK, READ, READ_REPLY, READ_REPAIR -> false;
     };
   }

@@ -62,7 +62,7 @@ final class BodyReader {
     return switch (state.rule().type()) {
       case PN -> replayEntries();
       case VERSIONED -> replayVersioned();
-      case CART -> throw Feature.LOG.refused();
+      case CART, CUSTOM_COUNTER -> throw Feature.LOG.refused();
     };
   }
 

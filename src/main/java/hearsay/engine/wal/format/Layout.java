@@ -49,7 +49,7 @@ final class Layout {
     return switch (rule.type()) {
       case PN -> PN_SNAPSHOT;
       case VERSIONED -> VERSIONED_SNAPSHOT;
-      case CART -> throw Feature.LOG.refused();
+      case CART, CUSTOM_COUNTER -> throw Feature.LOG.refused();
     };
   }
 
@@ -57,7 +57,7 @@ final class Layout {
     return switch (rule.type()) {
       case PN -> PN_CHANGE;
       case VERSIONED -> VERSIONED_CHANGE;
-      case CART -> throw Feature.LOG.refused();
+      case CART, CUSTOM_COUNTER -> throw Feature.LOG.refused();
     };
   }
 }

@@ -4,6 +4,7 @@ import static hearsay.base.contract.Contract.require;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.PnCounterBuilder;
@@ -44,7 +45,7 @@ public final class LoggedState {
     return switch (rule.type()) {
       case PN -> sorted();
       case VERSIONED -> versioned;
-      case CART -> throw Feature.LOG.refused();
+      case CART, CUSTOM_COUNTER -> throw Feature.LOG.refused();
     };
   }
 
@@ -90,6 +91,7 @@ public final class LoggedState {
         }
       }
       case VersionedCounter counter -> put(counter);
+      case CustomCounterState _ -> throw Feature.LOG.refused();
     }
   }
 

@@ -4,6 +4,8 @@ import static hearsay.base.contract.Contract.require;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
 import java.nio.ByteBuffer;
@@ -65,6 +67,7 @@ public final class RecordWriter {
     switch (state) {
       case PnCounter entries -> entries(entries);
       case VersionedCounter whole -> out.putInt(whole.versionBits()).putLong(whole.counter());
+      case CustomCounterState _ -> throw Feature.LOG.refused();
     }
     ensureCapacity();
     finish(0);

@@ -128,7 +128,7 @@ public record SegmentHeader(String node, Rule rule, long number, int fileBytes) 
     return switch (rule.type()) {
       case PN -> PN;
       case VERSIONED -> VERSIONED;
-      case CART -> throw Feature.LOG.refused();
+      case CART, CUSTOM_COUNTER -> throw Feature.LOG.refused();
     };
   }
 

@@ -39,7 +39,7 @@ final class CartQueries {
     return ClusterQueries.count(
         switch (view(cluster, node.getFirst()).basis()) {
           case Basis.Siblings(var siblings) -> Math.max(1, siblings.size());
-          case Basis.None _, Basis.Timestamp _, Basis.Dots _ -> 1;
+          case Basis.None _, Basis.Timestamp _, Basis.Dots _, Basis.Printed _ -> 1;
         });
   }
 

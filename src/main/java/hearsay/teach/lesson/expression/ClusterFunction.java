@@ -144,7 +144,7 @@ enum ClusterFunction {
       case CART_OF, EXPECTED, ITEMS, EMPTY, HAS, SIBLINGS, SEEN ->
           switch (dataType) {
             case CART -> true;
-            case PN, VERSIONED -> false;
+            case PN, VERSIONED, CUSTOM_COUNTER -> false;
           };
       case CLOCK -> dataType.hasClocks();
       case VERSION,

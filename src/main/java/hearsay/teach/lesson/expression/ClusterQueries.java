@@ -2,6 +2,7 @@ package hearsay.teach.lesson.expression;
 
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
@@ -267,11 +268,12 @@ final class ClusterQueries {
 
   private static boolean changes(ReplicaState sent, ReplicaState known) {
     return switch (sent) {
-      case PnCounter _, CartState _ -> !known.history().covers(sent.history());
+      case PnCounter _, CartState _, CustomCounterState _ ->
+          !known.history().covers(sent.history());
       case VersionedCounter other ->
           switch (known) {
             case VersionedCounter own -> own.adopts(other);
-            case PnCounter _, CartState _ -> false;
+            case PnCounter _, CartState _, CustomCounterState _ -> false;
           };
     };
   }

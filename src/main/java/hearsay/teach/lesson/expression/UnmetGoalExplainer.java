@@ -73,7 +73,13 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
           Verdict.Spreading _,
           Verdict.Partitioned _ ->
           "spreading";
-      case Verdict.Stuck _, Verdict.Full _, Verdict.Diverged _, Verdict.CartDiverged _ -> "stuck";
+      case Verdict.Stuck _,
+          Verdict.Full _,
+          Verdict.Diverged _,
+          Verdict.CartDiverged _,
+          Verdict.CounterDiverged _,
+          Verdict.MergeFailed _ ->
+          "stuck";
       case Verdict.Overcounted _ -> "overcounted";
       case Verdict.HeldOnlyByCrashed _, Verdict.StoppedByError _ -> "held_by_crashed";
       case Verdict.AgreeButWrong _,

@@ -117,7 +117,7 @@ record DataTypeCheck(Lesson lesson, ParseContext context) {
 
   private static String subject(DataType type) {
     return switch (type) {
-      case PN, VERSIONED -> "counter";
+      case PN, VERSIONED, CUSTOM_COUNTER -> "counter";
       case CART -> "cart";
     };
   }

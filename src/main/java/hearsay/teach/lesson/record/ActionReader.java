@@ -95,7 +95,8 @@ final class ActionReader {
           JournalEvent.LogRecovered _,
           JournalEvent.LogAppended _,
           JournalEvent.StateFilled _,
-          JournalEvent.ActorRenewed _ -> {}
+          JournalEvent.ActorRenewed _,
+          JournalEvent.RuleFailed _ -> {}
     }
   }
 

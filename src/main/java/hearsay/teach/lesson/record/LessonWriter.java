@@ -140,7 +140,7 @@ final class LessonWriter {
     line("    ask:");
     var question =
         switch (start.rule().type()) {
-          case PN, VERSIONED -> List.of("number", counterAnswer(page));
+          case PN, VERSIONED, CUSTOM_COUNTER -> List.of("number", counterAnswer(page));
           case CART -> List.of("cart", "cart(" + questionNode(page) + ")");
         };
     line("      form: %s # or choice, node, link, side, order", question.getFirst());
@@ -183,7 +183,7 @@ final class LessonWriter {
     var keepsAll =
         switch (start.rule().type()) {
           case PN -> true;
-          case VERSIONED, CART -> false;
+          case VERSIONED, CART, CUSTOM_COUNTER -> false;
         };
     return keepsAll
         && pages.stream()

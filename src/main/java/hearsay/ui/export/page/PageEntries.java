@@ -3,6 +3,7 @@ package hearsay.ui.export.page;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Message;
@@ -70,6 +71,7 @@ final class PageEntries {
               ? NO_ROW
               : index(
                   false, List.of(field("version", pair.version()), field("value", pair.value())));
+      case CustomCounterState _ -> NO_ROW; // TODO67
     };
   }
 

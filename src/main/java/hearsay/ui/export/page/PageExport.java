@@ -68,7 +68,8 @@ public final class PageExport {
     TEXT_KEYS.forEach(key -> texts.put(key, TEXTS.get(key)));
     var cartKeys =
         switch (rule.type()) {
-          case PN, VERSIONED -> List.<String>of();
+          // TODO67
+          case PN, VERSIONED, CUSTOM_COUNTER -> List.<String>of();
           case CART -> List.of("digest", "taught");
         };
     cartKeys.forEach(key -> texts.put(key, Texts.of(PageExport.class, "cart").get(key)));

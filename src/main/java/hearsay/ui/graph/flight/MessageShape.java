@@ -35,9 +35,9 @@ public enum MessageShape {
 
   public static MessageShape of(MessageKind kind) {
     return switch (kind) {
-      case DELTA, PUSH, CART_PUSH -> DELTA;
+      case DELTA, PUSH, CART_PUSH, COUNTER_PUSH -> DELTA;
       case STATE, REQUEST -> STATE;
-      case DIGEST, PULL, CART_PULL -> DIGEST;
+      case DIGEST, PULL, CART_PULL, COUNTER_PULL -> DIGEST;
       case WRITE, READ, READ_REPAIR -> REQUEST;
       case WRITE_ACK, READ_REPLY -> REPLY;
       case DIGEST_ACK, PRUNE, GRAFT -> CONTROL;

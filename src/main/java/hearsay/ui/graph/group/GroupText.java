@@ -55,7 +55,8 @@ public final class GroupText {
   private static boolean addsUp(ClusterSnapshot snapshot) {
     return switch (snapshot.rule().type()) {
       case PN -> true;
-      case VERSIONED, CART -> false;
+      // TODO67
+      case VERSIONED, CART, CUSTOM_COUNTER -> false;
     };
   }
 

@@ -124,7 +124,8 @@ public final class CardLayout {
   static Stream<CardMetrics> sizes(int count, double pixels, TextSize text, DataType type) {
     var cards =
         switch (type) {
-          case PN, VERSIONED -> counterCards(text, count);
+          // TODO67
+          case PN, VERSIONED, CUSTOM_COUNTER -> counterCards(text, count);
           case CART -> CartSizes.of(text, count);
         };
     return Stream.concat(cards, discs(text, count))

@@ -78,7 +78,8 @@ public enum GraphSymbol {
   public boolean isUsedUnder(Rule rule) {
     var own =
         switch (rule.type()) {
-          case PN ->
+          // TODO67
+          case PN, CUSTOM_COUNTER ->
               Set.of(
                   STATE,
                   CHANGED,

@@ -102,7 +102,8 @@ public final class Legend extends Pane {
 
   private static Item badge(DataType type) {
     return switch (type) {
-      case PN -> new Item("entry", "n1 3");
+      // TODO67
+      case PN, CUSTOM_COUNTER -> new Item("entry", "n1 3");
       case VERSIONED -> new Item("pair", "v3 1");
       case CART -> new Item("cart", "pair", CartNames.item(MILK));
     };
@@ -111,7 +112,8 @@ public final class Legend extends Pane {
   private static boolean hasDigests(DataType type) {
     return switch (type) {
       case PN -> true;
-      case VERSIONED, CART -> false;
+      // TODO67
+      case VERSIONED, CART, CUSTOM_COUNTER -> false;
     };
   }
 
@@ -126,7 +128,9 @@ public final class Legend extends Pane {
                   case CounterState _ -> Stream.<Item>empty();
                   case CartState cart ->
                       switch (cart.view().basis()) {
-                        case Basis.None _, Basis.Timestamp _ -> Stream.<Item>empty();
+                        // TODO67
+                        case Basis.None _, Basis.Timestamp _, Basis.Printed _ ->
+                            Stream.<Item>empty();
                         case Basis.Siblings _ -> Stream.of(vector);
                         case Basis.Dots _ -> Stream.of(new Item("dot", "n1·1"), vector);
                       };

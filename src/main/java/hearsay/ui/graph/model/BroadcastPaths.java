@@ -69,7 +69,8 @@ public record BroadcastPaths(String origin, Set<Link> eager, Map<String, String>
   private static boolean hasTrees(ClusterSnapshot snapshot) {
     return switch (snapshot.rule().type()) {
       case PN -> true;
-      case VERSIONED, CART -> false;
+      // TODO67
+      case VERSIONED, CART, CUSTOM_COUNTER -> false;
     };
   }
 

@@ -4,6 +4,7 @@ import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.StateHash;
@@ -180,7 +181,8 @@ public final class CardModels {
           switch (earlier) {
             case VersionedCounter old ->
                 STATE.get("replaced", NumberText.of(old.version()), NumberText.of(old.value()));
-            case PnCounter _, CartState _ -> "";
+            // TODO67
+            case PnCounter _, CartState _, CustomCounterState _ -> "";
           };
     }
     if (note.isEmpty() && node.isRunning() && replicas.isUnusedAfterRestart(node)) {

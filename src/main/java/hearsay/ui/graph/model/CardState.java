@@ -1,6 +1,7 @@
 package hearsay.ui.graph.model;
 
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
@@ -38,7 +39,8 @@ public record CardState(Form form, List<CardCell> cells) {
       CardMarks marks) {
     return switch (node.state()) {
       case PnCounter state -> ofEntries(node, state, replicas, unconfirmed, slices, marks);
-      case VersionedCounter _, CartState _ -> NONE;
+      // TODO67
+      case VersionedCounter _, CartState _, CustomCounterState _ -> NONE;
     };
   }
 

@@ -46,7 +46,9 @@ public final class CartContents {
       NodeSnapshot node, CartState cart, CartLedger ledger, Replicas replicas, CardMarks marks) {
     var contents = new CartContents(node, cart, replicas, marks);
     return switch (marks.isStateHidden() ? new Basis.None() : cart.view().basis()) {
-      case Basis.None _ -> contents.content(false, List.of(), Row.of(""), List.of());
+      // TODO67
+      case Basis.None _, Basis.Printed _ ->
+          contents.content(false, List.of(), Row.of(""), List.of());
       case Basis.Timestamp stamp -> contents.ofTimestamp(stamp, ledger);
       case Basis.Siblings(var siblings) -> contents.ofSiblings(siblings);
       case Basis.Dots dots -> contents.ofDots(dots);
@@ -141,7 +143,8 @@ public final class CartContents {
                       new CartContent.Dot(
                           CartText.dot(dot, replicas), Replicas.colour(dot.replica().name())))
               .toList();
-      case Basis.None _, Basis.Timestamp _, Basis.Siblings _ -> List.of();
+      // TODO67
+      case Basis.None _, Basis.Timestamp _, Basis.Siblings _, Basis.Printed _ -> List.of();
     };
   }
 

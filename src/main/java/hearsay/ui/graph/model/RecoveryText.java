@@ -2,6 +2,7 @@ package hearsay.ui.graph.model;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
@@ -45,7 +46,8 @@ final class RecoveryText {
                 : TEXTS.get("disk.own", NodeNames.signed(own));
       }
       case VersionedCounter counter -> TEXTS.get("disk.version", counter.version().toString());
-      case CartState _ -> CART.get("disk.none");
+      // TODO67
+      case CartState _, CustomCounterState _ -> CART.get("disk.none");
     };
   }
 }

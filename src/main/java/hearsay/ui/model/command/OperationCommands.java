@@ -77,7 +77,8 @@ public final class OperationCommands {
   /// Returns the update of a digit key: +1 or an add, and with Shift −1 or a remove.
   public Operation keyOperation(boolean isReverse) {
     return switch (gate.latest().rule().type()) {
-      case PN, VERSIONED -> Operation.of(isReverse ? -1 : 1);
+      // TODO67
+      case PN, VERSIONED, CUSTOM_COUNTER -> Operation.of(isReverse ? -1 : 1);
       case CART -> {
         var item = keyItem();
         yield isReverse ? new Operation.Remove(item) : new Operation.Add(item);
@@ -184,7 +185,8 @@ public final class OperationCommands {
 
   private Operation nextConcurrent(DataType type) {
     return switch (type) {
-      case PN, VERSIONED -> Operation.of(1);
+      // TODO67
+      case PN, VERSIONED, CUSTOM_COUNTER -> Operation.of(1);
       case CART -> {
         var milk = new Operation.Add(Item.MILK);
         yield armed().containsValue(milk) ? new Operation.Add(Item.EGGS) : milk;
@@ -239,7 +241,8 @@ public final class OperationCommands {
     return after != null
         && switch (after.rule().type()) {
           case PN -> false;
-          case VERSIONED, CART -> !after.equals(delivered.before());
+          // TODO67
+          case VERSIONED, CART, CUSTOM_COUNTER -> !after.equals(delivered.before());
         };
   }
 }

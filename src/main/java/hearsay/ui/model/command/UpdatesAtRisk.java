@@ -76,7 +76,8 @@ public record UpdatesAtRisk(
   public String text() {
     var held =
         switch (cluster.rule().type()) {
-          case PN, VERSIONED -> NodeNames.signed(cluster.heldOnlyBy(nodes));
+          // TODO67
+          case PN, VERSIONED, CUSTOM_COUNTER -> NodeNames.signed(cluster.heldOnlyBy(nodes));
           case CART -> {
             var isHolder =
                 cluster.running().stream()
@@ -98,7 +99,8 @@ public record UpdatesAtRisk(
     }
     return Optional.of(
         switch (cluster.rule().type()) {
-          case PN, VERSIONED -> NodeNames.signed(held);
+          // TODO67
+          case PN, VERSIONED, CUSTOM_COUNTER -> NodeNames.signed(held);
           case CART ->
               cartUpdates(cluster, PnOperations.stored(cluster), PnOperations.inFlight(cluster));
         });

@@ -153,7 +153,8 @@ final class ArrivalNarrator {
     var own = arrival.delivery().after();
     return !carried.isEmpty()
         && switch (own.rule().type()) {
-          case PN, VERSIONED -> !arrival.message().kind().isQuorum();
+          // TODO67
+          case PN, VERSIONED, CUSTOM_COUNTER -> !arrival.message().kind().isQuorum();
           case CART -> !carried.equals(own.history());
         };
   }

@@ -70,7 +70,8 @@ public final class CartMerge {
       return List.of();
     }
     return switch (result.basis()) {
-      case Basis.None _ -> List.of();
+      // TODO67
+      case Basis.None _, Basis.Printed _ -> List.of();
       case Basis.Timestamp winner -> ofTimestamps(own.view(), received.view(), winner);
       case Basis.Siblings(var kept) -> ofSiblings(own.view(), received.view(), kept);
       case Basis.Dots _ -> ofDots(own, received, result);

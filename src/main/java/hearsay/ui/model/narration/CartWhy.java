@@ -62,7 +62,8 @@ final class CartWhy {
 
   private static Optional<String> principle(Basis basis) {
     return switch (basis) {
-      case Basis.None _ -> Optional.empty();
+      // TODO67
+      case Basis.None _, Basis.Printed _ -> Optional.empty();
       case Basis.Timestamp _ -> Optional.of(CART.get("why.timestamps"));
       case Basis.Siblings _ -> Optional.of(CART.get("why.siblings"));
       case Basis.Dots _ -> Optional.of(CART.get("why.dots"));

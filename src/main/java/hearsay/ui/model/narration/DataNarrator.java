@@ -10,7 +10,8 @@ import java.util.Optional;
 sealed interface DataNarrator permits CounterNarrator, CartNarrator {
   static DataNarrator of(Situation situation) {
     return switch (situation.now().rule().type()) {
-      case PN, VERSIONED -> new CounterNarrator(situation);
+      // TODO67
+      case PN, VERSIONED, CUSTOM_COUNTER -> new CounterNarrator(situation);
       case CART -> new CartNarrator(situation);
     };
   }

@@ -2,6 +2,7 @@ package hearsay.ui.model.narration;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
@@ -78,7 +79,8 @@ public final class MergeText {
           Verdict.of(now) instanceof Verdict.AgreeButWrong
               ? Optional.of(TEXTS.get("merge.won", state.version().toString()))
               : Optional.empty();
-      case CartState _ -> Optional.empty();
+      // TODO67
+      case CartState _, CustomCounterState _ -> Optional.empty();
     };
   }
 

@@ -80,7 +80,7 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
           case Verdict.Overcounted _, Verdict.Diverged _ -> lost(lost);
           case Verdict.Full _ -> TEXTS.get("verdict.full");
           case Verdict.NotChecked _ -> TEXTS.get("verdict.traced");
-          case Verdict.OfCart _ -> "";
+          case Verdict.OfCart _, Verdict.CounterDiverged _, Verdict.MergeFailed _ -> ""; // TODO67
         };
     return of(verdict, detail);
   }
@@ -99,7 +99,12 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
           Verdict.Overcounted _,
           Verdict.CartLostWithCrash _ ->
           of(verdict, Shape.CROSS, Tone.WRONG, detail);
-      case Verdict.Stuck _, Verdict.Diverged _, Verdict.Full _, Verdict.CartDiverged _ ->
+      case Verdict.Stuck _,
+          Verdict.Diverged _,
+          Verdict.Full _,
+          Verdict.CartDiverged _,
+          Verdict.CounterDiverged _,
+          Verdict.MergeFailed _ ->
           of(verdict, Shape.NOT_EQUAL, Tone.WRONG, detail);
       case Verdict.AgreeWithExternal(_, _, var failed) when failed.isEmpty() ->
           of(verdict, Shape.EQUAL, Tone.NEUTRAL, detail);

@@ -78,7 +78,8 @@ public record WhyText(List<String> lines) {
     lines.addAll(
         switch (snapshot.rule().type()) {
           case PN -> causes(snapshot);
-          case VERSIONED, CART -> List.<String>of();
+          // TODO67
+          case VERSIONED, CART, CUSTOM_COUNTER -> List.<String>of();
         });
     if (bug != InjectedBug.NONE
         && bug != InjectedBug.AMNESIA
@@ -100,7 +101,8 @@ public record WhyText(List<String> lines) {
     }
     lines.addAll(
         switch (snapshot.rule().type()) {
-          case PN, VERSIONED -> List.<String>of();
+          // TODO67
+          case PN, VERSIONED, CUSTOM_COUNTER -> List.<String>of();
           case CART -> CartWhy.lines(verdict, snapshot);
         });
     var writeQuorum = snapshot.consistency().writeQuorum(snapshot.replicaCount());
@@ -235,7 +237,9 @@ public record WhyText(List<String> lines) {
           Verdict.Spreading _,
           Verdict.Partitioned _,
           Verdict.StoppedByError _,
-          Verdict.OfCart _ ->
+          Verdict.OfCart _,
+          Verdict.CounterDiverged _,
+          Verdict.MergeFailed _ -> // TODO67
           TEXTS.get("why.all");
       case Verdict.AgreeButWrong _ -> TEXTS.get("why.wrong");
       case Verdict.AgreeWithExternal _ -> TEXTS.get("why.adopted");

@@ -73,7 +73,7 @@ record PresetText(Map<String, Line> entries) {
     }
 
     Rule rule() {
-      var keywords = Stream.of(Rule.values()).map(Rule::keyword).toList();
+      var keywords = Rule.BUILT_IN.stream().map(Rule::keyword).toList();
       return Rule.parse(value).orElseThrow(() -> unknown(keywords, value));
     }
 

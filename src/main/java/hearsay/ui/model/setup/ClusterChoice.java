@@ -128,7 +128,8 @@ public final class ClusterChoice {
   private String question(Rule wanted) {
     var question =
         switch (wanted.type()) {
-          case PN, VERSIONED -> TEXTS.get("choice.restart", name(wanted));
+          // TODO67
+          case PN, VERSIONED, CUSTOM_COUNTER -> TEXTS.get("choice.restart", name(wanted));
           case CART -> TEXTS.get("choice.cart", name(wanted), nodeCount(wanted.type()));
         };
     var hasExternalNodes =
@@ -421,7 +422,8 @@ public final class ClusterChoice {
   public static String titled(String title, Rule rule) {
     return switch (rule.type()) {
       case PN -> title;
-      case VERSIONED, CART -> title + " · " + name(rule);
+      // TODO67
+      case VERSIONED, CART, CUSTOM_COUNTER -> title + " · " + name(rule);
     };
   }
 }

@@ -146,7 +146,8 @@ public record TwinVariant(
     var offers = new ArrayList<TwinVariant>();
     offers.addAll(
         switch (settings.rule().type()) {
-          case PN, VERSIONED -> ofCounters();
+          // TODO67
+          case PN, VERSIONED, CUSTOM_COUNTER -> ofCounters();
           case CART -> Rule.CARTS.stream().map(TwinVariant::of).toList();
         });
     offers.addAll(List.of(of(Topology.MESH), of(Topology.RING), of(Topology.STAR)));

@@ -137,7 +137,8 @@ public final class HelpController {
     var isEmpty = signs.getChildren().isEmpty() && keys.getChildren().isEmpty();
     var summary =
         switch (type) {
-          case PN, VERSIONED -> "help.about";
+          // TODO67
+          case PN, VERSIONED, CUSTOM_COUNTER -> "help.about";
           case CART -> "help.about.cart";
         };
     about.setText(TEXTS.get(isEmpty ? "palette.none" : summary));

@@ -203,7 +203,8 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
     var demonstration = lab.demonstration();
     entries.add(
         switch (type()) {
-          case PN ->
+          // TODO67
+          case PN, CUSTOM_COUNTER ->
               Action.of("rule.show", () -> demonstration.show(bug))
                   .enabledIf(() -> bug != InjectedBug.NONE);
           case VERSIONED -> Action.of("rule.show", demonstration::showVersioned);

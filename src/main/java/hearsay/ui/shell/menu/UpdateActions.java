@@ -43,7 +43,8 @@ record UpdateActions(LabViewModel lab, ClusterMenus cluster) {
     entries.add(queue());
     entries.addAll(
         switch (cluster.type()) {
-          case PN, VERSIONED -> List.of();
+          // TODO67
+          case PN, VERSIONED, CUSTOM_COUNTER -> List.of();
           case CART -> List.of(nextItem(), clocks());
         });
     return entries;
@@ -52,7 +53,8 @@ record UpdateActions(LabViewModel lab, ClusterMenus cluster) {
   private List<ActionGroup> updates(Mode mode) {
     var groups =
         switch (cluster.type()) {
-          case PN, VERSIONED ->
+          // TODO67
+          case PN, VERSIONED, CUSTOM_COUNTER ->
               Stream.of(
                   ActionGroup.dynamic("node.increment", () -> perNode(Operation.of(1), mode)),
                   ActionGroup.dynamic("node.decrement", () -> perNode(Operation.of(-1), mode)));

@@ -45,8 +45,18 @@ public enum FrameFilter {
 
   static boolean carriesUpdate(MessageKind kind) {
     return switch (kind) {
-      case DELTA, STATE, PUSH, CART_PUSH, WRITE, WRITE_ACK, READ, READ_REPLY, READ_REPAIR -> true;
-      case PULL, CART_PULL, DIGEST, DIGEST_ACK, REQUEST, PRUNE, GRAFT -> false;
+      case DELTA,
+          STATE,
+          PUSH,
+          CART_PUSH,
+          COUNTER_PUSH,
+          WRITE,
+          WRITE_ACK,
+          READ,
+          READ_REPLY,
+          READ_REPAIR ->
+          true;
+      case PULL, CART_PULL, COUNTER_PULL, DIGEST, DIGEST_ACK, REQUEST, PRUNE, GRAFT -> false;
     };
   }
 }

@@ -64,7 +64,8 @@ final class RedundantReplies {
   private boolean isRedundant(JournalEvent.FrameSent sent) {
     var kind = sent.message().kind();
     return switch (kind.type()) {
-      case PN -> areEntriesRedundant(sent);
+      // TODO67
+      case PN, CUSTOM_COUNTER -> areEntriesRedundant(sent);
       case VERSIONED ->
           isPairRedundant(sent, Objects.requireNonNull(LostUpdates.carried(sent.message())));
       case CART -> PUSHES.contains(kind) && expectedReplies.remove(sent.link());
