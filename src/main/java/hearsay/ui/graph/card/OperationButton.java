@@ -7,9 +7,6 @@ import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.command.OperationCommands;
 import java.util.function.Supplier;
-import javafx.animation.KeyFrame;
-import javafx.animation.KeyValue;
-import javafx.animation.Timeline;
 import javafx.event.ActionEvent;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.control.Button;
@@ -20,8 +17,6 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
-import javafx.scene.shape.Arc;
-import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// The + or − button of a counter or an item. A click applies the update immediately. A Ctrl-click,
@@ -154,43 +149,6 @@ final class OperationButton extends Button {
     if (event.getCode() == KeyCode.ENTER && operations.armed().isEmpty()) {
       fire();
       event.consume();
-    }
-  }
-
-  /// A progress ring that fills during a long press and stays invisible during a normal click.
-  private static final class HoldRing extends Arc {
-    private static final Duration CLICK = Duration.millis(150);
-    private static final Duration LONG_PRESS = Duration.millis(550);
-    private static final double GAP = 3;
-
-    private final Timeline filling;
-
-    HoldRing(Region button, Runnable whenFull) {
-      getStyleClass().add("hold-ring");
-      setManaged(false);
-      setMouseTransparent(true);
-      setStartAngle(90);
-      visibleProperty().bind(lengthProperty().lessThan(0));
-      radiusXProperty().bind(button.widthProperty().divide(2).add(GAP));
-      radiusYProperty().bind(radiusXProperty());
-      filling =
-          new Timeline(
-              new KeyFrame(CLICK, new KeyValue(lengthProperty(), 0)),
-              new KeyFrame(LONG_PRESS, new KeyValue(lengthProperty(), -360)));
-      filling.setOnFinished(
-          event -> {
-            empty();
-            whenFull.run();
-          });
-    }
-
-    void fill() {
-      filling.playFromStart();
-    }
-
-    void empty() {
-      filling.stop();
-      setLength(0);
     }
   }
 }
