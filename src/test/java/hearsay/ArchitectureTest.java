@@ -50,7 +50,8 @@ class ArchitectureTest {
     "hearsay.teach.vote..",
     "hearsay.teach.classroom..",
     "hearsay.cluster..",
-    "hearsay.verify.conformance.."
+    "hearsay.verify.conformance..",
+    "hearsay.verify.rule.program.."
   };
 
   private static final String[] TOOLKIT = {
@@ -162,9 +163,7 @@ class ArchitectureTest {
             "base.contract engine.crdt engine.protocol engine.node engine.fault base.text journal"
                 + " engine.runtime"
                 + " engine.wal"),
-        Room.of(
-            "verify.rule",
-            "base.contract base.text engine.crdt engine.rule engine.runtime journal cluster"),
+        Room.of("verify.rule", "base engine.crdt engine.rule engine.runtime journal cluster"),
         Room.of(
             "teach.lesson",
             "base.contract engine.crdt engine.protocol engine.fault base.text base.file"
