@@ -1,5 +1,7 @@
 package hearsay.journal;
 
+import hearsay.base.text.Detail;
+import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
@@ -33,6 +35,7 @@ final class EntryWeight {
               sent.message() instanceof Message.Delta(var news)
                   ? news.bytes()
                   : BYTES_PER_ACTOR * sent.message().size();
+          case JournalEvent.RuleFailed failed -> bytes(failed.reason());
           case JournalEvent.LogAppended appended -> bytes(appended.changed());
           case JournalEvent.RequestEnded(var request) when request.isRead() ->
               request.state() == null ? 0 : bytes(request.state());
@@ -57,8 +60,27 @@ final class EntryWeight {
       case PnCounter counter -> counter.bytes();
       case VersionedCounter _ -> 0;
       // The view takes a few times as much space as the payload that it shows.
-      case CartState cart -> cart.history().bytes() + 4 * cart.payload().length();
-      case CustomCounterState _ -> 0; // TODO67
+      case CartState cart ->
+          cart.history().bytes()
+              + 4 * cart.payload().length()
+              + (cart.view().basis() instanceof Basis.Printed(var text) ? bytes(text) : 0);
+      case CustomCounterState counter ->
+          counter.history().bytes()
+              + counter.updates().bytes()
+              + bytes(counter.payload())
+              + bytes(counter.text())
+              + counter.value().bitLength() / Byte.SIZE;
     };
+  }
+
+  private static int bytes(Detail detail) {
+    return switch (detail) {
+      case Detail.Literal(var text) -> bytes(text);
+      case Detail.Keyed(_, var arguments) -> arguments.stream().mapToInt(EntryWeight::bytes).sum();
+    };
+  }
+
+  private static int bytes(String text) {
+    return Character.BYTES * text.length();
   }
 }

@@ -1,6 +1,7 @@
 package hearsay.journal.analysis;
 
 import hearsay.base.text.Detail;
+import hearsay.base.text.Printable;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
@@ -39,9 +40,10 @@ public final class EventText {
 
   public static Kind kind(JournalEvent event) {
     return switch (event) {
+      case JournalEvent.BytesRejected _, JournalEvent.Warned _, JournalEvent.RuleFailed _ ->
+          Kind.TROUBLE;
       case JournalEvent.AmnesiaChanged _, JournalEvent.NodeEvent _, JournalEvent.GossipEvent _ ->
           Kind.NODE;
-      case JournalEvent.BytesRejected _, JournalEvent.Warned _ -> Kind.TROUBLE;
       case JournalEvent.ConsistencyChanged _ -> Kind.OPERATION;
       case JournalEvent.ClusterEvent _ -> Kind.TIME;
       case JournalEvent.OperationEvent _ -> Kind.OPERATION;
@@ -113,7 +115,8 @@ public final class EventText {
           TEXTS.get(isListed ? "discovery.listed" : "discovery.unlisted", node);
       case JournalEvent.Warned(var node, var text) ->
           node.isEmpty() ? StoredText.translate(text) : withReason(node, text);
-      case JournalEvent.RuleFailed _ -> ""; // TODO67
+      case JournalEvent.RuleFailed(var node, var reason) ->
+          withReason(TEXTS.get("rule.failed", node), reason);
     };
   }
 
@@ -162,7 +165,7 @@ public final class EventText {
   static String withReason(String sentence, Detail reason) {
     return reason.isEmpty()
         ? sentence
-        : TEXTS.get("detail", sentence, StoredText.translate(reason));
+        : TEXTS.get("detail", sentence, Printable.line(StoredText.translate(reason)));
   }
 
   static String key(String prefix, Enum<?> constant) {
@@ -178,7 +181,11 @@ public final class EventText {
   }
 
   private static String clusterStarted(JournalEvent.ClusterStarted started) {
-    var rule = started.rule().keyword().toUpperCase(Locale.ROOT);
+    var name = started.ruleName();
+    var rule =
+        name == null
+            ? started.rule().keyword().toUpperCase(Locale.ROOT)
+            : NodeNames.printable(name);
     var topology = StoredText.translate(started.topology());
     var bug = started.bug();
     var summary =

@@ -86,8 +86,11 @@ public final class FrameText {
           TEXTS.get("content.cart_pull", CartNames.items(state.items()));
       case Message.CartPush(var state) ->
           TEXTS.get("content.cart_push", CartNames.items(state.items()));
+      case Message.CounterPull(var state) ->
+          TEXTS.get("content.counter_pull", NodeNames.number(state.value()));
+      case Message.CounterPush(var state) ->
+          TEXTS.get("content.counter_push", NodeNames.number(state.value()));
       case Message.Prune _, Message.Graft _, Message.Quorum _ -> kind(message.kind());
-      case Message.CustomCounter _ -> ""; // TODO67
     };
   }
 }

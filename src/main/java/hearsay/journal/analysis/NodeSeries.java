@@ -107,16 +107,13 @@ final class NodeSeries {
             putValue(bucket, from, summary.value().doubleValue());
         case Message.Push(var state) -> putValue(bucket, from, state.value().doubleValue());
         case Message.Pull(var state) -> putValue(bucket, from, state.value().doubleValue());
-        // TODO67
         case Message.Request _,
             Message.Delta _,
             Message.State _,
             Message.Prune _,
             Message.Graft _,
             Message.Quorum _,
-            Message.CartPull _,
-            Message.CartPush _,
-            Message.CustomCounter _ -> {}
+            Message.Whole _ -> {}
       }
     }
   }

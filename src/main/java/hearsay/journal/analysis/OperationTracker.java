@@ -1,10 +1,9 @@
 package hearsay.journal.analysis;
 
-import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.event.FrameKey;
@@ -43,8 +42,7 @@ sealed interface OperationTracker {
             ? new ByPath(applied.node(), entry, bug.affectsMerge())
             : entry;
       }
-      // TODO67
-      case CartState _, CustomCounterState _ -> new ByTotals(PnOperations.totals(applied));
+      case WholeState _ -> new ByTotals(PnOperations.totals(applied));
       case VersionedCounter after ->
           new ByLineage(
               applied.node(),

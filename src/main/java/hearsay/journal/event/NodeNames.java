@@ -4,6 +4,7 @@ import hearsay.base.text.Language;
 import hearsay.base.text.Printable;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Tally;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,6 +34,9 @@ public final class NodeNames {
 
   /// The number of trailing characters kept when a name is shortened, enough for a port number.
   private static final int MAX_END = 8;
+
+  /// The longest number that is shown in full. No built-in counter reaches it.
+  private static final int MAX_DIGITS = 40;
 
   private NodeNames() {}
 
@@ -103,10 +107,14 @@ public final class NodeNames {
         : printable(link.to()) + "–" + printable(link.from());
   }
 
-  /// Formats a number with the current language's digit grouping and a typographic minus.
+  /// Formats a number with the current language's digit grouping and a typographic minus. A number
+  /// of more than [#MAX_DIGITS] digits is rounded, as in "1.235e+60".
   public static String number(BigInteger number) {
+    var size = number.abs();
     return (number.signum() < 0 ? "−" : "")
-        + String.format(Language.current(), "%,d", number.abs());
+        + (size.bitLength() > Long.SIZE && size.toString().length() > MAX_DIGITS
+            ? String.format(Language.current(), "%.3e", new BigDecimal(size))
+            : String.format(Language.current(), "%,d", size));
   }
 
   /// Formats a tally as "+3", "−1", "+3 −1" or "0".

@@ -16,12 +16,13 @@ import org.pcollections.TreePVector;
 
 /// An immutable record of acknowledged operations, against which replica states are checked.
 ///
-/// @param lineages empty for PN-counters and carts, whose states identify the operations they
+/// @param lineages empty for data types with a history, whose states identify the operations they
 ///   include
 /// @param recentRequests the last [#MAX_REQUESTS] user requests, oldest first
 /// @param recent the last [#MAX_RECENT] acknowledgements, oldest first
 /// @param isSettling whether a fork is still starting its nodes, so losses cannot be inferred yet
-/// @param cart the adds and removes, or null for a counter
+/// @param cart the adds and removes, and the epoch of timestamps, which a custom counter needs too;
+///   null for a built-in counter
 public record OperationLedger(
     PMap<ActorId, Tally> acknowledged,
     Lineages lineages,

@@ -1,13 +1,12 @@
 package hearsay.journal.event;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.crdt.WholeState;
 import org.jspecify.annotations.Nullable;
 
 /// An operation requested by the user, with the causal context in which it was applied.
@@ -31,8 +30,7 @@ public record OperationRequest(
 
     boolean happenedAfter(Application other) {
       return switch (before) {
-        // TODO67
-        case PnCounter _, CartState _, CustomCounterState _ ->
+        case PnCounter _, WholeState _ ->
             before.history().tally(other.actor()).covers(other.total());
         case VersionedCounter _ ->
             !other.numbers().isEmpty() && causalPast.containsAll(other.numbers());

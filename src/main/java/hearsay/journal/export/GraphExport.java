@@ -85,18 +85,24 @@ final class GraphExport {
     return snapshot.node(node).map(it -> it.isDown() || snapshot.isGone(it)).orElse(true);
   }
 
-  /// Returns a caption stating that the cluster runs an injected bug, a versioned counter or a
-  /// cart. The caption is empty for a correct PN-counter.
+  /// Returns a caption stating that the cluster runs an injected bug or a rule other than the
+  /// PN-counter. Otherwise the caption is empty.
   private static String rule(ClusterSnapshot snapshot) {
     var bug = snapshot.environment().bug();
     return bug != InjectedBug.NONE
         ? "injected bug: " + InjectedBugText.name(bug)
         : switch (snapshot.rule().type()) {
-          // TODO67
-          case PN, CUSTOM_COUNTER -> "";
+          case PN -> "";
           case VERSIONED -> "versioned counter";
-          case CART -> "cart: " + snapshot.rule().keyword();
+          case CART -> "cart: " + ruleName(snapshot);
+          case CUSTOM_COUNTER -> "counter: " + ruleName(snapshot);
         };
+  }
+
+  private static String ruleName(ClusterSnapshot snapshot) {
+    return snapshot.rule().isCustom()
+        ? Printable.shortened(snapshot.ruleName())
+        : snapshot.rule().keyword();
   }
 
   /// Adds the consistency levels and each node's latest request to the caption, if there are any.

@@ -28,7 +28,8 @@ public final class MemoryBudget {
     charge(bytes(line));
   }
 
-  /// Refunds the bytes that were charged for a line, after its parsed values have been discarded.
+  /// Refunds the bytes that were charged for a line or a part of it, after its parsed values have
+  /// been discarded.
   void refund(String line) {
     bytes -= bytes(line);
   }

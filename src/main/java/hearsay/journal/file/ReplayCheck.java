@@ -30,7 +30,7 @@ final class ReplayCheck {
   ReplayCheck(ClusterSnapshot base, long line) throws SessionException {
     snapshot = base;
     rule = base.rule();
-    StoredCarts.check(base);
+    StoredRules.check(base);
     check(base, line);
     explain(line);
   }
@@ -39,7 +39,7 @@ final class ReplayCheck {
     if (entry.event() instanceof JournalEvent.ClusterStarted started) {
       rule = started.rule();
     }
-    StoredCarts.check(entry.event(), rule);
+    StoredRules.check(entry.event(), rule);
     entries.add(entry);
     lines.add(line);
     if (entries.size() == CHUNK) {

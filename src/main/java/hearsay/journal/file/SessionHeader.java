@@ -37,9 +37,12 @@ record SessionHeader(
   static final String KIND = "session";
 
   /// The recording format version, to be increased whenever older releases cannot read new files.
-  static final int VERSION = 7;
+  static final int VERSION = 8;
 
-  /// The version of a recording without carts, which older releases can read.
+  /// The version of a recording with built-in carts and no custom rule.
+  static final int CART_VERSION = 7;
+
+  /// The version of a recording with only built-in counters.
   static final int COUNTER_VERSION = 6;
 
   SessionHeader {
@@ -54,7 +57,7 @@ record SessionHeader(
     var end = journal.latest();
     return new SessionHeader(
         KIND,
-        StoredCarts.areIn(journal) ? VERSION : COUNTER_VERSION,
+        StoredRules.version(journal),
         Instant.ofEpochMilli(session.savedMillis()).toString(),
         session.savedMillis(),
         end.rule(),

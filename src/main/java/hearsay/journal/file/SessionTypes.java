@@ -2,8 +2,10 @@ package hearsay.journal.file;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
@@ -11,6 +13,7 @@ import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.event.ClientRequest;
@@ -153,7 +156,7 @@ final class SessionTypes extends SimpleModule {
     }
   }
 
-  /// Tells a cart from a versioned counter by the object's first field.
+  /// Tells carts, custom counters and versioned counters apart by the object's first field.
   private static final class AnyStateReader extends ValueDeserializer<ReplicaState> {
     @Override
     public ReplicaState deserialize(JsonParser in, DeserializationContext context) {
@@ -161,9 +164,29 @@ final class SessionTypes extends SimpleModule {
         return context.readValue(in, PnCounter.class);
       }
       var field = in.nextName();
+      if (field != null && StoredNames.membersOf(CustomCounterState.class).contains(field)) {
+        return shared(context.readValue(in, CustomCounterState.class), context);
+      }
       return field != null && StoredNames.membersOf(CartState.class).contains(field)
-          ? StateTable.of(context).intern(context.readValue(in, CartState.class))
+          ? shared(context.readValue(in, CartState.class), context)
           : context.readValue(in, VersionedCounter.class);
+    }
+
+    /// Every message and delivery repeats a state, but only the first copy takes memory.
+    @SuppressWarnings("ReferenceEquality") // the table returns an earlier instance if it has one
+    private static WholeState shared(WholeState read, DatabindContext context) {
+      var state = StateTable.of(context).intern(read);
+      if (state != read) {
+        var budget = MemoryBudget.of(context);
+        budget.refund(state.payload());
+        budget.refund(
+            switch (state) {
+              case CustomCounterState counter -> counter.text();
+              case CartState cart ->
+                  cart.view().basis() instanceof Basis.Printed(var text) ? text : "";
+            });
+      }
+      return state;
     }
   }
 

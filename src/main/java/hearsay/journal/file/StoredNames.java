@@ -45,6 +45,7 @@ import hearsay.journal.snapshot.LogRecord;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PartitionMerge;
 import hearsay.journal.snapshot.Reachability;
+import hearsay.journal.snapshot.RuleFaults;
 import hearsay.journal.snapshot.SocketSnapshot;
 import java.util.HashMap;
 import java.util.List;
@@ -220,6 +221,8 @@ public final class StoredNames {
     subtype(Message.CounterPush.class, "CounterPush", "state");
     subtype(Basis.Printed.class, "Printed", "text");
     members(CustomCounterState.class, "history updates payload value text");
+    members(RuleFaults.class, "latest refusals");
+    members(RuleFaults.Refusal.class, "history reason");
   }
 
   // The base snapshot
@@ -243,7 +246,9 @@ public final class StoredNames {
     members(
         InFlightMessage.class,
         "frame link message position sentAtNanos dueNanos isForeign lineage heardOf");
-    members(Environment.class, "isLogged isAmnesiac discovery begunWith tuned departed ruleName");
+    members(
+        Environment.class,
+        "isLogged isAmnesiac discovery begunWith tuned departed ruleName ruleFaults");
     members(DiscoverySnapshot.class, "url isEmbedded isRunning note contacts listed");
     members(DiscoverySnapshot.Contact.class, "errand isOk detail atNanos isRegistered");
     members(Environment.Departed.class, "address name position");

@@ -1,12 +1,11 @@
 package hearsay.journal.snapshot;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
@@ -154,7 +153,7 @@ final class ClusterFold {
       case JournalEvent.DiscoveryListed event -> environment.listed(event, nodes.listed(event));
       case JournalEvent.OperationsInDoubt event -> operationsInDoubt(event);
       case JournalEvent.Warned event -> nodes.setActivity(event.node(), event.text(), atNanos);
-      case JournalEvent.RuleFailed _ -> {} // TODO67
+      case JournalEvent.RuleFailed event -> environment.ruleFailed(event);
     }
   }
 
@@ -171,9 +170,8 @@ final class ClusterFold {
     operations =
         new OperationFold(
             switch (rule.type()) {
-              // TODO67
-              case PN, VERSIONED, CUSTOM_COUNTER -> OperationLedger.EMPTY;
-              case CART -> OperationLedger.EMPTY.withCart(CartLedger.EMPTY);
+              case PN, VERSIONED -> OperationLedger.EMPTY;
+              case CART, CUSTOM_COUNTER -> OperationLedger.EMPTY.withCart(CartLedger.EMPTY);
             });
     reachability = Reachability.EMPTY;
     partitionMerge = null;
@@ -264,6 +262,7 @@ final class ClusterFold {
     boolean wasClicked = operations.hasPendingRequest(event.node());
     operations.applied(event, node.actor(), atNanos);
     nodes.changed(event.node(), event.after());
+    environment.stateChanged(event.node());
     var update = event.update();
     if (update != null) {
       operations.updateCart(
@@ -349,10 +348,7 @@ final class ClusterFold {
       case VersionedCounter after ->
           operations.delivered(
               event.link(), nodes.isUnobserved(event.link().from()), flight, changedState, after);
-      // TODO67
-      case PnCounter _,
-          CartState _,
-          CustomCounterState _ -> {} // the state itself tells what the node has seen
+      case PnCounter _, WholeState _ -> {} // the state itself tells what the node has seen
     }
     if (changedState) {
       // Drop the summary if only some sides have merged, or if the update is from outside.
@@ -362,16 +358,26 @@ final class ClusterFold {
               && !nodes.covers(event.after());
       partitionMerge = isBeyond || reachability.groups().size() > 1 ? null : partitionMerge;
       nodes.changed(to, event.after(), NodeActivityText.received(event.link().from()), atNanos);
+      environment.stateChanged(to);
     } else if (event.reception() == Reception.REFUSED && !event.reason().hasKey("version.old")) {
       // An older version is routine, and reporting it would hide a tie.
       var refused = flight == null ? null : flight.message();
       nodes.setActivity(to, NodeActivityText.frameRefused(event.link().from(), refused), atNanos);
+      if (rule.isCustom() && refused != null) {
+        mergeRefused(event, PnOperations.carried(refused));
+      }
     }
     if (bug() == InjectedBug.CLOCK && flight != null) {
       nodes.updateTimestamp(to, flight.message(), false);
     }
     if (mayChangeLosses(event, changedState)) {
       updateLosses();
+    }
+  }
+
+  private void mergeRefused(JournalEvent.FrameDelivered event, PnCounter offered) {
+    if (!event.after().history().covers(offered)) {
+      environment.mergeRefused(event.link().to(), new RuleFaults.Refusal(offered, event.reason()));
     }
   }
 
@@ -445,7 +451,8 @@ final class ClusterFold {
 
   private void updateLosses() {
     switch (rule.type()) {
-      case PN, CART -> nodes.lost(PnOperations.byNode(PnOperations.lost(snapshot())));
+      case PN, CART, CUSTOM_COUNTER ->
+          nodes.lost(PnOperations.byNode(PnOperations.lost(snapshot())));
       case VERSIONED ->
           operations.updateLosses(
               nodes,

@@ -1,12 +1,12 @@
 package hearsay.journal.snapshot;
 
-import hearsay.engine.crdt.CartState;
+import hearsay.base.text.Detail;
 import hearsay.engine.crdt.CounterState;
-import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.BuggyState;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.CartLedger;
@@ -104,6 +104,12 @@ public record ClusterSnapshot(
   /// Returns the name of a [custom][Rule#isCustom] rule, or an empty string for a built-in one.
   public String ruleName() {
     return Objects.requireNonNullElse(environment.ruleName(), "");
+  }
+
+  /// Returns the custom rule's latest fault on each running node whose state has not changed since.
+  public Map<String, Detail> ruleFaults() {
+    var faults = environment.ruleFaults();
+    return faults == null ? Map.of() : faults.latest();
   }
 
   public Optional<NodeSnapshot> node(String name) {
@@ -245,8 +251,8 @@ public record ClusterSnapshot(
   }
 
   /// Whether delivering the message now would change its receiver's state. The result is an
-  /// estimate if the receiver is external. An imported message with unknown content always counts
-  /// as a change.
+  /// estimate if the receiver is external, and assumes that a custom rule is correct. An imported
+  /// message with unknown content always counts as a change.
   public boolean wouldChangeReceiver(InFlightMessage flight) {
     var receiver = nodes.get(flight.link().to());
     if (receiver == null || receiver.isDown()) {
@@ -255,8 +261,7 @@ public record ClusterSnapshot(
     return switch (receiver.state()) {
       case PnCounter _ -> wouldChangeEntries(flight, receiver);
       case VersionedCounter own -> LostUpdates.isAbove(flight.message(), own);
-      // TODO67
-      case CartState _, CustomCounterState _ -> flight.hasUpdatesFor(receiver);
+      case WholeState _ -> flight.hasUpdatesFor(receiver);
     };
   }
 
@@ -286,7 +291,6 @@ public record ClusterSnapshot(
   /// Counts the operations that exist only in in-flight messages and would be lost by forking.
   public Tally heldOnlyByFrames() {
     return switch (rule.type()) {
-      // TODO67
       case PN, CART, CUSTOM_COUNTER ->
           PnOperations.sum(
               PnOperations.missing(
@@ -321,7 +325,6 @@ public record ClusterSnapshot(
             .filter(other -> !names.contains(other.name()))
             .toList();
     return switch (rule.type()) {
-      // TODO67
       case PN, CART, CUSTOM_COUNTER ->
           PnOperations.sum(
               PnOperations.missing(
@@ -358,7 +361,8 @@ public record ClusterSnapshot(
     return cart == null ? CartLedger.EMPTY : cart;
   }
 
-  /// Returns the time on a correct clock. Unlike [#atNanos], it continues across a fork of carts.
+  /// Returns the time on a correct clock. Unlike [#atNanos], it continues across a fork of carts or
+  /// custom counters.
   public long clockMillis() {
     return cartLedger().epochMillis() + atNanos / NANOS_PER_MILLI;
   }
@@ -377,7 +381,6 @@ public record ClusterSnapshot(
       return trackedRequests.confirmedState();
     }
     return switch (rule.type()) {
-      // TODO67
       case PN, CART, CUSTOM_COUNTER -> PnOperations.of(operations.acknowledged());
       case VERSIONED ->
           inOrder(node -> !node.isExternal()).stream()

@@ -16,6 +16,7 @@ import org.pcollections.PVector;
 /// @param customGossip null for the default gossip settings
 /// @param departed external nodes that have left, oldest first, or null if there are none
 /// @param ruleName the name of a custom rule, and null for a built-in one
+/// @param ruleFaults null until a custom rule first fails
 public record Environment(
     boolean isLogged,
     boolean isAmnesiac,
@@ -23,7 +24,8 @@ public record Environment(
     @Nullable InjectedBug initialBug,
     @Nullable GossipSettings customGossip,
     @Nullable PVector<Departed> departed,
-    @Nullable String ruleName) {
+    @Nullable String ruleName,
+    @Nullable RuleFaults ruleFaults) {
   public static final Environment NONE = new Environment(false, false, null, null);
 
   public Environment(
@@ -31,12 +33,19 @@ public record Environment(
       boolean isAmnesiac,
       @Nullable DiscoverySnapshot discovery,
       @Nullable InjectedBug initialBug) {
-    this(isLogged, isAmnesiac, discovery, initialBug, null, null, null);
+    this(isLogged, isAmnesiac, discovery, initialBug, null, null, null, null);
   }
 
   static Environment of(JournalEvent.ClusterStarted start) {
     return new Environment(
-        start.isLogged(), false, null, start.bug(), start.customGossip(), null, start.ruleName());
+        start.isLogged(),
+        false,
+        null,
+        start.bug(),
+        start.customGossip(),
+        null,
+        start.ruleName(),
+        null);
   }
 
   /// An external node that left at the given journal position. Another node may reuse the address.

@@ -2,6 +2,7 @@ package hearsay.journal.snapshot;
 
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
@@ -76,7 +77,28 @@ final class EnvironmentFold {
     }
   }
 
+  void ruleFailed(JournalEvent.RuleFailed event) {
+    update(faults().failed(event.node(), event.reason()));
+  }
+
+  void mergeRefused(String node, RuleFaults.Refusal refusal) {
+    update(faults().refused(node, refusal));
+  }
+
+  void stateChanged(String node) {
+    if (environment.ruleFaults() != null) {
+      update(faults().changed(node));
+    }
+  }
+
+  private void dropFaults(String node) {
+    if (environment.ruleFaults() != null) {
+      update(faults().stopped(node));
+    }
+  }
+
   void crashed(String node, long atNanos) {
+    dropFaults(node);
     var discovery = environment.discovery();
     var before = discovery == null ? null : discovery.contacts().get(node);
     if (discovery != null && before != null && before.isRegistered()) {
@@ -85,6 +107,7 @@ final class EnvironmentFold {
   }
 
   void removed(String node, String title, long position) {
+    dropFaults(node);
     if (NodeNames.isAddress(node) && !title.equals(node)) {
       var known = environment.departed();
       var kept = known == null ? TreePVector.<Environment.Departed>empty() : known;
@@ -117,6 +140,24 @@ final class EnvironmentFold {
             environment.initialBug(),
             environment.customGossip(),
             departed,
-            environment.ruleName());
+            environment.ruleName(),
+            environment.ruleFaults());
+  }
+
+  private RuleFaults faults() {
+    return Objects.requireNonNullElse(environment.ruleFaults(), RuleFaults.NONE);
+  }
+
+  private void update(RuleFaults faults) {
+    environment =
+        new Environment(
+            environment.isLogged(),
+            environment.isAmnesiac(),
+            environment.discovery(),
+            environment.initialBug(),
+            environment.customGossip(),
+            environment.departed(),
+            environment.ruleName(),
+            faults);
   }
 }

@@ -15,11 +15,14 @@ import java.util.stream.Stream;
 /// @param items the expected items
 /// @param lost expected items that the cart lacks
 /// @param cameBack items in the cart although a remove has seen each of their adds
-public record ExpectedCart(Set<Item> items, Set<Item> lost, Set<Item> cameBack) {
+/// @param neverAdded items in the cart although it has seen no add of them
+public record ExpectedCart(
+    Set<Item> items, Set<Item> lost, Set<Item> cameBack, Set<Item> neverAdded) {
   public ExpectedCart {
     items = Item.setOf(items);
     lost = Item.setOf(lost);
     cameBack = Item.setOf(cameBack);
+    neverAdded = Item.setOf(neverAdded);
   }
 
   /// Returns the expected items of all acknowledged updates, including those lost in a crash.
@@ -34,14 +37,21 @@ public record ExpectedCart(Set<Item> items, Set<Item> lost, Set<Item> cameBack) 
 
   /// Compares a state with the expected cart of the updates that it has seen.
   public static ExpectedCart compare(ClusterSnapshot snapshot, CartState state) {
-    var expected = ofSeen(snapshot, state.history());
+    var seen = snapshot.cartLedger().latest(update -> update.isIn(state.history()));
+    var expected = itemsOf(seen);
+    var extra = without(state.items(), expected);
+    var cameBack =
+        Item.setOf(
+            extra.stream()
+                .filter(item -> of(new Operation.Add(item), seen).findAny().isPresent())
+                .toList());
     return new ExpectedCart(
-        expected, without(expected, state.items()), without(state.items(), expected));
+        expected, without(expected, state.items()), cameBack, without(extra, cameBack));
   }
 
   /// Whether the compared cart has exactly the expected items.
   public boolean isMet() {
-    return lost.isEmpty() && cameBack.isEmpty();
+    return lost.isEmpty() && cameBack.isEmpty() && neverAdded.isEmpty();
   }
 
   private static Set<Item> itemsOf(List<CartLedger.Entry> entries) {

@@ -131,7 +131,6 @@ public final class LostUpdates {
     return switch (message) {
       case Message.Pull pull -> pull.state();
       case Message.Push push -> push.state();
-      // TODO67
       case Message.Digest _,
           Message.DigestAck _,
           Message.Request _,
@@ -140,9 +139,7 @@ public final class LostUpdates {
           Message.Prune _,
           Message.Graft _,
           Message.Quorum _,
-          Message.CartPull _,
-          Message.CartPush _,
-          Message.CustomCounter _ ->
+          Message.Whole _ ->
           null;
     };
   }

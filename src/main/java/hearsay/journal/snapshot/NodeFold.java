@@ -1,12 +1,11 @@
 package hearsay.journal.snapshot;
 
 import hearsay.base.text.Detail;
-import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.BuggyState;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.PeerState;
@@ -275,12 +274,7 @@ final class NodeFold {
             case Message.Delta delta -> merge(draft, delta.entries());
             case Message.State state -> merge(draft, state.entries());
             case Message.Quorum quorum -> merge(draft, quorum.entries());
-            // TODO67
-            case Message.Prune _,
-                Message.Graft _,
-                Message.CartPull _,
-                Message.CartPush _,
-                Message.CustomCounter _ -> {}
+            case Message.Prune _, Message.Graft _, Message.Whole _ -> {}
           }
         });
   }
@@ -330,8 +324,7 @@ final class NodeFold {
   private static boolean isInferredFromEntries(NodeDraft node) {
     return switch (node.state) {
       case PnCounter _ -> true;
-      // TODO67
-      case VersionedCounter _, CartState _, CustomCounterState _ -> false;
+      case VersionedCounter _, WholeState _ -> false;
     };
   }
 

@@ -1,13 +1,12 @@
 package hearsay.journal.snapshot;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.Acknowledgement;
@@ -70,9 +69,7 @@ final class OperationFold {
           ledger = ledger.acknowledging(event.actor(), PnOperations.minus(own, known));
         }
       }
-      // TODO67
-      case CartState _,
-          CustomCounterState _ -> {} // a cart starts empty or in a fork, and has no log
+      case WholeState _ -> {} // it starts empty or in a fork, and has no log
       case VersionedCounter state -> {
         var lineages = ledger.lineages();
         var unseen = lineages.unreported(event.node(), state);
@@ -105,7 +102,7 @@ final class OperationFold {
     }
   }
 
-  /// Changes the cart's ledger. Does nothing for a counter.
+  /// Changes the cart's ledger. Does nothing for a built-in counter.
   void updateCart(UnaryOperator<CartLedger> change) {
     var cart = ledger.cart();
     if (cart != null) {
@@ -142,8 +139,7 @@ final class OperationFold {
     var total = Tally.ZERO;
     int firstNumber = ledger.lineages().next();
     switch (event.after()) {
-      // TODO67
-      case PnCounter _, CartState _, CustomCounterState _ -> {
+      case PnCounter _, WholeState _ -> {
         before = event.before().history().tally(actor);
         total = event.after().history().tally(actor);
       }

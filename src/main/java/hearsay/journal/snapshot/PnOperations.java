@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Helpers that add, subtract and compare the operation counts in PN-counters and in the histories
-/// of carts.
+/// of other states.
 public final class PnOperations {
   private PnOperations() {}
 
@@ -42,8 +42,7 @@ public final class PnOperations {
       case Message.State state -> state.entries();
       case Message.Request request -> request.entries();
       case Message.Quorum quorum -> quorum.entries();
-      case Message.CartPull(var state) -> state.history();
-      case Message.CartPush(var state) -> state.history();
+      case Message.Whole whole -> whole.state().history();
       case Message.Pull _,
           Message.Push _,
           Message.Digest _,
@@ -51,7 +50,6 @@ public final class PnOperations {
           Message.Prune _,
           Message.Graft _ ->
           PnCounter.empty();
-      case Message.CustomCounter counter -> counter.state().history();
     };
   }
 

@@ -152,7 +152,7 @@ final class RequestFold {
               .merge(PnOperations.of(Map.of(writer, counter.tally(writer))));
       case VersionedCounter counter ->
           counter.version().compareTo(confirmedState.version()) > 0 ? counter : confirmedState;
-      case CustomCounterState _ -> confirmedState; // TODO67
+      case CustomCounterState _ -> confirmedState; // it has no requests
     };
   }
 }

@@ -26,10 +26,9 @@ final class ConvergenceCheck {
       return new Verdict.NoneRunning();
     }
     return switch (snapshot.rule().type()) {
-      // TODO67
-      case PN, CUSTOM_COUNTER -> checkPn(snapshot, running);
+      case PN -> checkPn(snapshot, running);
       case VERSIONED -> new VersionedConvergenceCheck(snapshot, running).check();
-      case CART -> CartConvergenceCheck.check(snapshot, running);
+      case CART, CUSTOM_COUNTER -> WholeStateCheck.check(snapshot, running);
     };
   }
 

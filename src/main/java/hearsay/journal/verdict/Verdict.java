@@ -42,9 +42,10 @@ public sealed interface Verdict {
   }
 
   /// The verdict when the nodes agree on a state that does not match the acknowledged operations.
-  /// This verdict occurs only with the versioned counter or an injected bug.
+  /// This verdict occurs only with the versioned counter, a custom counter or an injected bug.
   ///
-  /// @param acknowledged the sum of the operations that local nodes acknowledged
+  /// @param acknowledged the sum of the operations that local nodes acknowledged; for a custom
+  ///   counter, of those that the running nodes have seen
   /// @param lost the lost operations, or an empty map if they cannot be identified
   record AgreeButWrong(BigInteger value, BigInteger acknowledged, Map<String, Tally> lost)
       implements Verdict {
@@ -166,11 +167,18 @@ public sealed interface Verdict {
   ///
   /// @param lost expected items that the cart lacks
   /// @param cameBack items in the cart that were removed
-  record CartAnomaly(Set<Item> items, Set<Item> lost, Set<Item> cameBack) implements OfCart {
+  /// @param neverAdded items in the cart although it has seen no add of them
+  record CartAnomaly(Set<Item> items, Set<Item> lost, Set<Item> cameBack, Set<Item> neverAdded)
+      implements OfCart {
     public CartAnomaly {
       items = Item.setOf(items);
       lost = Item.setOf(lost);
       cameBack = Item.setOf(cameBack);
+      neverAdded = Item.setOf(neverAdded);
+    }
+
+    public CartAnomaly(Set<Item> items, Set<Item> lost, Set<Item> cameBack) {
+      this(items, lost, cameBack, Set.of());
     }
   }
 
@@ -192,6 +200,8 @@ public sealed interface Verdict {
   record CounterDiverged(BigInteger total) implements Verdict {}
 
   /// The verdict when the listed nodes cannot catch up, because their custom rule fails to merge.
+  ///
+  /// @param reason the reason of the first node
   record MergeFailed(List<String> nodes, Detail reason) implements Verdict {
     public MergeFailed {
       nodes = List.copyOf(nodes);

@@ -55,7 +55,9 @@ final class VerdictDescription {
               ? TEXTS.get("nobody")
               : TEXTS.get("nobody.stopped", NodeNames.list(failed));
       case Verdict.NotChecked _ -> TEXTS.get("traced");
-      case Verdict.CounterDiverged _, Verdict.MergeFailed _ -> ""; // TODO67
+      case Verdict.CounterDiverged _ -> Texts.of(VerdictDescription.class, "cart").get("diverged");
+      case Verdict.MergeFailed(var nodes, _) ->
+          Texts.of(VerdictDescription.class, "rule").get("merge_failed", NodeNames.list(nodes));
       case Verdict.OfCart cart -> ofCart(cart);
     };
   }
@@ -67,7 +69,15 @@ final class VerdictDescription {
           items.isEmpty()
               ? texts.get("converged.empty")
               : texts.get("converged", CartNames.items(items));
-      case Verdict.CartAnomaly(_, var lost, var back) ->
+      case Verdict.CartAnomaly(var items, var lost, var back, var neverAdded)
+          when !neverAdded.isEmpty() ->
+          Texts.of(VerdictDescription.class, "rule")
+              .get(
+                  lost.isEmpty() && back.isEmpty() ? "never_added" : "wrong_cart",
+                  CartNames.items(neverAdded),
+                  grammaticalNumber(neverAdded),
+                  CartNames.items(items));
+      case Verdict.CartAnomaly(_, var lost, var back, _) ->
           texts.get(
               back.isEmpty() ? "lost" : lost.isEmpty() ? "back" : "both",
               CartNames.items(lost),

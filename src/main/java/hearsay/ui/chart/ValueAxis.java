@@ -12,6 +12,10 @@ record ValueAxis(Area area, double low, double high, double step) {
   /// range.
   private static final double MARGIN = 0.06;
 
+  /// The smallest range, as a fraction of the values. A `double` could not tell the ticks of a
+  /// narrower range apart.
+  private static final double MIN_RELATIVE_RANGE = 1e-12;
+
   record Tick(double y, String text) {}
 
   /// Creates an axis that covers the given range with some padding.
@@ -19,7 +23,8 @@ record ValueAxis(Area area, double low, double high, double step) {
   /// @param distance the minimum tick spacing in pixels, reduced if two ticks would not fit
   /// @param isWhole whether ticks must be integers
   static ValueAxis of(Area area, double min, double max, double distance, boolean isWhole) {
-    double range = Math.max(max - min, isWhole ? 1 : 1e-9);
+    double precision = MIN_RELATIVE_RANGE * Math.max(Math.abs(min), Math.abs(max));
+    double range = Math.max(max - min, Math.max(precision, isWhole ? 1 : 1e-9));
     double apart = Math.min(distance, area.height() / 2);
     double step = step(range * apart / Math.max(1, area.height()));
     double margin = MARGIN * range;

@@ -101,7 +101,6 @@ final class EventSearch {
     }
     var ofState =
         switch (type.get()) {
-          // TODO67
           case PN, VERSIONED, CUSTOM_COUNTER -> "value";
           case CART -> "item";
         };

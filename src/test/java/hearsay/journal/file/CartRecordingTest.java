@@ -88,11 +88,11 @@ class CartRecordingTest {
 
     assertRefused(
         "\"payload\":\"",
-        "\"payload\":\"" + "x".repeat(StoredCarts.MAX_PAYLOAD_CHARS + 1),
+        "\"payload\":\"" + "x".repeat(StoredRules.MAX_PAYLOAD_CHARS + 1),
         "at most");
     assertRefused(
         "\"dots\":[{",
-        "\"dots\":[" + (dot + ",").repeat(StoredCarts.MAX_BASIS_ROWS) + "{",
+        "\"dots\":[" + (dot + ",").repeat(StoredRules.MAX_BASIS_ROWS) + "{",
         "at most");
   }
 

@@ -1,5 +1,6 @@
 package hearsay.ui.export.page;
 
+import hearsay.base.text.Printable;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
@@ -71,7 +72,11 @@ final class PageEntries {
               ? NO_ROW
               : index(
                   false, List.of(field("version", pair.version()), field("value", pair.value())));
-      case CustomCounterState _ -> NO_ROW; // TODO67
+      case CustomCounterState custom ->
+          index(
+              JsonNodeFactory.instance
+                  .objectNode()
+                  .put("printed", Printable.shortened(custom.text())));
     };
   }
 
@@ -81,6 +86,9 @@ final class PageEntries {
     }
     if (message instanceof Message.Cart cart) {
       return index(PageCarts.message(CartBadge.of(cart.state().view(), replicas, false)));
+    }
+    if (message instanceof Message.CustomCounter counter) {
+      return index(false, List.of(field("value", counter.state().value())));
     }
     if (message instanceof Message.Quorum quorum) {
       return index(

@@ -3,6 +3,7 @@ package hearsay.ui.export.page;
 import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.file.Session;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.model.format.PointInTime;
@@ -60,20 +61,25 @@ public final class PageExport {
   }
 
   private static String page(Session session, String title, ObjectNode data) throws IOException {
-    var rule = session.journal().latest().rule();
-    data.put("title", ClusterChoice.titled(title, rule))
+    var end = session.journal().latest();
+    var rule = end.rule();
+    data.put(
+            "title",
+            rule.isCustom()
+                ? title + " · " + NodeNames.printable(end.ruleName())
+                : ClusterChoice.titled(title, rule))
         .put("hasValues", rule.type().isCounter())
         .put("language", Language.current().toLanguageTag());
     var texts = data.putObject("texts");
     TEXT_KEYS.forEach(key -> texts.put(key, TEXTS.get(key)));
-    var cartKeys =
+    var legend =
         switch (rule.type()) {
-          // TODO67
-          case PN, VERSIONED, CUSTOM_COUNTER -> List.<String>of();
-          case CART -> List.of("digest", "taught");
+          case PN, VERSIONED -> TEXTS;
+          case CART -> Texts.of(PageExport.class, "cart");
+          case CUSTOM_COUNTER -> Texts.of(PageExport.class, "rule");
         };
-    cartKeys.forEach(key -> texts.put(key, Texts.of(PageExport.class, "cart").get(key)));
-    // Node names are untrusted and must not be able to close the script element.
+    texts.put("digest", legend.get("digest")).put("taught", legend.get("taught"));
+    // Names and states are untrusted and must not be able to close the script element.
     var json = data.toString().replace("<", "\\u003c");
     return resource("page.html")
         .replace(

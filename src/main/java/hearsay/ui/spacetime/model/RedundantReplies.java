@@ -21,15 +21,17 @@ import java.util.Set;
 
 /// A detector for messages that carry state but are redundant and may repeat indefinitely:
 ///
-/// - the reply to a `PULL` or `CART_PULL` from a node that is up to date;
+/// - the reply to a pull from a node that is up to date;
 /// - state sent to an external node that has already reported the same state;
 /// - the full state that an external node sends whenever a reply is late.
 final class RedundantReplies {
   /// The maximum number of tracked messages. Without a limit, lost messages would accumulate.
   private static final int MAX_IN_FLIGHT = 4_096;
 
-  private static final Set<MessageKind> PULLS = Set.of(MessageKind.PULL, MessageKind.CART_PULL);
-  private static final Set<MessageKind> PUSHES = Set.of(MessageKind.PUSH, MessageKind.CART_PUSH);
+  private static final Set<MessageKind> PULLS =
+      Set.of(MessageKind.PULL, MessageKind.CART_PULL, MessageKind.COUNTER_PULL);
+  private static final Set<MessageKind> PUSHES =
+      Set.of(MessageKind.PUSH, MessageKind.CART_PUSH, MessageKind.COUNTER_PUSH);
 
   private final Set<Link> expectedReplies = new HashSet<>();
   private final SequencedSet<FrameKey> inFlight = new LinkedHashSet<>();
@@ -64,11 +66,10 @@ final class RedundantReplies {
   private boolean isRedundant(JournalEvent.FrameSent sent) {
     var kind = sent.message().kind();
     return switch (kind.type()) {
-      // TODO67
-      case PN, CUSTOM_COUNTER -> areEntriesRedundant(sent);
+      case PN -> areEntriesRedundant(sent);
       case VERSIONED ->
           isPairRedundant(sent, Objects.requireNonNull(LostUpdates.carried(sent.message())));
-      case CART -> PUSHES.contains(kind) && expectedReplies.remove(sent.link());
+      case CART, CUSTOM_COUNTER -> PUSHES.contains(kind) && expectedReplies.remove(sent.link());
     };
   }
 

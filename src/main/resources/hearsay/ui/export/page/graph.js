@@ -63,7 +63,7 @@ function showNode(node, time) {
   node.loss.textContent = state.lost ? `${state.lost} ${say.lost}` : '';
   node.request.textContent = isDown(state) ? '' : status;
   node.request.style.fill = `var(--${tone})`;
-  node.whole.textContent = [state.title, cartOf(state.row)?.details].filter(Boolean).join(': ');
+  node.whole.textContent = [state.title, cartOf(state.row)?.details, printedOf(state.row)].filter(Boolean).join(': ');
   fitted(state.title, text => { node.label.textContent = text; return node.label.getComputedTextLength() <= node.room; });
   const cart = cartOf(state.row);
   node.value.textContent = !cart ? state.value : node.isDot ? cart.initials : '';
@@ -74,6 +74,7 @@ function showNode(node, time) {
   node.chip.setAttribute('width', node.label.getComputedTextLength() + 0.8 * em);
   node.entries.replaceChildren();
   if (cart && !node.isDot) drawCart(node.entries, cart, cartOf(state.before) ?? cart, node.box, em, data.card === 'full');
+  else if (node.rowBox && printedOf(state.row)) drawPrinted(node.entries, printedOf(state.row), node.rowBox, em);
   else if (node.rowBox) drawEntries(node.entries, state.row, node.rowBox, state.before);
   return state;
 }

@@ -1,0 +1,195 @@
+package hearsay.journal.file;
+
+import hearsay.engine.crdt.Basis;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CustomCounterState;
+import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
+import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.crdt.WholeState;
+import hearsay.engine.protocol.CartCodec;
+import hearsay.engine.protocol.Message;
+import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
+import org.jspecify.annotations.Nullable;
+
+/// Chooses a recording's format version by its rules, and checks that what is read from a file
+/// suits them.
+final class StoredRules {
+  static final int MAX_PAYLOAD_CHARS = 1 << 16;
+
+  /// The maximum number of siblings or dots in one cart.
+  static final int MAX_BASIS_ROWS = 4_096;
+
+  private static final int CHUNK = 1_024;
+
+  private StoredRules() {}
+
+  /// Returns the oldest format version that can hold the journal, so that older releases can read
+  /// it if possible.
+  static int version(Journal journal) {
+    int version = version(journal.base().rule());
+    for (var flight : journal.base().flights().values()) {
+      version = Math.max(version, version(flight.message()));
+    }
+    for (long next = journal.begin();
+        version < SessionHeader.VERSION && next < journal.end();
+        next += CHUNK) {
+      for (var entry : journal.read(next, CHUNK)) {
+        version = Math.max(version, version(entry.event()));
+      }
+    }
+    return version;
+  }
+
+  /// An external node can send a message of any rule, which the receiver then ignores.
+  private static int version(JournalEvent event) {
+    return switch (event) {
+      case JournalEvent.ClusterStarted started -> version(started.rule());
+      case JournalEvent.FrameSent sent -> version(sent.message());
+      case JournalEvent.ClusterEvent _,
+          JournalEvent.NodeEvent _,
+          JournalEvent.OperationEvent _,
+          JournalEvent.FrameEvent _,
+          JournalEvent.LinkEvent _,
+          JournalEvent.GossipEvent _,
+          JournalEvent.DiscoveryEvent _ ->
+          SessionHeader.COUNTER_VERSION;
+    };
+  }
+
+  private static int version(Message message) {
+    return message instanceof Message.Whole whole
+        ? version(whole.state().rule())
+        : SessionHeader.COUNTER_VERSION;
+  }
+
+  private static int version(Rule rule) {
+    if (rule.isCustom()) {
+      return SessionHeader.VERSION;
+    }
+    return rule.type().isCounter() ? SessionHeader.COUNTER_VERSION : SessionHeader.CART_VERSION;
+  }
+
+  /// @throws MalformedValueException if a state does not suit the cluster or exceeds a limit
+  static void check(ClusterSnapshot base) {
+    if (Rule.COUNTERS.contains(base.rule()) != (base.operations().cart() == null)) {
+      throw new MalformedValueException("the recorded updates do not suit the rule");
+    }
+    checkName(base.rule(), base.environment().ruleName());
+    require(base.rule().isCustom() || base.environment().ruleFaults() == null, base.rule());
+    base.nodes().values().stream()
+        .map(NodeSnapshot::state)
+        .forEach(state -> check(state, base.rule()));
+    base.flights().values().forEach(flight -> check(flight.message()));
+  }
+
+  /// Checks an event of a cluster that follows `rule`.
+  ///
+  /// @throws MalformedValueException if the event does not suit the cluster or exceeds a limit
+  static void check(JournalEvent event, Rule rule) {
+    switch (event) {
+      case JournalEvent.ClusterStarted started -> checkName(rule, started.ruleName());
+      case JournalEvent.RuleFailed _ -> require(rule.isCustom(), rule);
+      case JournalEvent.NodeStarted started -> check(started.state(), rule);
+      case JournalEvent.Forked forked ->
+          require(Rule.COUNTERS.contains(rule) == (forked.operations().cart() == null), rule);
+      case JournalEvent.OperationClicked clicked ->
+          require(rule.type().accepts(clicked.operation()), rule);
+      case JournalEvent.OperationsApplied applied -> {
+        var update = applied.update();
+        require(
+            update == null
+                ? rule.type().isCounter()
+                : !rule.type().isCounter() && rule.type().accepts(update.operation()),
+            rule);
+        check(applied.before(), rule);
+        check(applied.after(), rule);
+      }
+      case JournalEvent.FrameSent sent -> check(sent.message());
+      case JournalEvent.FrameDelivered delivered -> {
+        check(delivered.before(), rule);
+        check(delivered.after(), rule);
+      }
+      case JournalEvent.ClusterEvent _,
+          JournalEvent.NodeEvent _,
+          JournalEvent.OperationEvent _,
+          JournalEvent.FrameEvent _,
+          JournalEvent.LinkEvent _,
+          JournalEvent.GossipEvent _,
+          JournalEvent.DiscoveryEvent _ -> {}
+    }
+  }
+
+  private static void checkName(Rule rule, @Nullable String name) {
+    if (rule.isCustom() == (name == null)) {
+      throw new MalformedValueException(
+          "a custom rule must have a name, and a built-in rule must not");
+    }
+    checkLength(name == null ? "" : name);
+  }
+
+  private static void check(Message message) {
+    if (message instanceof Message.Whole whole) {
+      checkSize(whole.state());
+    }
+  }
+
+  private static void check(ReplicaState state, Rule rule) {
+    switch (state) {
+      case PnCounter _, VersionedCounter _ -> require(Rule.COUNTERS.contains(rule), rule);
+      case WholeState whole -> {
+        require(whole.rule().equals(rule), rule);
+        checkSize(whole);
+      }
+    }
+  }
+
+  private static void checkSize(WholeState state) {
+    checkLength(state.payload());
+    switch (state) {
+      case CartState cart -> checkSize(cart.view().basis());
+      case CustomCounterState counter -> {
+        checkLength(counter.text());
+        if (counter.value().abs().toString().length() > CartCodec.MAX_VALUE_DIGITS) {
+          throw new MalformedValueException(
+              "a value may have at most %d digits".formatted(CartCodec.MAX_VALUE_DIGITS));
+        }
+      }
+    }
+  }
+
+  private static void checkSize(Basis basis) {
+    switch (basis) {
+      case Basis.None _, Basis.Timestamp _ -> {}
+      case Basis.Printed(var text) -> checkLength(text);
+      case Basis.Siblings(var siblings) -> checkRows(siblings.size());
+      case Basis.Dots(var dots, _) -> checkRows(dots.size());
+    }
+  }
+
+  private static void checkRows(int rows) {
+    if (rows > MAX_BASIS_ROWS) {
+      throw new MalformedValueException(
+          "a cart may have at most %d siblings or dots".formatted(MAX_BASIS_ROWS));
+    }
+  }
+
+  private static void checkLength(String text) {
+    if (text.length() > MAX_PAYLOAD_CHARS) {
+      throw new MalformedValueException(
+          "a rule's name, and a state's payload or text, may have at most %d characters"
+              .formatted(MAX_PAYLOAD_CHARS));
+    }
+  }
+
+  private static void require(boolean isSuitable, Rule rule) {
+    if (!isSuitable) {
+      throw new MalformedValueException(
+          "a state or an update does not suit the rule " + rule.keyword());
+    }
+  }
+}
