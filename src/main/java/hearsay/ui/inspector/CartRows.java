@@ -40,7 +40,7 @@ record CartRows(ClusterSnapshot snapshot, Replicas replicas) {
   /// Returns what the rule decides by, unabridged.
   List<Row> basis(CartView cart) {
     return switch (cart.basis()) {
-      // TODO67
+      // CustomSections gives a printed state a section of its own.
       case Basis.None _, Basis.Printed _ -> List.of();
       case Basis.Timestamp stamp ->
           List.of(Row.labelled(CART.get("timestamp"), CartText.timestamp(stamp, replicas)));

@@ -29,7 +29,11 @@ record CartSections(InspectionContext context, NodeSnapshot node, CartState cart
   static List<Section> of(
       InspectionContext context, NodeSnapshot node, CartState cart, @Nullable StateChange last) {
     var sections = new CartSections(context, node, cart, CartRows.of(context.snapshot()));
-    return List.of(sections.items(last), sections.basis(), sections.history());
+    var basis =
+        cart.rule().isCustom()
+            ? new CustomSections(context.snapshot()).state(cart)
+            : sections.basis();
+    return List.of(sections.items(last), basis, sections.history());
   }
 
   private Section items(@Nullable StateChange last) {
@@ -50,8 +54,9 @@ record CartSections(InspectionContext context, NodeSnapshot node, CartState cart
     if (!expected.lost().isEmpty()) {
       rows.add(anomaly("lost", CartNames.items(expected.lost())));
     }
-    if (!expected.cameBack().isEmpty()) {
-      rows.add(anomaly("unexpected", CartNames.items(expected.cameBack())));
+    var unexpected = cart.items().stream().filter(it -> !expected.items().contains(it)).toList();
+    if (!unexpected.isEmpty()) {
+      rows.add(anomaly("unexpected", CartNames.items(unexpected)));
     }
     rows.add(Row.labelled(CART.get("clock"), clock()));
     return Section.of(CART.get("cart"), SectionColumn.FACTS, rows);

@@ -65,7 +65,9 @@ final class EventFields {
     var rows = new ArrayList<Row>();
     var isNoted = note(event) != null;
     for (var component : event.getClass().getRecordComponents()) {
-      if (isShown(component, isNoted, context.snapshot().rule().type().isCounter())) {
+      var rule = context.snapshot().rule();
+      if (isShown(component, isNoted, rule.type().isCounter())
+          && (rule.isCustom() || !storedName(component).equals("ruleName"))) {
         rows.add(Row.labelled(name(component), value(context, component, event)));
       }
     }
@@ -163,6 +165,7 @@ final class EventFields {
       case GossipSettings gossip -> EventText.gossip(gossip);
       case Enum<?> one -> constantName(one);
       case Detail detail -> detail.isEmpty() ? "–" : detail.text();
+      case String text when name.equals("ruleName") -> NodeNames.printable(text);
       case String text -> text.isEmpty() ? "–" : StoredText.translate(text);
       default -> value.toString().isEmpty() ? "–" : value.toString();
     };

@@ -37,18 +37,27 @@ final class EventInspection {
     if (entry == null) {
       return Inspection.notice(TEXTS.get("event", position + 1), "", TEXTS.get("forgotten"));
     }
+    var sections = new ArrayList<Section>();
+    sections.add(description(context, entry));
+    if (entry.event() instanceof JournalEvent.OperationsApplied applied
+        && applied.after().rule().isCustom()) {
+      sections.addAll(new CustomSections(context.snapshot()).update(applied));
+    }
+    if (entry.event() instanceof JournalEvent.RuleFailed failed) {
+      sections.add(CustomSections.fault(failed.reason()));
+    }
+    sections.add(when(context, entry, zone));
+    sections.add(
+        Section.of(
+            TEXTS.get("event.fields"),
+            SectionColumn.FACTS,
+            EventFields.of(context, entry.event())));
     return new Inspection(
         context.timeText(entry),
         TEXTS.get("event.number", position + 1),
         position < context.end() ? "" : TEXTS.get("event.future"),
         Tone.QUIET,
-        List.of(
-            description(context, entry),
-            when(context, entry, zone),
-            Section.of(
-                TEXTS.get("event.fields"),
-                SectionColumn.FACTS,
-                EventFields.of(context, entry.event()))),
+        sections,
         actions(context, entry));
   }
 

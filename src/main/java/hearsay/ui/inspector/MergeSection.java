@@ -36,6 +36,13 @@ final class MergeSection {
 
   private MergeSection() {}
 
+  static List<Section> all(ClusterSnapshot snapshot, NodeSnapshot one, NodeSnapshot other) {
+    return snapshot.rule().isCustom()
+        ? new CustomSections(snapshot).comparison(title(one.name(), other.name()), one, other)
+        : List.of(of(snapshot, one, other, snapshot.environment().bug()));
+  }
+
+  /// Compares two nodes that run a built-in rule.
   static Section of(
       ClusterSnapshot snapshot, NodeSnapshot one, NodeSnapshot other, InjectedBug bug) {
     var title = title(one.name(), other.name());
@@ -58,7 +65,7 @@ final class MergeSection {
       case Pair(PnCounter _, _),
           Pair(VersionedCounter _, _),
           Pair(CartState _, _),
-          Pair(CustomCounterState _, _) -> // TODO67
+          Pair(CustomCounterState _, _) ->
           Section.of(title, Row.text(TEXTS.get("compare.rules")));
     };
   }

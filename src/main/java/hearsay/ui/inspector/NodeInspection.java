@@ -50,12 +50,15 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
     }
     var sections = new ArrayList<Section>();
     sections.add(identity());
+    var fault = context.snapshot().ruleFaults().get(node.name());
+    if (fault != null) {
+      sections.add(CustomSections.fault(fault));
+    }
     sections.addAll(state());
     requests().ifPresent(sections::add);
     var other = context.snapshot().nodes().get(compared);
     if (other != null && !compared.equals(node.name())) {
-      sections.add(
-          MergeSection.of(context.snapshot(), node, other, context.snapshot().environment().bug()));
+      sections.addAll(MergeSection.all(context.snapshot(), node, other));
     }
     sections.add(SocketsSection.of(context, node));
     if (!node.isExternal()) {
@@ -113,7 +116,8 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
                       TEXTS.get("state.version"), withPrevious(state, CounterState::version)),
                   Row.text(TEXTS.get("state.rule"))));
       case CartState cart -> CartSections.of(context, node, cart, history.change());
-      case CustomCounterState _ -> List.of(); // TODO67
+      case CustomCounterState counter ->
+          new CustomCounterSections(context.snapshot(), counter).all(history.change());
     };
   }
 
@@ -226,7 +230,9 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
 
   private Section log() {
     if (!context.snapshot().rule().type().supportsLog()) {
-      return Section.of(TEXTS.get("log"), Row.text(CART.get("log.none")));
+      var texts =
+          context.snapshot().rule().isCustom() ? Texts.of(NodeInspection.class, "rule") : CART;
+      return Section.of(TEXTS.get("log"), Row.text(texts.get("log.none")));
     }
     if (!context.snapshot().environment().isLogged()) {
       return Section.of(TEXTS.get("log"), Row.text(TEXTS.get("log.none")));
@@ -295,7 +301,7 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
               "log.whole",
               InspectorFormat.number(state.version()),
               InspectorFormat.number(state.value()));
-      case CustomCounterState _ -> ""; // TODO67
+      case CustomCounterState state -> InspectorFormat.number(state.value());
     };
   }
 }

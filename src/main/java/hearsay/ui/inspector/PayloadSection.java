@@ -48,9 +48,9 @@ record PayloadSection(
       case Message.Quorum quorum -> List.of(carried.entries(quorum.entries()));
       case Message.Prune(var actors) -> List.of(carried.actors(actors));
       case Message.Graft(var actors) -> List.of(carried.actors(actors));
-      case Message.CartPull(var cart) -> CartMergeSections.ofMessage(snapshot, cart, delivery);
-      case Message.CartPush(var cart) -> CartMergeSections.ofMessage(snapshot, cart, delivery);
-      case Message.CustomCounter _ -> List.of(); // TODO67
+      case Message.Cart cart when !cart.state().rule().isCustom() ->
+          CartMergeSections.ofMessage(snapshot, cart.state(), delivery);
+      case Message.Whole whole -> new CustomSections(snapshot).message(whole.state(), delivery);
     };
   }
 

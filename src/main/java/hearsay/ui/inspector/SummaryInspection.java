@@ -54,6 +54,9 @@ final class SummaryInspection {
     var snapshot = context.snapshot();
     var rows = new ArrayList<Row>();
     rows.add(Row.labelled(TEXTS.get("make.rule"), ClusterChoice.name(snapshot.rule())));
+    if (snapshot.rule().isCustom()) {
+      rows.add(Row.labelled(TEXTS.get("field.ruleName"), NodeNames.printable(snapshot.ruleName())));
+    }
     var bug = snapshot.environment().bug();
     if (bug != InjectedBug.NONE) {
       rows.add(Row.labelled(TEXTS.get("make.mistake"), InjectedBugText.name(bug)));
@@ -83,7 +86,6 @@ final class SummaryInspection {
         Row.labelled(TEXTS.get("make.sockets"), TEXTS.get("make.sockets.open", totals.sockets())));
     rows.addAll(
         switch (snapshot.rule().type()) {
-          // TODO67
           case PN, VERSIONED, CUSTOM_COUNTER -> counterRows(context);
           case CART -> cartRows(snapshot);
         });

@@ -108,7 +108,6 @@ final class TwinSection {
 
   private static String updates(DataType type, Tally tally) {
     return switch (type) {
-      // TODO67
       case PN, VERSIONED, CUSTOM_COUNTER -> NodeNames.signed(tally);
       case CART -> CART.get("updates", tally.increments());
     };

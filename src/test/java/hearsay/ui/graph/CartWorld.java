@@ -36,8 +36,12 @@ public final class CartWorld {
   private long nowMillis;
 
   public CartWorld(Rule rule, int nodes) {
+    this(rule, CartRules.of(rule), nodes);
+  }
+
+  CartWorld(Rule rule, MergeRule<String, CartView> merges, int nodes) {
     this.rule = rule;
-    merges = CartRules.of(rule);
+    this.merges = merges;
     journal.append(new JournalEvent.ClusterStarted(rule, "mesh", GraphWorld.HOP_NANOS, 1, false));
     var names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toList();
     for (var name : names) {

@@ -16,6 +16,8 @@ import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.command.OperationCommands;
 import java.util.List;
 import java.util.stream.Stream;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -54,11 +56,14 @@ final class CartFace implements CardFace {
   private final HBox down = Styles.styled(new HBox(restart, recovery), "cart-down");
   private final List<ItemTile> tiles;
   private final BasisRows basis;
+  private final StateBox printed;
+  private final StringProperty printedTip = new SimpleStringProperty("");
   private List<String> details = List.of();
 
   CartFace(OperationCommands operations, NodeCommands nodes, String node) {
     tiles = Stream.of(Item.values()).map(item -> new ItemTile(operations, node, item)).toList();
     basis = new BasisRows(node);
+    printed = new StateBox(node);
     name.setId("name-" + node);
     clock.setId("clock-" + node);
     recovery.setId("disk-" + node);
@@ -71,6 +76,7 @@ final class CartFace implements CardFace {
     Tooltips.install(clock, () -> CART.get("clock.tip"));
     Tooltips.install(
         basis, () -> details.isEmpty() ? CART.get("details.none") : String.join("\n", details));
+    Tooltips.install(printed, printedTip::get, printedTip);
     var space = new Region();
     HBox.setHgrow(space, Priority.ALWAYS);
     header.getChildren().addAll(name, version, state, space, clock, new CardMenuButton(node));
@@ -81,7 +87,7 @@ final class CartFace implements CardFace {
     pane.getStylesheets().add(requireNonNull(CartFace.class.getResource(SHEET)).toExternalForm());
     pane.getChildren().add(header);
     pane.getChildren().addAll(tiles);
-    pane.getChildren().addAll(basis, down);
+    pane.getChildren().addAll(basis, printed, down);
   }
 
   @Override
@@ -100,7 +106,8 @@ final class CartFace implements CardFace {
     recovery.setText(model.recoveryText());
     Visibility.set(state, model.isDown());
     Visibility.set(clock, !cart.clock().isEmpty() && !model.isDown());
-    basis.setVisible(!model.isDown());
+    basis.setVisible(!model.isDown() && model.custom() == null);
+    printed.setVisible(model.custom() != null);
     down.setVisible(model.isDown());
     restart.setDisable(model.isPast());
     place(model, cart, metrics);
@@ -118,6 +125,10 @@ final class CartFace implements CardFace {
     header.resizeRelocate(head.x(), head.y(), head.width(), head.height());
     down.resizeRelocate(foot.x(), foot.y(), foot.width(), foot.height());
     basis.show(isSmall ? List.of(cart.summary()) : cart.rows(), foot, isSmall ? 0.9 * em : em);
+    if (model.custom() != null) {
+      printed.show(model.custom(), foot, em);
+      printedTip.set(StateBox.tip(model.custom()));
+    }
     var step = (inner.width() + gap) / tiles.size();
     var top = head.bottom() + gap;
     for (var i = 0; i < tiles.size(); i++) {

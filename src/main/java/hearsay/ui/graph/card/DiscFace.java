@@ -69,7 +69,8 @@ final class DiscFace implements CardFace {
   @Override
   public void show(CardModel model, CardMetrics metrics) {
     var valueSize = valueSize(model, metrics);
-    name.setText(model.shortTitle(NAME_CHARACTERS));
+    var letter = model.custom() == null ? "" : model.custom().letter();
+    name.setText((model.shortTitle(NAME_CHARACTERS) + " " + letter).strip());
     value.setText(model.shortValue());
     Visibility.set(name, metrics.fit() == CardFit.ROOMY);
     value.setStyle(valueSize > 0 && valueSize < metrics.em() ? Styles.fontSize(valueSize) : "");

@@ -47,6 +47,7 @@ final class FullFace implements CardFace {
   private final Label recovery = Styles.styled(new Label(), "node-aside");
   private final HBox header = Styles.styled(new HBox(), "header");
   private final HBox body = Styles.styled(new HBox(), "body");
+
   private @Nullable Lifecycle arranged;
   private final Button restart = new Button(TEXTS.get("restart"));
   private final Button read = new Button(REQUESTS.get("read"));
@@ -152,8 +153,11 @@ final class FullFace implements CardFace {
           case DENSE -> 1.95;
         };
     entries.show(
-        model.state(), Math.floor(metrics.width() - metrics.em()), Math.rint(rowEm * metrics.em()));
-    Visibility.set(entries, !model.isDown() && !model.state().cells().isEmpty());
+        model,
+        Math.floor(metrics.width() - metrics.em()),
+        Math.rint(rowEm * metrics.em()),
+        metrics.em());
+    Visibility.set(entries, !model.isDown() && StateRow.hasContent(model));
     // A node without a version comes from an imported trace and cannot be restarted.
     restart.setVisible(model.isDown() && !model.version().isEmpty());
     restart.setDisable(model.isPast());

@@ -39,6 +39,7 @@ public final class NodeCard extends Region {
   /// change without making JavaFX match the CSS selectors again.
   private static final PseudoClass UNCONFIRMED = PseudoClass.getPseudoClass("unconfirmed");
 
+  private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
   private static final PseudoClass RESTART_LOCKED = PseudoClass.getPseudoClass("restart-locked");
 
   private final ObservableValue<ClusterSnapshot> snapshots;
@@ -126,6 +127,7 @@ public final class NodeCard extends Region {
         shown == null
             || !shown.state().equals(next.state())
             || !Objects.equals(shown.cart(), next.cart())
+            || !Objects.equals(shown.custom(), next.custom())
             || !shown.slices().equals(next.slices());
     shown = next;
     metrics = size;
@@ -177,6 +179,7 @@ public final class NodeCard extends Region {
     Styles.toggle(this, "small", size.size() == CardSize.SMALL);
     Styles.toggle(this, "dot", size.size() == CardSize.DOT);
     pseudoClassStateChanged(UNCONFIRMED, next.hasUnconfirmed());
+    pseudoClassStateChanged(WRONG, !next.correction().isEmpty());
     Styles.toggle(this, "crashed", next.isDown());
     Styles.toggle(this, "failed", next.lifecycle() == NodeSnapshot.Lifecycle.FAILED);
     Styles.toggle(this, "foreign", next.isExternal());
@@ -191,6 +194,8 @@ public final class NodeCard extends Region {
     var isDot = size.size() == CardSize.DOT;
     if (isDot) {
       badge.setText(next.armed() == null ? "" : CartNames.operation(next.armed()));
+    } else if (next.armed() == null && !next.correction().isEmpty()) {
+      badge.setText(next.correction());
     } else if (next.armed() != null || next.hasLost()) {
       badge.setText(next.armed() != null ? next.armedText() : next.lostText());
     } else {

@@ -51,7 +51,8 @@ record PaintedDisc(
         && card.lifecycle() == NodeSnapshot.Lifecycle.RUNNING
         && card.highlight().kind() == CardHighlight.Kind.NONE
         && !card.isSelected()
-        && !card.hasLost();
+        && !card.hasLost()
+        && card.correction().isEmpty();
   }
 
   static PaintedDisc of(CardModel card, CardMetrics metrics, Box box) {

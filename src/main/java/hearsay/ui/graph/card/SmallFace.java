@@ -83,8 +83,8 @@ final class SmallFace implements CardFace {
     version.setText(model.version());
     version.setMinWidth(versionWidth);
     entries.show(
-        model.state(), Math.floor(metrics.width() - 0.7 * em - versionWidth), Math.rint(1.75 * em));
-    Visibility.set(entries, !model.state().cells().isEmpty());
+        model, Math.floor(metrics.width() - 0.7 * em - versionWidth), Math.rint(1.75 * em), em);
+    Visibility.set(entries, StateRow.hasContent(model));
     value.show(model.value());
     Visibility.set(
         buttons, model.lifecycle() != Lifecycle.TRACED && !model.isExternal() && !model.isDown());

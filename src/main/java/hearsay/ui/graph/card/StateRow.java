@@ -3,15 +3,20 @@ package hearsay.ui.graph.card;
 import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.ui.control.Tooltips;
+import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CardCell;
+import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardState;
 import hearsay.ui.graph.model.CardTitles;
 import java.util.Arrays;
 import java.util.List;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
-/// A node's state, drawn as a row of cells or, if those would be illegible, as a stacked bar.
+/// A counter's state, drawn as a row of cells or, if those would be illegible, as a stacked bar.
+/// The state of a user's own rule is drawn by a [StateBox].
 final class StateRow extends Pane {
   private static final Texts TEXTS = Texts.of(StateRow.class);
   private static final Texts STATE = Texts.of(StateRow.class, "state");
@@ -29,20 +34,51 @@ final class StateRow extends Pane {
   /// The factor by which text may shrink before the row becomes a bar.
   private static final double MIN_SCALE = 0.45;
 
+  private final String node;
   private @Nullable CardState shown;
+  private @Nullable StateBox printed;
+  private final StringProperty printedTip = new SimpleStringProperty("");
 
   StateRow(String node) {
+    this.node = node;
     setId("entries-" + node);
     getStyleClass().add("state-row");
     setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
     setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
-    Tooltips.install(this, this::explanation);
+    Tooltips.install(this, this::explanation, printedTip);
   }
 
   private String explanation() {
+    if (!printedTip.get().isEmpty()) {
+      return printedTip.get();
+    }
     return shown == null || shown.form() != CardState.Form.PROGRESS
         ? TEXTS.get("entries.tip") + "\n" + STATE.get("entries.tip")
         : STATE.get("progress.tip");
+  }
+
+  static boolean hasContent(CardModel model) {
+    return model.custom() != null || !model.state().cells().isEmpty();
+  }
+
+  void show(CardModel model, double width, double height, double em) {
+    var custom = model.custom();
+    printedTip.set(custom == null ? "" : StateBox.tip(custom));
+    if (custom == null) {
+      if (printed != null) {
+        getChildren().clear();
+        printed = null;
+      }
+      show(model.state(), width, height);
+      return;
+    }
+    if (printed == null) {
+      printed = new StateBox(node);
+      getChildren().setAll(printed);
+      shown = null;
+    }
+    setPrefSize(width, height);
+    printed.show(custom, new Box(0, 0, width, height), em);
   }
 
   void show(CardState state, double width, double height) {

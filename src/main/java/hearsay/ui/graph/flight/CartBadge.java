@@ -27,8 +27,9 @@ public final class CartBadge {
   public static MessageContent of(CartView cart, Replicas replicas, boolean isBrief) {
     var lines =
         switch (isBrief ? new Basis.None() : cart.basis()) {
-          // TODO67
-          case Basis.None _, Basis.Printed _ -> List.of(items(cart.items()));
+          case Basis.None _ -> List.of(items(cart.items()));
+          case Basis.Printed(var text) ->
+              List.of(items(cart.items()), MessageContent.printed(text));
           case Basis.Timestamp stamp ->
               List.of(items(cart.items()), note(CartText.timestamp(stamp, replicas)));
           case Basis.Siblings(var siblings) -> siblings(cart, siblings, replicas);

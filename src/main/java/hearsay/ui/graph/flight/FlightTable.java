@@ -123,13 +123,17 @@ public final class FlightTable {
     var hasRoom =
         informative + redundant <= MAX_REDUNDANT_ENTRIES
             && !snapshot.operations().acknowledged().isEmpty();
-    // Every round of carts ends in a redundant state, which would be too loud at full size.
-    var isBrief = !snapshot.rule().type().isCounter() && plan.metrics().size() == CardSize.FULL;
+    // Every round of whole states ends in a redundant one, which would be too loud at full size.
+    var isCustom = snapshot.rule().isCustom();
+    var isBrief =
+        (isCustom || !snapshot.rule().type().isCounter()) && plan.metrics().size() == CardSize.FULL;
     var quiet = isBrief ? contents(snapshot, CardSize.SMALL) : content;
     Function<Message, MessageContent> redundantContent =
         message -> (hasRoom && transfersState(message) ? quiet : none).apply(message);
     var dots = dots(sample.informative(), true, plan, arrivals, content);
-    markCopies(dots);
+    if (!isCustom) { // equal badges may stand for different states
+      markCopies(dots);
+    }
     dots.addAll(dots(sample.redundant(), false, plan, arrivals, redundantContent));
     var shown = dots.size() + sample.omitted() > MAX_UNMERGED ? merged(dots) : dots;
     shown.sort(FlightTable::topFirst);

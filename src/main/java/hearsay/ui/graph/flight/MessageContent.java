@@ -1,17 +1,19 @@
 package hearsay.ui.graph.flight;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.snapshot.LostUpdates;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.graph.style.NumberText;
+import hearsay.ui.model.entry.CustomState;
 import hearsay.ui.model.entry.Entry;
 import hearsay.ui.model.entry.Replicas;
 import java.math.BigInteger;
 import java.util.List;
 
 /// What a message's badge shows: PN-counter entries, a versioned counter's version and value, a
-/// cart, or the purpose of a quorum message.
+/// cart, the state of a user's own rule, or the purpose of a quorum message.
 public record MessageContent(List<Cell> cells, Form form) {
   /// The content of a message that is drawn as a dot.
   public static final MessageContent NONE = new MessageContent(List.of(), Form.GRID);
@@ -44,6 +46,7 @@ public record MessageContent(List<Cell> cells, Form form) {
 
   private static final Texts BADGES = Texts.of(MessageContent.class, "badges");
   private static final int MAX_LABEL_LENGTH = 7;
+  private static final int MAX_PRINTED_LENGTH = 16;
 
   public MessageContent {
     cells = List.copyOf(cells);
@@ -54,13 +57,16 @@ public record MessageContent(List<Cell> cells, Form form) {
   }
 
   /// @param maxCells the number of entries above which a stacked bar is drawn. Unless a whole row
-  ///   fits, a cart shows only its items.
+  ///   fits, a cart shows only its items, and a user's own counter only its value.
   static MessageContent of(Message message, Replicas replicas, int maxCells) {
     if (message instanceof Message.Quorum quorum) {
       return ofQuorum(quorum, replicas);
     }
     if (message instanceof Message.Cart cart) {
       return CartBadge.of(cart.state().view(), replicas, maxCells < Replicas.MAX_ROW_ENTRIES);
+    }
+    if (message instanceof Message.CustomCounter custom) {
+      return ofCustom(custom.state(), maxCells < Replicas.MAX_ROW_ENTRIES);
     }
     var pair = LostUpdates.carried(message);
     var cells =
@@ -70,6 +76,18 @@ public record MessageContent(List<Cell> cells, Form form) {
                 new Cell(
                     "v" + NumberText.of(pair.version()), number(pair.counter()), Cell.NEUTRAL, 1));
     return new MessageContent(cells, cells.size() > maxCells ? Form.BAR : Form.GRID);
+  }
+
+  private static MessageContent ofCustom(CustomCounterState state, boolean isBrief) {
+    var value = new Cell("", NumberText.of(state.value()), Cell.NEUTRAL, 1);
+    var isValueEnough = isBrief || state.text().equals(state.value().toString());
+    return new MessageContent(
+        isValueEnough ? List.of(value) : List.of(value, printed(state.text())), Form.LINES);
+  }
+
+  /// Returns the line for the state of a user's own rule.
+  static Cell printed(String text) {
+    return new Cell(CustomState.line(text, MAX_PRINTED_LENGTH), "", Cell.NEUTRAL, 1);
   }
 
   /// Names a quorum request, or shows the answer in a reply. A write also shows its entry.

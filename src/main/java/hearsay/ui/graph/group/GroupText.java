@@ -55,7 +55,6 @@ public final class GroupText {
   private static boolean addsUp(ClusterSnapshot snapshot) {
     return switch (snapshot.rule().type()) {
       case PN -> true;
-      // TODO67
       case VERSIONED, CART, CUSTOM_COUNTER -> false;
     };
   }

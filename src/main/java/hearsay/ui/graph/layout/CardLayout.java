@@ -124,7 +124,6 @@ public final class CardLayout {
   static Stream<CardMetrics> sizes(int count, double pixels, TextSize text, DataType type) {
     var cards =
         switch (type) {
-          // TODO67
           case PN, VERSIONED, CUSTOM_COUNTER -> counterCards(text, count);
           case CART -> CartSizes.of(text, count);
         };

@@ -43,6 +43,9 @@ public enum GraphSymbol {
   TIMESTAMP,
   DOT,
   VECTOR,
+  PRINTED,
+  LETTER,
+  WRONG,
   CHANGED,
   RESTARTED,
   UNCONFIRMED,
@@ -50,6 +53,7 @@ public enum GraphSymbol {
   DELTA,
   PAIR,
   CART,
+  WHOLE,
   REPAIR,
   BAR,
   OLD,
@@ -78,8 +82,7 @@ public enum GraphSymbol {
   public boolean isUsedUnder(Rule rule) {
     var own =
         switch (rule.type()) {
-          // TODO67
-          case PN, CUSTOM_COUNTER ->
+          case PN ->
               Set.of(
                   STATE,
                   CHANGED,
@@ -94,7 +97,11 @@ public enum GraphSymbol {
                   REPLY,
                   TREE);
           case VERSIONED -> Set.of(DISCS, PAIR);
-          case CART -> Set.of(ITEM, TIMESTAMP, DOT, VECTOR, RESTARTED, CART);
+          case CART ->
+              rule.isCustom()
+                  ? Set.of(ITEM, PRINTED, LETTER, WRONG, CART)
+                  : Set.of(ITEM, TIMESTAMP, DOT, VECTOR, RESTARTED, CART);
+          case CUSTOM_COUNTER -> Set.of(PRINTED, LETTER, WRONG, WHOLE);
         };
     return own.contains(this)
         || Set.of(OLD, UNCHANGED, NEWS, QUESTION, LOST, CUT, ONE_WAY, DOWN, LOSSY, ENCRYPTED)
@@ -121,7 +128,19 @@ public enum GraphSymbol {
 
   private void paint(Surface surface, Palette palette, double width, double height, double em) {
     var segment = new Segment(new Point(1, height / 2), new Point(width - 1, height / 2));
-    if (!Set.of(STATE, ITEM, TIMESTAMP, DOT, VECTOR, CHANGED, RESTARTED, UNCONFIRMED, DISCS)
+    if (!Set.of(
+            STATE,
+            ITEM,
+            TIMESTAMP,
+            DOT,
+            VECTOR,
+            PRINTED,
+            LETTER,
+            WRONG,
+            CHANGED,
+            RESTARTED,
+            UNCONFIRMED,
+            DISCS)
         .contains(this)) {
       new LinkPainter(palette, em)
           .paint(surface, new LinkFrame(List.of(line(segment)), Set.of(), List.of(), Set.of()));
@@ -138,13 +157,20 @@ public enum GraphSymbol {
       }
       case TIMESTAMP -> paintWord(surface, CartNames.time(9_250), middle, em, palette.ink());
       case DOT -> paintWord(surface, "n1·2", middle, em, palette.node(0));
+      case PRINTED -> paintWord(surface, "{…}", middle, em, palette.ink());
+      case LETTER -> {
+        surface.box(middle.x(), middle.y(), 0.7 * em, 0.85 * em, 0.3 * em, 0, palette.ink());
+        paintWord(surface, "α", middle, em, palette.surface());
+      }
+      case WRONG ->
+          surface.box(middle.x(), middle.y(), 1.4 * em, 0.8 * em, 0.4 * em, 2, palette.cut());
       case DISCS -> {
         surface.ring(middle.x() - 1.5 * em, middle.y(), 0.55 * em, 1.5, palette.link());
         surface.wedge(middle.x(), middle.y(), 0.55 * em, 0, 0.5, palette.node(0));
         surface.ring(middle.x(), middle.y(), 0.55 * em, 1.5, palette.link());
         surface.disc(middle.x() + 1.5 * em, middle.y(), 0.6 * em, palette.good());
       }
-      case DELTA, PAIR, CART, REPAIR, BAR, OLD, REQUEST, REPLY -> {
+      case DELTA, PAIR, CART, WHOLE, REPAIR, BAR, OLD, REQUEST, REPLY -> {
         var bounds = badges.bounds(content(), this != OLD, middle);
         badges.paint(surface, content(), this != OLD, bounds);
         badges.paintArrowhead(surface, this != OLD, bounds, segment);
@@ -200,9 +226,9 @@ public enum GraphSymbol {
           this == REPLY ? new Message.WriteAck(0) : new Message.Read(0, PnCounter.empty()),
           Replicas.of(ClusterSnapshot.EMPTY));
     }
-    if (this == CART) {
-      var milk = new Cell("", CartNames.item(Item.MILK), Cell.NEUTRAL, 1);
-      return new MessageContent(List.of(milk), MessageContent.Form.LINES);
+    if (this == CART || this == WHOLE) {
+      var value = new Cell("", this == CART ? CartNames.item(Item.MILK) : "3", Cell.NEUTRAL, 1);
+      return new MessageContent(List.of(value), MessageContent.Form.LINES);
     }
     var cells =
         this == PAIR

@@ -6,8 +6,10 @@ import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.DataType;
+import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.legend.SeenSymbols.Symbol;
@@ -102,8 +104,8 @@ public final class Legend extends Pane {
 
   private static Item badge(DataType type) {
     return switch (type) {
-      // TODO67
-      case PN, CUSTOM_COUNTER -> new Item("entry", "n1 3");
+      case PN -> new Item("entry", "n1 3");
+      case CUSTOM_COUNTER -> new Item("whole", "pair", "3");
       case VERSIONED -> new Item("pair", "v3 1");
       case CART -> new Item("cart", "pair", CartNames.item(MILK));
     };
@@ -112,25 +114,26 @@ public final class Legend extends Pane {
   private static boolean hasDigests(DataType type) {
     return switch (type) {
       case PN -> true;
-      // TODO67
       case VERSIONED, CART, CUSTOM_COUNTER -> false;
     };
   }
 
-  /// Explains the marks on the cards of carts. A timestamp is spelt out, and needs no item.
+  /// Explains the marks on the cards of carts and of a user's own rule. A timestamp is spelt out,
+  /// and needs no item.
   private static Stream<Item> basisItems(ClusterSnapshot cluster) {
+    var letter = new Item("letter", "pair", "α");
     var vector = new Item("vector", "entry", "n1:2");
     return cluster.nodes().values().stream()
         .limit(1)
         .flatMap(
             node ->
                 switch (node.state()) {
-                  case CounterState _ -> Stream.<Item>empty();
+                  case PnCounter _, VersionedCounter _ -> Stream.<Item>empty();
+                  case CustomCounterState _ -> Stream.of(letter);
                   case CartState cart ->
                       switch (cart.view().basis()) {
-                        // TODO67
-                        case Basis.None _, Basis.Timestamp _, Basis.Printed _ ->
-                            Stream.<Item>empty();
+                        case Basis.None _, Basis.Timestamp _ -> Stream.<Item>empty();
+                        case Basis.Printed _ -> Stream.of(letter);
                         case Basis.Siblings _ -> Stream.of(vector);
                         case Basis.Dots _ -> Stream.of(new Item("dot", "n1·1"), vector);
                       };

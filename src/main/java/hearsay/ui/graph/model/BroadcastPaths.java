@@ -69,7 +69,6 @@ public record BroadcastPaths(String origin, Set<Link> eager, Map<String, String>
   private static boolean hasTrees(ClusterSnapshot snapshot) {
     return switch (snapshot.rule().type()) {
       case PN -> true;
-      // TODO67
       case VERSIONED, CART, CUSTOM_COUNTER -> false;
     };
   }

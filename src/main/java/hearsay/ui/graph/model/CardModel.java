@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param version for example "v5"; empty if the state is unknown
 /// @param state the entries; without cells if they are unknown or the counter has none
 /// @param cart the cart; null on the card of a counter
+/// @param custom the state of a user's own rule; null for a built-in rule or a node that is down
 /// @param slices the updates that this node has and another running node lacks
 /// @param unconfirmed the updates in the node's state that are on fewer than W replicas
 /// @param line the latest request, event or rejection, or the time until the next round
@@ -38,6 +39,7 @@ public record CardModel(
     String version,
     CardState state,
     @Nullable CartContent cart,
+    @Nullable CustomContent custom,
     List<Slice> slices,
     Tally unconfirmed,
     String line,
@@ -87,6 +89,7 @@ public record CardModel(
         version,
         state,
         cart,
+        custom,
         slices,
         unconfirmed,
         isRound ? "" : line,
@@ -113,6 +116,7 @@ public record CardModel(
         version,
         state.form() == CardState.Form.PROGRESS ? CardState.NONE : state,
         cart,
+        custom == null ? null : custom.withoutCorrection(),
         List.of(),
         unconfirmed,
         line,
@@ -183,6 +187,11 @@ public record CardModel(
         : CART.get("lost", lost.increments());
   }
 
+  /// The badge text for a value that is wrong for the updates seen; empty if it is right.
+  public String correction() {
+    return custom == null ? "" : custom.correction();
+  }
+
   public boolean hasUnconfirmed() {
     return !unconfirmed.equals(Tally.ZERO);
   }
@@ -206,6 +215,7 @@ public record CardModel(
                 version.isEmpty()
                     ? lifecycle == NodeSnapshot.Lifecycle.TRACED ? value : ""
                     : (cart == null ? TEXTS : CART).get("spoken", value, version.substring(1)),
+                custom == null ? "" : custom.description(),
                 cart == null ? "" : String.join("; ", cart.details()),
                 cart == null ? "" : cart.clock(),
                 state.form() == CardState.Form.SUM ? state.entriesText() : "",

@@ -96,10 +96,7 @@ public final class CardModels {
         snapshot.nodes().values().stream()
             .filter(node -> !collapsed.members().contains(node.name()))
             .toList();
-    var groupOf = new HashMap<String, Integer>();
-    if (groups.size() > 1) {
-      groups.forEach(group -> group.members().forEach(node -> groupOf.put(node, group.index())));
-    }
+    var groupOf = sides(groups);
     var isHidden = uiState.marks().isStateHidden();
     var pies = isHidden ? Map.<StateHash, List<Slice>>of() : Slice.of(snapshot);
     var unconfirmed = isHidden ? Unconfirmed.NONE : Unconfirmed.of(snapshot);
@@ -114,6 +111,7 @@ public final class CardModels {
           collapsed.model(uiState.selected().equals(CollapsedNodes.NAME), uiState.isPast()));
     }
     var replicas = Replicas.of(snapshot);
+    var custom = custom(snapshot, uiState.marks());
     var titles =
         new CardTitles(apart.stream().map(node -> snapshot.displayName(node.name())).toList());
     for (var node : apart) {
@@ -136,6 +134,7 @@ public final class CardModels {
                   : "",
               CardState.of(node, replicas, unconfirmed, slices, uiState.marks()),
               cart(snapshot, node, replicas, uiState.marks()),
+              custom.get(node.name()),
               slices,
               node.isRunning() ? unconfirmed.in(node.state()) : Tally.ZERO,
               line.text(),
@@ -153,6 +152,19 @@ public final class CardModels {
               highlights.of(node.name())));
     }
     return models;
+  }
+
+  /// Returns the index of each node's side; empty if there is no partition.
+  private static Map<String, Integer> sides(List<Group> groups) {
+    var sides = new HashMap<String, Integer>();
+    if (groups.size() > 1) {
+      groups.forEach(group -> group.members().forEach(node -> sides.put(node, group.index())));
+    }
+    return sides;
+  }
+
+  private static Map<String, CustomContent> custom(ClusterSnapshot snapshot, CardMarks marks) {
+    return snapshot.rule().isCustom() ? CustomContent.of(snapshot, marks) : Map.of();
   }
 
   /// Returns what a node shows: a counter's value in the given format, or the items of a cart.
@@ -181,7 +193,6 @@ public final class CardModels {
           switch (earlier) {
             case VersionedCounter old ->
                 STATE.get("replaced", NumberText.of(old.version()), NumberText.of(old.value()));
-            // TODO67
             case PnCounter _, CartState _, CustomCounterState _ -> "";
           };
     }
@@ -275,11 +286,11 @@ public final class CardModels {
     var own = snapshot.running().getFirst();
     boolean isSumRight =
         switch (own.state()) {
-          case CounterState counter ->
-              counter.value().equals(snapshot.operations().value())
+          case PnCounter _, VersionedCounter _ ->
+              own.shownValue().equals(snapshot.operations().value())
                   && snapshot.nodes().values().stream()
                       .allMatch(node -> node.lost().equals(Tally.ZERO));
-          case CartState _ -> false;
+          case CartState _, CustomCounterState _ -> false;
         };
     // The local sum does not include updates made by external nodes.
     return (isSumRight || Verdict.of(snapshot).isConverged())

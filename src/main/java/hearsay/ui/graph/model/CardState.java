@@ -39,7 +39,6 @@ public record CardState(Form form, List<CardCell> cells) {
       CardMarks marks) {
     return switch (node.state()) {
       case PnCounter state -> ofEntries(node, state, replicas, unconfirmed, slices, marks);
-      // TODO67
       case VersionedCounter _, CartState _, CustomCounterState _ -> NONE;
     };
   }

@@ -46,7 +46,7 @@ public final class CartContents {
       NodeSnapshot node, CartState cart, CartLedger ledger, Replicas replicas, CardMarks marks) {
     var contents = new CartContents(node, cart, replicas, marks);
     return switch (marks.isStateHidden() ? new Basis.None() : cart.view().basis()) {
-      // TODO67
+      // The card shows a printed state as CustomContent.
       case Basis.None _, Basis.Printed _ ->
           contents.content(false, List.of(), Row.of(""), List.of());
       case Basis.Timestamp stamp -> contents.ofTimestamp(stamp, ledger);
@@ -143,7 +143,6 @@ public final class CartContents {
                       new CartContent.Dot(
                           CartText.dot(dot, replicas), Replicas.colour(dot.replica().name())))
               .toList();
-      // TODO67
       case Basis.None _, Basis.Timestamp _, Basis.Siblings _, Basis.Printed _ -> List.of();
     };
   }

@@ -95,6 +95,7 @@ public record CollapsedNodes(Set<String> members) {
         "",
         CardState.NONE,
         null,
+        null,
         List.of(),
         Tally.ZERO,
         TEXTS.get("crowd.click"),

@@ -28,7 +28,8 @@ final class RecoveryText {
       return "";
     }
     if (!environment.isLogged()) {
-      return (node.state().rule().type().isCounter() ? TEXTS : CART).get("disk.none");
+      // The empty state of a user's own counter need not have the value 0.
+      return (node.state().rule().type().supportsLog() ? TEXTS : CART).get("disk.none");
     }
     if (node.isLogDamaged()) {
       return StoredText.translate(node.activity());
@@ -46,7 +47,6 @@ final class RecoveryText {
                 : TEXTS.get("disk.own", NodeNames.signed(own));
       }
       case VersionedCounter counter -> TEXTS.get("disk.version", counter.version().toString());
-      // TODO67
       case CartState _, CustomCounterState _ -> CART.get("disk.none");
     };
   }

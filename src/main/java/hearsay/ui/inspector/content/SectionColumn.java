@@ -39,6 +39,9 @@ public record SectionColumn(double ems, boolean isFigures, boolean isRightAligne
 
   public static final List<SectionColumn> FULL_WIDTH = List.of(rest());
 
+  /// One wrapping column in a fixed-width font.
+  public static final List<SectionColumn> CODE = List.of(new SectionColumn(0, true, false));
+
   /// Like [#FACTS], with wider labels.
   public static final List<SectionColumn> SUMMARY = List.of(text(8.8), rest());
 

@@ -32,6 +32,9 @@ final class CellsPane extends Region {
     this.columns = columns;
     this.ems = ems;
     getStyleClass().add("cells");
+    if (columns.equals(SectionColumn.CODE)) {
+      getStyleClass().add("code");
+    }
     for (int i = 0; i < Math.min(cells.size(), columns.size()); i++) {
       labels.add(label(cells.get(i), columns.get(i)));
     }
