@@ -22,7 +22,9 @@ import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.net.transport.TcpTransport;
 import hearsay.engine.node.Event;
+import hearsay.engine.node.RecoveredState;
 import hearsay.engine.protocol.PeerAddress;
+import hearsay.engine.rule.RuleFault;
 import hearsay.engine.runtime.Outcome;
 import hearsay.journal.Journal;
 import hearsay.journal.event.ClientRequest;
@@ -69,12 +71,13 @@ public final class Cluster implements Engine {
   private final CommandLock commands;
   private final Housekeeping housekeeping;
 
-  private Cluster(ClusterSettings settings) {
+  private Cluster(ClusterSettings settings) throws IOException {
+    var empty = emptyState(settings);
     this.settings = settings;
     this.clock = new ClusterClock(new Pace(settings.hopNanos()), TcpTransport::afterBacklog);
     this.journal = new Journal(clock::nowNanos, JOURNAL_COMPACTOR);
     this.matcher = new FrameMatcher(journal);
-    this.members = new Members(settings, clock, journal, matcher);
+    this.members = new Members(settings, empty, clock, journal, matcher);
     this.links = new LinkControl(members, journal);
     this.commands = new CommandLock(clock::recheckStopCondition);
     this.steps = new LinkEditor(commands, links, journal);
@@ -100,9 +103,18 @@ public final class Cluster implements Engine {
     this.housekeeping = new Housekeeping(this::runMaintenance);
   }
 
+  /// Asks the rule once, so that no later command waits for a custom rule or fails with it.
+  private static ReplicaState emptyState(ClusterSettings settings) throws IOException {
+    try {
+      return RecoveredState.empty(settings.rule(), settings.custom());
+    } catch (RuleFault fault) {
+      throw new IOException(fault.getLocalizedMessage(), fault);
+    }
+  }
+
   /// Starts and links the nodes. Discovery starts in the background.
   ///
-  /// @throws IOException if a port or write-ahead log cannot be opened
+  /// @throws IOException if a port or write-ahead log cannot be opened, or a custom rule fails
   public static Cluster start(ClusterSettings settings) throws IOException {
     var cluster = new Cluster(settings);
     return cluster.initialize(
@@ -121,9 +133,10 @@ public final class Cluster implements Engine {
   /// External nodes must join the new cluster themselves. The new cluster has its own discovery
   /// server, which is stopped if the snapshot's server was stopped.
   ///
-  /// @param base supplies the seed and the storage, gossip, discovery and host settings
+  /// @param base supplies the seed and the storage, gossip, discovery and host settings, and the
+  ///   code of a custom rule
   /// @throws IllegalArgumentException if the snapshot cannot be forked
-  /// @throws IOException if a port or write-ahead log cannot be opened
+  /// @throws IOException if a port or write-ahead log cannot be opened, or a custom rule fails
   public static Cluster fork(ClusterSnapshot from, ClusterSettings base) throws IOException {
     var past = ForkPoint.of(from);
     var cluster = new Cluster(past.settings(base));
@@ -248,7 +261,7 @@ public final class Cluster implements Engine {
 
   @Override
   public long nextClockMillis() {
-    return settings.rule().type().hasClocks() ? clocks.nextMillis() : 0;
+    return settings.rule().type().isReplicatedWhole() ? clocks.nextMillis() : 0;
   }
 
   @Override
@@ -283,7 +296,7 @@ public final class Cluster implements Engine {
 
   @Override
   public CompletableFuture<ClientRequest> read(String node) {
-    if (!settings.rule().type().isCounter()) {
+    if (settings.rule().type().isReplicatedWhole()) {
       throw Feature.QUORUMS.refused();
     }
     return client.read(members.get(node));
@@ -320,7 +333,7 @@ public final class Cluster implements Engine {
     switch (settings.rule().type()) {
       case VERSIONED -> demoNodes.startNode(journal);
       case PN -> throw CommandRefusal.because("refused.rule");
-      case CART -> throw Feature.EXTERNAL_NODES.refused();
+      case CART, CUSTOM_COUNTER -> throw Feature.EXTERNAL_NODES.refused();
     }
   }
 
@@ -379,7 +392,7 @@ public final class Cluster implements Engine {
 
   /// Sets whether a node that has no write-ahead log wrongly reuses its replica ID after a restart.
   public void setAmnesia(boolean isOn) {
-    if (isOn && !settings.rule().type().isCounter()) {
+    if (isOn && settings.rule().type().isReplicatedWhole()) {
       throw Feature.INJECTED_BUGS.refused();
     }
     commands.run(() -> members.recovery().setAmnesia(isOn));

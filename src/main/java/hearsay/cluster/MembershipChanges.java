@@ -86,7 +86,7 @@ final class MembershipChanges {
     }
     members.recovery().setAmnesia(fork.isAmnesiac());
     prepared.values().forEach(members::journalStart);
-    if (settings.rule().type().hasClocks()) {
+    if (settings.rule().type().isReplicatedWhole()) {
       clocks.continueFrom(fork);
     }
     links.install(fork.links());

@@ -66,9 +66,13 @@ final class OperationDispatcher {
       clock.unfreeze();
       throw e;
     }
-    return CompletableFuture.allOf(outcomes.values().toArray(CompletableFuture<?>[]::new))
-        .orTimeout(BATCH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-        .whenComplete((done, late) -> clock.unfreeze())
+    var all = CompletableFuture.allOf(outcomes.values().toArray(CompletableFuture<?>[]::new));
+    var thawed =
+        all.copy()
+            .orTimeout(BATCH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+            .whenComplete((done, late) -> clock.unfreeze());
+    // A custom rule has a time limit of its own, and its answer names the cause.
+    return (rule.isCustom() ? thawed.exceptionallyCompose(_ -> all) : thawed)
         .thenApply(done -> answers(outcomes));
   }
 
@@ -79,11 +83,11 @@ final class OperationDispatcher {
     return members.get(node);
   }
 
-  /// Operations that are made together. `timeMillis` is the correct time, or 0 without clocks.
+  /// Operations that are made together. `timeMillis` is the correct time, or 0 without timestamps.
   private record Batch(long number, long timeMillis) {}
 
   private <T> T inBatch(LongSupplier time, Function<Batch, T> submit) {
-    if (!rule.type().hasClocks()) {
+    if (!rule.type().isReplicatedWhole()) {
       return submit.apply(new Batch(batches.incrementAndGet(), 0));
     }
     synchronized (this) { // so that a node gets its updates in the order of their times
@@ -104,8 +108,9 @@ final class OperationDispatcher {
   private CompletableFuture<Outcome> operate(Member member, Operation operation, Batch batch) {
     journal.append(new JournalEvent.OperationClicked(member.name(), operation, batch.number()));
     return switch (operation) {
-      case Operation.OnCounter counted -> client.write(member, counted);
-      case Operation.OnCart _ ->
+      case Operation.OnCounter counted when !rule.type().isReplicatedWhole() ->
+          client.write(member, counted);
+      case Operation.OnCounter _, Operation.OnCart _ ->
           member
               .runner()
               .operate(operation, batch.timeMillis() + clocks.offsetMillis(member.name()));

@@ -11,6 +11,8 @@ import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.RecoveredState;
 import hearsay.engine.protocol.PeerAddress;
+import hearsay.engine.rule.CustomRule;
+import hearsay.engine.rule.RuleFault;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -30,6 +32,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A snapshot from which a new cluster can start. It is validated because it may come from a file.
 ///
@@ -65,7 +68,10 @@ public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSn
           "fork.name",
           node.name());
       check(node.state().rule().equals(snapshot.rule()), "fork.rule", node.name());
-      check(RecoveredState.isUsable(node.state()), "fork.state", node.name());
+      check(
+          snapshot.rule().isCustom() || RecoveredState.isUsable(node.state(), null),
+          "fork.state",
+          node.name());
       check(ClusterSettings.isClockOffset(node.clockOffsetMillis()), "fork.clock", node.name());
     }
     return new ForkPoint(snapshot, Topology.parse(snapshot.topology()), nodes);
@@ -99,7 +105,13 @@ public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSn
   }
 
   /// Returns the forked cluster's settings. Values that the snapshot lacks come from `wanted`.
+  ///
+  /// @throws IllegalArgumentException if the snapshot has a custom rule, and `wanted` lacks the
+  ///   code that made its states
   public ClusterSettings settings(ClusterSettings wanted) {
+    if (snapshot.rule().isCustom()) {
+      checkCode(wanted.custom());
+    }
     var base = wanted.withRule(snapshot.rule());
     var bug = snapshot.environment().bug();
     return new ClusterSettings(
@@ -117,13 +129,28 @@ public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSn
         base.custom());
   }
 
+  /// A payload means something only to the run of the program that returned it.
+  private void checkCode(@Nullable CustomRule code) {
+    try {
+      check(
+          code != null
+              && code.rule() == snapshot.rule()
+              && code.name().equals(snapshot.ruleName())
+              && nodes.stream().allMatch(node -> RecoveredState.isUsable(node.state(), code)),
+          "fork.custom",
+          snapshot.ruleName());
+    } catch (RuleFault fault) {
+      throw CommandRefusal.because("refused.fork", fault.getLocalizedMessage());
+    }
+  }
+
   public boolean isServerStopped() {
     var discovery = snapshot.environment().discovery();
     return discovery != null && !discovery.isRunning();
   }
 
   public boolean isAmnesiac() {
-    return snapshot.environment().isAmnesiac() && snapshot.rule().type().isCounter();
+    return snapshot.environment().isAmnesiac() && !snapshot.rule().type().isReplicatedWhole();
   }
 
   /// Returns the rank of a node's last-write timestamp among all nodes, or 0 if the node has none.

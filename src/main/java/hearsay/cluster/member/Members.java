@@ -8,6 +8,7 @@ import hearsay.cluster.observe.NodeJournaler;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandRefusal;
 import hearsay.cluster.settings.ListenConfig;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.transport.FaultyTransport;
 import hearsay.engine.net.transport.TcpTransport;
@@ -15,8 +16,8 @@ import hearsay.engine.net.transport.Transport;
 import hearsay.engine.net.transport.socket.PortPicker;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
-import hearsay.engine.node.RecoveredState;
 import hearsay.engine.protocol.PeerAddress;
+import hearsay.engine.rule.CustomRule;
 import hearsay.engine.runtime.NodeRunner;
 import hearsay.journal.Journal;
 import hearsay.journal.event.GossipSettings;
@@ -34,11 +35,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Registry that starts, crashes, restarts and removes the local nodes. Reading the registry is
 /// thread-safe, but changing it requires the `CommandLock`.
 public final class Members {
   private final Rule rule;
+  private final @Nullable CustomRule custom;
   private final ListenConfig listenConfig;
   private final GossipSettings gossip;
   private final InjectedBug bug;
@@ -56,8 +59,13 @@ public final class Members {
   private int lastNumber;
 
   public Members(
-      ClusterSettings settings, ClusterClock clock, Journal journal, FrameMatcher matcher) {
+      ClusterSettings settings,
+      ReplicaState empty,
+      ClusterClock clock,
+      Journal journal,
+      FrameMatcher matcher) {
     this.rule = settings.rule();
+    this.custom = settings.custom();
     this.listenConfig = settings.listenConfig();
     this.gossip = settings.gossip();
     this.bug = settings.bug();
@@ -65,8 +73,8 @@ public final class Members {
     this.journal = journal;
     this.matcher = matcher;
     this.seeds = new SplittableRandom(settings.seed());
-    this.recovery = new NodeRecovery(settings, journal);
-    this.externalNodes = new ExternalNodes(names, journal, RecoveredState.empty(rule));
+    this.recovery = new NodeRecovery(settings, empty, journal);
+    this.externalNodes = new ExternalNodes(names, journal, empty);
   }
 
   /// A node that has opened its port and recovered its state but is not running yet.
@@ -245,7 +253,8 @@ public final class Members {
             gossip.fanout(),
             gossip.maxSyncPeers(),
             initial.recovered(),
-            bug);
+            bug,
+            custom);
     var transport = prepared.transport();
     var journaler = prepared.journaler();
     long seed = seeds.nextLong();

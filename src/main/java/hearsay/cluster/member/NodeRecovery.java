@@ -4,7 +4,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.ListenConfig;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
-import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.node.RecoveredState;
 import hearsay.engine.wal.WalException;
 import hearsay.engine.wal.WriteAheadLog;
@@ -19,18 +19,18 @@ import org.jspecify.annotations.Nullable;
 /// state from its log. A node without a log starts empty and gets a new ID, unless the amnesia bug
 /// is enabled. Callers must hold the `CommandLock`.
 public final class NodeRecovery {
-  private final Rule rule;
+  private final ReplicaState empty;
   private final ListenConfig listenConfig;
   private final Journal journal;
   private final @Nullable LogDirectory logs;
   private final SecureRandom incarnations = new SecureRandom();
   private boolean isAmnesiac;
 
-  NodeRecovery(ClusterSettings settings, Journal journal) {
-    this.rule = settings.rule();
+  NodeRecovery(ClusterSettings settings, ReplicaState empty, Journal journal) {
+    this.empty = empty;
     this.listenConfig = settings.listenConfig();
     this.journal = journal;
-    this.logs = settings.isLogged() ? new LogDirectory(rule) : null;
+    this.logs = settings.isLogged() ? new LogDirectory(settings.rule()) : null;
   }
 
   record InitialState(ActorId actor, RecoveredState recovered, @Nullable WriteAheadLog log) {
@@ -57,12 +57,10 @@ public final class NodeRecovery {
       return begin(log, actor, recovery.state(), recovery.actor().isEmpty());
     }
     if (isAmnesiac && before != null) {
-      return new InitialState(
-          before,
-          new RecoveredState(RecoveredState.empty(rule), RecoveredState.Kind.AMNESIA),
-          null);
+      return new InitialState(before, new RecoveredState(empty, RecoveredState.Kind.AMNESIA), null);
     }
-    return new InitialState(newActor(node), RecoveredState.none(rule), null);
+    return new InitialState(
+        newActor(node), new RecoveredState(empty, RecoveredState.Kind.NONE, true), null);
   }
 
   /// Restores a node's replica ID and state from a snapshot. If a peer later reports higher totals

@@ -103,6 +103,8 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
       case NodeObservation.TreeChanged(var peer, var actors, var isEager) ->
           journal.append(new JournalEvent.TreeChanged(name, names.of(peer), actors, isEager));
       case NodeObservation.QuorumChanged _ -> {}
+      case NodeObservation.RuleFailed(var reason) ->
+          journal.append(new JournalEvent.RuleFailed(name, reason));
       case NodeObservation.StateFilled(var actors) ->
           journal.append(new JournalEvent.StateFilled(name, actors));
       case NodeObservation.ActorRenewed(var before, var after, var reason, var moved) ->

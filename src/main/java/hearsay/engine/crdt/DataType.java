@@ -68,7 +68,16 @@ public enum DataType {
     };
   }
 
-  /// Whether updates carry a timestamp from a clock that the user can set.
+  /// Whether the state is a [WholeState]. Its updates are applied one by one, each with a
+  /// timestamp.
+  public boolean isReplicatedWhole() {
+    return switch (this) {
+      case PN, VERSIONED -> false;
+      case CART, CUSTOM_COUNTER -> true;
+    };
+  }
+
+  /// Whether the user can set the clocks that give updates their timestamps.
   public boolean hasClocks() {
     return switch (this) {
       case PN, VERSIONED, CUSTOM_COUNTER -> false;

@@ -28,7 +28,7 @@ public enum Feature {
             case VERSIONED, CART, CUSTOM_COUNTER -> false;
           };
       case STANDALONE_NODES, DISCOVERY, EXTERNAL_NODES -> type.supportsExternalNodes();
-      case SIMULATOR -> Rule.COUNTERS.contains(rule);
+      case SIMULATOR -> !type.isReplicatedWhole();
     };
   }
 

@@ -2,11 +2,10 @@ package hearsay.engine.node;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.peer.BootstrapPeers;
 import hearsay.engine.node.peer.FailureDetector;
 import hearsay.engine.node.peer.Peer;
@@ -31,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// After each step, the caller must execute the effects in order and schedule an [Event.Tick] for
 /// [#nextWakeNanos].
+///
+/// A custom rule is the one exception to purity: a step calls the user's code, which may block or
+/// fail.
 public final class NodeCore {
   private final NodeSettings settings;
   private final Outbox outbox = new Outbox();
@@ -60,9 +62,7 @@ public final class NodeCore {
                   : new PnReplication(settings, state, peers, view, round, outbox, random);
           case VersionedCounter state ->
               new VersionedReplication(settings.actor(), state, peers, round, outbox);
-          case CartState state ->
-              new CartReplication(settings.actor(), state, peers, round, outbox);
-          case CustomCounterState _ -> throw new UnsupportedOperationException();
+          case WholeState state -> new WholeStateReplication(settings, state, peers, round, outbox);
         };
     boolean isLogged = settings.recovered().kind() == RecoveredState.Kind.LOG;
     this.localOperations =

@@ -55,6 +55,9 @@ public sealed interface NodeObservation {
       ReplicaState after)
       implements NodeObservation {}
 
+  /// A custom rule failed, so the node refused an update or a message.
+  record RuleFailed(Detail reason) implements NodeObservation {}
+
   /// A quorum request started, made progress or ended. Each request has one final status.
   record QuorumChanged(QuorumStatus status) implements NodeObservation {}
 

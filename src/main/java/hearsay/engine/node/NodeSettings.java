@@ -7,7 +7,9 @@ import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.peer.Loopback;
 import hearsay.engine.protocol.PeerAddress;
+import hearsay.engine.rule.CustomRule;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The start-up configuration of a node.
 ///
@@ -16,6 +18,7 @@ import java.util.Optional;
 /// @param fanout initial number of links in a broadcast tree when there are more than [#FEW_PEERS]
 ///   peers or [#MAX_FLOODS] new replica IDs
 /// @param maxSyncPeers number of random peers contacted per round, plus one if all are suspected
+/// @param custom the code of a [custom][Rule#isCustom] rule, and null for a built-in one
 public record NodeSettings(
     ActorId actor,
     PeerAddress address,
@@ -24,7 +27,8 @@ public record NodeSettings(
     int fanout,
     int maxSyncPeers,
     RecoveredState recovered,
-    InjectedBug bug) {
+    InjectedBug bug,
+    @Nullable CustomRule custom) {
   public static final long DEFAULT_SYNC_INTERVAL_NANOS = 200_000_000L;
   public static final int DEFAULT_FANOUT = 3;
   public static final int DEFAULT_MAX_SYNC_PEERS = 2;
@@ -46,7 +50,22 @@ public record NodeSettings(
         "injected bugs require the PN-counter");
     require(
         recovered.kind() == RecoveredState.Kind.NONE || rule.type().supportsLog(),
-        "only a counter keeps its replica ID across a restart");
+        "only a built-in counter keeps its replica ID across a restart");
+    require(
+        custom == null ? !rule.isCustom() : custom.rule() == rule,
+        "a custom rule needs its code, and no other rule has any");
+  }
+
+  public NodeSettings(
+      ActorId actor,
+      PeerAddress address,
+      Rule rule,
+      long syncIntervalNanos,
+      int fanout,
+      int maxSyncPeers,
+      RecoveredState recovered,
+      InjectedBug bug) {
+    this(actor, address, rule, syncIntervalNanos, fanout, maxSyncPeers, recovered, bug, null);
   }
 
   public NodeSettings(
@@ -74,7 +93,12 @@ public record NodeSettings(
 
   public NodeSettings with(RecoveredState other) {
     return new NodeSettings(
-        actor, address, rule, syncIntervalNanos, fanout, maxSyncPeers, other, bug);
+        actor, address, rule, syncIntervalNanos, fanout, maxSyncPeers, other, bug, custom);
+  }
+
+  public NodeSettings with(CustomRule other) {
+    return new NodeSettings(
+        actor, address, rule, syncIntervalNanos, fanout, maxSyncPeers, recovered, bug, other);
   }
 
   /// Returns a user-facing reason for refusing the address as a peer, or empty if it is acceptable.

@@ -51,7 +51,10 @@ final class Outbox {
     actions.add(new Effect.Refuse(reason));
     publish(
         new NodeObservation.OperationsRefused(
-            tally.increments(), tally.decrements(), reason, operation));
+            tally.increments(),
+            tally.decrements(),
+            reason,
+            operation instanceof Operation.OnCart ? operation : null));
   }
 
   void reportUnknown(Event.Operate operation, Detail reason) {

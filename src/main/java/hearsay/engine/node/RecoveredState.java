@@ -1,12 +1,12 @@
 package hearsay.engine.node;
 
-import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
-import hearsay.engine.protocol.CartCodec;
+import hearsay.engine.crdt.WholeState;
+import hearsay.engine.rule.CustomRule;
+import org.jspecify.annotations.Nullable;
 
 /// The initial state and persistence mode of a node.
 ///
@@ -36,19 +36,26 @@ public record RecoveredState(ReplicaState state, Kind kind, boolean isActorNew, 
     return new RecoveredState(empty(rule), Kind.NONE, true);
   }
 
+  /// Returns the empty state of a built-in rule.
   public static ReplicaState empty(Rule rule) {
+    return empty(rule, null);
+  }
+
+  /// Returns the empty state of any rule. A custom rule may block or throw `RuleFault`.
+  public static ReplicaState empty(Rule rule, @Nullable CustomRule custom) {
     return switch (rule.type()) {
       case PN -> PnCounter.empty();
       case VERSIONED -> VersionedCounter.ZERO;
-      case CART, CUSTOM_COUNTER -> CartReplication.empty(rule);
+      case CART, CUSTOM_COUNTER -> WholeStateRule.of(rule, custom).empty();
     };
   }
 
-  /// Whether a node can start with a state that comes from a recording.
-  public static boolean isUsable(ReplicaState state) {
+  /// Whether a node can start with a state that comes from a recording. `custom` is the code of the
+  /// state's rule, if it has any, and may block or throw `RuleFault`.
+  public static boolean isUsable(ReplicaState state, @Nullable CustomRule custom) {
     return switch (state) {
-      case CounterState _ -> true;
-      case CartState cart -> CartReplication.isValid(cart) && CartCodec.fits(cart);
+      case PnCounter _, VersionedCounter _ -> true;
+      case WholeState whole -> WholeStateRule.of(whole.rule(), custom).isValid(whole);
     };
   }
 }

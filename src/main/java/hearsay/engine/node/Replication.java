@@ -11,9 +11,10 @@ import hearsay.engine.node.peer.ReceiveResult;
 import hearsay.engine.protocol.Message;
 
 /// The replica state and replication protocol of one data type. Effects go to the [Outbox]. A
-/// counter implements the methods for [Event.Operate], and a cart the one for [Event.Apply].
+/// built-in counter implements the methods for [Event.Operate], and any other type the one for
+/// [Event.Apply].
 sealed interface Replication
-    permits PnReplication, VersionedReplication, BuggyReplication, CartReplication {
+    permits PnReplication, VersionedReplication, BuggyReplication, WholeStateReplication {
   ReplicaState state();
 
   ActorId actor();
@@ -30,12 +31,12 @@ sealed interface Replication
   /// @throws hearsay.engine.crdt.CounterLimitException if they would exceed a limit; nothing
   ///   changes
   default void apply(Event.Operate operation, long nowNanos) {
-    require(false, "only a counter takes increments and decrements");
+    require(false, "only a built-in counter takes batches");
   }
 
   /// Applies, broadcasts and acknowledges one update, or refuses it.
   default void apply(Event.Apply event, long nowNanos) {
-    require(false, "a counter takes its operations in batches");
+    require(false, "a built-in counter takes its operations in batches");
   }
 
   ReceiveResult receive(Peer from, Message message, long nowNanos);

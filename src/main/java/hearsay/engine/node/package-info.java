@@ -3,8 +3,8 @@
 /// Start reading at [NodeCore#step].
 ///
 /// - Local updates: [LocalOperations], [Incarnation].
-/// - Protocols: [PnReplication], [VersionedReplication], [CartReplication], and [InjectedBug] for
-///   faulty variants.
+/// - Protocols: [PnReplication], [VersionedReplication], [WholeStateReplication], and [InjectedBug]
+///   for faulty variants.
 /// - Broadcast: [Broadcast], [BroadcastTree], [Coalescer].
 /// - Anti-entropy: [AntiEntropyRound], [AntiEntropyTargets], [AntiEntropyThrottle].
 /// - Quorum writes and reads: [Quorums].

@@ -17,10 +17,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/// Encodes and decodes the body of a [Message.Cart]; see `docs/protocol.md`. The view travels
+/// Encodes and decodes the body of a [Message.Whole]; see `docs/protocol.md`. The view travels
 /// beside the payload, so that a message can be decoded and shown without calling its rule.
 public final class CartCodec {
-  /// The maximum size of an encoded cart, which is never split into pages.
+  /// The maximum size of an encoded state, which is never split into pages.
   public static final int MAX_BODY_BYTES = 64 << 10;
 
   /// The rules and the items, each at the index that is its wire code.
@@ -52,6 +52,11 @@ public final class CartCodec {
     var out = new ByteWriter(USUAL_BYTES);
     write(out, state);
     return out.size() <= MAX_BODY_BYTES;
+  }
+
+  /// Whether a message can carry this value of a custom counter.
+  public static boolean fits(BigInteger value) {
+    return VALUE.matcher(value.toString()).matches();
   }
 
   static void write(ByteWriter out, WholeState state) {
@@ -143,7 +148,7 @@ public final class CartCodec {
     var bytes = in.bytes(in.count(1));
     var payload = new String(bytes, StandardCharsets.UTF_8);
     if (!Arrays.equals(payload.getBytes(StandardCharsets.UTF_8), bytes)) {
-      throw malformed("a cart's payload is not valid UTF-8");
+      throw malformed("a state's text is not valid UTF-8");
     }
     return payload;
   }

@@ -34,6 +34,8 @@ import org.slf4j.LoggerFactory;
 
 /// A running node: a [NodeCore] connected to a transport, a clock and an optional log. A runner is
 /// thread-safe, never waits indefinitely and has no thread of its own (see [SerialLoop]).
+///
+/// A custom rule may block, so its node runs on virtual threads and never on a caller's thread.
 public final class NodeRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeRunner.class);
 
@@ -44,7 +46,8 @@ public final class NodeRunner implements AutoCloseable {
   private final Transport transport;
   private final NodeObserver observer;
   private final Mailbox mailbox = new Mailbox(System::nanoTime);
-  private final SerialLoop loop = new SerialLoop(this::runOne, mailbox::hasItems);
+  private final SerialLoop loop;
+  private final @Nullable StoppableRule custom;
   private final AtomicReference<@Nullable Detail> stopReason = new AtomicReference<>();
   private final LogWriter log;
   private final EffectExecutor executor;
@@ -73,7 +76,17 @@ public final class NodeRunner implements AutoCloseable {
     require(
         (log != null) == (recovered.kind() == RecoveredState.Kind.LOG),
         "a log must be given exactly when the settings require one");
-    var core = new NodeCore(settings, new SplittableRandom(seed), clock.nowNanos());
+    var code = settings.custom();
+    this.custom = code == null ? null : new StoppableRule(code);
+    this.loop =
+        custom == null
+            ? new SerialLoop(this::runOne, mailbox::hasItems)
+            : new SerialLoop(this::runOne, Thread::startVirtualThread);
+    var core =
+        new NodeCore(
+            custom == null ? settings : settings.with(custom),
+            new SplittableRandom(seed),
+            clock.nowNanos());
     this.log =
         new LogWriter(
             log,
@@ -147,21 +160,19 @@ public final class NodeRunner implements AutoCloseable {
   /// Submits one operation, at `timeMillis` on the node's clock. Otherwise like the other overload.
   public CompletableFuture<Outcome> operate(Operation operation, long timeMillis) {
     require(settings.rule().type().accepts(operation), "the operation must suit the data type");
-    return switch (operation) {
-      case Operation.OnCounter _ ->
-          operate(operation.tally().increments(), operation.tally().decrements());
-      case Operation.OnCart _ ->
-          detached(
-              submit(
-                  new QueuedOperation(
-                      1, 0, new Event.Apply(operation, timeMillis), new CompletableFuture<>())));
-    };
+    var tally = operation.tally();
+    var update =
+        settings.rule().type().isReplicatedWhole() ? new Event.Apply(operation, timeMillis) : null;
+    return detached(
+        submit(
+            new QueuedOperation(
+                tally.increments(), tally.decrements(), update, new CompletableFuture<>())));
   }
 
   /// Like [#operate], but the future's callbacks run on the node's event loop and must not block.
   CompletableFuture<Outcome> submit(long increments, long decrements) {
     require(increments >= 0 && decrements >= 0, "operation counts must not be negative");
-    require(settings.rule().type().isCounter(), "only a counter takes increments and decrements");
+    require(!settings.rule().type().isReplicatedWhole(), "only a built-in counter takes batches");
     return submit(new QueuedOperation(increments, decrements, new CompletableFuture<>()));
   }
 
@@ -295,6 +306,9 @@ public final class NodeRunner implements AutoCloseable {
   private void stop(Detail reason, Runnable endTransport, Runnable endLog) {
     if (!stopReason.compareAndSet(null, reason)) {
       return;
+    }
+    if (custom != null) {
+      custom.stop(reason);
     }
     loop.awaitIdle(STOP_TIMEOUT_NANOS);
     observer.stopped();

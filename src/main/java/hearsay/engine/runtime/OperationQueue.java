@@ -1,6 +1,7 @@
 package hearsay.engine.runtime;
 
 import hearsay.base.text.Detail;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.Event;
@@ -135,7 +136,7 @@ final class OperationQueue {
             operation.increments(),
             operation.decrements(),
             reason,
-            update == null ? null : update.operation()));
+            update != null && update.operation() instanceof Operation.OnCart edit ? edit : null));
     operation.answer().complete(new Outcome.Refused(cause, reason));
   }
 

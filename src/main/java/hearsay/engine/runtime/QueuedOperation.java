@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A requested update and the future for its outcome.
 ///
-/// @param update the update of a cart, which counts as one increment; null for a counter
+/// @param update the update, if the data type applies them one by one; null for a built-in counter
 record QueuedOperation(
     long increments,
     long decrements,

@@ -93,6 +93,7 @@ public final class NodeMetrics implements NodeObserver, TransportObserver {
             NodeObservation.PeerRemoved _,
             NodeObservation.RoundRescheduled _,
             NodeObservation.TreeChanged _,
+            NodeObservation.RuleFailed _,
             NodeObservation.ActorRenewed _ -> {}
       }
     }

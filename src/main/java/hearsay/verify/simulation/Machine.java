@@ -409,7 +409,8 @@ final class Machine {
           NodeObservation.PeerRemoved _,
           NodeObservation.RoundRescheduled _,
           NodeObservation.TreeChanged _,
-          NodeObservation.StateFilled _ -> {}
+          NodeObservation.StateFilled _,
+          NodeObservation.RuleFailed _ -> {}
     }
   }
 

@@ -1,5 +1,6 @@
 package hearsay.verify.simulation;
 
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.node.NodeObservation;
 import hearsay.engine.protocol.PeerAddress;
@@ -114,6 +115,7 @@ final class Recorder {
           new JournalEvent.RoundRescheduled(node, next - aheadNanos);
       case NodeObservation.TreeChanged(var peer, var actors, var isEager) ->
           new JournalEvent.TreeChanged(node, names.apply(peer), actors, isEager);
+      case NodeObservation.RuleFailed _ -> throw Feature.SIMULATOR.refused();
       case NodeObservation.StateFilled(var actors) -> new JournalEvent.StateFilled(node, actors);
       case NodeObservation.ActorRenewed(var before, var after, var reason, var moved) ->
           new JournalEvent.ActorRenewed(node, before, after, reason, moved);

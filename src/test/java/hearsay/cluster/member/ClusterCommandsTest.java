@@ -13,6 +13,7 @@ import hearsay.cluster.clock.Pace;
 import hearsay.cluster.link.Partitions;
 import hearsay.cluster.observe.FrameMatcher;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
@@ -99,7 +100,8 @@ class ClusterCommandsTest {
     var settings = new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1);
     try (var clock = new ClusterClock(new Pace(0), Runnable::run)) {
       var journal = new Journal(clock::nowNanos);
-      var members = new Members(settings, clock, journal, new FrameMatcher(journal));
+      var members =
+          new Members(settings, PnCounter.empty(), clock, journal, new FrameMatcher(journal));
       var prepared = members.prepare(3);
 
       members.closeAll();

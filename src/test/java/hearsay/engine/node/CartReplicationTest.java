@@ -24,7 +24,6 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.FieldSource;
 
 class CartReplicationTest {
@@ -114,7 +113,7 @@ class CartReplicationTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @FieldSource("hearsay.engine.crdt.Rule#BUILT_IN")
   void messagesOfEveryOtherRuleAreIgnored(Rule rule) {
     var node = Nodes.node(rule, 3);
     for (var other : Rule.BUILT_IN) {

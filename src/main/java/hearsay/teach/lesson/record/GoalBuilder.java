@@ -40,7 +40,7 @@ final class GoalBuilder {
     var goal = new GoalBuilder(before, after);
     var updates = commands.stream().flatMap(command -> command.updates().stream()).toList();
     switch (after.rule().type()) {
-      case PN, VERSIONED -> goal.addTotal(updates);
+      case PN, VERSIONED, CUSTOM_COUNTER -> goal.addTotal(updates);
       case CART -> goal.addItems(updates);
     }
     goal.addNodes();

@@ -44,6 +44,9 @@ public final class LessonRecorder {
     if (first.isEmpty() || !(first.getFirst().event() instanceof ClusterStarted start)) {
       return Optional.of(TEXTS.get("record.forgotten"));
     }
+    if (start.rule().isCustom()) {
+      return Optional.of(TEXTS.get("record.custom"));
+    }
     if (journal.isFork()) {
       return Optional.of(TEXTS.get("record.forked"));
     }

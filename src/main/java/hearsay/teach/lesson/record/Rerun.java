@@ -71,11 +71,15 @@ public final class Rerun {
     this.end = journal.snapshotAt(entries.size());
   }
 
-  /// Prepares a rerun, or throws if the recording lacks the cluster start event or initial nodes.
+  /// Prepares a rerun, or throws if the recording lacks the cluster start event or initial nodes,
+  /// or has a custom rule.
   public static Rerun of(Journal journal) throws IOException {
     var entries = LessonRecorder.entries(journal);
     if (entries.isEmpty() || !(entries.getFirst().event() instanceof ClusterStarted start)) {
       throw new IOException(TEXTS.get("again.forgotten"));
+    }
+    if (start.rule().isCustom()) {
+      throw new IOException(TEXTS.get("again.custom"));
     }
     var rerun = new Rerun(start, journal, entries);
     if (rerun.beginning.running().isEmpty()) {
