@@ -143,7 +143,7 @@ class ArchitectureTest {
             "engine.runtime",
             "base.contract engine.crdt engine.protocol engine.node engine.fault base.text"
                 + " engine.net.tls engine.net.http engine.net.transport engine.net.discovery"
-                + " engine.wal"),
+                + " engine.wal engine.rule"),
         Room.of("engine.server", "base engine"),
         Room.of(
             "verify.maelstrom",
@@ -157,18 +157,20 @@ class ArchitectureTest {
             "cluster",
             "base.contract engine.crdt engine.protocol engine.node engine.fault base.text"
                 + " engine.net.tls engine.net.http engine.net.transport engine.net.discovery"
-                + " engine.wal engine.runtime engine.server journal base"),
+                + " engine.wal engine.runtime engine.server engine.rule journal base"),
         Room.of(
             "verify.simulation",
             "base.contract engine.crdt engine.protocol engine.node engine.fault base.text journal"
                 + " engine.runtime"
                 + " engine.wal"),
-        Room.of("verify.rule", "base engine.crdt engine.rule engine.runtime journal cluster"),
+        Room.of(
+            "verify.rule",
+            "base engine.crdt engine.rule engine.node engine.runtime journal cluster"),
         Room.of(
             "teach.lesson",
             "base.contract engine.crdt engine.protocol engine.fault base.text base.file"
                 + " base.concurrent journal cluster verify.simulation engine.node.quorum"),
-        Room.of("ui.model", LAB),
+        Room.of("ui.model", LAB + " engine.rule verify.rule"),
         Room.of("ui.draw", "base.contract ui.model"),
         Room.of("ui.control", "base.contract base.text ui.model"),
         Room.of("ui.graph", VIEW),

@@ -1,0 +1,108 @@
+package hearsay.verify.rule.program;
+
+import hearsay.base.text.Detail;
+import hearsay.base.text.Printable;
+import hearsay.engine.rule.RuleFault;
+import hearsay.engine.rule.RuleFault.Kind;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/// The wording of a program's failures. Text from the program is shortened and made printable.
+///
+/// @param name the rule's name, with which each message begins
+/// @param isLoading whether the program has yet to answer the first request
+record Faults(String name, boolean isLoading) {
+  /// A frame of the rule in the traceback that Python's `faulthandler` prints, innermost first.
+  private static final Pattern FRAME =
+      Pattern.compile("File \"<rule>\", line (\\d{1,9}) in (\\S+)");
+
+  private static final Pattern COMPLAINT = Pattern.compile("(?i)error|exception");
+
+  private record Problem(Kind kind, Detail detail) {}
+
+  RuleFault of(Kind kind, Detail what) {
+    return at(0, "", new Problem(kind, what));
+  }
+
+  RuleFault stopped() {
+    return of(Kind.STOPPED, Detail.of("rule.stopped"));
+  }
+
+  RuleFault unrepeatable(String first, String second) {
+    return at(0, "", problem("unrepeatable", List.of(first, second)));
+  }
+
+  RuleFault badReply(Detail why, String line) {
+    return of(Kind.PROTOCOL, Detail.of("rule.reply", why, Printable.shortened(line)));
+  }
+
+  /// Returns the fault for a reply with an `error`. With `arguments`, the error is one of the
+  /// Python runner's codes. Without them it is the program's own sentence.
+  RuleFault reported(String error, Reply reply) {
+    var arguments = reply.texts("arguments");
+    var line = reply.integer("line");
+    return at(
+        line == null || line.bitLength() > 31 ? 0 : line.intValue(),
+        Objects.requireNonNullElse(reply.text("function"), ""),
+        arguments == null ? exception(error) : problem(error, arguments));
+  }
+
+  /// Returns the fault for a program that ended, given the end of its standard error.
+  RuleFault ended(int exitCode, String errors) {
+    var lines = errors.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+    var said = lines.stream().filter(COMPLAINT.asPredicate()).findFirst();
+    var last = Printable.shortened(said.orElse(lines.isEmpty() ? "" : lines.getLast()));
+    var exit = exitCode < 0 ? Detail.of("rule.closed") : Detail.of("rule.ended", exitCode);
+    var problem =
+        errors.startsWith("Timeout (")
+            ? problem("timeout", List.of())
+            : new Problem(Kind.EXIT, last.isEmpty() ? exit : Detail.of("rule.at", exit, last));
+    var frame = FRAME.matcher(errors);
+    return frame.find()
+        ? at(Integer.parseInt(frame.group(1)), frame.group(2), problem)
+        : at(0, "", problem);
+  }
+
+  private RuleFault at(int line, String function, Problem problem) {
+    var place = line > 0 ? Detail.of("rule.line", name, line) : Detail.literal(name);
+    if (line > 0 && !function.isEmpty() && !function.startsWith("<")) {
+      place = Detail.of("rule.function", place, Printable.shortened(function));
+    }
+    var detail = Detail.of("rule.at", place, problem.detail());
+    return new RuleFault(problem.kind(), detail, line, isLoading);
+  }
+
+  private static Problem exception(String message) {
+    return new Problem(Kind.EXCEPTION, Detail.literal(Printable.shortened(message)));
+  }
+
+  private static Problem problem(String code, List<String> arguments) {
+    var first = arguments.isEmpty() ? "" : Printable.shortened(arguments.getFirst());
+    var last = arguments.isEmpty() ? "" : Printable.shortened(arguments.getLast());
+    return switch (code) {
+      case "exception" -> exception(first);
+      case "op" -> new Problem(Kind.EXCEPTION, Detail.of("rule.op", first, last));
+      case "syntax" -> new Problem(Kind.SYNTAX, Detail.literal(first));
+      case "pasted" -> new Problem(Kind.SYNTAX, Detail.of("rule.pasted", first));
+      case "type" -> new Problem(Kind.MISSING, Detail.of("rule.missing.type"));
+      case "function" -> new Problem(Kind.MISSING, Detail.of("rule.missing.function", first));
+      case "parameters" -> new Problem(Kind.MISSING, Detail.of("rule.parameters", first));
+      case "none" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.none"));
+      case "integer" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.integer", first));
+      case "collection" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.collection", first));
+      case "item" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.item", first));
+      case "copy" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.copy", first));
+      case "equality" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.equality", first));
+      case "nan" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.nan"));
+      case "unrepeatable" ->
+          new Problem(Kind.UNREPEATABLE, Detail.of("rule.unrepeatable", first, last));
+      case "timeout" -> new Problem(Kind.TIMEOUT, Detail.of("rule.timeout"));
+      case "large" -> new Problem(Kind.TOO_LARGE, StateTable.TOO_LARGE);
+      case "digits" -> new Problem(Kind.TOO_LARGE, Detail.of("rule.digits"));
+      case "memory" -> new Problem(Kind.TOO_LARGE, Detail.of("rule.memory"));
+      case "exit" -> new Problem(Kind.EXIT, Detail.of("rule.exit"));
+      default -> exception(code);
+    };
+  }
+}

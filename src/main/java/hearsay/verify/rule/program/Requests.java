@@ -1,0 +1,68 @@
+package hearsay.verify.rule.program;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.Operation;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import tools.jackson.core.io.JsonStringEncoder;
+
+/// The lines that Hearsay sends to a rule's program.
+final class Requests {
+  private Requests() {}
+
+  static byte[] hello() {
+    return "{\"call\":\"hello\",\"protocol\":1}\n".getBytes(UTF_8);
+  }
+
+  /// Returns the line that the Python runner reads before the protocol starts.
+  static byte[] settings(Path file, String source, Duration callLimit) {
+    var line = new StringBuilder("{\"seconds\":").append(callLimit.toMillis() / 1000.0);
+    field(line, "file", file.toString());
+    field(line, "source", source);
+    return line.append("}\n").toString().getBytes(UTF_8);
+  }
+
+  static byte[] of(Collection<Call> calls) {
+    var lines = new StringBuilder();
+    for (var call : calls) {
+      switch (call) {
+        case Call.Empty _ -> lines.append("{\"call\":\"empty\"");
+        case Call.Merge(var own, var other) -> {
+          field(lines.append("{\"call\":\"merge\""), "a", own.id());
+          field(lines, "b", other.id());
+        }
+        case Call.Apply(var state, var update) -> {
+          field(lines.append("{\"call\":\"apply\""), "state", state.id());
+          lines.append(",\"op\":{\"kind\":").append(kindAndSubject(update.operation()));
+          field(lines, "node", nodeName(update.replica()));
+          lines.append(",\"number\":").append(update.number());
+          lines.append(",\"time\":").append(update.timeMillis()).append('}');
+        }
+      }
+      lines.append("}\n");
+    }
+    return lines.toString().getBytes(UTF_8);
+  }
+
+  private static String kindAndSubject(Operation operation) {
+    return switch (operation) {
+      case Operation.Increment(long amount) -> "\"increment\",\"amount\":" + amount;
+      case Operation.Decrement(long amount) -> "\"decrement\",\"amount\":" + amount;
+      case Operation.Add(var item) -> "\"add\",\"item\":\"" + item.keyword() + '"';
+      case Operation.Remove(var item) -> "\"remove\",\"item\":\"" + item.keyword() + '"';
+    };
+  }
+
+  private static String nodeName(ActorId replica) {
+    return replica.incarnation() == 0 ? replica.name() : replica.toString();
+  }
+
+  private static void field(StringBuilder line, String name, String text) {
+    line.append(",\"").append(name).append("\":\"");
+    JsonStringEncoder.getInstance().quoteAsString(text, line);
+    line.append('"');
+  }
+}

@@ -1,0 +1,297 @@
+package hearsay.verify.rule.program;
+
+import hearsay.base.text.Detail;
+import hearsay.engine.crdt.Update;
+import hearsay.engine.rule.CustomRule;
+import hearsay.engine.rule.MergeRule;
+import hearsay.engine.rule.RuleFault;
+import hearsay.engine.rule.RuleFault.Kind;
+import hearsay.verify.rule.Meaning;
+import hearsay.verify.rule.Value;
+import hearsay.verify.rule.program.ChildProcess.Line;
+import hearsay.verify.rule.program.ChildProcess.NoLine;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/// A user's rule, running in a child process. Thread-safe. Results and faults are cached per call.
+///
+/// The functions throw [RuleFault]. An error in one call leaves the program alive. After a timeout,
+/// an exit or a reply that is not JSON, the program is dead, and every call that is not cached
+/// fails at once with the same fault. An interrupted caller gets [Kind#STOPPED] and harms nothing.
+public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCloseable {
+  /// The processor time that one call of a Python rule may take.
+  public static final Duration CALL_LIMIT = Duration.ofSeconds(2);
+
+  /// How many times the call limit any program may stay silent. It exceeds the Python runner's
+  /// `WAIT_FACTOR`, so that the runner, which knows the line, reports first.
+  private static final int SILENCE_FACTOR = 7;
+
+  /// The caches are emptied between batches when they reach this size.
+  private static final int MAX_CACHED_CALLS = 300_000;
+
+  /// A command's program need not check its own results, so one call in this many is sent twice.
+  private static final int REPEAT_INTERVAL = 16;
+
+  /// Each of a command's first calls is sent twice, so that the story of a fault is short.
+  private static final int REPEATED_AT_FIRST = 2_000;
+
+  private final RuleSource source;
+  private final ChildProcess child;
+  private final Duration silenceLimit;
+  private final Meaning meaning;
+  private final Faults faults;
+  private final StateTable states;
+
+  /// Guards the fields below, and the order of requests and replies.
+  private final ReentrantLock lock = new ReentrantLock();
+
+  private final Deque<Call> unanswered = new ArrayDeque<>();
+  private final Map<Call, ProgramState> results = new HashMap<>();
+  private final Map<Call, RuleFault> failures = new HashMap<>();
+  private long sent;
+  private volatile @Nullable RuleFault death;
+  private volatile @Nullable Call fatalCall;
+
+  private RuleProgram(
+      RuleSource source, ChildProcess child, Duration silenceLimit, Meaning meaning) {
+    this.source = source;
+    this.child = child;
+    this.silenceLimit = silenceLimit;
+    this.meaning = meaning;
+    faults = new Faults(source.name(), false);
+    states = new StateTable(meaning.isCart(), faults);
+  }
+
+  /// Starts the program and waits until it has loaded the rule.
+  ///
+  /// @throws RuleFault a load failure
+  public static RuleProgram start(RuleSource source) {
+    return start(source, CALL_LIMIT);
+  }
+
+  /// Starts the program with another time limit than [#CALL_LIMIT].
+  public static RuleProgram start(RuleSource source, Duration callLimit) {
+    var faults = new Faults(source.name(), true);
+    var silenceLimit = callLimit.multipliedBy(SILENCE_FACTOR);
+    ChildProcess child = null;
+    RuleProgram program = null;
+    try {
+      child = Launcher.start(source, callLimit);
+      child.send(Requests.hello());
+      var line = nextLine(child, silenceLimit, faults);
+      program = new RuleProgram(source, child, silenceLimit, meaning(line, faults));
+      return program;
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw faults.stopped();
+    } finally {
+      if (program == null && child != null) {
+        child.close();
+      }
+    }
+  }
+
+  public String name() {
+    return faults.name();
+  }
+
+  /// Returns [Meaning#CART] or [Meaning#COUNTER].
+  public Meaning meaning() {
+    return meaning;
+  }
+
+  /// Returns the rule for the nodes of one cluster.
+  public CustomRule live() {
+    return new LiveRule(this, states, faults);
+  }
+
+  /// Whether the program can still answer. Does not block.
+  public boolean isAlive() {
+    return death == null && child.isAlive();
+  }
+
+  /// Returns the call during which the program died.
+  public Optional<Call> fatalCall() {
+    return Optional.ofNullable(fatalCall);
+  }
+
+  @Override
+  public ProgramState empty() {
+    return call(new Call.Empty());
+  }
+
+  @Override
+  public ProgramState apply(ProgramState state, Update update) {
+    return call(new Call.Apply(state, update));
+  }
+
+  @Override
+  public ProgramState merge(ProgramState own, ProgramState other) {
+    return call(new Call.Merge(own, other));
+  }
+
+  @Override
+  public Value value(ProgramState state) {
+    return state.value();
+  }
+
+  public ProgramState call(Call call) {
+    acquire();
+    try {
+      if (!unanswered.isEmpty() || !results.containsKey(call)) {
+        exchange(List.of(call));
+      }
+      var result = results.get(call);
+      if (result == null) {
+        throw Objects.requireNonNull(failures.getOrDefault(call, death));
+      }
+      return result;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Makes the calls in one batch, which is much faster than making them one by one, and caches
+  /// their results and faults.
+  ///
+  /// @throws RuleFault only if the caller is interrupted
+  public void prefetch(Collection<? extends Call> calls) {
+    acquire();
+    try {
+      exchange(calls);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Kills the program, which ends any call that is waiting. Any thread may call this method.
+  @Override
+  public void close() {
+    child.close();
+  }
+
+  private void acquire() {
+    try {
+      lock.lockInterruptibly();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw faults.stopped();
+    }
+  }
+
+  private void exchange(Collection<? extends Call> calls) {
+    receive(); // what an interrupted caller left behind
+    if (death != null) {
+      return;
+    }
+    if (results.size() + failures.size() >= MAX_CACHED_CALLS) {
+      results.clear();
+      failures.clear();
+    }
+    for (var call : new LinkedHashSet<>(calls)) {
+      if (!results.containsKey(call) && !failures.containsKey(call)) {
+        unanswered.add(call);
+        sent++;
+        if (source.command() != null
+            && (sent <= REPEATED_AT_FIRST || sent % REPEAT_INTERVAL == 0)) {
+          unanswered.add(call);
+        }
+      }
+    }
+    if (!unanswered.isEmpty()) {
+      child.send(Requests.of(unanswered));
+      receive();
+    }
+  }
+
+  private void receive() {
+    try {
+      while (!unanswered.isEmpty()) {
+        var line = nextLine(child, silenceLimit, faults);
+        record(unanswered.element(), parse(line, faults), line);
+        unanswered.remove();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw faults.stopped();
+    } catch (RuleFault fault) {
+      fatalCall = unanswered.element();
+      results.remove(unanswered.element());
+      death = fault;
+      unanswered.clear();
+      child.close();
+    }
+  }
+
+  /// Caches a call's result or fault, and throws the fault if the program cannot go on.
+  private void record(Call call, Reply reply, String line) {
+    if (states.isFull()) {
+      throw faults.of(Kind.TOO_LARGE, Detail.of("rule.full"));
+    }
+    try {
+      var state = states.read(withoutError(reply, faults), line);
+      var earlier = failures.containsKey(call) ? null : results.putIfAbsent(call, state);
+      if (earlier != null && !earlier.isEqualTo(state)) {
+        throw faults.unrepeatable(earlier.text(), state.text());
+      }
+    } catch (RuleFault fault) {
+      if (isFatal(fault, reply)) {
+        throw fault;
+      }
+      results.remove(call);
+      failures.putIfAbsent(call, fault);
+    }
+  }
+
+  /// Running out of memory counts, because it is slow and would recur throughout a batch.
+  private static boolean isFatal(RuleFault fault, Reply reply) {
+    return fault.kind() == Kind.TIMEOUT
+        || fault.kind() == Kind.EXIT
+        || fault.kind() == Kind.PROTOCOL
+        || "memory".equals(reply.text("error"));
+  }
+
+  private static Meaning meaning(String line, Faults faults) {
+    return switch (withoutError(parse(line, faults), faults).text("type")) {
+      case "cart" -> Meaning.CART;
+      case "counter" -> Meaning.COUNTER;
+      case null, default -> throw faults.badReply(Detail.of("rule.reply.field", "type"), line);
+    };
+  }
+
+  private static Reply parse(String line, Faults faults) {
+    return Reply.parse(line).orElseThrow(() -> faults.badReply(Detail.of("rule.reply.json"), line));
+  }
+
+  private static Reply withoutError(Reply reply, Faults faults) {
+    var error = reply.text("error");
+    if (error != null) {
+      throw faults.reported(error, reply);
+    }
+    return reply;
+  }
+
+  private static String nextLine(ChildProcess child, Duration limit, Faults faults)
+      throws InterruptedException {
+    return switch (child.next(limit)) {
+      case Line(var text) -> text;
+      case NoLine.CLOSED -> throw faults.stopped();
+      case NoLine.ENDED -> throw faults.ended(child.exitCode(), child.errors());
+      case NoLine.SILENT ->
+          throw faults.of(Kind.TIMEOUT, Detail.of("rule.silent", limit.toSeconds()));
+      case NoLine.TOO_LONG ->
+          throw faults.of(
+              Kind.TOO_LARGE, Detail.of("rule.reply.long", ChildProcess.MAX_LINE_BYTES));
+    };
+  }
+}
