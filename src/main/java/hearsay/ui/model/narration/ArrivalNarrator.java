@@ -47,7 +47,7 @@ final class ArrivalNarrator {
   Optional<Arrival> onFrame(ShownMoment showing) {
     var now = showing.snapshot();
     // The cards of a larger counter have no figures that the arithmetic could refer to.
-    if (now.rule().type().isCounter() && now.nodes().size() > Replicas.MAX_ROW_ENTRIES) {
+    if (isBuiltInCounter(now) && now.nodes().size() > Replicas.MAX_ROW_ENTRIES) {
       clear();
       return Optional.empty();
     }
@@ -78,10 +78,15 @@ final class ArrivalNarrator {
     }
   }
 
-  /// A cart's merge outlasts a change of links, because a story cuts each link after one merge.
+  private static boolean isBuiltInCounter(ClusterSnapshot now) {
+    return now.rule().type().isCounter() && !now.rule().isCustom();
+  }
+
+  /// The merge of a cart or a custom rule outlasts a change of links, because a story cuts each
+  /// link after one merge.
   private static boolean startsAfresh(JournalEvent event, ClusterSnapshot now) {
     if (event instanceof JournalEvent.LinkFaultsChanged) {
-      return now.rule().type().isCounter();
+      return isBuiltInCounter(now);
     }
     return event instanceof JournalEvent.OperationsApplied || RecentEvents.changesNetwork(event);
   }
@@ -146,16 +151,15 @@ final class ArrivalNarrator {
             || (isInstructive(arrival) && (waiting == null || !waiting.isChange())));
   }
 
-  /// Whether a redundant message is worth explaining. Anti-entropy sends whole carts all the time,
+  /// Whether a redundant message is worth explaining. Anti-entropy sends whole states all the time,
   /// so only an outdated one is.
   private static boolean isInstructive(Arrival arrival) {
     var carried = PnOperations.carried(arrival.message());
     var own = arrival.delivery().after();
     return !carried.isEmpty()
         && switch (own.rule().type()) {
-          // TODO67
-          case PN, VERSIONED, CUSTOM_COUNTER -> !arrival.message().kind().isQuorum();
-          case CART -> !carried.equals(own.history());
+          case PN, VERSIONED -> !arrival.message().kind().isQuorum();
+          case CART, CUSTOM_COUNTER -> !carried.equals(own.history());
         };
   }
 

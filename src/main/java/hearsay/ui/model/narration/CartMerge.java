@@ -70,7 +70,6 @@ public final class CartMerge {
       return List.of();
     }
     return switch (result.basis()) {
-      // TODO67
       case Basis.None _, Basis.Printed _ -> List.of();
       case Basis.Timestamp winner -> ofTimestamps(own.view(), received.view(), winner);
       case Basis.Siblings(var kept) -> ofSiblings(own.view(), received.view(), kept);

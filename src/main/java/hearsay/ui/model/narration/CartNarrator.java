@@ -83,6 +83,9 @@ final class CartNarrator implements DataNarrator {
     if (verdict instanceof Verdict.Full) {
       return Texts.of(CartNarrator.class).get("verdict.full");
     }
+    if (verdict instanceof Verdict.MergeFailed(_, var reason)) {
+      return reason.text();
+    }
     if (verdict instanceof Verdict.CartDiverged) {
       return CART.get("diverged");
     }

@@ -44,7 +44,6 @@ final class CartOutcome {
   List<CartReason> reasons() {
     Stream<CartReason> reasons =
         switch (cart.view().basis()) {
-          // TODO67
           case Basis.None _, Basis.Printed _ -> Stream.empty();
           case Basis.Timestamp stamp -> ofTimestamp(stamp);
           case Basis.Siblings(var siblings) -> ofSiblings(siblings);

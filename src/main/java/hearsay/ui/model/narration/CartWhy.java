@@ -37,11 +37,11 @@ final class CartWhy {
     return lines;
   }
 
-  private static List<String> derivation(CartState cart, ClusterSnapshot now) {
+  /// Names an update for each item that was lost or came back. This does not depend on the rule.
+  static List<String> overruled(CartState cart, ClusterSnapshot now) {
     var lines = new ArrayList<String>();
     var sentences = new CartSentences(now);
-    var outcome = new CartOutcome(cart, now);
-    for (var entry : outcome.overruled()) {
+    for (var entry : new CartOutcome(cart, now).overruled()) {
       if (entry.update().operation() instanceof Operation.OnCart operation) {
         lines.add(
             CART.get(
@@ -50,7 +50,14 @@ final class CartWhy {
                 CartNames.item(operation.item())));
       }
     }
-    outcome.reasons().stream().limit(MAX_REASONS).map(sentences::sentence).forEach(lines::add);
+    return lines;
+  }
+
+  private static List<String> derivation(CartState cart, ClusterSnapshot now) {
+    var lines = new ArrayList<>(overruled(cart, now));
+    var sentences = new CartSentences(now);
+    new CartOutcome(cart, now)
+        .reasons().stream().limit(MAX_REASONS).map(sentences::sentence).forEach(lines::add);
     if (cart.view().basis() instanceof Basis.Siblings(var siblings) && siblings.size() > 1) {
       for (var sibling : siblings) {
         var vector = sentences.vector(sibling.vector());
@@ -62,7 +69,6 @@ final class CartWhy {
 
   private static Optional<String> principle(Basis basis) {
     return switch (basis) {
-      // TODO67
       case Basis.None _, Basis.Printed _ -> Optional.empty();
       case Basis.Timestamp _ -> Optional.of(CART.get("why.timestamps"));
       case Basis.Siblings _ -> Optional.of(CART.get("why.siblings"));

@@ -7,13 +7,15 @@ import java.util.Optional;
 
 /// Finds the claims about the replicated data that hold at one moment. [StatusRules] chooses among
 /// them.
-sealed interface DataNarrator permits CounterNarrator, CartNarrator {
+sealed interface DataNarrator permits CounterNarrator, CartNarrator, CustomNarrator {
   static DataNarrator of(Situation situation) {
-    return switch (situation.now().rule().type()) {
-      // TODO67
-      case PN, VERSIONED, CUSTOM_COUNTER -> new CounterNarrator(situation);
-      case CART -> new CartNarrator(situation);
-    };
+    var rule = situation.now().rule();
+    DataNarrator ofType =
+        switch (rule.type()) {
+          case PN, VERSIONED, CUSTOM_COUNTER -> new CounterNarrator(situation);
+          case CART -> new CartNarrator(situation);
+        };
+    return rule.isCustom() ? new CustomNarrator(situation, ofType) : ofType;
   }
 
   Verdict verdict();

@@ -79,7 +79,6 @@ public final class MergeText {
           Verdict.of(now) instanceof Verdict.AgreeButWrong
               ? Optional.of(TEXTS.get("merge.won", state.version().toString()))
               : Optional.empty();
-      // TODO67
       case CartState _, CustomCounterState _ -> Optional.empty();
     };
   }

@@ -44,7 +44,6 @@ final class PartitionStatus {
             .flatMap(name -> snapshot.node(name).stream())
             .map(NodeSnapshot::state);
     return switch (snapshot.rule().type()) {
-      // TODO67
       case PN, VERSIONED, CUSTOM_COUNTER -> describeCounters(side, states);
       case CART -> describeCarts(side, states);
     };

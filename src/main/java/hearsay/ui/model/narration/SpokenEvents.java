@@ -3,6 +3,7 @@ package hearsay.ui.model.narration;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.analysis.EventText;
@@ -85,6 +86,9 @@ public final class SpokenEvents {
   private static Update update(JournalEvent.FrameDelivered frame) {
     var from = frame.link().from();
     return switch (frame.after()) {
+      // A custom rule's value can have hundreds of digits, which this format shortens.
+      case CustomCounterState counter ->
+          new Update(from, SPEECH, "event.heard", NodeNames.number(counter.value()));
       case CounterState counter ->
           new Update(from, SPEECH, "event.heard", counter.value().toString());
       case CartState cart ->

@@ -143,7 +143,6 @@ final class SpreadText {
     recipients.retainAll(others);
     if (recipients.isEmpty()) {
       return switch (now.rule().type()) {
-        // TODO67
         case PN, VERSIONED, CUSTOM_COUNTER -> sentence("story.counted", originName);
         case CART -> StoryText.plain(Texts.of(SpreadText.class, "cart").get("updated", originName));
       };

@@ -34,6 +34,7 @@ public record Status(
     return switch (headline) {
       case Convergence it -> text(it.wording().shape(), it.wording().tone());
       case CartClaim.Standing it -> text(it.wording().shape(), it.wording().tone());
+      case CustomClaim.Defect it -> text(it.shape(), Tone.WRONG);
       case CounterClaim.Merged _ -> text(Shape.CHECK, Tone.GOOD);
       case ClusterClaim.LessonHarm _ -> text(Shape.EXCLAMATION, Tone.WRONG);
       case ClusterClaim.NoQuorum it ->
@@ -44,7 +45,8 @@ public record Status(
               : text(Shape.EXCLAMATION, Tone.APART);
       case ClusterClaim.NoPromiseBroken _ -> text(Shape.EQUAL, Tone.NEUTRAL);
       case CounterClaim.Invitation _, CartClaim.Invitation _ -> text(Shape.PLUS, Tone.NEUTRAL);
-      case ClusterClaim _, CounterClaim _, CartClaim _ -> text(Shape.NOTHING, Tone.NEUTRAL);
+      case ClusterClaim _, CounterClaim _, CartClaim _, CustomClaim _ ->
+          text(Shape.NOTHING, Tone.NEUTRAL);
     };
   }
 
@@ -59,15 +61,17 @@ public record Status(
                 it instanceof CounterClaim.Arrival
                     || it instanceof CounterClaim.Maxima
                     || it instanceof CartClaim.Merge
-                    || it instanceof CartClaim.Outcome)
+                    || it instanceof CartClaim.Outcome
+                    || it instanceof CustomClaim.Merge)
         .isPresent();
   }
 
   /// What speech says of this status; empty while it is changing too fast to follow. The reasons
-  /// for a cart are included, since no event states them.
+  /// for a cart or a defect are included, since no event states them.
   String announcement() {
     var text = text();
-    var reason = line.filter(it -> it instanceof CartClaim.Outcome);
+    var reason =
+        line.filter(it -> it instanceof CartClaim.Outcome || it instanceof CustomClaim.Evidence);
     return text.tone() == Tone.SPREADING
         ? ""
         : text.text() + reason.map(it -> ". " + it.text()).orElse("");

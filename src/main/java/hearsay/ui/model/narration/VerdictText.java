@@ -80,7 +80,8 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
           case Verdict.Overcounted _, Verdict.Diverged _ -> lost(lost);
           case Verdict.Full _ -> TEXTS.get("verdict.full");
           case Verdict.NotChecked _ -> TEXTS.get("verdict.traced");
-          case Verdict.OfCart _, Verdict.CounterDiverged _, Verdict.MergeFailed _ -> ""; // TODO67
+          case Verdict.OfCart _, Verdict.CounterDiverged _ -> "";
+          case Verdict.MergeFailed(_, var reason) -> reason.text();
         };
     return of(verdict, detail);
   }

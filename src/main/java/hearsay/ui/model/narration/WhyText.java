@@ -78,7 +78,6 @@ public record WhyText(List<String> lines) {
     lines.addAll(
         switch (snapshot.rule().type()) {
           case PN -> causes(snapshot);
-          // TODO67
           case VERSIONED, CART, CUSTOM_COUNTER -> List.<String>of();
         });
     if (bug != InjectedBug.NONE
@@ -99,12 +98,12 @@ public record WhyText(List<String> lines) {
       }
       remedy(cut, snapshot).ifPresent(lines::add);
     }
-    lines.addAll(
-        switch (snapshot.rule().type()) {
-          // TODO67
-          case PN, VERSIONED, CUSTOM_COUNTER -> List.<String>of();
-          case CART -> CartWhy.lines(verdict, snapshot);
-        });
+    if (snapshot.rule().isCustom()) {
+      lines.addAll(0, CustomWhy.defects(snapshot));
+      lines.addAll(CustomWhy.standard(verdict, snapshot));
+    } else if (!snapshot.rule().type().isCounter()) {
+      lines.addAll(CartWhy.lines(verdict, snapshot));
+    }
     var writeQuorum = snapshot.consistency().writeQuorum(snapshot.replicaCount());
     var isUnavailable = !snapshot.withoutQuorum(writeQuorum).isEmpty();
     lines.addAll(isUnavailable ? 0 : lines.size(), QuorumSummary.explanation(snapshot));
@@ -135,7 +134,10 @@ public record WhyText(List<String> lines) {
   private static Optional<String> remedy(Verdict.Partitioned cut, ClusterSnapshot snapshot) {
     var bug = snapshot.environment().bug();
     if (!cut.heal().isEmpty()) {
-      var isEnough = snapshot.rule().type().hasHistory() && !bug.affectsReplication();
+      var isEnough =
+          snapshot.rule().type().hasHistory()
+              && !snapshot.rule().isCustom()
+              && !bug.affectsReplication();
       return Optional.of(
           TEXTS.get(
               isEnough ? "why.heal" : "why.heal.only",
@@ -238,9 +240,9 @@ public record WhyText(List<String> lines) {
           Verdict.Partitioned _,
           Verdict.StoppedByError _,
           Verdict.OfCart _,
-          Verdict.CounterDiverged _,
-          Verdict.MergeFailed _ -> // TODO67
+          Verdict.CounterDiverged _ ->
           TEXTS.get("why.all");
+      case Verdict.MergeFailed(_, var reason) -> reason.text();
       case Verdict.AgreeButWrong _ -> TEXTS.get("why.wrong");
       case Verdict.AgreeWithExternal _ -> TEXTS.get("why.adopted");
       case Verdict.Stuck _ -> TEXTS.get("why.stuck");

@@ -65,6 +65,7 @@ final class ClaimChecker {
                 case ClusterClaim it -> check(it, status, now);
                 case CounterClaim it -> check(it, status, now);
                 case CartClaim it -> throw new AssertionError("not a cart: " + it);
+                case CustomClaim it -> throw new AssertionError("not a custom rule: " + it);
               }
             });
     if (status.text().tone() == Tone.GOOD) {

@@ -1,0 +1,49 @@
+package hearsay.ui.model.narration;
+
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Item;
+import hearsay.engine.crdt.ReplicaState;
+import hearsay.journal.event.CartNames;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.ExpectedCart;
+import java.math.BigInteger;
+import java.util.Set;
+
+/// A value that a custom rule shows or should show.
+public sealed interface RuleValue {
+  record Count(BigInteger number) implements RuleValue {}
+
+  record Cart(Set<Item> items) implements RuleValue {}
+
+  static RuleValue shown(ReplicaState state) {
+    return switch (state) {
+      case CounterState counter -> new Count(counter.value());
+      case CartState cart -> new Cart(cart.items());
+    };
+  }
+
+  /// Returns the correct result of the updates that a state has seen.
+  static RuleValue expected(ReplicaState state, ClusterSnapshot now) {
+    return switch (state) {
+      case CounterState _ -> new Count(state.history().value());
+      case CartState _ -> new Cart(ExpectedCart.ofSeen(now, state.history()));
+    };
+  }
+
+  /// Returns the true total or the expected cart of all acknowledged updates.
+  static RuleValue ofAllUpdates(ClusterSnapshot now) {
+    return now.rule().type().isCounter()
+        ? new Count(now.operations().value())
+        : new Cart(ExpectedCart.ofAll(now));
+  }
+
+  /// Returns "−10" or "[milk, eggs]".
+  default String text() {
+    return switch (this) {
+      case Count(var number) -> NodeNames.number(number);
+      case Cart(var items) -> "[" + CartNames.items(items) + "]";
+    };
+  }
+}
