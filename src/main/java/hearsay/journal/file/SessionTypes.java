@@ -2,7 +2,6 @@ package hearsay.journal.file;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.CustomCounterState;
@@ -13,7 +12,6 @@ import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
-import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.event.ClientRequest;
@@ -88,6 +86,7 @@ final class SessionTypes extends SimpleModule {
   public void setupModule(SetupContext context) {
     super.setupModule(context);
     context.addDeserializers(new PersistentCollections.Readers());
+    context.addDeserializerModifier(new SharedStates());
     context.addSerializers(new PersistentCollections.Writers());
     context.insertAnnotationIntrospector(new FormatIntrospector());
   }
@@ -165,28 +164,11 @@ final class SessionTypes extends SimpleModule {
       }
       var field = in.nextName();
       if (field != null && StoredNames.membersOf(CustomCounterState.class).contains(field)) {
-        return shared(context.readValue(in, CustomCounterState.class), context);
+        return context.readValue(in, CustomCounterState.class);
       }
       return field != null && StoredNames.membersOf(CartState.class).contains(field)
-          ? shared(context.readValue(in, CartState.class), context)
+          ? context.readValue(in, CartState.class)
           : context.readValue(in, VersionedCounter.class);
-    }
-
-    /// Every message and delivery repeats a state, but only the first copy takes memory.
-    @SuppressWarnings("ReferenceEquality") // the table returns an earlier instance if it has one
-    private static WholeState shared(WholeState read, DatabindContext context) {
-      var state = StateTable.of(context).intern(read);
-      if (state != read) {
-        var budget = MemoryBudget.of(context);
-        budget.refund(state.payload());
-        budget.refund(
-            switch (state) {
-              case CustomCounterState counter -> counter.text();
-              case CartState cart ->
-                  cart.view().basis() instanceof Basis.Printed(var text) ? text : "";
-            });
-      }
-      return state;
     }
   }
 

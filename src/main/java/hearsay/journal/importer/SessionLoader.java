@@ -34,6 +34,9 @@ public final class SessionLoader {
   /// @throws IOException if the file cannot be read
   public static Session read(Path file, DoubleConsumer progress)
       throws IOException, SessionException {
+    if (file.toString().toLowerCase(Locale.ROOT).endsWith(".py")) {
+      throw new SessionException(TEXTS.get("rule_file"));
+    }
     return SessionFile.read(file, progress, text -> parse(file, text));
   }
 

@@ -177,8 +177,8 @@ class BrokenSessionTest {
             "\"session\"", "\"lesson\"", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
             "\"version\":6",
-            "\"version\":8,\"x\":[{}]",
-            RECORDING.text("line", "1", RECORDING.text("newer", "8", "7"))),
+            "\"version\":9,\"x\":[{}]",
+            RECORDING.text("line", "1", RECORDING.text("newer", "9", "8"))),
         Arguments.of(
             "\"version\":6,", "", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
@@ -188,7 +188,10 @@ class BrokenSessionTest {
                 "line",
                 "1",
                 "rule: "
-                    + RECORDING.text("value.none_of", "XX", "PN, PART0, LWW, SIBLINGS, OR_SET"))),
+                    + RECORDING.text(
+                        "value.none_of",
+                        "XX",
+                        "PN, PART0, LWW, SIBLINGS, OR_SET, CUSTOM_COUNTER, CUSTOM_CART"))),
         Arguments.of(
             "\"x\":0.5",
             "\"x\":\"NaN\"",

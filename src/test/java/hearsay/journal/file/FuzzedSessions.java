@@ -2,6 +2,7 @@ package hearsay.journal.file;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.fuzz.FuzzedReader;
+import hearsay.journal.CustomJournal;
 import hearsay.journal.RandomStory;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -32,11 +33,13 @@ public final class FuzzedSessions implements FuzzedReader {
   @Override
   public List<byte[]> examples() throws IOException {
     var examples = new ArrayList<byte[]>();
-    for (var rule : Rule.BUILT_IN) {
+    for (var rule : Rule.values()) {
       var story =
-          rule.type().isCounter()
-              ? RandomStory.of(rule, 1, EVENTS).entries()
-              : CartRecordingTest.run(rule).entries();
+          rule.isCustom()
+              ? CustomJournal.sample(rule).entries()
+              : rule.type().isCounter()
+                  ? RandomStory.of(rule, 1, EVENTS).entries()
+                  : CartRecordingTest.run(rule).entries();
       for (var kept : List.of(EVENTS / 2, story.size())) {
         var session = SessionFixtures.of(SessionFixtures.journal(story, kept));
         var text = String.join("\n", SessionFixtures.lines(session));

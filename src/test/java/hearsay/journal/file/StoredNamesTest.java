@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.StateHash;
+import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.event.ClientRequest;
@@ -32,7 +33,8 @@ class StoredNamesTest {
           StateHash.class,
           Detail.class,
           ConsistencyLevel.class,
-          CounterState.class,
+          PnCounter.class,
+          VersionedCounter.class,
           Operation.class,
           ClientRequest.Call.class,
           OperationSet.class,
@@ -88,7 +90,9 @@ class StoredNamesTest {
     } else {
       assertThat(type).isSealed();
       for (var subtype : type.getPermittedSubclasses()) {
-        if (subtype.isRecord() && type != ReplicaState.class && !visited.contains(subtype)) {
+        if (subtype.isRecord()
+            && !ReplicaState.class.isAssignableFrom(type)
+            && !visited.contains(subtype)) {
           assertThat(typeNames.add(StoredNames.typeOf(subtype)))
               .as("%s is unique", subtype)
               .isTrue();

@@ -1,0 +1,50 @@
+package hearsay.ui.export.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.CustomJournal;
+import hearsay.journal.file.Session;
+import hearsay.teach.vote.Phone;
+import hearsay.ui.model.narration.StoryLine;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class CustomRulePageTest {
+  @ParameterizedTest
+  @EnumSource(names = {"CUSTOM_COUNTER", "CUSTOM_CART"})
+  @Tag("long")
+  void browserShowsTheRulesNameStateAndFaultAsText(
+      Rule rule, @TempDir Path directory, @TempDir Path profile) throws Exception {
+    var browser = Phone.browser();
+    assumeTrue(browser.isPresent(), "no Chromium here");
+    var journal = CustomJournal.sample(rule).journal();
+    var page = directory.resolve("rule.html");
+    PageExport.write(
+        new Session(journal, List.of(), Map.of(), 0), "run", 0, Long.MAX_VALUE, page, _ -> {});
+
+    try (var reader = new Phone(browser.get(), profile, page.toUri())) {
+      reader.awaits("byId('title').textContent.includes('my</script><b')", "true");
+      reader.says("jump(data.end)");
+
+      assertThat(reader.says("nodes[0].entries.textContent")).contains("state ");
+      assertThat(reader.says("nodes[0].whole.textContent")).contains("</script>");
+      assertThat(reader.says("nodes[0].entries.getBBox().width <= nodes[0].box[2]"))
+          .isEqualTo("true");
+      assertThat(reader.says("nodes[0].value.textContent"))
+          .isEqualTo(rule.type().isCounter() ? "11" : "");
+      assertThat(reader.says("byId('verdict').firstElementChild.textContent"))
+          .isEqualTo(StoryLine.at(journal, journal.end()).headline().text());
+      assertThat(reader.says("document.querySelector('main').textContent"))
+          .contains("KeyError")
+          .doesNotContain("undefined", "NaN");
+      assertThat(reader.says("document.querySelectorAll('#hostile').length")).isEqualTo("0");
+    }
+  }
+}
