@@ -91,6 +91,24 @@ class CustomRuleRecordingTest {
         .hasMessageContaining(cause);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "counter, tally.py, n1 n2, MergeFailed",
+    "compacted, tally.py, n1 n2, MergeFailed",
+    "cart, basket.py, n3, CartAnomaly"
+  })
+  void storedSampleShowsItsFaultAndVerdictWithoutItsRule(
+      String sample, String name, String failed, String verdict) throws Exception {
+    var file = Path.of("src/test/resources/hearsay/released/format-8", sample + ".hearsay");
+
+    var end = SessionFile.read(file, _ -> {}).journal().latest();
+
+    assertThat(end.ruleName()).isEqualTo(name);
+    assertThat(end.ruleFaults()).containsOnlyKeys(failed.split(" "));
+    assertThat(end.ruleFaults().values()).allMatch(fault -> fault.text().startsWith(name));
+    assertThat(Verdict.of(end).getClass().getSimpleName()).isEqualTo(verdict);
+  }
+
   @Test
   void builtInRuleCannotFail() throws IOException {
     var story = Story.of(Rule.PN, "n1").happens(new JournalEvent.RuleFailed("n1", Detail.NONE));
