@@ -55,7 +55,7 @@ record Faults(String name, boolean isLoading) {
     var last = Printable.shortened(said.orElse(lines.isEmpty() ? "" : lines.getLast()));
     var exit = exitCode < 0 ? Detail.of("rule.closed") : Detail.of("rule.ended", exitCode);
     var problem =
-        errors.startsWith("Timeout (")
+        errors.contains("Timeout (")
             ? problem("timeout", List.of())
             : new Problem(Kind.EXIT, last.isEmpty() ? exit : Detail.of("rule.at", exit, last));
     var frame = FRAME.matcher(errors);

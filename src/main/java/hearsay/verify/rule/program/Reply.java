@@ -22,7 +22,8 @@ record Reply(Map<String, Object> fields) {
 
   /// Returns the reply, unless the line is anything other than one JSON object.
   static Optional<Reply> parse(String line) {
-    try (var parser = JSON.createParser(ObjectReadContext.empty(), line)) {
+    var json = line.startsWith("\uFEFF") ? line.substring(1) : line;
+    try (var parser = JSON.createParser(ObjectReadContext.empty(), json)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         return Optional.empty();
       }

@@ -10,6 +10,7 @@ import faulthandler
 import functools
 import gc
 import io
+import itertools
 import json
 import os
 import pickle
@@ -33,6 +34,7 @@ WAIT_FACTOR = 5  # a call may wait this many times as long as it may compute
 exit_now, sleep = os._exit, time.sleep
 rule = types.ModuleType("rule")
 running = None  # a new list for each request, holding the name of the function being called
+has_alarm = False
 clock_shift = 0
 
 
@@ -77,9 +79,9 @@ def attributes_text(thing):
     return "%s(%s)" % (type(thing).__name__, fields)
 
 
-def dump(state, visit=None):
+def dump(state, kind=Pickler):
     buffer = io.BytesIO()
-    pickler = (type("Visitor", (Pickler,), {"persistent_id": visit}) if visit else Pickler)(buffer, 4)
+    pickler = kind(buffer, 4)
     pickler.fast = True  # the bytes must not depend on which parts are the same object
     try:
         pickler.dump(state)
@@ -120,7 +122,12 @@ def is_generated(function):
 def inequality(state):
     """Returns the fault of a state that differs from its copy, naming the smallest such part."""
     parts = []
-    dump(state, lambda _, part: parts.append(part))
+
+    class Collector(Pickler):
+        def persistent_id(self, part):
+            parts.append(part)
+
+    dump(state, Collector)
     unequal = [part for part in parts if not load(dump(part)) == load(dump(part))] or [state]
     part = min(unequal, key=lambda part: len(dump(part)))
     return Fault("nan") if isinstance(part, float) else Fault("equality", type(part).__name__)
@@ -337,22 +344,31 @@ def explain(error):
     return error_reply("exception", (describe(error),), frames)
 
 
+def set_alarm(errors):
+    """Covers a loop inside one built-in function, during which watch() cannot run."""
+    global has_alarm
+    has_alarm = True
+    faulthandler.dump_traceback_later(settings["seconds"] * WAIT_FACTOR, file=errors, exit=True)
+
+
 def watch(send, errors):
     """Ends a call that runs too long. It counts processor time, so a busy machine does no harm."""
-    limit = settings["seconds"]
+    global has_alarm
     watched, spent, used = None, 0, 0
     while True:
-        # Covers a loop inside one built-in function, during which this thread cannot run.
-        faulthandler.dump_traceback_later(limit * WAIT_FACTOR, file=errors, exit=True)
+        has_alarm = False  # an idle runner has no alarm, so it survives a laptop's sleep
+        faulthandler.cancel_dump_traceback_later()
+        if running:
+            set_alarm(errors)
         sleep(TICK)
         before, used = used, time.process_time()
         if running is None or running is not watched:
             watched, spent = running, 0
             continue
         spent += max(used - before, TICK / WAIT_FACTOR)
-        if spent >= limit:
+        if spent >= settings["seconds"]:
             frames = traceback.walk_stack(sys._current_frames()[threading.main_thread().ident])
-            send(error_reply("timeout", (), reversed(list(frames))))
+            send(error_reply("timeout", (), reversed(list(itertools.islice(frames, 1000)))))
             exit_now(1)
 
 
@@ -416,11 +432,16 @@ def main():
     send("ready")
     settings = json.loads(requests.readline())
     threading.Thread(target=watch, args=(send, errors), daemon=True).start()
+    reserve = []  # memory with which to report a MemoryError
     for line in requests:
+        reserve = reserve or [bytes(1 << 23)]
         running = [""]
+        if not has_alarm:
+            set_alarm(errors)
         try:
             reply = answer(json.loads(line.decode()))
         except BaseException as error:
+            reserve.clear()
             reply = explain(error)
         running = None
         send(reply)
