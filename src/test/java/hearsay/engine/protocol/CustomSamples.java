@@ -1,14 +1,26 @@
 package hearsay.engine.protocol;
 
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.Basis;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CartView;
 import hearsay.engine.crdt.CustomCounterState;
+import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import java.math.BigInteger;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /// Random states of custom rules.
 public final class CustomSamples {
   private CustomSamples() {}
+
+  public static CartState cart(RandomGenerator random) {
+    var counter = counter(random);
+    var view = new CartView(Set.of(Item.EGGS), new Basis.Printed(counter.text()));
+    return new CartState(Rule.CUSTOM_CART, counter.updates(), counter.payload(), view);
+  }
 
   public static CustomCounterState counter(RandomGenerator random) {
     var history = PnCounter.empty();

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /// What a peer may send. It means the same however the network cuts it, and what was read can be
 /// sent on.
@@ -45,8 +46,11 @@ public final class FuzzedFrames implements FuzzedReader {
   @Override
   public List<byte[]> examples() {
     var random = new Random(1);
-    return Arrays.stream(MessageKind.values())
-        .map(kind -> twice(Codec.encode(Frames.of(kind, random))))
+    var customCart = new Message.CartPush(CustomSamples.cart(new Random(1)));
+    return Stream.concat(
+            Arrays.stream(MessageKind.values()).map(kind -> Frames.of(kind, random)),
+            Stream.of(new Frame(new PeerAddress("127.0.0.1", 20_001), customCart)))
+        .map(frame -> twice(Codec.encode(frame)))
         .toList();
   }
 
