@@ -61,13 +61,13 @@ class CartCodecTest {
   @ParameterizedTest
   @CsvSource({
     "no body,              BODY,        ''",
-    "unknown rule,         CART,        03 00 00 00 00",
+    "unknown rule,         CART,        04 00 00 00 00",
     "decrements,           CART,        00 01 N1 0101 00 00 00",
     "unsorted history,     ENTRY_ORDER, 00 02 N1 0100 N1 0100 00 00 00",
     "payload past the end, ENTRY_COUNT, 00 00 7f 61 00 00",
     "payload not UTF-8,    CART,        00 00 02c328 00 00",
     "unknown item,         CART,        00 00 00 08 00",
-    "unknown basis,        CART,        00 00 00 00 04",
+    "unknown basis,        CART,        00 00 00 00 05",
     "short timestamp,      BODY,        00 00 00 00 01 0000",
     "too many siblings,    ENTRY_COUNT, 01 00 00 00 02 ffffffff07 00 00",
     "item of a sibling,    CART,        01 00 00 00 02 01 80 00",
