@@ -268,7 +268,8 @@ class PresenterTest {
             lab.node("#questionText .text") instanceof Text drawn
                 && drawn.getText().endsWith(LAB.text("choice.fork", "0:01", 2))
                 && lab.isInside("#questionText")
-                && lab.areApart("#questionText", "#restart"));
+                && lab.areApart("#questionText", "#restart")
+                && lab.areApart("#questionText", "#words"));
     lab.click("#keep");
     lab.until(() -> !lab.isShown("#question"));
   }

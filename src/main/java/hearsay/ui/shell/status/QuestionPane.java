@@ -1,13 +1,14 @@
 package hearsay.ui.shell.status;
 
 import java.util.List;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
 
-/// The layout of a confirmation prompt and its buttons. To avoid truncation in a narrow window, the
-/// prompt's text moves above the buttons and overlaps the graph.
+/// The layout of a confirmation prompt and its buttons. A prompt that does not fit in its line moves
+/// above the status bar and overlaps the graph, so that the headline stays visible.
 final class QuestionPane extends Region {
   private final Region card = new Region();
   private final FlowPane answers = new FlowPane();
@@ -38,24 +39,35 @@ final class QuestionPane extends Region {
     var line = snapSizeX(text.prefWidth(-1));
     var beside = Math.min(line, room - answersWidth - gap);
     if (beside > line / 2 && text.prefHeight(beside) <= getHeight()) {
-      var left = layOutCard(beside + gap + answersWidth, 0, gap);
+      var left = layOutCard(beside + gap + answersWidth, 0, getHeight(), gap);
       text.resizeRelocate(left, 0, beside, getHeight());
       answers.resizeRelocate(left + beside + gap, 0, answersWidth, getHeight());
     } else {
       var width = Math.min(room, Math.max(line, answersWidth));
       var below = snapSizeY(answers.prefHeight(width) + gap);
       var above = snapSizeY(text.prefHeight(width) + gap / 2);
-      var top = getHeight() - below - above;
-      var left = layOutCard(width, top, gap);
+      var top = barTop() - below - above;
+      var left = layOutCard(width, top, above + below, gap);
       text.resizeRelocate(left, top, width, above);
       answers.resizeRelocate(left, top + above, width, below);
     }
   }
 
+  /// Returns the y coordinate of the status bar's upper edge.
+  private double barTop() {
+    double top = 0;
+    Node node = this;
+    while (node != null && !node.getStyleClass().contains("status-bar")) {
+      top -= node.getLayoutY();
+      node = node.getParent();
+    }
+    return top;
+  }
+
   /// Places the prompt's background around content of the given width. Returns the x coordinate of
   /// the content's left edge.
-  private double layOutCard(double width, double top, double margin) {
-    card.resizeRelocate(0, top, width + 2 * margin, getHeight() - top);
+  private double layOutCard(double width, double top, double height, double margin) {
+    card.resizeRelocate(0, top, width + 2 * margin, height);
     return margin;
   }
 }
