@@ -1,7 +1,6 @@
 package hearsay.cluster.clock;
 
 import hearsay.engine.net.transport.Clock;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -21,6 +20,7 @@ public final class ClusterClock implements Clock, AutoCloseable {
   /// Maximum time to wait for a running task to finish. A task normally takes microseconds.
   private static final long TASK_LIMIT_NANOS = 1_000_000_000L;
 
+  private final AwakeTime awakeTime = new AwakeTime(System::nanoTime);
   private final BackpressureClock realTime;
   private final Consumer<Runnable> afterBacklog;
   private final ClusterTimeMapping time;
@@ -51,7 +51,7 @@ public final class ClusterClock implements Clock, AutoCloseable {
   public ClusterClock(Pace pace, Consumer<Runnable> afterBacklog) {
     this.pace = pace;
     this.afterBacklog = afterBacklog;
-    realTime = new BackpressureClock(System::nanoTime, this::afterDueTasks);
+    realTime = new BackpressureClock(awakeTime::nowNanos, this::afterDueTasks);
     time = new ClusterTimeMapping(realTime::nowNanos);
     time.setRate(pace.rate());
     thread = Thread.ofPlatform().daemon().name("hearsay-clock").start(this::runTasks);
@@ -280,11 +280,12 @@ public final class ClusterClock implements Clock, AutoCloseable {
     lock.lock();
     try {
       while (!isClosed) {
+        awakeTime.beat();
         var next = tasks.peek();
         forwardProbe(next);
         if (next == null) {
           manualSteps = 0;
-          changed.await();
+          changed.awaitNanos(AwakeTime.BEAT_NANOS);
         } else if (isDue(next)) {
           isTaskRunning = true;
           return tasks.poll();
@@ -316,13 +317,13 @@ public final class ClusterClock implements Clock, AutoCloseable {
   }
 
   /// Returns the real time remaining until cluster time `atNanos`. The result is at least 1 µs, to
-  /// avoid busy waiting.
+  /// avoid busy waiting, and at most the time until the next beat.
   private long realNanosUntil(long atNanos) {
     if (realTime.isStalled()) {
       return BackpressureClock.MAX_AHEAD_NANOS;
     }
     var realNanos = (atNanos - time.nowNanos()) / pace.rate();
-    return Math.max(1_000L, Math.min((long) realNanos, TimeUnit.HOURS.toNanos(1)));
+    return Math.max(1_000L, Math.min((long) realNanos, AwakeTime.BEAT_NANOS));
   }
 
   private void finish() {
