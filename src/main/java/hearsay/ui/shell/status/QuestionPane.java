@@ -7,8 +7,8 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
 
-/// The layout of a confirmation prompt and its buttons. A prompt that does not fit in its line moves
-/// above the status bar and overlaps the graph, so that the headline stays visible.
+/// The layout of a confirmation prompt and its buttons. A prompt that does not fit in its line
+/// moves above the status bar and overlaps the graph, so that the headline stays visible.
 final class QuestionPane extends Region {
   private final Region card = new Region();
   private final FlowPane answers = new FlowPane();

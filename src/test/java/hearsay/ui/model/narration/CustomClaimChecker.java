@@ -141,6 +141,7 @@ final class CustomClaimChecker {
   }
 
   private static Stream<OperationsApplied> of(Operation operation, List<OperationsApplied> all) {
-    return all.stream().filter(it -> it.update() != null && it.update().operation().equals(operation));
+    return all.stream()
+        .filter(it -> it.update() != null && it.update().operation().equals(operation));
   }
 }

@@ -114,7 +114,13 @@ final class CustomRun {
             : state(to).equals(before) ? Reception.KNEW : Reception.CHANGED;
     story.happens(
         new JournalEvent.FrameDelivered(
-            flight.key(), flight.link(), flight.message().kind(), reception, reason, before, state(to)));
+            flight.key(),
+            flight.link(),
+            flight.message().kind(),
+            reception,
+            reason,
+            before,
+            state(to)));
   }
 
   CustomRun crash(String node) {
@@ -147,7 +153,8 @@ final class CustomRun {
       case CustomRule.Count(var value, var text) ->
           new CustomCounterState(history, updates, payload, value, text);
       case CustomRule.Cart(var items, var text) ->
-          new CartState(rule.rule(), history, payload, new CartView(items, new Basis.Printed(text)));
+          new CartState(
+              rule.rule(), history, payload, new CartView(items, new Basis.Printed(text)));
     };
   }
 }

@@ -84,7 +84,9 @@ class CustomStatusTest {
     assertThat(cart.headline())
         .isEqualTo(
             new CustomClaim.SomeWrong(
-                List.of("n1"), new RuleValue.Cart(Set.of(Item.MILK)), new RuleValue.Cart(Set.of())));
+                List.of("n1"),
+                new RuleValue.Cart(Set.of(Item.MILK)),
+                new RuleValue.Cart(Set.of())));
   }
 
   @Test
