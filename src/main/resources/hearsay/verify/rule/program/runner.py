@@ -21,6 +21,7 @@ import threading
 import time
 import traceback
 import types
+from numbers import Number
 
 RULE = "<rule>"  # the file name of the rule's code in tracebacks
 FUNCTIONS = {"empty": (), "apply": ("state", "op"), "merge": ("a", "b"), "value": ("state",)}
@@ -28,12 +29,15 @@ ITEMS = ("milk", "eggs", "bread")
 MAX_TEXT = 32768
 MAX_VALUE = 10 ** 999
 MAX_MEMORY = 1 << 30
+REPEATED_AT_FIRST = 2000  # after this many calls, only some merges and values are repeated
+REPEAT_INTERVAL = 16
 TICK = 0.1  # seconds
 WAIT_FACTOR = 5  # a call may wait this many times as long as it may compute
 
 exit_now, sleep = os._exit, time.sleep
 rule = types.ModuleType("rule")
 running = None  # a new list for each request, holding the name of the function being called
+calls = 0
 has_alarm = False
 clock_shift = 0
 
@@ -79,15 +83,19 @@ def attributes_text(thing):
     return "%s(%s)" % (type(thing).__name__, fields)
 
 
-def dump(state, kind=Pickler):
-    buffer = io.BytesIO()
-    pickler = kind(buffer, 4)
-    pickler.fast = True  # the bytes must not depend on which parts are the same object
+output = io.BytesIO()
+pickler = Pickler(output, 4)
+pickler.fast = True  # the bytes must not depend on which parts are the same object
+
+
+def dump(state):
+    output.seek(0)
+    output.truncate()
     try:
         pickler.dump(state)
     except (TypeError, ValueError, RecursionError, pickle.PicklingError) as error:
         raise Fault("copy", describe(error))
-    return buffer.getvalue()
+    return output.getvalue()
 
 
 load = pickle.loads
@@ -95,24 +103,35 @@ load = pickle.loads
 
 # Comparing
 
-MAPPINGS = {kind.__eq__ for kind in (dict, collections.Counter, collections.OrderedDict)}
-SEQUENCES = {kind.__eq__ for kind in (list, tuple, collections.deque)}
+MAPPINGS = {kind.__eq__ for kind in (
+    dict, collections.Counter, collections.OrderedDict, collections.UserDict)}
+SEQUENCES = {kind.__eq__ for kind in (list, tuple, collections.deque, collections.UserList)}
 SETS = {set.__eq__, frozenset.__eq__}
 
 
-def fingerprint(state):
-    """Returns something hashable that is the same for equal states."""
+def fingerprint(state, layout):
+    """Returns something hashable that is the same for equal states.
+
+    Appends to layout what equal states can differ in: types and the order of keys.
+    """
+    layout.append(type(state))
     equality = type(state).__eq__
     if equality in SETS:
         return frozenset(state)
-    if equality in MAPPINGS:  # a Counter ignores zeros
-        return frozenset([(key, fingerprint(part)) for key, part in state.items() if part != 0])
+    if equality in MAPPINGS:
+        layout.append(tuple(state))
+        parts = [(key, fingerprint(part, layout)) for key, part in state.items()]
+        return frozenset([pair for pair in parts if pair[1]])  # a Counter ignores zeros
     if equality in SEQUENCES:
-        return tuple(map(fingerprint, state))
+        return tuple([fingerprint(part, layout) for part in state])
+    if isinstance(state, (str, int, Number)):
+        return state
     if hasattr(state, "__dataclass_fields__") and is_generated(equality):
         fields = state.__dataclass_fields__.values()
-        return tuple([fingerprint(getattr(state, f.name, None)) for f in fields if f.compare])
-    return state if isinstance(state, (str, int, float)) else None
+        parts = [(f.compare, fingerprint(getattr(state, f.name, None), layout)) for f in fields]
+        return tuple([part for is_compared, part in parts if is_compared])
+    layout.append(dump(state))
+    return None
 
 
 def is_generated(function):
@@ -127,7 +146,7 @@ def inequality(state):
         def persistent_id(self, part):
             parts.append(part)
 
-    dump(state, Collector)
+    Collector(io.BytesIO(), 4).dump(state)
     unequal = [part for part in parts if not load(dump(part)) == load(dump(part))] or [state]
     part = min(unequal, key=lambda part: len(dump(part)))
     return Fault("nan") if isinstance(part, float) else Fault("equality", type(part).__name__)
@@ -163,12 +182,18 @@ class CartOp(Op, collections.namedtuple("Op", "kind item node number time")):
     pass
 
 
-def twice(call):
-    """Makes a call twice. The clock jumps between the two, which exposes even int(time.time())."""
+def twice(function, *arguments):
+    """Returns two results of a call. The clock jumps between them, to expose int(time.time())."""
     global clock_shift
-    first = call()
+    first = function(*arguments)
+    if calls > REPEATED_AT_FIRST and calls % REPEAT_INTERVAL and running[0] != "apply":
+        return first, first
     clock_shift = 100003 - clock_shift
-    return first, call()
+    return first, function(*arguments)
+
+
+def state_from(name, arguments, more):
+    return dump(getattr(rule, name)(*map(load, arguments), *more))
 
 
 def value_of(pickled):
@@ -192,7 +217,8 @@ def value_of(pickled):
 
 
 def text_of(thing):
-    return re.sub(r" at 0x[0-9a-fA-F]+>", ">", repr(thing))
+    text = repr(thing)
+    return re.sub(r" at 0x[0-9a-fA-F]+>", ">", text) if " at 0x" in text else text
 
 
 def brief(thing):
@@ -207,6 +233,7 @@ def describe(error):
 
 pickles = []  # by state number
 numbers = {}  # by pickle
+twins = {}  # by hash of fingerprint and layout: the order within a set makes no new state
 distinct = collections.defaultdict(list)  # numbers of unequal states, by hash of fingerprint
 
 
@@ -218,10 +245,11 @@ def kept(number):
 
 def result(name, states, *more):
     """Calls empty, apply or merge, and returns the reply."""
+    global calls
+    calls += 1
     running[0] = name
-    function = getattr(rule, name)
     arguments = [pickles[int(state)] for state in states]
-    pickled, again = twice(lambda: dump(function(*map(load, arguments), *more)))
+    pickled, again = twice(state_from, name, arguments, more)
     if len(pickled) > 8 * MAX_TEXT:
         raise Fault("large")
     if pickled == NONE and not may_return_none(name, arguments):
@@ -230,9 +258,14 @@ def result(name, states, *more):
         if not load(pickled) == load(pickled):
             raise inequality(load(pickled))
         raise Fault("unrepeatable", brief(load(pickled)), brief(load(again)))
-    if pickled in numbers:
-        return '{"state":"%d"}' % numbers[pickled]
-    return new_state(pickled)
+    if pickled not in numbers:
+        state, layout = load(pickled), [len(pickled), sum(pickled)]
+        summary = hash(fingerprint(state, layout))
+        shape = hash((summary, *layout))
+        if shape not in twins or not kept(twins[shape]) == state:
+            return new_state(state, pickled, summary, shape)
+        numbers[pickled] = twins[shape]
+    return '{"state":"%d"}' % numbers[pickled]
 
 
 NONE = dump(None)
@@ -248,16 +281,14 @@ def may_return_none(name, arguments):
         for node in ast.parse(settings["source"]).body)
 
 
-def new_state(pickled):
-    state = load(pickled)
+def new_state(state, pickled, summary, shape):
     if not state == load(pickled):
         raise inequality(state)
     text = text_of(state)
     if len(text) > MAX_TEXT:
         raise Fault("large")
-    summary = fingerprint(state)
     running[0] = "value"
-    value, again = twice(lambda: value_of(pickled))
+    value, again = twice(value_of, pickled)
     if value != again:
         raise Fault("unrepeatable", brief(value), brief(again))
     number = len(pickles)
@@ -271,7 +302,7 @@ def new_state(pickled):
         reply["text"] = text
         candidates.append(number)
     pickles.append(pickled)
-    numbers[pickled] = number
+    numbers[pickled] = twins[shape] = number
     return json.dumps(reply)
 
 

@@ -90,6 +90,7 @@ class PythonStatesTest {
           {0, 8}                            ; frozenset([8, 0])              ; {0}
           Counter(a=1)                      ; {'a': 1}                       ; Counter(a=2)
           defaultdict(lambda: [0], b=[1])   ; {'b': [1]}                     ; {'b': [0]}
+          UserDict(u=UserList([1]))         ; {'u': [1]}                     ; {'u': [2]}
           deque([1, 2])                     ; deque([1, 2], 5)               ; deque([2, 1])
           OrderedDict(x=1, y=2)             ; OrderedDict(x=1.0, y=2)        ; OrderedDict(y=2, x=1)
           Tag('n1', 1)                      ; ('n1', 1)                      ; Tag('n1', 2)
@@ -112,6 +113,12 @@ class PythonStatesTest {
     var fault = faultOf(() -> program.merge(plain, lenient));
     assertThat(fault.line()).hasValue(11);
     assertThat(fault.getMessage()).contains("rule.py", "merge", "KeyError: 'merged'");
+  }
+
+  @Test
+  void orderWithinADictionaryMakesANewStateButOrderWithinASetDoesNot() {
+    assertThat(evaluated("[{0, 8, 16}]")).isEqualTo(evaluated("[set([16, 8, 0])]"));
+    assertThat(evaluated("[{0: 1, 8: 1}]")).isNotEqualTo(evaluated("[{8: 1, 0: 1}]"));
   }
 
   @Test
