@@ -9,6 +9,7 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Every state that a program has returned. States are never forgotten, because a message in flight
@@ -18,6 +19,8 @@ final class StateTable {
   static final int MAX_STATES = 1_000_000;
   static final int MAX_TOTAL_CHARACTERS = 100_000_000;
   static final Detail TOO_LARGE = Detail.of("rule.large", MAX_CHARACTERS);
+
+  private static final Pattern LINE_BREAK = Pattern.compile("[\\r\\n\\t]\\s*");
 
   private final boolean isCart;
   private final Faults faults;
@@ -58,7 +61,8 @@ final class StateTable {
       throw faults.of(Kind.TOO_LARGE, TOO_LARGE);
     }
     var value = values.computeIfAbsent(value(reply, line), it -> it);
-    var state = new ProgramState(id, id, Printable.line(text), value);
+    var state =
+        new ProgramState(id, id, Printable.line(LINE_BREAK.matcher(text).replaceAll(" ")), value);
     if (reply.fields().containsKey("equals")) {
       var equalId = reply.text("equals");
       var equal = equalId == null ? null : states.get(equalId);

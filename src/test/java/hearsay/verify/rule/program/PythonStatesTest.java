@@ -58,6 +58,8 @@ class PythonStatesTest {
       class Unordered:
           def __init__(self, *parts): self.parts = list(parts)
           def __eq__(self, other): return sorted(self.parts) == sorted(getattr(other, "parts", []))
+      class Tall(int):
+          def __repr__(self): return "a" + chr(10) + "  b" + chr(27)
       class Plain:
           pass
       """;
@@ -138,6 +140,7 @@ class PythonStatesTest {
       textBlock =
           """
           {op}                                       ; {Op(kind='add', item='milk', node='{op}', number=2, time=-3)}
+          Tall(77)                                   ; a b?
           Unordered(9)                               ; Unordered(parts=[9])
           defaultdict(lambda: 0, z=1)                ; defaultdict(<function <lambda>>, {'z': 1})
           print('ş' * 99999) or 41                   ; 41
