@@ -32,6 +32,7 @@ final class Bench {
     benchmarks.put("window", new Window(venue));
     benchmarks.put("package", new PackagedWindow(venue));
     benchmarks.put("crowd", new Crowd(venue));
+    benchmarks.put("rule", new RuleChecking(venue));
     probes = new ArrayList<>(Window.probes());
     probes.add(new WindowRushProbe());
   }

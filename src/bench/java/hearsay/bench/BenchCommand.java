@@ -27,7 +27,7 @@ final class BenchCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "NAME",
       description =
-          "Only these: visible, repair, durable, restart, recover, window, package, crowd.")
+          "Only these: visible, repair, durable, restart, recover, window, package, crowd, rule.")
   private Set<String> only = Set.of();
 
   @Option(names = "--json", description = "One JSON object instead of the table.")
@@ -45,7 +45,8 @@ final class BenchCommand implements Callable<Integer> {
       names = "--launcher",
       paramLabel = "FILE",
       description =
-          "For restart and package: the packaged program, as target/dist/hearsay/bin/hearsay.")
+          "For restart, package and rule: the packaged program, as"
+              + " target/dist/hearsay/bin/hearsay.")
   private @Nullable Path launcher;
 
   private BenchCommand() {}

@@ -7,7 +7,8 @@ enum Unit {
   MEBIBYTES("MiB"),
   CPU_MILLIS_PER_SECOND("ms/s"),
   ENTRIES_PER_DIFFERENCE("entries"),
-  FRAMES_PER_SECOND("fps");
+  FRAMES_PER_SECOND("fps"),
+  RATIO("times");
 
   private final String symbol;
 

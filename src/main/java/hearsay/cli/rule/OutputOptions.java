@@ -1,14 +1,14 @@
 package hearsay.cli.rule;
 
 import hearsay.base.file.AtomicFile;
-import hearsay.base.text.Texts;
 import hearsay.cli.option.OutputExtension;
 import hearsay.cli.support.Display;
-import hearsay.engine.crdt.Rule;
+import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionFile;
 import hearsay.verify.rule.LiveStory;
 import hearsay.verify.rule.Story;
 import hearsay.verify.rule.StoryException;
+import hearsay.verify.rule.program.RuleProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +39,10 @@ final class OutputOptions {
     return isJson;
   }
 
+  boolean wantsStory() {
+    return isOpened || save != null;
+  }
+
   /// Refuses what would fail later. It is a usage error, because exit code 1 means a broken rule.
   void check() {
     OutputExtension.check(spec, save, SessionFile.EXTENSION);
@@ -50,37 +54,50 @@ final class OutputOptions {
       }
     }
     if (isOpened && !Display.isConfigured()) {
-      throw new ParameterException(spec.commandLine(), text("open.display"));
+      throw RuleTexts.usage(spec, "open.display");
     }
   }
 
   /// Records the story, then opens the window and blocks until it is closed. The recording has a
   /// cluster of its own, so it is complete whatever the user does in the window.
-  void show(Rule rule, Story story) throws IOException, InterruptedException {
+  void show(NamedRule rule, Story story) throws IOException, InterruptedException {
     var command = spec.commandLine();
     command.getOut().flush();
     if (save != null) {
       try {
-        SessionFile.write(save, LiveStory.record(rule, story, RECORDED_HOP_NANOS), _ -> {});
+        SessionFile.write(save, record(rule, story), _ -> {});
       } catch (StoryException e) {
         throw new IOException(e.getMessage(), e);
       }
       (isJson ? command.getErr() : command.getOut())
-          .println(text("save.done", save.toAbsolutePath().toString()));
+          .println(RuleTexts.get("save.done", save.toAbsolutePath().toString()));
     }
     if (isOpened) {
-      StoryWindow.open(rule, story, command.getOut(), command.getErr());
+      switch (rule) {
+        case NamedRule.BuiltIn it ->
+            StoryWindow.open(it.rule(), story, command.getOut(), command.getErr());
+        // TODO67 StoryWindow.open(it.source(), story, command.getOut(), command.getErr());
+        case NamedRule.Custom _ -> throw new UnsupportedOperationException();
+      }
     }
+  }
+
+  private static Session record(NamedRule rule, Story story)
+      throws IOException, StoryException, InterruptedException {
+    return switch (rule) {
+      case NamedRule.BuiltIn it -> LiveStory.record(it.rule(), story, RECORDED_HOP_NANOS);
+      case NamedRule.Custom it -> {
+        try (var program = RuleProgram.start(it.source())) {
+          yield LiveStory.record(program.live(), story, RECORDED_HOP_NANOS);
+        }
+      }
+    };
   }
 
   /// Tells a user who asked for a story that there is none.
   void showNothing() {
-    if (isOpened || save != null) {
-      spec.commandLine().getErr().println(spec.qualifiedName() + ": " + text("open.nothing"));
+    if (wantsStory()) {
+      RuleTexts.warn(spec, RuleTexts.get("open.nothing"));
     }
-  }
-
-  private static String text(String key, Object... arguments) {
-    return Texts.of(OutputOptions.class).get(key, arguments);
   }
 }

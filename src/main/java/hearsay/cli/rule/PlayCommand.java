@@ -1,19 +1,30 @@
 package hearsay.cli.rule;
 
-import hearsay.base.text.Texts;
+import hearsay.cli.option.PathConverter;
+import hearsay.cli.option.ProgramOptions;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.ConsoleWriter;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.http.Json;
+import hearsay.engine.rule.RuleFault;
+import hearsay.verify.rule.FailedCall;
 import hearsay.verify.rule.Situation;
 import hearsay.verify.rule.Step;
+import hearsay.verify.rule.Story;
 import hearsay.verify.rule.StoryException;
 import hearsay.verify.rule.StoryParser;
 import hearsay.verify.rule.Subject;
 import hearsay.verify.rule.Value;
+import hearsay.verify.rule.check.CheckOutcome;
+import hearsay.verify.rule.check.ProgramSubject;
+import hearsay.verify.rule.program.RuleProgram;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -28,27 +39,83 @@ import tools.jackson.databind.node.ObjectNode;
 final class PlayCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Parameters(index = "0", paramLabel = "RULE", descriptionKey = "merge-rule")
-  private Rule rule;
+  @Parameters(index = "0", arity = "0..1", paramLabel = "RULE", descriptionKey = "merge-rule")
+  private @Nullable String first;
 
-  @Parameters(index = "1..*", arity = "1..*", paramLabel = "STORY", descriptionKey = "story")
-  private List<String> words = List.of();
+  @Parameters(index = "1..*", arity = "0..*", paramLabel = "STORY", descriptionKey = "story")
+  private List<String> rest = List.of();
 
+  @Mixin private ProgramOptions program;
   @Mixin private OutputOptions output;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    var words = new ArrayList<>(rest);
+    NamedRule rule;
+    if (first != null && (program.command() == null || isFile(first))) {
+      rule = NamedRule.existing(spec, first, program);
+    } else {
+      rule = NamedRule.ofCommand(spec, program);
+      Optional.ofNullable(first).ifPresent(words::addFirst);
+    }
+    if (words.isEmpty()) {
+      throw RuleTexts.usage(spec, "story.missing");
+    }
     try {
       var story = StoryParser.parse(String.join(" ", words));
-      var end = Situation.play(Subject.of(rule), story);
       output.check();
-      print(end);
+      var failure = play(rule, story);
+      if (failure.isPresent()) {
+        return new OutcomeReport(spec, output, rule).present(failure.get());
+      }
       output.show(rule, story);
       return ExitCode.OK;
     } catch (StoryException e) {
       var message = CommandTexts.withAsciiQuotes(String.valueOf(e.getMessage()));
       throw new ParameterException(spec.commandLine(), message, e);
     }
+  }
+
+  /// With `--command` the file is optional, so the first word may already belong to the story.
+  private boolean isFile(String word) {
+    if (rest.isEmpty()) {
+      return false;
+    }
+    try {
+      return word.matches(".*\\.\\p{L}+") || Files.exists(PathConverter.of(spec, word));
+    } catch (InvalidPathException _) { // Windows allows no > in a path
+      return false;
+    }
+  }
+
+  /// Prints the nodes at the end of the story, or returns how the rule failed.
+  private Optional<CheckOutcome> play(NamedRule rule, Story story) throws StoryException {
+    return switch (rule) {
+      case NamedRule.BuiltIn it -> {
+        print(Situation.play(Subject.of(it.rule()), story));
+        yield Optional.empty();
+      }
+      case NamedRule.Custom it -> {
+        try (var running = RuleProgram.start(it.source())) {
+          yield play(running, story);
+        } catch (RuleFault fault) {
+          yield Optional.of(new CheckOutcome.NotLoaded(fault));
+        }
+      }
+    };
+  }
+
+  private Optional<CheckOutcome> play(RuleProgram running, Story story) throws StoryException {
+    FailedCall call;
+    try {
+      print(Situation.play(new ProgramSubject(running), story));
+      return Optional.empty();
+    } catch (RuleFault fault) {
+      call = FailedCall.ofEmpty(fault);
+    } catch (StoryException e) {
+      call = e.failedCall().orElseThrow(() -> e);
+    }
+    return Optional.of(new CheckOutcome.Faulted(1, running.meaning(), call));
   }
 
   private void print(Situation<?> end) {
@@ -63,7 +130,7 @@ final class PlayCommand implements Callable<Integer> {
       out.println(
           end.shown(node).equals(expected)
               ? line
-              : Texts.of(PlayCommand.class).get("play.unexpected", line, expected.text()));
+              : RuleTexts.get("play.unexpected", line, expected.text()));
     }
   }
 

@@ -2,8 +2,8 @@ package hearsay.cli.rule;
 
 import picocli.CommandLine.Command;
 
-/// `hearsay rule`: the parent of the commands that play and check merge rules.
+/// `hearsay rule`: the parent of the commands that create, play and check merge rules.
 @Command(
     name = "rule",
-    subcommands = {PlayCommand.class, CheckCommand.class})
+    subcommands = {NewCommand.class, PlayCommand.class, CheckCommand.class})
 public final class RuleCommand {}

@@ -1,2 +1,3 @@
-/// `hearsay rule` and its subcommands, which play stories and check merge rules.
+/// `hearsay rule` and its subcommands, which create merge rules, play stories on them and check
+/// them.
 package hearsay.cli.rule;

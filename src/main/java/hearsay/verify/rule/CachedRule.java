@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 
-/// A rule that remembers its results, because a search meets the same states again and again.
-final class CachedRule<S, V> implements MergeRule<S, Value> {
+/// A built-in rule that remembers its results, because a search meets the same states repeatedly.
+final class CachedRule<S, V> implements Subject<S> {
   /// A cache that reaches this size is emptied.
   private static final int MAX_ENTRIES = 200_000;
 
@@ -15,15 +15,33 @@ final class CachedRule<S, V> implements MergeRule<S, Value> {
 
   private final MergeRule<S, V> rule;
   private final Function<V, Value> shown;
+  private final Meaning meaning;
+  private final Function<S, String> describer;
   private final Map<Arguments, S> results = new HashMap<>();
   private final Map<S, Value> values = new HashMap<>();
 
   /// One instance of each state, which saves memory and makes most comparisons trivial.
   private final Map<S, S> states = new HashMap<>();
 
-  CachedRule(MergeRule<S, V> rule, Function<V, Value> shown) {
+  CachedRule(
+      MergeRule<S, V> rule,
+      Function<V, Value> shown,
+      Meaning meaning,
+      Function<S, String> describer) {
     this.rule = rule;
     this.shown = shown;
+    this.meaning = meaning;
+    this.describer = describer;
+  }
+
+  @Override
+  public Meaning meaning() {
+    return meaning;
+  }
+
+  @Override
+  public String text(S state) {
+    return describer.apply(state);
   }
 
   @Override

@@ -1,9 +1,12 @@
 package hearsay.verify.rule;
 
+import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.node.peer.Reception;
+import hearsay.engine.rule.CustomRule;
 import hearsay.engine.runtime.Outcome;
 import hearsay.journal.Bookmark;
 import hearsay.journal.event.JournalEvent;
@@ -15,7 +18,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
@@ -41,20 +46,46 @@ public final class LiveStory {
 
   private final Cluster cluster;
   private final Story story;
+  private final BooleanSupplier isCancelled;
 
   /// Creates a player for a new, fully connected cluster with at least the story's nodes.
   public LiveStory(Cluster cluster, Story story) {
+    this(cluster, story, () -> false);
+  }
+
+  /// Creates a player that throws [CancellationException] once `isCancelled` is true. Interrupting
+  /// its thread instead could close the sockets of a node that the thread is running.
+  public LiveStory(Cluster cluster, Story story, BooleanSupplier isCancelled) {
     this.cluster = cluster;
     this.story = story;
+    this.isCancelled = isCancelled;
   }
 
   /// Plays a story on a cluster of its own, and returns a recording with a bookmark after each
   /// step.
   public static Session record(Rule rule, Story story, long hopNanos)
       throws IOException, StoryException, InterruptedException {
-    var settings = new ClusterSettings(story.nodes(), rule, Topology.MESH, hopNanos, 1);
+    return record(settings(rule, story, hopNanos), story);
+  }
+
+  /// Records a story on a user's rule. If the rule fails at a step, the recording ends with it.
+  public static Session record(CustomRule rule, Story story, long hopNanos)
+      throws IOException, StoryException, InterruptedException {
+    return record(settings(Rule.PN, story, hopNanos).withRule(rule), story);
+  }
+
+  private static ClusterSettings settings(Rule rule, Story story, long hopNanos) {
+    return new ClusterSettings(story.nodes(), rule, Topology.MESH, hopNanos, 1);
+  }
+
+  private static Session record(ClusterSettings settings, Story story)
+      throws IOException, StoryException, InterruptedException {
     try (var cluster = Cluster.start(settings)) {
-      var bookmarks = new LiveStory(cluster, story).play(_ -> {});
+      var bookmarks = new ArrayList<Bookmark>();
+      var refusal = new LiveStory(cluster, story).playUntilRefused(_ -> {}, bookmarks);
+      if (refusal.isPresent() && !settings.rule().isCustom()) {
+        throw refusal.get();
+      }
       var journal = cluster.journal().recordedUntil(cluster.journal().end());
       return new Session(journal, bookmarks, Map.of(), System.currentTimeMillis());
     }
@@ -63,33 +94,50 @@ public final class LiveStory {
   /// Blocks until the story has been played, and returns a bookmark for the end of each step.
   ///
   /// @param onStep receives the position of each step, from 1, as the step begins
-  /// @throws StoryException if a node stops or refuses an update, or a message does not arrive
+  /// @throws StoryException if a node stops or refuses a step, or a message does not arrive
   public List<Bookmark> play(IntConsumer onStep) throws StoryException, InterruptedException {
     var bookmarks = new ArrayList<Bookmark>();
+    var refusal = playUntilRefused(onStep, bookmarks);
+    if (refusal.isPresent()) {
+      throw refusal.get();
+    }
+    return bookmarks;
+  }
+
+  /// Adds a bookmark for each step, including one that a node refuses.
+  private Optional<StoryException> playUntilRefused(IntConsumer onStep, List<Bookmark> bookmarks)
+      throws StoryException, InterruptedException {
     cluster.steps().sever(cluster.links(), TEXTS.get("live.isolated"));
     pause(UPDATE_PAUSE_HOPS);
     for (var step : story.steps()) {
       int position = bookmarks.size() + 1;
       onStep.accept(position);
-      switch (step) {
-        case Step.Apply apply -> apply(apply, position);
-        case Step.Merge merge -> merge(merge, position);
-      }
+      var refusal =
+          switch (step) {
+            case Step.Apply apply -> apply(apply);
+            case Step.Merge merge -> merge(merge, position);
+          };
       pause(step instanceof Step.Merge ? MERGE_PAUSE_HOPS : UPDATE_PAUSE_HOPS);
       bookmarks.add(new Bookmark(cluster.journal().end(), step.toString()));
+      if (refusal.isPresent()) {
+        return Optional.of(
+            new StoryException("live.refused", position, step.toString(), refusal.get().text()));
+      }
     }
-    return bookmarks;
+    return Optional.empty();
   }
 
-  private void apply(Step.Apply step, int position) throws StoryException {
+  /// Returns the reason if the node refuses the update.
+  private Optional<Detail> apply(Step.Apply step) {
     var outcome = cluster.operate(Step.nodeName(step.node()), step.operation()).join();
-    if (outcome instanceof Outcome.Refused(_, var reason)) {
-      throw new StoryException("live.refused", position, step.toString(), reason.text());
-    }
+    return outcome instanceof Outcome.Refused(_, var reason)
+        ? Optional.of(reason)
+        : Optional.empty();
   }
 
   /// A node starts anti-entropy as soon as a link opens. The reverse link drops the reply.
-  private void merge(Step.Merge step, int position) throws StoryException, InterruptedException {
+  private Optional<Detail> merge(Step.Merge step, int position)
+      throws StoryException, InterruptedException {
     var link = new Link(Step.nodeName(step.from()), Step.nodeName(step.node()));
     var arrival = new Arrival(link);
     long limitNanos = cluster.nowNanos() + MERGE_LIMIT_NANOS;
@@ -99,6 +147,7 @@ public final class LiveStory {
     if (!arrival.isComplete()) {
       throw new StoryException("live.lost", position, step.toString());
     }
+    return arrival.refusal;
   }
 
   private void pause(int hops) throws StoryException, InterruptedException {
@@ -110,6 +159,9 @@ public final class LiveStory {
   private void await(BooleanSupplier condition) throws StoryException, InterruptedException {
     do {
       Thread.sleep(POLL_MILLIS);
+      if (isCancelled.getAsBoolean()) {
+        throw new CancellationException();
+      }
       for (int node = 1; node <= story.nodes(); node++) {
         var name = Step.nodeName(node);
         if (!cluster.nodes().contains(name) || !cluster.isRunning(name)) {
@@ -119,13 +171,14 @@ public final class LiveStory {
     } while (!condition.getAsBoolean());
   }
 
-  /// Follows the journal until the sender's state has crossed a link.
+  /// Follows the journal until the sender's state has crossed a link, or is refused.
   private final class Arrival {
     private static final int BATCH = 1_000;
 
     private final Link link;
     private long position = cluster.journal().end();
     private boolean isDelivered;
+    private Optional<Detail> refusal = Optional.empty();
 
     Arrival(Link link) {
       this.link = link;
@@ -134,10 +187,15 @@ public final class LiveStory {
     boolean isComplete() {
       for (var entry : cluster.journal().read(position, BATCH)) {
         position = entry.position() + 1;
-        isDelivered |=
-            entry.event() instanceof JournalEvent.FrameDelivered frame && frame.link().equals(link);
+        if (entry.event() instanceof JournalEvent.FrameDelivered frame
+            && frame.link().equals(link)) {
+          isDelivered = true;
+          if (frame.reception() == Reception.REFUSED) {
+            refusal = Optional.of(frame.reason());
+          }
+        }
       }
-      return isDelivered && hasSeenAll();
+      return refusal.isPresent() || (isDelivered && hasSeenAll());
     }
 
     /// A PN-counter first sends digests, and sends its state only when they go unanswered.

@@ -63,6 +63,37 @@ final class PropertyChecker<S> {
     return Optional.empty();
   }
 
+  /// Returns the merges of nodes' states that [#check] will ask for.
+  Stream<Call<S>> innerMerges(Situation<S> before, Step step, Situation<S> after) {
+    var calls = Stream.<Call<S>>builder();
+    var states = uncheckedStates(after);
+    for (var a : states) {
+      states.forEach(b -> calls.add(new Call.Merge<>(a, b)));
+    }
+    if (step instanceof Step.Apply) {
+      calls.add(new Call.Merge<>(before.state(step.node()), after.state(step.node())));
+    }
+    return calls.build();
+  }
+
+  /// Returns the other merges that [#check] will ask for, which take a result of [#innerMerges].
+  Stream<Call<S>> outerMerges(Situation<S> after) {
+    var calls = Stream.<Call<S>>builder();
+    var states = uncheckedStates(after);
+    for (var a : states) {
+      for (var b : states) {
+        var ab = subject.merge(a, b);
+        states.forEach(c -> calls.add(new Call.Merge<>(ab, c)).add(new Call.Merge<>(c, ab)));
+      }
+    }
+    return calls.build();
+  }
+
+  private List<S> uncheckedStates(Situation<S> situation) {
+    var states = situation.nodes().stream().map(Situation.Node::state).distinct().toList();
+    return lawful.contains(states) ? List.of() : states;
+  }
+
   private Map<S, Term<S>> distinctStates(Situation<S> situation) {
     var terms = new LinkedHashMap<S, Term<S>>();
     for (int node = 1; node <= situation.size(); node++) {
@@ -125,10 +156,12 @@ final class PropertyChecker<S> {
     for (int node = 1; node <= situation.size(); node++) {
       var expected = situation.expected(node);
       if (!situation.shown(node).equals(expected)) {
-        var rows =
-            List.of(
-                row(new Named<>(Step.nodeName(node), situation.state(node))),
-                new Violation.Row(TEXTS.get("state.expected"), expected.text()));
+        var name = Step.nodeName(node);
+        var rows = new ArrayList<>(List.of(row(new Named<>(name, situation.state(node)))));
+        if (!subject.isValueInText()) {
+          rows.add(new Violation.Row("value(" + name + ")", situation.shown(node).text()));
+        }
+        rows.add(new Violation.Row(TEXTS.get("state.expected"), expected.text()));
         return Optional.of(new Violation(Property.MEANING, rows));
       }
     }
@@ -136,11 +169,11 @@ final class PropertyChecker<S> {
   }
 
   private Term<S> merge(Term<S> own, Term<S> other) {
-    return new Merged<>(own, other, subject.rule().merge(own.state(), other.state()));
+    return new Merged<>(own, other, subject.merge(own.state(), other.state()));
   }
 
   private boolean differ(Term<S> one, Term<S> other) {
-    return !one.state().equals(other.state());
+    return !subject.areEqual(one.state(), other.state());
   }
 
   private Optional<Violation> broken(
@@ -152,6 +185,6 @@ final class PropertyChecker<S> {
   }
 
   private Violation.Row row(Term<S> term) {
-    return new Violation.Row(term.label(), subject.describer().apply(term.state()));
+    return new Violation.Row(term.label(), subject.text(term.state()));
   }
 }

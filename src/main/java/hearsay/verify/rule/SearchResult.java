@@ -5,9 +5,8 @@ import java.util.Optional;
 /// The result of a [StorySearch].
 ///
 /// @param stories how many stories were tried
-public record SearchResult(int stories, Optional<Counterexample> counterexample) {
-  /// A story whose last step breaks a property.
-  ///
-  /// @param isShortest false if it is a shortened random story, so that a shorter one may exist
-  public record Counterexample(Story story, Violation violation, boolean isShortest) {}
+public record SearchResult(int stories, Optional<Finding> finding) {
+  public Optional<Counterexample> counterexample() {
+    return finding.filter(Counterexample.class::isInstance).map(Counterexample.class::cast);
+  }
 }

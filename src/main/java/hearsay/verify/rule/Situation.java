@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The nodes after some steps of a story: their states, and the updates that each has seen.
 /// Immutable. Nodes are numbered from 1.
@@ -17,13 +18,14 @@ public record Situation<S>(Subject<S> subject, List<Node<S>> nodes) {
   record Node<S>(S state, List<Integer> seen, List<PastUpdate> own) {}
 
   static <S> Situation<S> start(Subject<S> subject, int nodes) {
-    var empty = new Node<>(subject.rule().empty(), Collections.nCopies(nodes, 0), List.of());
+    var empty = new Node<>(subject.empty(), Collections.nCopies(nodes, 0), List.of());
     return new Situation<>(subject, Collections.nCopies(nodes, empty));
   }
 
   /// Returns the situation at the end of a story.
   ///
-  /// @throws StoryException if a step does not suit the data type, or what its node shows
+  /// @throws StoryException if a step does not suit the data type, or what its node shows, or if
+  ///   the rule fails
   public static <S> Situation<S> play(Subject<S> subject, Story story) throws StoryException {
     var now = start(subject, story.nodes());
     int position = 0;
@@ -41,6 +43,11 @@ public record Situation<S>(Subject<S> subject, List<Node<S>> nodes) {
             Step.nodeName(step.node()),
             now.shown(step.node()).text());
       }
+      var failure = subject.prepare(Stream.of(now.call(step, position)));
+      if (failure.isPresent()) {
+        var played = new Story(story.steps().subList(0, position));
+        throw new StoryException(FailedCall.of(subject, played, failure.get(), false, false));
+      }
       now = now.after(step, position);
     }
     return now;
@@ -51,7 +58,7 @@ public record Situation<S>(Subject<S> subject, List<Node<S>> nodes) {
   }
 
   public Value shown(int node) {
-    return subject.rule().value(state(node));
+    return subject.value(state(node));
   }
 
   /// Returns what the node should show, given the updates that it has seen.
@@ -74,6 +81,14 @@ public record Situation<S>(Subject<S> subject, List<Node<S>> nodes) {
     };
   }
 
+  /// Returns the call that [#after] would make.
+  Call<S> call(Step step, int position) {
+    return switch (step) {
+      case Step.Apply apply -> new Call.Apply<>(state(step.node()), update(apply, position));
+      case Step.Merge(int from, int node) -> new Call.Merge<>(state(node), state(from));
+    };
+  }
+
   /// Plays a step that this situation allows. `position` is its place in the story, from 1.
   Situation<S> after(Step step, int position) {
     var before = nodes.get(step.node() - 1);
@@ -85,14 +100,18 @@ public record Situation<S>(Subject<S> subject, List<Node<S>> nodes) {
     return new Situation<>(subject, with(nodes, step.node() - 1, changed));
   }
 
-  private Node<S> applied(Node<S> node, Step.Apply step, int position) {
-    int number = node.own().size() + 1;
+  private Update update(Step.Apply step, int position) {
     var replica = new ActorId(Step.nodeName(step.node()), 0);
-    var update = new Update(step.operation(), replica, number, position);
-    var seen = with(node.seen(), step.node() - 1, number);
+    int number = nodes.get(step.node() - 1).own().size() + 1;
+    return new Update(step.operation(), replica, number, position);
+  }
+
+  private Node<S> applied(Node<S> node, Step.Apply step, int position) {
+    var update = update(step, position);
+    var seen = with(node.seen(), step.node() - 1, node.own().size() + 1);
     var own = new ArrayList<>(node.own());
     own.add(new PastUpdate(step.node(), step.operation(), seen));
-    return new Node<>(subject.rule().apply(node.state(), update), seen, List.copyOf(own));
+    return new Node<>(subject.apply(node.state(), update), seen, List.copyOf(own));
   }
 
   private Node<S> merged(Node<S> node, Node<S> sender) {
@@ -100,7 +119,7 @@ public record Situation<S>(Subject<S> subject, List<Node<S>> nodes) {
         IntStream.range(0, size())
             .mapToObj(i -> Math.max(node.seen().get(i), sender.seen().get(i)))
             .toList();
-    return new Node<>(subject.rule().merge(node.state(), sender.state()), seen, node.own());
+    return new Node<>(subject.merge(node.state(), sender.state()), seen, node.own());
   }
 
   private static <T> List<T> with(List<T> list, int index, T element) {

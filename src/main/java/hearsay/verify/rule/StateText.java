@@ -28,8 +28,8 @@ final class StateText {
   static String of(CartView view) {
     var items = new Value.Items(view.items()).text();
     return switch (view.basis()) {
-      // TODO67
-      case Basis.None _, Basis.Printed _ -> items;
+      case Basis.None _ -> items;
+      case Basis.Printed(var text) -> text;
       case Basis.Timestamp(long time, var writer) ->
           TEXTS.get("state.timestamp", items, Long.toString(time), writer.name());
       case Basis.Siblings(var siblings) -> {

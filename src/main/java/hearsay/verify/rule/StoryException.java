@@ -1,12 +1,27 @@
 package hearsay.verify.rule;
 
 import hearsay.base.text.Texts;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// A story that cannot be read or played. The message is written for the user.
 public final class StoryException extends Exception {
   private static final long serialVersionUID = 1L;
 
+  private final transient @Nullable FailedCall failedCall;
+
   StoryException(String key, Object... arguments) {
     super(Texts.of(StoryException.class).get(key, arguments));
+    failedCall = null;
+  }
+
+  StoryException(FailedCall failedCall) {
+    super(failedCall.fault().getLocalizedMessage());
+    this.failedCall = failedCall;
+  }
+
+  /// Returns the call that failed, if the rule is at fault rather than the story.
+  public Optional<FailedCall> failedCall() {
+    return Optional.ofNullable(failedCall);
   }
 }

@@ -1,16 +1,23 @@
 package hearsay.verify.rule;
 
-import hearsay.verify.rule.SearchResult.Counterexample;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
-/// The search for a story that breaks a property. It searches stories rather than states, because
-/// most states cannot be reached. Short stories are tried breadth-first, and longer ones at random.
-/// The same rule always gives the same result.
+/// The search for a story that breaks a property, or in which a call fails. It searches stories
+/// rather than states, because most states cannot be reached. Short stories are tried
+/// breadth-first, and longer ones at random. The same rule always gives the same result.
+///
+/// Stories of equal length advance together, so that a rule in another process gets its calls in
+/// batches, and no call is made for a longer story while a shorter one is unchecked.
 public final class StorySearch<S> {
   public static final int NODES = 3;
   public static final int EXHAUSTIVE_STEPS = 5;
@@ -19,21 +26,55 @@ public final class StorySearch<S> {
 
   private static final long SEED = 1;
 
-  private record Path<S>(List<Step> steps, Situation<S> end) {
-    Path<S> then(Step step) {
-      var longer = new ArrayList<>(steps);
+  /// The stories that share a batch. A larger batch saves round trips, but delays a failure.
+  private static final int BATCH_STORIES = 200;
+
+  /// Roughly how much of the time the breadth-first search takes, for reporting progress.
+  private static final double EXHAUSTIVE_SHARE = 0.4;
+
+  private record Path<S>(List<Step> steps, Situation<S> end) {}
+
+  /// A path and its next step.
+  private record Move<S>(Path<S> from, Step step) {
+    Story story() {
+      var longer = new ArrayList<>(from.steps());
       longer.add(step);
-      return new Path<>(longer, end.after(step, longer.size()));
+      return new Story(longer);
+    }
+
+    Call<S> call() {
+      return from.end().call(step, from.steps().size() + 1);
+    }
+
+    Played<S> play() {
+      return new Played<>(this, from.end().after(step, from.steps().size() + 1));
     }
   }
 
+  private record Played<S>(Move<S> move, Situation<S> after) {
+    Situation<S> before() {
+      return move.from().end();
+    }
+
+    Path<S> path() {
+      return new Path<>(move.story().steps(), after);
+    }
+  }
+
+  private final Subject<S> subject;
+  private final DoubleConsumer progress;
   private final PropertyChecker<S> checker;
   private final Path<S> start;
   private final List<Step> updates = new ArrayList<>();
   private final List<Step> merges = new ArrayList<>();
   private int stories;
 
-  private StorySearch(Subject<S> subject, List<Property> properties) {
+  /// True while every shorter story is known to pass.
+  private boolean isExhaustive = true;
+
+  private StorySearch(Subject<S> subject, List<Property> properties, DoubleConsumer progress) {
+    this.subject = subject;
+    this.progress = progress;
     checker = new PropertyChecker<>(subject, properties);
     start = new Path<>(List.of(), Situation.start(subject, NODES));
     for (int node = 1; node <= NODES; node++) {
@@ -48,92 +89,155 @@ public final class StorySearch<S> {
     }
   }
 
-  public static <S> SearchResult run(Subject<S> subject, List<Property> properties) {
-    var search = new StorySearch<>(subject, properties);
+  public static SearchResult run(Subject<?> subject, List<Property> properties) {
+    return run(subject, properties, _ -> {});
+  }
+
+  /// Searches, and tells `progress` the estimated share of the work that is done, from 0 to 1.
+  public static <S> SearchResult run(
+      Subject<S> subject, List<Property> properties, DoubleConsumer progress) {
+    var search = new StorySearch<>(subject, properties, progress);
     var found = search.breadthFirst().or(search::atRandom);
     return new SearchResult(search.stories, found);
   }
 
   /// Of the stories that lead to the same situation, only the first is continued.
-  private Optional<Counterexample> breadthFirst() {
-    var steps = new ArrayList<>(updates);
-    steps.addAll(merges);
+  private Optional<Finding> breadthFirst() {
     var reached = new HashSet<>(List.of(start.end().nodes()));
     var level = List.of(start);
     for (int length = 1; length <= EXHAUSTIVE_STEPS; length++) {
+      boolean isLast = length == EXHAUSTIVE_STEPS;
       var next = new ArrayList<Path<S>>();
-      for (var path : level) {
-        for (var step : steps.stream().filter(path.end()::allows).toList()) {
+      var batches =
+          level.stream().flatMap(this::moves).gather(Gatherers.windowFixed(BATCH_STORIES)).toList();
+      for (int i = 0; i < batches.size(); i++) {
+        var found =
+            advance(
+                batches.get(i),
+                played -> {
+                  stories++;
+                  if (!isLast && reached.add(played.after().nodes())) {
+                    next.add(played.path());
+                  }
+                });
+        if (found.isPresent()) {
           stories++;
-          var longer = path.then(step);
-          var violation = checker.check(path.end(), step, longer.end());
-          if (violation.isPresent()) {
-            return Optional.of(
-                new Counterexample(new Story(longer.steps()), violation.get(), true));
-          }
-          if (length < EXHAUSTIVE_STEPS && reached.add(longer.end().nodes())) {
-            next.add(longer);
-          }
+          return found;
         }
+        progress.accept(isLast ? EXHAUSTIVE_SHARE * (i + 1) / batches.size() : 0);
       }
       level = next;
     }
     return Optional.empty();
   }
 
-  private Optional<Counterexample> atRandom() {
+  private Stream<Move<S>> moves(Path<S> path) {
+    return Stream.concat(updates.stream(), merges.stream())
+        .filter(path.end()::allows)
+        .map(step -> new Move<>(path, step));
+  }
+
+  private Optional<Finding> atRandom() {
+    isExhaustive = false;
+    stories += RANDOM_STORIES;
     var random = new SplittableRandom(SEED);
-    for (int i = 0; i < RANDOM_STORIES; i++) {
-      stories++;
-      var found = firstFailure(randomStory(random));
+    var paths = new ArrayList<>(Stream.generate(() -> start).limit(RANDOM_STORIES).toList());
+    for (int length = 1; length <= RANDOM_STEPS; length++) {
+      var moves = paths.stream().map(path -> randomMove(path, random)).toList();
+      paths.clear();
+      var found = advance(moves, played -> paths.add(played.path()));
       if (found.isPresent()) {
         return found.map(this::shrink);
       }
+      progress.accept(EXHAUSTIVE_SHARE + (1 - EXHAUSTIVE_SHARE) * length / RANDOM_STEPS);
     }
     return Optional.empty();
   }
 
-  private List<Step> randomStory(RandomGenerator random) {
-    var path = start;
-    while (path.steps().size() < RANDOM_STEPS) {
+  private Move<S> randomMove(Path<S> path, RandomGenerator random) {
+    while (true) { // a merge is always allowed
       var steps = random.nextBoolean() ? updates : merges;
       var step = steps.get(random.nextInt(steps.size()));
       if (path.end().allows(step)) {
-        path = path.then(step);
+        return new Move<>(path, step);
       }
     }
-    return path.steps();
   }
 
-  /// Plays the steps that are allowed, up to the first that breaks a property.
-  private Optional<Counterexample> firstFailure(List<Step> steps) {
-    var path = start;
+  /// Plays and checks the moves in order, up to the first that goes wrong. There are three batches,
+  /// because each needs the results of the one before.
+  private Optional<Finding> advance(List<Move<S>> moves, Consumer<Played<S>> passed) {
+    var failed = prepare(moves, move -> Stream.of(move.call()), Move::story, false);
+    if (failed.isPresent()) {
+      return failed;
+    }
+    var played = moves.stream().map(Move::play).toList();
+    return prepareLaws(played, it -> checker.innerMerges(it.before(), it.move().step(), it.after()))
+        .or(() -> prepareLaws(played, it -> checker.outerMerges(it.after())))
+        .or(() -> check(played, passed));
+  }
+
+  private Optional<Finding> prepareLaws(
+      List<Played<S>> played, Function<Played<S>, Stream<Call<S>>> calls) {
+    return prepare(played, calls, it -> it.move().story(), true);
+  }
+
+  /// Sends the calls of all the moves as one batch. A failure goes to the first that made the call.
+  private <M> Optional<Finding> prepare(
+      List<M> moves,
+      Function<M, Stream<Call<S>>> calls,
+      Function<M, Story> story,
+      boolean isForLaw) {
+    return subject
+        .prepare(moves.stream().flatMap(calls))
+        .map(
+            failure -> {
+              var culprit =
+                  moves.stream()
+                      .filter(move -> calls.apply(move).anyMatch(failure.call()::equals))
+                      .findFirst()
+                      .orElseThrow();
+              return FailedCall.of(subject, story.apply(culprit), failure, isForLaw, isExhaustive);
+            });
+  }
+
+  private Optional<Finding> check(List<Played<S>> played, Consumer<Played<S>> passed) {
+    for (var it : played) {
+      var violation = checker.check(it.before(), it.move().step(), it.after());
+      if (violation.isPresent()) {
+        return Optional.of(new Counterexample(it.move().story(), violation.get(), isExhaustive));
+      }
+      passed.accept(it);
+    }
+    return Optional.empty();
+  }
+
+  /// Plays the steps that are allowed, up to the first that goes wrong.
+  private Optional<Finding> firstFailure(List<Step> steps) {
+    var paths = new ArrayList<>(List.of(start));
     for (var step : steps) {
-      if (path.end().allows(step)) {
-        var longer = path.then(step);
-        var violation = checker.check(path.end(), step, longer.end());
-        if (violation.isPresent()) {
-          return Optional.of(new Counterexample(new Story(longer.steps()), violation.get(), false));
+      if (paths.getLast().end().allows(step)) {
+        var found = advance(List.of(new Move<>(paths.getLast(), step)), it -> paths.add(it.path()));
+        if (found.isPresent()) {
+          return found;
         }
-        path = longer;
       }
     }
     return Optional.empty();
   }
 
-  /// Leaves out one or two steps at a time, for as long as the same property still breaks.
-  private Counterexample shrink(Counterexample found) {
+  /// Leaves out one or two steps at a time, for as long as the same mistake shows. A rule that has
+  /// stopped answering fails in every story, so its story stays as it is.
+  private Finding shrink(Finding found) {
     var steps = found.story().steps();
     for (int last = 0; last < steps.size(); last++) {
-      for (int first = last; first >= 0; first--) {
+      for (int first = last; first >= 0 && subject.isAnswering(); first--) {
         var fewer = new ArrayList<>(steps);
         fewer.remove(last);
         if (first < last) {
           fewer.remove(first);
         }
-        var shorter =
-            firstFailure(fewer)
-                .filter(it -> it.violation().property() == found.violation().property());
+        var shorter = firstFailure(fewer).filter(found::isLike);
         if (shorter.isPresent()) {
           return shrink(shorter.get());
         }

@@ -5,17 +5,44 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.rule.CartRules;
 import hearsay.engine.rule.MergeRule;
 import java.math.BigInteger;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-/// A rule on which stories are played. Its states are compared with `equals`. Not thread-safe,
-/// because the rule's results are cached.
-///
-/// @param describer renders a state for people
-public record Subject<S>(MergeRule<S, Value> rule, Meaning meaning, Function<S, String> describer) {
-  public static Subject<?> of(Rule rule) {
+/// A rule on which stories are played. States that are `equals` behave alike in every call. Not
+/// thread-safe, because the rule's results are cached.
+public interface Subject<S> extends MergeRule<S, Value> {
+  Meaning meaning();
+
+  /// Renders a state for people.
+  String text(S state);
+
+  /// Whether [#text] includes what the node shows.
+  default boolean isValueInText() {
+    return true;
+  }
+
+  /// Whether the rule regards two states as equal, which is all that the laws require.
+  default boolean areEqual(S one, S other) {
+    return one.equals(other);
+  }
+
+  /// Announces calls, so that a rule in another process can make them in one batch. Unless a
+  /// failure is returned, these calls will then succeed. Every call must be announced.
+  default Optional<Call.Failure<S>> prepare(Stream<Call<S>> calls) {
+    return Optional.empty();
+  }
+
+  /// Returns false once a failure has ended the rule's process.
+  default boolean isAnswering() {
+    return true;
+  }
+
+  /// Returns a built-in rule.
+  static Subject<?> of(Rule rule) {
     return switch (rule.type()) {
-      // TODO67
-      case PN, CUSTOM_COUNTER -> ofCounter(new CounterRules.Pn(), Meaning.COUNTER, StateText::of);
+      case CUSTOM_COUNTER -> throw new IllegalArgumentException("not a built-in rule");
+      case PN -> ofCounter(new CounterRules.Pn(), Meaning.COUNTER, StateText::of);
       case VERSIONED ->
           ofCounter(new CounterRules.Versioned(), Meaning.UNSIGNED_COUNTER, StateText::of);
       case CART -> {
@@ -26,12 +53,11 @@ public record Subject<S>(MergeRule<S, Value> rule, Meaning meaning, Function<S, 
   }
 
   static <S> Subject<S> ofCart(MergeRule<S, CartView> rule, Function<S, String> describer) {
-    return new Subject<>(
-        new CachedRule<>(rule, view -> new Value.Items(view.items())), Meaning.CART, describer);
+    return new CachedRule<>(rule, view -> new Value.Items(view.items()), Meaning.CART, describer);
   }
 
   static <S> Subject<S> ofCounter(
       MergeRule<S, BigInteger> rule, Meaning meaning, Function<S, String> describer) {
-    return new Subject<>(new CachedRule<>(rule, Value.Total::new), meaning, describer);
+    return new CachedRule<>(rule, Value.Total::new, meaning, describer);
   }
 }

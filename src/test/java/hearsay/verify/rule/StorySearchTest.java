@@ -10,7 +10,6 @@ import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Update;
 import hearsay.engine.rule.MergeRule;
-import hearsay.verify.rule.SearchResult.Counterexample;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.HashSet;

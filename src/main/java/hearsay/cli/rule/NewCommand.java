@@ -1,0 +1,57 @@
+package hearsay.cli.rule;
+
+import hearsay.base.file.AtomicFile;
+import hearsay.verify.rule.check.RuleTemplate;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// `hearsay rule new`: creates a rule file from a template.
+@Command(name = "new")
+final class NewCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Parameters(paramLabel = "FILE.py", descriptionKey = "file")
+  private Path file;
+
+  @Option(names = "--type", paramLabel = "counter|cart")
+  private String type = RuleTemplate.COUNTER.keyword();
+
+  @Override
+  public Integer call() {
+    var template =
+        Stream.of(RuleTemplate.values())
+            .filter(it -> it.keyword().equalsIgnoreCase(type))
+            .findFirst()
+            .orElseThrow(() -> RuleTexts.usage(spec, "new.type", type));
+    if (!RuleFolder.isPython(file)) {
+      throw RuleTexts.usage(spec, "new.extension", file.toString());
+    }
+    try {
+      AtomicFile.checkDestination(file);
+      template.write(file);
+    } catch (FileAlreadyExistsException _) {
+      throw RuleTexts.usage(spec, "new.taken", file.toString());
+    } catch (FileSystemException e) {
+      throw new ParameterException(spec.commandLine(), file + ": " + AtomicFile.reason(e), e);
+    } catch (IOException e) {
+      throw new ParameterException(spec.commandLine(), AtomicFile.reason(e), e);
+    }
+    var argument = RuleTexts.quoted(List.of(RuleTexts.argument(file)));
+    spec.commandLine()
+        .getOut()
+        .println(RuleTexts.get("new.done", argument, "hearsay rule check " + argument));
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,77 @@
+package hearsay.cli.rule;
+
+import hearsay.base.text.CsvLine;
+import hearsay.cli.support.CommandTexts;
+import hearsay.engine.net.http.Json;
+import hearsay.engine.rule.RuleFault;
+import hearsay.verify.rule.Meaning;
+import hearsay.verify.rule.Story;
+import hearsay.verify.rule.check.CheckOutcome;
+import hearsay.verify.rule.check.CheckOutcome.Broken;
+import hearsay.verify.rule.check.CheckOutcome.Faulted;
+import hearsay.verify.rule.check.CheckOutcome.NotLoaded;
+import hearsay.verify.rule.check.CheckOutcome.Passed;
+import hearsay.verify.rule.check.CheckOutcome.TooSlow;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/// An outcome as JSON and as a CSV row. Only the message depends on the language.
+final class OutcomeData {
+  static final String CSV_HEADER =
+      CsvLine.of(List.of("file", "type", "verdict", "reason", "story", "message"));
+
+  private static final String TOO_SLOW = "too-slow";
+
+  private OutcomeData() {}
+
+  static String csv(String name, CheckOutcome outcome) {
+    var verdict =
+        switch (outcome) {
+          case Passed it -> Stream.of(type(it.meaning()), "passed", "");
+          case Broken it -> Stream.of(type(it.meaning()), "broken", it.property().keyword());
+          case Faulted it -> Stream.of(type(it.meaning()), "fault", it.fault().kind().keyword());
+          case TooSlow it -> Stream.of(type(it.meaning()), "fault", TOO_SLOW);
+          case NotLoaded it -> Stream.of("", "not-loaded", it.fault().kind().keyword());
+        };
+    var story = outcome.story().map(Story::toString).orElse("");
+    var message = CommandTexts.withAsciiQuotes(outcome.summary(name));
+    return CsvLine.of(
+        Stream.of(Stream.of(name), verdict, Stream.of(story, message))
+            .flatMap(cells -> cells.map(CsvLine::escapeFormulas))
+            .toList());
+  }
+
+  private static String type(Meaning meaning) {
+    return meaning.isCart() ? "cart" : "counter";
+  }
+
+  static ObjectNode json(String name, CheckOutcome outcome) {
+    var root = Json.object().put("passed", outcome instanceof Passed);
+    root.put("broken", outcome instanceof Broken it ? it.property().keyword() : null);
+    var story = root.putArray("story");
+    outcome.story().ifPresent(it -> it.steps().forEach(step -> story.add(step.toString())));
+    root.put("stories", outcome.stories());
+    switch (outcome) {
+      case Passed _, Broken _ -> {}
+      case Faulted it -> putFault(root, it.fault(), it.call().call());
+      case NotLoaded it -> putFault(root, it.fault(), null);
+      case TooSlow it ->
+          root.putObject("fault")
+              .put("kind", TOO_SLOW)
+              .put("message", it.summary(name))
+              .putNull("line")
+              .putNull("call");
+    }
+    return root;
+  }
+
+  private static void putFault(ObjectNode root, RuleFault fault, @Nullable String call) {
+    root.putObject("fault")
+        .put("kind", fault.kind().keyword())
+        .put("message", fault.getLocalizedMessage())
+        .put("line", fault.line().stream().boxed().findFirst().orElse(null))
+        .put("call", call);
+  }
+}

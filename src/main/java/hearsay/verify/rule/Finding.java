@@ -1,0 +1,14 @@
+package hearsay.verify.rule;
+
+import java.util.List;
+
+/// A story at whose last step a rule goes wrong.
+public sealed interface Finding permits Counterexample, FailedCall {
+  Story story();
+
+  /// Returns the story and the states that matter, as lines for a monospaced font.
+  List<String> lines();
+
+  /// Whether the other story shows the same mistake, so that it may stand in for this one.
+  boolean isLike(Finding other);
+}
