@@ -8,7 +8,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,18 +26,11 @@ final class NewCommand implements Callable<Integer> {
   private Path file;
 
   @Option(names = "--type", paramLabel = "counter|cart")
-  private String type = RuleTemplate.COUNTER.keyword();
+  private String type = "counter";
 
   @Override
   public Integer call() {
-    var template =
-        Stream.of(RuleTemplate.values())
-            .filter(it -> it.keyword().equalsIgnoreCase(type))
-            .findFirst()
-            .orElseThrow(() -> RuleTexts.usage(spec, "new.type", type));
-    if (!RuleFolder.isPython(file)) {
-      throw RuleTexts.usage(spec, "new.extension", file.toString());
-    }
+    var template = template();
     try {
       AtomicFile.checkDestination(file);
       template.write(file);
@@ -51,7 +44,27 @@ final class NewCommand implements Callable<Integer> {
     var argument = RuleTexts.quoted(List.of(RuleTexts.argument(file)));
     spec.commandLine()
         .getOut()
-        .println(RuleTexts.get("new.done", argument, "hearsay rule check " + argument));
+        .println(
+            template == RuleTemplate.JAVA_COUNTER
+                ? RuleTexts.get("new.java", argument, "hearsay rule check --command java " + argument)
+                : RuleTexts.get("new.done", argument, "hearsay rule check " + argument));
     return ExitCode.OK;
+  }
+
+  private RuleTemplate template() {
+    boolean isJava = file.toString().endsWith(".java");
+    if (!isJava && !RuleFolder.isPython(file)) {
+      throw RuleTexts.usage(spec, "new.extension", file.toString());
+    }
+    return switch (type.toLowerCase(Locale.ROOT)) {
+      case "counter" -> isJava ? RuleTemplate.JAVA_COUNTER : RuleTemplate.COUNTER;
+      case "cart" -> {
+        if (isJava) {
+          throw RuleTexts.usage(spec, "new.java.cart");
+        }
+        yield RuleTemplate.CART;
+      }
+      default -> throw RuleTexts.usage(spec, "new.type", type);
+    };
   }
 }

@@ -33,8 +33,8 @@ final class PropertyChecker<S> {
   private final Subject<S> subject;
   private final List<Property> properties;
 
-  /// The combinations of states on which the laws of merging have held. Many stories share one.
-  private final Set<List<S>> lawful = new HashSet<>();
+  /// The combinations of keys on which the laws of merging have held. Many stories share one.
+  private final Set<List<Object>> lawful = new HashSet<>();
 
   PropertyChecker(Subject<S> subject, List<Property> properties) {
     this.subject = subject;
@@ -44,8 +44,7 @@ final class PropertyChecker<S> {
   /// Returns the first property that is broken in `after`, or by the step that led to it.
   Optional<Violation> check(Situation<S> before, Step step, Situation<S> after) {
     var distinct = distinctStates(after);
-    var states = List.copyOf(distinct.keySet());
-    List<Term<S>> terms = lawful.contains(states) ? List.of() : List.copyOf(distinct.values());
+    var terms = unchecked(distinct);
     for (var property : properties) {
       var violation =
           switch (property) {
@@ -59,7 +58,7 @@ final class PropertyChecker<S> {
         return violation;
       }
     }
-    lawful.add(states);
+    lawful.add(List.copyOf(distinct.keySet()));
     return Optional.empty();
   }
 
@@ -90,15 +89,18 @@ final class PropertyChecker<S> {
   }
 
   private List<S> uncheckedStates(Situation<S> situation) {
-    var states = situation.nodes().stream().map(Situation.Node::state).distinct().toList();
-    return lawful.contains(states) ? List.of() : states;
+    return unchecked(distinctStates(situation)).stream().map(Term::state).toList();
   }
 
-  private Map<S, Term<S>> distinctStates(Situation<S> situation) {
-    var terms = new LinkedHashMap<S, Term<S>>();
+  private List<Term<S>> unchecked(Map<Object, Term<S>> terms) {
+    return lawful.contains(List.copyOf(terms.keySet())) ? List.of() : List.copyOf(terms.values());
+  }
+
+  private Map<Object, Term<S>> distinctStates(Situation<S> situation) {
+    var terms = new LinkedHashMap<Object, Term<S>>();
     for (int node = 1; node <= situation.size(); node++) {
       var state = situation.state(node);
-      terms.putIfAbsent(state, new Named<>(Step.nodeName(node), state));
+      terms.putIfAbsent(subject.key(state), new Named<>(Step.nodeName(node), state));
     }
     return terms;
   }
@@ -173,7 +175,7 @@ final class PropertyChecker<S> {
   }
 
   private boolean differ(Term<S> one, Term<S> other) {
-    return !subject.areEqual(one.state(), other.state());
+    return !subject.key(one.state()).equals(subject.key(other.state()));
   }
 
   private Optional<Violation> broken(

@@ -74,6 +74,11 @@ public record Situation<S>(Subject<S> subject, List<Node<S>> nodes) {
     return nodes.get(node - 1).state();
   }
 
+  /// Returns the nodes with each state replaced by its [Subject#key].
+  List<Node<Object>> keys() {
+    return nodes.stream().map(it -> new Node<>(subject.key(it.state), it.seen, it.own)).toList();
+  }
+
   boolean allows(Step step) {
     return switch (step) {
       case Step.Apply(int node, var operation) -> subject.meaning().allows(shown(node), operation);

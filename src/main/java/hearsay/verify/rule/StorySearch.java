@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
@@ -25,6 +26,10 @@ public final class StorySearch<S> {
   public static final int RANDOM_STEPS = 30;
 
   private static final long SEED = 1;
+
+  /// Up to this length, a story is also continued if its states are equal to earlier ones but not
+  /// identical. That finds a `dict` in place of a `defaultdict`, but is too costly for long stories.
+  private static final int EXACT_STEPS = 3;
 
   /// The stories that share a batch. A larger batch saves round trips, but delays a failure.
   private static final int BATCH_STORIES = 200;
@@ -103,10 +108,11 @@ public final class StorySearch<S> {
 
   /// Of the stories that lead to the same situation, only the first is continued.
   private Optional<Finding> breadthFirst() {
-    var reached = new HashSet<>(List.of(start.end().nodes()));
+    var reached = new HashSet<List<?>>(List.of(start.end().keys(), start.end().nodes()));
     var level = List.of(start);
     for (int length = 1; length <= EXHAUSTIVE_STEPS; length++) {
       boolean isLast = length == EXHAUSTIVE_STEPS;
+      boolean isExact = length <= EXACT_STEPS;
       var next = new ArrayList<Path<S>>();
       var batches =
           level.stream().flatMap(this::moves).gather(Gatherers.windowFixed(BATCH_STORIES)).toList();
@@ -116,7 +122,7 @@ public final class StorySearch<S> {
                 batches.get(i),
                 played -> {
                   stories++;
-                  if (!isLast && reached.add(played.after().nodes())) {
+                  if (!isLast && isNew(played.after(), isExact, reached)) {
                     next.add(played.path());
                   }
                 });
@@ -129,6 +135,11 @@ public final class StorySearch<S> {
       level = next;
     }
     return Optional.empty();
+  }
+
+  private static boolean isNew(Situation<?> situation, boolean isExact, Set<List<?>> reached) {
+    boolean isNewVariant = isExact && reached.add(situation.nodes());
+    return reached.add(situation.keys()) || isNewVariant;
   }
 
   private Stream<Move<S>> moves(Path<S> path) {

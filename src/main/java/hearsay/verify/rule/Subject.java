@@ -22,9 +22,10 @@ public interface Subject<S> extends MergeRule<S, Value> {
     return true;
   }
 
-  /// Whether the rule regards two states as equal, which is all that the laws require.
-  default boolean areEqual(S one, S other) {
-    return one.equals(other);
+  /// Returns the same key for all states that the rule regards as equal, as the laws require. Such
+  /// states may still differ, for example in the order of a dictionary.
+  default Object key(S state) {
+    return state;
   }
 
   /// Announces calls, so that a rule in another process can make them in one batch. Unless a

@@ -12,6 +12,7 @@ import hearsay.journal.Bookmark;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.file.SessionFile;
 import hearsay.verify.rule.check.PythonRules;
+import hearsay.verify.rule.program.RuleExamples;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -85,6 +86,16 @@ class RuleFileCommandTest {
     assertThat(rule("new", file)).isEqualTo(2);
 
     assertThat(file).hasContent("# my work");
+  }
+
+  @Test
+  void newWritesTheJavaExample() {
+    var file = directory.resolve("Mine.java");
+
+    assertThat(rule("new", file)).isZero();
+
+    assertThat(file).content(UTF_8).isEqualTo(RuleExamples.java());
+    assertThat(out.toString()).contains("--command java");
   }
 
   @Test
@@ -206,6 +217,7 @@ class RuleFileCommandTest {
     "play --command a, STORY",
     "new DIR/cart, cart.py",
     "new DIR/a.py --type set, counter",
+    "new DIR/A.java --type cart, --type",
     "new DIR/gone/a.py, a.py"
   })
   void badInputExitsWithTwo(String command, String mentioned) {

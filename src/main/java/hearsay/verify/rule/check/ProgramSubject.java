@@ -98,7 +98,7 @@ public final class ProgramSubject implements Subject<ProgramState> {
   }
 
   @Override
-  public boolean areEqual(ProgramState one, ProgramState other) {
-    return one.isEqualTo(other);
+  public Object key(ProgramState state) {
+    return state.key();
   }
 }

@@ -1,28 +1,37 @@
 package hearsay.verify.rule.check;
 
+import hearsay.verify.rule.program.RuleExamples;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Locale;
 import java.util.Objects;
 
-/// A first rule file. It runs, but breaks a property, and each counterexample suggests a next step.
+/// A first rule file. Those in Python run but break a property, and each counterexample suggests a
+/// next step.
 public enum RuleTemplate {
   COUNTER,
-  CART;
-
-  public String keyword() {
-    return name().toLowerCase(Locale.ROOT);
-  }
+  CART,
+  /// A correct PN-counter that speaks the rule protocol by itself.
+  JAVA_COUNTER;
 
   /// Creates the file. The test for an existing file and the creation are one atomic step.
   ///
   /// @throws java.nio.file.FileAlreadyExistsException if the name is taken, even by a broken link
   public void write(Path file) throws IOException {
-    try (var template = RuleTemplate.class.getResourceAsStream(keyword() + ".py")) {
-      var bytes = Objects.requireNonNull(template).readAllBytes();
-      Files.write(file, bytes, StandardOpenOption.CREATE_NEW);
+    var source =
+        switch (this) {
+          case COUNTER -> resource("counter.py");
+          case CART -> resource("cart.py");
+          case JAVA_COUNTER -> RuleExamples.java();
+        };
+    Files.writeString(file, source, StandardOpenOption.CREATE_NEW);
+  }
+
+  private static String resource(String name) throws IOException {
+    try (var in = Objects.requireNonNull(RuleTemplate.class.getResourceAsStream(name))) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 }

@@ -150,6 +150,19 @@ class RuleCheckTest {
     assertThat(faulted.call().isForLaw()).isFalse();
   }
 
+  @Test
+  void stateThatIsEqualButBehavesDifferentlyIsTriedToo() throws Exception {
+    var functions =
+        """
+        def apply(s, op):
+            s[op.node, op.kind] += op.amount
+            return s
+        def merge(a, b): return dict(Counter(a) | Counter(b))
+        """;
+
+    assertThat(((Faulted) check(PN_COUNTER + functions)).call().story()).hasToString("n1>n2 n2+1");
+  }
+
   /// No story of two steps merges two nodes' updates, so only the commutative law does.
   @Test
   void exitDuringALawIsTracedToTheStoryThatNeededTheMerge() throws Exception {
