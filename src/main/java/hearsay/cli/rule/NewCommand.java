@@ -7,8 +7,8 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -46,7 +46,8 @@ final class NewCommand implements Callable<Integer> {
         .getOut()
         .println(
             template == RuleTemplate.JAVA_COUNTER
-                ? RuleTexts.get("new.java", argument, "hearsay rule check --command java " + argument)
+                ? RuleTexts.get(
+                    "new.java", argument, "hearsay rule check --command java " + argument)
                 : RuleTexts.get("new.done", argument, "hearsay rule check " + argument));
     return ExitCode.OK;
   }

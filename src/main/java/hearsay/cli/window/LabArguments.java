@@ -5,6 +5,7 @@ import hearsay.cli.option.EngineOptions;
 import hearsay.cli.option.HostConverter;
 import hearsay.cli.option.HttpUrlConverter;
 import hearsay.cli.option.LessonArgument;
+import hearsay.cli.option.ProgramOptions;
 import hearsay.cli.option.TlsOptions;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.Display;
@@ -12,6 +13,7 @@ import hearsay.cli.support.Usage;
 import hearsay.cluster.process.EngineHome;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.ListenConfig;
+import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Consistency;
@@ -21,6 +23,7 @@ import hearsay.teach.lesson.grade.StudentSeed;
 import hearsay.teach.vote.LocalAddresses;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.message.AddressWarning;
+import hearsay.ui.model.rule.RuleFiles;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.shell.LabWindow;
 import hearsay.ui.shell.SpokenFeedback;
@@ -49,6 +52,11 @@ public final class LabArguments {
 
   @Option(names = "--rule", paramLabel = "RULE")
   private @Nullable Rule rule;
+
+  @Option(names = "--rule-file", paramLabel = "FILE.py")
+  private @Nullable Path ruleFile;
+
+  @Mixin private ProgramOptions program;
 
   @Option(
       names = {"--bug", "--mistake"},
@@ -119,7 +127,12 @@ public final class LabArguments {
   private Consumer<LabWindow> windowSetup(CommandSpec spec) {
     var named = host;
     Consumer<LabWindow> setup =
-        named == null ? _ -> {} : window -> window.viewModel().lessons().votes().useHost(named);
+        window -> {
+          window.viewModel().rules().usePython(program.python());
+          if (named != null) {
+            window.viewModel().lessons().votes().useHost(named);
+          }
+        };
     if (voice == null) {
       return setup;
     }
@@ -134,7 +147,13 @@ public final class LabArguments {
     if (discoveryPort != null && discovery != null) {
       throw Usage.error(spec, "discovery.port");
     }
+    if (session != null && RuleFiles.isRuleFile(session.toString())) {
+      throw Usage.error(spec, "rule.misplaced", session);
+    }
     var opening = opening(spec);
+    if (ruleFile != null || program.command() != null) {
+      return openRule(spec, opening);
+    }
     checkDataType(spec, opening);
     if (bug != InjectedBug.NONE && (!isPnCounter() || lesson != null)) {
       throw Usage.error(spec, "mistake.lesson");
@@ -161,13 +180,39 @@ public final class LabArguments {
     if (seats != null) {
       return openClass(spec, opening, seats);
     }
-    var address = host == null ? ClusterSettings.LOOPBACK : HostConverter.requireLocal(host);
-    var listen = new ListenConfig(address, TlsOptions.open(tls));
+    var listen = listenConfig();
     if (isKiosk) {
       spec.commandLine().getOut().println(CommandTexts.get("kiosk.leave"));
     }
     return launcher(spec, opening, listen, discoveryPort, home)
         .run(windowSetup(spec).andThen(isKiosk ? LabWindow::enterKioskMode : window -> {}));
+  }
+
+  private ListenConfig listenConfig() throws IOException {
+    var address = host == null ? ClusterSettings.LOOPBACK : HostConverter.requireLocal(host);
+    return new ListenConfig(address, TlsOptions.open(tls));
+  }
+
+  /// Opens the window with the user's rule. Every option is checked before any of its code runs.
+  private int openRule(CommandSpec spec, Opening opening) throws IOException, InterruptedException {
+    var named = ruleFile == null ? "--command" : "--rule-file";
+    if (rule != null) {
+      throw Usage.error(spec, "own.rule", named);
+    }
+    if (opening.lesson() != null || session != null) {
+      throw Usage.error(spec, session == null ? "own.lesson" : "own.recording", named);
+    }
+    for (var option : counterOptions().entrySet()) {
+      if (option.getValue()) {
+        throw Usage.error(spec, "own.option", option.getKey(), named);
+      }
+    }
+    int maxNodes = DataType.CUSTOM_COUNTER.maxNodes();
+    if (nodes != null && nodes > maxNodes) {
+      throw Usage.error(spec, "own.nodes", maxNodes, nodes);
+    }
+    var launcher = launcher(spec, opening, listenConfig(), null, null);
+    return RuleWindow.open(program.source(ruleFile), launcher, windowSetup(spec));
   }
 
   private Opening opening(CommandSpec spec) throws IOException {
@@ -182,7 +227,6 @@ public final class LabArguments {
     return rule == null
         || switch (rule.type()) {
           case PN -> true;
-          // TODO67
           case VERSIONED, CART, CUSTOM_COUNTER -> false;
         };
   }
@@ -213,7 +257,7 @@ public final class LabArguments {
     }
   }
 
-  /// The options that require a counter, and whether each was given.
+  /// The options that require a built-in counter, and whether each was given.
   private Map<String, Boolean> counterOptions() {
     var options = new LinkedHashMap<String, Boolean>();
     options.put("--bug", bug != InjectedBug.NONE);

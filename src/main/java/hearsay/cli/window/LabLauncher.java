@@ -45,13 +45,20 @@ public record LabLauncher(LabOptions options, PrintWriter out, PrintWriter err) 
       LabApplication.show(options, onShown);
       return 0;
     } catch (UnsupportedOperationException e) {
-      return options.session() == null ? tourInAnotherProcess() : withoutDisplay();
+      return isTourSuitable() ? tourInAnotherProcess() : withoutDisplay();
     } finally {
       revoke.run();
     }
   }
 
+  private boolean isTourSuitable() {
+    return options.session() == null && options.ownRule() == null;
+  }
+
   private int withoutDisplay() throws IOException {
+    if (options.ownRule() != null) {
+      throw new IOException(CommandTexts.get("display.rule", options.ownRule().rule().name()));
+    }
     if (options.session() != null) {
       throw new IOException(CommandTexts.get("display.session", options.session().file()));
     }

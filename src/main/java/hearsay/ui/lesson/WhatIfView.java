@@ -41,7 +41,6 @@ record WhatIfView(Lessons lessons, Option shown) {
   private static Optional<String> note(Rule rule) {
     return switch (rule.type()) {
       case VERSIONED -> Optional.of(TEXTS.get("world.versioned"));
-      // TODO67
       case PN, CART, CUSTOM_COUNTER -> Optional.empty();
     };
   }

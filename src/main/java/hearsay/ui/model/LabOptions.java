@@ -9,12 +9,14 @@ import hearsay.cluster.settings.ListenConfig;
 import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.rule.CustomRule;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.Lesson;
 import hearsay.ui.model.format.Moment;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.rule.LoadedRule;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.WindowPreset;
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// @param isFresh whether to ignore the saved settings
 /// @param session a recording to open instead of starting a cluster
 /// @param engine a third-party engine; null for the built-in one
+/// @param ownRule a user's rule, which takes the place of `rule`. The window becomes its owner.
 public record LabOptions(
     @Nullable Integer nodes,
     @Nullable Rule rule,
@@ -48,7 +51,8 @@ public record LabOptions(
     InjectedBug bug,
     Consistency consistency,
     @Nullable ClusterFactory engine,
-    Look look) {
+    Look look,
+    @Nullable LoadedRule ownRule) {
   public static final LabOptions NONE =
       new LabOptions(null, null, null, null, null, null, null, null, false, null, null);
 
@@ -61,9 +65,29 @@ public record LabOptions(
   }
 
   /// Options that start a full mesh of `nodes` nodes under `rule`, whatever the saved setup is.
-  public static LabOptions of(Rule rule, int nodes) {
+  public static LabOptions of(@Nullable Rule rule, int nodes) {
     return new LabOptions(
         nodes, rule, Topology.MESH, null, null, null, null, null, false, null, null);
+  }
+
+  public LabOptions withOwnRule(LoadedRule loaded) {
+    return new LabOptions(
+        nodes,
+        rule,
+        topology,
+        seed,
+        discovery,
+        discoveryPort,
+        listenConfig,
+        level,
+        isFresh,
+        session,
+        lesson,
+        bug,
+        consistency,
+        engine,
+        look,
+        loaded);
   }
 
   private static final long DEFAULT_SEED = 1;
@@ -136,6 +160,41 @@ public record LabOptions(
         Look.SAVED);
   }
 
+  public LabOptions(
+      @Nullable Integer nodes,
+      @Nullable Rule rule,
+      @Nullable Topology topology,
+      @Nullable Long seed,
+      @Nullable URI discovery,
+      @Nullable Integer discoveryPort,
+      @Nullable ListenConfig listenConfig,
+      @Nullable DetailLevel level,
+      boolean isFresh,
+      @Nullable FirstSession session,
+      @Nullable FirstLesson lesson,
+      InjectedBug bug,
+      Consistency consistency,
+      @Nullable ClusterFactory engine,
+      Look look) {
+    this(
+        nodes,
+        rule,
+        topology,
+        seed,
+        discovery,
+        discoveryPort,
+        listenConfig,
+        level,
+        isFresh,
+        session,
+        lesson,
+        bug,
+        consistency,
+        engine,
+        look,
+        null);
+  }
+
   public LabOptions {
     require(
         nodes == null || (nodes >= 1 && nodes <= ClusterSettings.MAX_NODES),
@@ -157,6 +216,24 @@ public record LabOptions(
   /// Returns the settings of the first cluster. Values not given on the command line come from
   /// `wanted`. With an external discovery server, the default is one node with a PN-counter.
   public ClusterSettings cluster(LabSettings.Start wanted) {
+    return ownRule == null ? builtInCluster(wanted) : ownCluster(wanted.cluster(), ownRule.rule());
+  }
+
+  private ClusterSettings ownCluster(LabSettings.Nodes usual, CustomRule code) {
+    var type = code.rule().type();
+    var fits =
+        usual.rule().type().isCounter() == type.isCounter() && usual.count() <= type.maxNodes();
+    return new ClusterSettings(
+            nodes != null ? nodes : fits ? usual.count() : type.defaultNodes(),
+            Rule.PN,
+            topology != null ? topology : usual.topology(),
+            usual.hopNanos(),
+            seed == null ? DEFAULT_SEED : seed)
+        .withListenConfig(listenConfig == null ? ListenConfig.LOOPBACK : listenConfig)
+        .withRule(code);
+  }
+
+  private ClusterSettings builtInCluster(LabSettings.Start wanted) {
     var usual =
         lesson != null
             ? LabSettings.Nodes.of(lesson.lesson().setup())

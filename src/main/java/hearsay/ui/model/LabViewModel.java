@@ -36,6 +36,8 @@ import hearsay.ui.model.pulse.JournalReader;
 import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.ui.model.pulse.PulseRate;
 import hearsay.ui.model.pulse.ShownMoment;
+import hearsay.ui.model.rule.RuleFiles;
+import hearsay.ui.model.rule.StoryPlayer;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.session.Demonstration;
 import hearsay.ui.model.session.Sessions;
@@ -89,6 +91,8 @@ public final class LabViewModel implements AutoCloseable {
   private final Demonstration demonstration;
   private final StartChoice start;
   private final Trials trials;
+  private final StoryPlayer storyPlayer;
+  private final RuleFiles rules;
   private final Lessons lessons;
   private final ExternalReports externalReports;
   private final VerdictViewModel verdict = new VerdictViewModel();
@@ -130,7 +134,12 @@ public final class LabViewModel implements AutoCloseable {
     operations = new OperationCommands(gate, captions);
     pace = new PaceControl(gate, captions, running.settings().hopNanos());
     twin = new Twin(running, timeline, appearance, selection.treeShownProperty(), positions);
-    choice = new ClusterChoice(running, twin, twin.launcher(), gate, captions, notices, pace);
+    var savedRule = settings.start().cluster().rule();
+    choice =
+        new ClusterChoice(running, twin, twin.launcher(), gate, captions, notices, pace, savedRule);
+    storyPlayer = new StoryPlayer(running, pace, links, captions);
+    gate.setOnChange(storyPlayer::interrupt);
+    rules = new RuleFiles(running, choice, storyPlayer, captions, notices);
     setup = new ReadOnlyObjectWrapper<>(ShownSetup.of(choice));
     engine = new EngineChoice(running, choice, notices);
     discovery = new DiscoveryControl(running, gate, captions, notices, appearance.levelProperty());
@@ -189,7 +198,7 @@ public final class LabViewModel implements AutoCloseable {
 
   /// Whether a command is still running or its result has not been shown yet.
   public boolean isBusy() {
-    return running.isBusy();
+    return running.isBusy() || rules.isLoading();
   }
 
   public Appearance appearance() {
@@ -262,6 +271,14 @@ public final class LabViewModel implements AutoCloseable {
 
   public Trials trials() {
     return trials;
+  }
+
+  public RuleFiles rules() {
+    return rules;
+  }
+
+  public StoryPlayer storyPlayer() {
+    return storyPlayer;
   }
 
   public Lessons lessons() {
@@ -339,6 +356,8 @@ public final class LabViewModel implements AutoCloseable {
   public boolean isPulseDue(long realNanos) {
     return isBusy()
         || lessons.isPlaying()
+        || storyPlayer.isPlaying()
+        || rules.hasNews()
         || twin.shownProperty().get() != null
         || !sessions.progressProperty().get().isEmpty()
         || rate.isDue(realNanos, running.unread(PulseRate.MAX_UNREAD));
@@ -357,7 +376,7 @@ public final class LabViewModel implements AutoCloseable {
   /// 3. Update the view models that follow the running cluster even while history is shown,
   ///    including the lesson, which decides what step 6 hides.
   /// 4. Let the timeline choose the moment to show: live, past or recorded.
-  /// 5. Open or close `CommandGate`, then advance `Trials`, which needs an open gate.
+  /// 5. Open or close `CommandGate`, then advance `Trials` and a story, which need an open gate.
   /// 6. Update the view models that describe the displayed moment.
   /// 7. Notify the views, now that their view models are up to date.
   /// 8. Update the comparison view, which follows the moment displayed in the main view.
@@ -372,6 +391,7 @@ public final class LabViewModel implements AutoCloseable {
     var showing = timeline.onFrame(reading, clusterNow, WallClock.nanosAt(realNanos), realNanos);
     gate.onFrame(showing.isLive(), timeline.isRecording());
     trials.onFrame(reading.snapshot(), reading.fresh());
+    storyPlayer.onFrame(showing);
     updateShownParts(showing);
     pulses.dispatch(showing);
     twin.onFrame(showing, realNanos);
@@ -386,6 +406,7 @@ public final class LabViewModel implements AutoCloseable {
     running.runDeferred();
     sessions.onFrame();
     engine.onFrame();
+    rules.onFrame();
   }
 
   private void updateLiveParts(JournalReader.Reading reading, long realNanos) {
@@ -469,6 +490,8 @@ public final class LabViewModel implements AutoCloseable {
     choice.clusterChanged();
     pace.clusterChanged(running.settings().hopNanos());
     twin.clusterChanged(this);
+    storyPlayer.close();
+    rules.clusterChanged();
     externalReports.clusterChanged();
     lessons.clusterChanged();
     // The usual caption of a new cluster names its rule.
@@ -493,6 +516,8 @@ public final class LabViewModel implements AutoCloseable {
   @Override
   public void close() {
     lessons.votes().stop();
+    storyPlayer.close();
+    rules.close();
     twin.close();
     running.close();
     sessions.abandonWork();

@@ -11,6 +11,7 @@ import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.WindowPreset;
+import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.task.BackgroundWork;
 import hearsay.ui.model.task.PendingCommand;
 import java.io.IOException;
@@ -89,6 +90,7 @@ public final class Presets {
         lab.lessons().viewProperty().get() instanceof Lessons.View.Playing(var playing, _)
             ? playing.id()
             : "";
+    var ruleFile = lab.choice().fileName();
     files.add(
         TEXTS.get("preset.saving"),
         progress -> {
@@ -100,6 +102,14 @@ public final class Presets {
             }
             lab.captions()
                 .offer(TEXTS.phrase("preset.saved", name(file)), new Caption.ShowFile(file));
+            if (!ruleFile.isEmpty()) {
+              var standIn = ClusterChoice.name(now.cluster().rule());
+              lab.notices()
+                  .add(
+                      Notice.info(
+                          TEXTS.phrase("preset.custom", name(file), standIn, ruleFile),
+                          TEXTS.phrase("preset.custom.why")));
+            }
           };
         },
         this::failed);
@@ -135,7 +145,9 @@ public final class Presets {
 
   private void show(WindowPreset preset, Optional<Lesson> lesson, String name) {
     var start = preset.start();
-    var isSame = lab.start().current(start.size()).cluster().equals(start.cluster());
+    var isSame =
+        lab.choice().fileName().isEmpty()
+            && lab.start().current(start.size()).cluster().equals(start.cluster());
     lab.appearance().show(preset);
     lab.panes().temporarily(() -> lab.panes().load(preset.panes()));
     lab.captions().showText(TEXTS.phrase("preset.shown", name));

@@ -3,6 +3,7 @@ package hearsay.ui.model;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Engine;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.model.setup.ClusterChoice;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 
@@ -48,9 +49,11 @@ public final class StartChoice {
   /// Switches the start-up settings between the current setup and the defaults.
   public void toggle(LabSettings.WindowSize size) {
     chosen.set(matchesCurrent(size) ? LabSettings.DEFAULT.start() : current(size));
+    var rule = ClusterChoice.name(chosen.get().cluster().rule());
+    var asNow = lab.choice().fileName().isEmpty() ? "start.as_now" : "start.custom";
     lab.captions()
         .showText(
-            matchesCurrent(size) ? TEXTS.phrase("start.as_now") : TEXTS.phrase("start.as_first"));
+            matchesCurrent(size) ? TEXTS.phrase(asNow, rule) : TEXTS.phrase("start.as_first"));
   }
 
   /// Starts a fresh cluster. During a lesson, asks whether to restart the lesson instead.
@@ -67,6 +70,8 @@ public final class StartChoice {
       if (!lab.isBusy()) { // otherwise the previous setup is starting already
         lab.choice().startOver();
       }
+    } else if (lab.rules().isStopped()) {
+      lab.rules().restart();
     } else {
       lab.choice().startOver();
     }
@@ -102,18 +107,24 @@ public final class StartChoice {
 
   LabSettings.Start current(LabSettings.WindowSize size) {
     var looks = lab.appearance();
-    var choice = lab.choice();
     return new LabSettings.Start(
         looks.levelProperty().get(),
         looks.chosenDark(),
         looks.projectorProperty().get(),
         size,
-        new LabSettings.Nodes(
-            Math.clamp(choice.shape().nodesProperty().get(), 1, choice.shape().maxNodes()),
-            choice.ruleProperty().get(),
-            choice.shape().topologyProperty().get(),
-            lab.pace().hopNanos(),
-            choice.loggedProperty().get()),
+        currentNodes(),
         looks.viewportProperty().get());
+  }
+
+  /// No file may start a user's rule, so the latest built-in rule takes its place.
+  private LabSettings.Nodes currentNodes() {
+    var shape = lab.choice().shape();
+    var setup = lab.choice().builtIn();
+    return new LabSettings.Nodes(
+        Math.clamp(shape.nodesProperty().get(), 1, shape.maxNodes()),
+        setup.rule(),
+        shape.topologyProperty().get(),
+        lab.pace().hopNanos(),
+        setup.isLogged());
   }
 }

@@ -8,6 +8,7 @@ import hearsay.cluster.settings.Capabilities;
 import hearsay.cluster.settings.Capability;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -131,7 +132,7 @@ public final class Twin implements Comparison, AutoCloseable {
     }
     var settings = TwinVariant.asShown(running.settings(), running.latest());
     var offers = TwinVariant.offers(settings, running.latest().nodes().size());
-    return settings.rule().type().isCounter()
+    return Rule.COUNTERS.contains(settings.rule())
         ? Stream.concat(offers.stream(), engines.stream().map(TwinVariant::of)).toList()
         : offers;
   }
@@ -174,6 +175,7 @@ public final class Twin implements Comparison, AutoCloseable {
     var model = new LabViewModel(paired, LabSettings.DEFAULT);
     running.pair(paired, first.captions());
     paired.pair(running, model.captions());
+    model.gate().setOnChange(first.storyPlayer()::interrupt);
     model.operations().shareArmedWith(first.operations());
     show(
         paired,

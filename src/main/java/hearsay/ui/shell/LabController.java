@@ -14,6 +14,7 @@ import hearsay.ui.shell.pane.LessonPaneHost;
 import hearsay.ui.shell.pane.PaneFactory;
 import hearsay.ui.shell.presenter.ClassroomBanner;
 import hearsay.ui.shell.presenter.StatusOverlay;
+import hearsay.ui.shell.rule.RuleStrip;
 import hearsay.ui.timeline.HistoryBanner;
 import hearsay.ui.timeline.PlayButton;
 import java.util.function.Supplier;
@@ -42,7 +43,7 @@ public final class LabController {
   private final ClusterMenus menus;
 
   @FXML private BorderPane room;
-  @FXML private StackPane body;
+  @FXML private BorderPane body;
   @FXML private BorderPane middle;
   @FXML private StackPane graphArea;
   @FXML private Region announcement;
@@ -95,7 +96,8 @@ public final class LabController {
     Visibility.detachWhileHidden(framed.getChildren());
     graphArea.getChildren().add(new PlayButton(viewModel.timeline(), viewModel.pulses()));
     framed.setMinSize(0, 0);
-    body.getChildren().setAll(withPanes(framed));
+    body.setCenter(withPanes(framed));
+    viewModel.rules().statusProperty().subscribe(status -> addRuleStrip(status != null));
     blank.visibleProperty().bind(panels.blankProperty());
     blank.setOnMousePressed(event -> panels.unblank());
     new LessonPaneHost(
@@ -107,6 +109,13 @@ public final class LabController {
             () -> files.saveAnswers(room.getScene().getWindow())));
     viewModel.sessions().recordingProperty().subscribe(this::onRecordingChanged);
     bindAnnouncements();
+  }
+
+  /// Creates the strip when the first rule file is opened, so that it costs the counter nothing.
+  private void addRuleStrip(boolean isFileOpen) {
+    if (isFileOpen && body.getTop() == null) {
+      body.setTop(RuleStrip.create(viewModel.rules(), viewModel.sessions().recordingProperty()));
+    }
   }
 
   private void onRecordingChanged(String recording) {

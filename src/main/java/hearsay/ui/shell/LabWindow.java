@@ -91,7 +91,7 @@ public final class LabWindow {
     var scale =
         new ScaleWindow(
             viewModel.pulses(), viewModel.appearance(), viewModel.sessions(), files, stage);
-    var menus = new ClusterMenus(viewModel, stage, scale);
+    var menus = new ClusterMenus(viewModel, stage, scale, files);
     actions = new MainMenu(menus, files, graph, panels, pen).actions();
     new NotesWindow(viewModel.notes(), viewModel.lessons(), viewModel.appearance(), stage);
     // An explicit size avoids an extra layout pass at the preferred size.
@@ -124,6 +124,7 @@ public final class LabWindow {
     LocalizedBindings.bind(
         stage.titleProperty(),
         () -> title(viewModel, bug.get()),
+        viewModel.setupProperty(),
         bug,
         viewModel.sessions().recordingProperty());
     stage.getIcons().setAll(AppIcon.sizes());
@@ -196,11 +197,15 @@ public final class LabWindow {
   }
 
   /// Returns the window title. If a recording is open, the title includes its name. Otherwise the
-  /// title names the live cluster's external discovery server and injected bug, if any.
+  /// title names the live cluster's rule file, or its external discovery server and injected bug,
+  /// if any.
   private static String title(LabViewModel viewModel, InjectedBug bug) {
     var recording = viewModel.sessions().recordingProperty().get();
     if (!recording.isEmpty()) {
       return recording + " – Hearsay";
+    }
+    if (!viewModel.choice().fileName().isEmpty()) {
+      return viewModel.choice().fileName() + " – Hearsay";
     }
     var title =
         switch (viewModel.choice().discovery()) {

@@ -63,6 +63,9 @@ record StartedLab(
     }
     if (session == null) {
       var started = new LabViewModel(Cluster.start(usual), settings);
+      if (options.ownRule() != null) {
+        started.rules().adopt(options.ownRule());
+      }
       options.beginLesson(started);
       return started;
     }

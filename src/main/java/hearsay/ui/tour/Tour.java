@@ -104,7 +104,8 @@ public final class Tour {
       switch (rule.type()) {
         case PN -> new PnChapter(driver).play();
         case VERSIONED -> new VersionedChapter(driver).play();
-        case CART -> throw new IllegalArgumentException("the tour requires a counter");
+        case CART, CUSTOM_COUNTER ->
+            throw new IllegalArgumentException("the tour requires a built-in counter");
       }
       if (rule.equals(rules.getFirst())) {
         record(viewModel);

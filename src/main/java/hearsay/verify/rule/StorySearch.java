@@ -28,7 +28,8 @@ public final class StorySearch<S> {
   private static final long SEED = 1;
 
   /// Up to this length, a story is also continued if its states are equal to earlier ones but not
-  /// identical. That finds a `dict` in place of a `defaultdict`, but is too costly for long stories.
+  /// identical. That finds a `dict` in place of a `defaultdict`, but is too costly for long
+  /// stories.
   private static final int EXACT_STEPS = 3;
 
   /// The stories that share a batch. A larger batch saves round trips, but delays a failure.

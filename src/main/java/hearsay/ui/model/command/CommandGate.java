@@ -21,10 +21,12 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 public final class CommandGate {
   private static final Texts TEXTS = Texts.of(CommandGate.class);
 
-  /// Holds the reason, if any, why all commands are refused. A cluster's gates share one instance.
+  /// What a cluster's gates share, above all the reason, if any, why all commands are refused.
   private static final class Obstacle {
     final ReadOnlyStringWrapper text = new ReadOnlyStringWrapper("");
     Optional<Phrase> reason = Optional.empty();
+    boolean isRecording;
+    Runnable onChange = () -> {};
   }
 
   private final RunningCluster running;
@@ -65,6 +67,22 @@ public final class CommandGate {
   /// Returns a gate that allows commands only if the current lesson has unlocked one of `anyOf`.
   public CommandGate requiring(Control... anyOf) {
     return new CommandGate(running, captions, permissions, Set.of(anyOf), obstacle, confirmation);
+  }
+
+  /// Sets what to do just before the user changes the cluster. Changes of pace do not count.
+  public void setOnChange(Runnable action) {
+    obstacle.onChange = action;
+  }
+
+  private void reportChange() {
+    if (!controls.isEmpty()) {
+      obstacle.onChange.run();
+    }
+  }
+
+  /// Whether the window shows a recording, and not the running cluster or its history.
+  public boolean isRecording() {
+    return obstacle.isRecording;
   }
 
   /// The message to show if the lesson locks this gate; otherwise empty.
@@ -117,6 +135,7 @@ public final class CommandGate {
   public <T> void command(
       String words, RunningCluster.Command<T> command, Consumer<T> done, Consumer<String> failed) {
     if (isOpen()) {
+      reportChange();
       running.command(words, command, done, failed);
     }
   }
@@ -135,6 +154,7 @@ public final class CommandGate {
   /// Submits an update. The update is not queued behind slow commands.
   public void operate(Consumer<Engine> operation) {
     if (isOpen()) {
+      reportChange();
       running.operate(operation);
     }
   }
@@ -159,6 +179,7 @@ public final class CommandGate {
   }
 
   public void onFrame(boolean isLive, boolean isRecording) {
+    obstacle.isRecording = isRecording;
     Optional<Phrase> now =
         isLive
             ? Optional.empty()

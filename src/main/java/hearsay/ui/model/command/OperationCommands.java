@@ -77,7 +77,6 @@ public final class OperationCommands {
   /// Returns the update of a digit key: +1 or an add, and with Shift −1 or a remove.
   public Operation keyOperation(boolean isReverse) {
     return switch (gate.latest().rule().type()) {
-      // TODO67
       case PN, VERSIONED, CUSTOM_COUNTER -> Operation.of(isReverse ? -1 : 1);
       case CART -> {
         var item = keyItem();
@@ -185,7 +184,6 @@ public final class OperationCommands {
 
   private Operation nextConcurrent(DataType type) {
     return switch (type) {
-      // TODO67
       case PN, VERSIONED, CUSTOM_COUNTER -> Operation.of(1);
       case CART -> {
         var milk = new Operation.Add(Item.MILK);
@@ -241,7 +239,6 @@ public final class OperationCommands {
     return after != null
         && switch (after.rule().type()) {
           case PN -> false;
-          // TODO67
           case VERSIONED, CART, CUSTOM_COUNTER -> !after.equals(delivered.before());
         };
   }

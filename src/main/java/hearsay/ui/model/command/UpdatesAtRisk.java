@@ -76,7 +76,6 @@ public record UpdatesAtRisk(
   public String text() {
     var held =
         switch (cluster.rule().type()) {
-          // TODO67
           case PN, VERSIONED, CUSTOM_COUNTER -> NodeNames.signed(cluster.heldOnlyBy(nodes));
           case CART -> {
             var isHolder =
@@ -99,7 +98,6 @@ public record UpdatesAtRisk(
     }
     return Optional.of(
         switch (cluster.rule().type()) {
-          // TODO67
           case PN, VERSIONED, CUSTOM_COUNTER -> NodeNames.signed(held);
           case CART ->
               cartUpdates(cluster, PnOperations.stored(cluster), PnOperations.inFlight(cluster));

@@ -2,6 +2,7 @@ package hearsay.ui.model.experiment;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.Engine;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.analysis.Rumour;
 import hearsay.journal.analysis.RumourQuery;
@@ -128,7 +129,8 @@ public final class Trials {
   }
 
   public void onFrame(ClusterSnapshot now, List<JournalEntry> fresh) {
-    refusal.set(now.rule().type().isCounter() ? "" : TEXTS.get("trials.counter"));
+    var reason = now.rule().isCustom() ? "trials.custom" : "trials.counter";
+    refusal.set(Rule.COUNTERS.contains(now.rule()) ? "" : TEXTS.get(reason));
     if (node.isEmpty()) {
       return;
     }

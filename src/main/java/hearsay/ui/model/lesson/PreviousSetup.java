@@ -32,11 +32,12 @@ final class PreviousSetup {
     this.notices = notices;
   }
 
-  /// Saves the current cluster settings, unless another lesson chose them.
+  /// Saves the current cluster settings, unless another lesson chose them. The lesson ends the
+  /// runner of a custom rule, and only the user may start one, so a built-in rule takes its place.
   void save() {
     state = State.KEPT;
     if (saved == null) {
-      saved = choice.settings(choice.current());
+      saved = choice.settings(choice.builtIn());
     }
   }
 

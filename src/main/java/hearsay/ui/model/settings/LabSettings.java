@@ -119,6 +119,7 @@ public record LabSettings(
 
     public Nodes {
       check(rule != null && topology != null, "rule and topology are required");
+      check(!rule.isCustom(), "the rule must be a built-in one");
       check(
           hopNanos >= 0 && hopNanos <= PaceScale.SLOWEST_NANOS,
           "the message delay must be from 0 to 5 s");

@@ -1,5 +1,6 @@
 package hearsay.ui.model.setup;
 
+import hearsay.base.text.Printable;
 import hearsay.base.text.Texts;
 import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.settings.ClusterSettings;
@@ -7,6 +8,7 @@ import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.rule.CustomRule;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.Topology;
@@ -24,6 +26,8 @@ import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.settings.LabSettings;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -35,6 +39,9 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 public final class ClusterChoice {
   private static final Texts TEXTS = Texts.of(ClusterChoice.class);
   private static final Texts COMMANDS = Texts.of(CommandGate.class, "commands");
+
+  /// The most characters of a rule's name. A longer one would shrink the whole toolbar.
+  private static final int MAX_NAME_LENGTH = 28;
 
   private final RunningCluster running;
   private final Comparison twin;
@@ -54,7 +61,11 @@ public final class ClusterChoice {
 
   private String startCaption = "";
 
-  /// The settings that can be changed only by starting a fresh cluster.
+  /// The latest built-in rule, which stands in for a custom rule wherever a setup is kept.
+  private Rule builtInRule;
+
+  /// The settings that can be changed only by starting a fresh cluster. A custom rule stands for
+  /// the code that the running cluster has.
   public record RuleSetup(Rule rule, boolean isLogged, InjectedBug bug) {}
 
   public ClusterChoice(
@@ -64,7 +75,8 @@ public final class ClusterChoice {
       CommandGate gate,
       Captions captions,
       Notices notices,
-      PaceControl pace) {
+      PaceControl pace,
+      Rule savedRule) {
     this.running = running;
     this.twin = twin;
     this.launcher = launcher;
@@ -77,12 +89,18 @@ public final class ClusterChoice {
     lastCounter = new LastCounter(running);
     var settings = running.settings();
     rule.set(settings.rule());
+    builtInRule = settings.rule().isCustom() ? savedRule : settings.rule();
     logged.set(settings.isLogged());
     gossip.set(settings.gossip());
   }
 
   public ReadOnlyObjectProperty<Rule> ruleProperty() {
     return rule.getReadOnlyProperty();
+  }
+
+  /// The name of the running custom rule; empty for a built-in one.
+  public String fileName() {
+    return Objects.requireNonNullElse(running.settings().ruleName(), "");
   }
 
   public ConsistencyChoice consistency() {
@@ -128,7 +146,6 @@ public final class ClusterChoice {
   private String question(Rule wanted) {
     var question =
         switch (wanted.type()) {
-          // TODO67
           case PN, VERSIONED, CUSTOM_COUNTER -> TEXTS.get("choice.restart", name(wanted));
           case CART -> TEXTS.get("choice.cart", name(wanted), nodeCount(wanted.type()));
         };
@@ -216,6 +233,10 @@ public final class ClusterChoice {
 
   /// Asks whether to replace the cluster with a fork of a past state. `time` is that state's label.
   public void askForFork(ClusterSnapshot moment, String time) {
+    if (moment.rule().isCustom() && gate.isRecording()) {
+      captions.showText(TEXTS.phrase("choice.fork.custom", name(moment)));
+      return;
+    }
     var isOurs = running.abilities().isBuiltIn();
     Supplier<String> source = () -> isOurs ? time : TEXTS.get("choice.heirs", time);
     var ending = running.find().isEmpty() ? 0 : twin.isRunning() ? 2 : 1;
@@ -266,6 +287,11 @@ public final class ClusterChoice {
 
   public RuleSetup current() {
     return new RuleSetup(rule.get(), logged.get(), bug.get());
+  }
+
+  /// Returns the current setup, or that of the latest built-in rule if a custom rule is running.
+  public RuleSetup builtIn() {
+    return rule.get().isCustom() ? setupOf(builtInRule) : current();
   }
 
   public void dismissConfirmation() {
@@ -320,9 +346,38 @@ public final class ClusterChoice {
     return reportStart(running.replace(next, notices::failedToStart), "");
   }
 
+  /// Starts a cluster with a user's rule, and calls `failed` if its nodes cannot be started.
+  /// Returns false if a lesson forbids it or another cluster is already starting.
+  public boolean start(CustomRule code, int nodes, Topology topology, Runnable failed) {
+    Consumer<String> report = notices::failedToStart;
+    return isReplaceable()
+        && reportStart(
+            launcher.replace(settings(code, nodes, topology), report.andThen(_ -> failed.run())),
+            "");
+  }
+
+  /// Ends a comparison in which both clusters run the user's rule, and differ in their network.
+  public void endComparisonOfSameRule() {
+    if (twin.engine().filter(other -> other.settings().rule().isCustom()).isPresent()) {
+      twin.end();
+    }
+  }
+
+  private ClusterSettings settings(CustomRule code, int nodes, Topology topology) {
+    var settings = running.settings();
+    return new ClusterSettings(nodes, Rule.PN, topology, pace.hopNanos(), settings.seed())
+        .withListenConfig(settings.listenConfig())
+        .withGossip(settings.gossip())
+        .withRule(code);
+  }
+
   public ClusterSettings settings(RuleSetup wanted) {
     var settings = running.settings();
     var count = nodeCount(wanted.rule().type());
+    if (wanted.rule().isCustom()) {
+      var code = Objects.requireNonNull(settings.custom());
+      return settings(code, count, shape.topologyProperty().get());
+    }
     return new ClusterSettings(
             count, wanted.rule(), shape.topologyProperty().get(), pace.hopNanos(), settings.seed())
         .withLog(wanted.isLogged() && wanted.rule().type().supportsLog())
@@ -333,13 +388,22 @@ public final class ClusterChoice {
         .withConsistency(consistency.current());
   }
 
-  /// A cart starts at its default size, and a counter returns to the size that it last had.
+  /// Returns the size of a new cluster. After a change of data type, a built-in counter returns to
+  /// the size that it last had, and any other type starts at its default size.
   private int nodeCount(DataType wanted) {
-    if (wanted.isCounter() != running.settings().rule().type().isCounter()) {
-      return wanted.isCounter() ? lastCounter.nodes() : wanted.defaultNodes();
+    var present = running.settings().rule().type();
+    if (wanted != present && !(isBuiltInCounter(wanted) && isBuiltInCounter(present))) {
+      return isBuiltInCounter(wanted) ? lastCounter.nodes() : wanted.defaultNodes();
     }
     var nodes = shape.nodesProperty().get();
     return nodes == 0 ? running.settings().nodes() : Math.min(nodes, wanted.maxNodes());
+  }
+
+  private static boolean isBuiltInCounter(DataType type) {
+    return switch (type) {
+      case PN, VERSIONED -> true;
+      case CART, CUSTOM_COUNTER -> false;
+    };
   }
 
   /// Returns the discovery server for a new cluster: that of the latest counter, if `wanted` can
@@ -392,6 +456,8 @@ public final class ClusterChoice {
   /// Loads the settings of a new cluster and announces it.
   public void clusterChanged() {
     var settings = running.settings();
+    rule.set(settings.rule());
+    builtInRule = settings.rule().isCustom() ? builtInRule : settings.rule();
     shape.clusterChanged();
     lastCounter.clusterChanged();
     logged.set(settings.isLogged());
@@ -413,16 +479,41 @@ public final class ClusterChoice {
     return TEXTS.get("rule." + rule.keyword());
   }
 
+  /// Returns the name of a cluster's rule, which for a custom rule is that of its file.
+  public static String name(ClusterSnapshot cluster) {
+    return name(cluster.rule(), cluster.ruleName());
+  }
+
+  static String name(ClusterSettings settings) {
+    return name(settings.rule(), Objects.requireNonNullElse(settings.ruleName(), ""));
+  }
+
+  static String name(Rule rule, String fileName) {
+    if (fileName.isEmpty()) {
+      return name(rule);
+    }
+    var name = Printable.line(fileName);
+    int length = name.codePointCount(0, name.length());
+    return length <= MAX_NAME_LENGTH
+        ? name
+        : "…" + name.substring(name.offsetByCodePoints(0, length - MAX_NAME_LENGTH + 1));
+  }
+
   public static String name(Topology topology) {
     return TEXTS.get("topology." + topology.name().toLowerCase(Locale.ROOT));
   }
 
   /// Appends the rule to an export's title, because the rule can explain lost updates. Nothing is
   /// appended for the PN-counter.
+  public static String titled(String title, ClusterSnapshot cluster) {
+    return cluster.rule().isCustom()
+        ? title + " · " + name(cluster)
+        : titled(title, cluster.rule());
+  }
+
   public static String titled(String title, Rule rule) {
     return switch (rule.type()) {
       case PN -> title;
-      // TODO67
       case VERSIONED, CART, CUSTOM_COUNTER -> title + " · " + name(rule);
     };
   }

@@ -2,11 +2,13 @@ package hearsay.ui.model.setup;
 
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.DataType;
+import hearsay.engine.crdt.Rule;
 import hearsay.ui.model.command.RunningCluster;
 import java.net.URI;
 
-/// The size, storage and discovery server of the latest cluster that ran a counter. A cart cannot
-/// keep them, so they are held here until the user returns to a counter. Application thread only.
+/// The size, storage and discovery server of the latest cluster that ran a built-in counter. No
+/// other rule can keep them, so they are held here until the user returns to such a counter.
+/// Application thread only.
 final class LastCounter {
   private final RunningCluster running;
   private int nodes = DataType.PN.defaultNodes();
@@ -45,7 +47,7 @@ final class LastCounter {
   }
 
   private boolean isRunning() {
-    return running.settings().rule().type().isCounter();
+    return Rule.COUNTERS.contains(running.settings().rule());
   }
 
   /// Reuses the embedded server's port if it is free, so that external nodes find the new cluster.

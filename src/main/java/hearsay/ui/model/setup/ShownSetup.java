@@ -12,14 +12,17 @@ import java.util.Optional;
 ///
 /// @param topology the name stored in the journal
 /// @param nodes the number of local nodes, including crashed ones
-public record ShownSetup(Rule rule, InjectedBug bug, String topology, int nodes, boolean isLogged) {
+/// @param fileName the name of a custom rule; empty for a built-in one
+public record ShownSetup(
+    Rule rule, InjectedBug bug, String topology, int nodes, boolean isLogged, String fileName) {
   public static ShownSetup of(ClusterSnapshot shown) {
     return new ShownSetup(
         shown.rule(),
         shown.environment().bug(),
         shown.topology(),
         (int) shown.nodes().values().stream().filter(node -> !node.isExternal()).count(),
-        shown.environment().isLogged());
+        shown.environment().isLogged(),
+        shown.ruleName());
   }
 
   public static ShownSetup of(ClusterChoice running) {
@@ -28,12 +31,13 @@ public record ShownSetup(Rule rule, InjectedBug bug, String topology, int nodes,
         running.bugProperty().get(),
         running.shape().topologyProperty().get().text(),
         running.shape().nodesProperty().get(),
-        running.loggedProperty().get());
+        running.loggedProperty().get(),
+        running.fileName());
   }
 
   /// The display name of the injected bug, if any, or else of the rule.
   public String ruleName() {
-    return bug == InjectedBug.NONE ? ClusterChoice.name(rule) : InjectedBugText.name(bug);
+    return bug == InjectedBug.NONE ? ClusterChoice.name(rule, fileName) : InjectedBugText.name(bug);
   }
 
   /// The display name of the topology, or a dash if it is not a standard one.

@@ -44,10 +44,12 @@ public final class TwinLauncher implements AutoCloseable {
   }
 
   /// Whether these settings would end the comparison, because both clusters would be identical or
-  /// the user changes between a counter and a cart.
+  /// the user changes between a counter and a cart, or between a built-in rule and their own.
   boolean endsWith(ClusterSettings settings) {
+    var before = running.settings().rule();
     return wanted != null
-        && (settings.rule().type().isCounter() != running.settings().rule().type().isCounter()
+        && (settings.rule().type().isCounter() != before.type().isCounter()
+            || settings.rule().isCustom() != before.isCustom()
             || wanted.isIdenticalTo(settings));
   }
 

@@ -48,7 +48,7 @@ public record TwinVariant(
       return switch (this) {
         case RULE ->
             settings.bug() == InjectedBug.NONE
-                ? ClusterChoice.name(settings.rule())
+                ? ClusterChoice.name(settings)
                 : TEXTS.get("difference.wrong", InjectedBugText.name(settings.bug()));
         // If only one side can have the injected bug, the bug is the real difference.
         case LOG ->
@@ -146,8 +146,8 @@ public record TwinVariant(
     var offers = new ArrayList<TwinVariant>();
     offers.addAll(
         switch (settings.rule().type()) {
-          // TODO67
-          case PN, VERSIONED, CUSTOM_COUNTER -> ofCounters();
+          case PN, VERSIONED -> ofCounters();
+          case CUSTOM_COUNTER -> Rule.COUNTERS.stream().map(TwinVariant::of).toList();
           case CART -> Rule.CARTS.stream().map(TwinVariant::of).toList();
         });
     offers.addAll(List.of(of(Topology.MESH), of(Topology.RING), of(Topology.STAR)));

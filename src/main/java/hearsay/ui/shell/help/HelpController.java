@@ -137,8 +137,8 @@ public final class HelpController {
     var isEmpty = signs.getChildren().isEmpty() && keys.getChildren().isEmpty();
     var summary =
         switch (type) {
-          // TODO67
-          case PN, VERSIONED, CUSTOM_COUNTER -> "help.about";
+          case PN, VERSIONED -> "help.about";
+          case CUSTOM_COUNTER -> "help.about.custom";
           case CART -> "help.about.cart";
         };
     about.setText(TEXTS.get(isEmpty ? "palette.none" : summary));

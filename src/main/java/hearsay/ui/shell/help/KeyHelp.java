@@ -23,7 +23,6 @@ record KeyHelp(String title, List<Line> lines) {
   static List<KeyHelp> gestures(DataType type) {
     return List.of(
         switch (type) {
-          // TODO67
           case PN, VERSIONED, CUSTOM_COUNTER -> group("count", "click", "minus", "hold", "arrows");
           case CART -> group("cart", "click", "minus", "hold", "concurrent", "clock", "arrows");
         },

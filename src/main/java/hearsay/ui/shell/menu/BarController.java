@@ -196,6 +196,7 @@ public final class BarController {
         () -> isHidden.get() ? TEXTS.get("name.rule") : setup.get().ruleName(),
         setup,
         isHidden);
+    rule.setMnemonicParsing(false); // a file's name may contain underscores
     LocalizedBindings.bindAccessibleText(rule);
     Tooltips.describe(rule, () -> TEXTS.get("tip.rule"));
     rule.setOnShowing(event -> rule.getItems().setAll(ActionMenus.items(cluster.rules())));
@@ -211,7 +212,11 @@ public final class BarController {
     LocalizedBindings.onLanguageChange(consistency, update);
     LocalizedBindings.bindAccessibleText(consistency);
     Supplier<String> tip =
-        () -> TEXTS.get(cluster.type().isCounter() ? "tip.consistency" : "tip.consistency.counter");
+        () ->
+            TEXTS.get(
+                cluster.isBuiltInCounter()
+                    ? "tip.consistency"
+                    : cluster.isCustom() ? "tip.consistency.custom" : "tip.consistency.counter");
     // The tooltip belongs to the parent, because a disabled control gets no mouse events.
     Tooltips.install(consistencyBox, tip, setup);
     LocalizedBindings.bind(consistency.accessibleHelpProperty(), tip, setup);

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import javafx.stage.Stage;
 
 /// The actions of the Cluster menu: updates, nodes, data type, consistency and storage.
-public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
+public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, FileMenu files) {
   private static final Texts TEXTS = Texts.of(ClusterMenus.class);
 
   private static final List<Integer> NODE_COUNTS =
@@ -40,7 +40,19 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
     var updates = new UpdateActions(lab, this);
     var others = otherEntries();
     return ActionGroup.varying(
-        "menu.cluster", () -> Stream.concat(updates.entries().stream(), others.stream()).toList());
+        "menu.cluster",
+        () ->
+            Stream.of(updates.entries(), others, ruleFileEntries()).flatMap(List::stream).toList());
+  }
+
+  private List<MenuEntry> ruleFileEntries() {
+    var rules = lab.rules();
+    var status = rules.statusProperty().get();
+    return status == null
+        ? List.of()
+        : List.of(
+            Action.of("rule.restart", rules::restart).enabledIf(status::canRestart),
+            Action.of("rule.play", rules::askToPlay).enabledIf(status::canPlay));
   }
 
   private List<MenuEntry> otherEntries() {
@@ -82,19 +94,30 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
     return lab.setupProperty().get().rule().type();
   }
 
-  /// Disables an action unless a counter is shown, and then adds the reason to its text.
+  boolean isBuiltInCounter() {
+    return Rule.COUNTERS.contains(lab.setupProperty().get().rule());
+  }
+
+  boolean isCustom() {
+    return lab.setupProperty().get().rule().isCustom();
+  }
+
+  /// Disables an action unless a built-in counter is shown, and then adds the reason to its text.
   Action counterOnly(Action action) {
-    return action.withText(withReason(action.text())).enabledIf(() -> type().isCounter());
+    return action.withText(withReason(action.text())).enabledIf(this::isBuiltInCounter);
   }
 
   private ActionGroup counterOnly(ActionGroup group) {
     return group
         .withText(withReason(group.text()))
-        .enabledIf(() -> type().isCounter() && group.enabled().getAsBoolean());
+        .enabledIf(() -> isBuiltInCounter() && group.enabled().getAsBoolean());
   }
 
   private Supplier<String> withReason(Supplier<String> text) {
-    return () -> type().isCounter() ? text.get() : TEXTS.get("counter.only", text.get());
+    return () ->
+        isBuiltInCounter()
+            ? text.get()
+            : TEXTS.get(isCustom() ? "custom.refused" : "counter.only", text.get());
   }
 
   boolean isLive() {
@@ -119,7 +142,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
   }
 
   boolean canChooseConsistency() {
-    return type().isCounter()
+    return isBuiltInCounter()
         && can(Capability.QUORUMS)
         && isUnlocked(Control.EVERYTHING)
         && !isSetupHidden();
@@ -195,6 +218,12 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
     entries.add(SEPARATOR);
     Rule.CARTS.forEach(rule -> entries.add(rule(rule)));
     entries.add(SEPARATOR);
+    if (!choice.fileName().isEmpty()) {
+      entries.add(
+          Action.named(TEXTS.get("rule.own", choice.fileName()), () -> {}).checkedIf(() -> true));
+    }
+    entries.add(openRule());
+    entries.add(SEPARATOR);
     entries.add(
         counterOnly(
             ActionGroup.dynamic(
@@ -203,14 +232,21 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
     var demonstration = lab.demonstration();
     entries.add(
         switch (type()) {
-          // TODO67
-          case PN, CUSTOM_COUNTER ->
+          case PN ->
               Action.of("rule.show", () -> demonstration.show(bug))
                   .enabledIf(() -> bug != InjectedBug.NONE);
           case VERSIONED -> Action.of("rule.show", demonstration::showVersioned);
-          case CART -> counterOnly(Action.of("rule.show", () -> {}));
+          case CART, CUSTOM_COUNTER -> counterOnly(Action.of("rule.show", () -> {}));
         });
     return entries;
+  }
+
+  /// A preset or kiosk that hides the File menu must not let visitors run files from here.
+  Action openRule() {
+    return Action.of("file.rule", () -> files.chooseRule(stage).ifPresent(lab.rules()::askToOpen))
+        .enabledIf(() -> lab.engine().can(Capability.RULES))
+        .enabledIf(() -> isUnlocked(Control.EVERYTHING) && !isSetupHidden())
+        .enabledIf(() -> !lab.appearance().hiddenProperty().get().contains("file"));
   }
 
   private Action rule(Rule rule) {
@@ -262,7 +298,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale) {
         twin.variants().stream()
             .map(variant -> Action.named(twin.label(variant), () -> lab.choice().askFor(variant)))
             .map(action -> action.enabledIf(allows(Control.EVERYTHING)));
-    return type().isCounter()
+    return isBuiltInCounter()
         ? offers.toList()
         : Stream.concat(offers, Stream.of(counterOnly(Action.of("twin.others", () -> {}))))
             .toList();

@@ -17,6 +17,7 @@ import hearsay.ui.model.MomentLinks;
 import hearsay.ui.model.SideBySide;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.rule.RuleFiles;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.shell.action.Action;
@@ -83,11 +84,12 @@ public final class FileMenu {
     return includeCaption;
   }
 
-  ActionGroup menu(Window owner) {
+  ActionGroup menu(Window owner, Action openRule) {
     BooleanSupplier hasRecording = () -> !sessions.recordingProperty().get().isEmpty();
     return ActionGroup.of(
         "menu.file",
         Action.of("file.open", () -> open(owner)).withKeys(Shortcut.control(KeyCode.O)),
+        openRule,
         ActionGroup.dynamic("file.recent", () -> recentFiles(sessions.activity().recentFiles())),
         ActionGroup.dynamic("file.restore", this::recentRuns),
         SEPARATOR,
@@ -237,6 +239,11 @@ public final class FileMenu {
     rememberDirectory(dialog.showOpenDialog(owner)).ifPresent(this::open);
   }
 
+  Optional<Path> chooseRule(Window owner) {
+    var filter = new ExtensionFilter(TEXTS.get("files.rules"), "*" + RuleFiles.EXTENSION);
+    return rememberDirectory(dialog(TEXTS.get("rule.title"), filter).showOpenDialog(owner));
+  }
+
   private void openBeside(@Nullable Window owner) {
     var dialog = dialog(TEXTS.get("beside.title"), sessionFiles());
     rememberDirectory(dialog.showOpenDialog(owner)).ifPresent(beside::open);
@@ -373,7 +380,7 @@ public final class FileMenu {
   }
 
   /// Returns the first file with a supported extension. `files` is null if the dragged content
-  /// contains no files.
+  /// contains no files. A dropped rule is never run, but the user is told how to run it.
   static Optional<Path> firstSupported(@Nullable List<File> files) {
     return files == null
         ? Optional.empty()
@@ -382,7 +389,8 @@ public final class FileMenu {
             .filter(
                 file ->
                     Stream.concat(
-                            Stream.of(SessionFile.EXTENSION, LessonFile.EXTENSION),
+                            Stream.of(
+                                SessionFile.EXTENSION, LessonFile.EXTENSION, RuleFiles.EXTENSION),
                             TRACE_EXTENSIONS.stream())
                         .anyMatch(file.toString().toLowerCase(Locale.ROOT)::endsWith))
             .findFirst();

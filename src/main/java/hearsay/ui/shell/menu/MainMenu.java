@@ -47,7 +47,7 @@ public final class MainMenu {
     actions =
         new ActionList(
             List.of(
-                files.menu(stage),
+                files.menu(stage, cluster.openRule()),
                 edit(files, graph, panes),
                 cluster.menu(),
                 new NetworkMenu(lab, cluster, panes, overlays, stage).menu(),

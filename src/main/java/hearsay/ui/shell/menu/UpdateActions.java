@@ -43,7 +43,6 @@ record UpdateActions(LabViewModel lab, ClusterMenus cluster) {
     entries.add(queue());
     entries.addAll(
         switch (cluster.type()) {
-          // TODO67
           case PN, VERSIONED, CUSTOM_COUNTER -> List.of();
           case CART -> List.of(nextItem(), clocks());
         });
@@ -53,7 +52,6 @@ record UpdateActions(LabViewModel lab, ClusterMenus cluster) {
   private List<ActionGroup> updates(Mode mode) {
     var groups =
         switch (cluster.type()) {
-          // TODO67
           case PN, VERSIONED, CUSTOM_COUNTER ->
               Stream.of(
                   ActionGroup.dynamic("node.increment", () -> perNode(Operation.of(1), mode)),

@@ -92,14 +92,14 @@ class SessionsTest {
     lab.model().choice().shape().setTopology(Topology.RING);
     lab.model().choice().shape().setNodes(6);
     lab.model().pace().setHopNanos(PaceScale.LIVELY_NANOS);
-    var running = new ShownSetup(Rule.PN, InjectedBug.NONE, "ring", 6, false);
+    var running = new ShownSetup(Rule.PN, InjectedBug.NONE, "ring", 6, false, "");
     lab.until(() -> lab.model().setupProperty().get().equals(running));
 
     open(file);
     lab.pulse();
 
     assertThat(lab.model().setupProperty().get())
-        .isEqualTo(new ShownSetup(Rule.PN, InjectedBug.NONE, "mesh", 3, false));
+        .isEqualTo(new ShownSetup(Rule.PN, InjectedBug.NONE, "mesh", 3, false, ""));
     assertThat(lab.model().pace().textProperty().get()).isEqualTo(LAB.text("pace.real"));
     assertThat(lab.model().pace().positionProperty().get()).isZero();
     assertThat(lab.model().pace().hopNanos()).isEqualTo(PaceScale.LIVELY_NANOS);

@@ -1,0 +1,312 @@
+package hearsay.ui.model.rule;
+
+import hearsay.base.concurrent.SerialExecutor;
+import hearsay.base.text.Texts;
+import hearsay.engine.rule.RuleFault;
+import hearsay.journal.event.Topology;
+import hearsay.ui.model.command.RunningCluster;
+import hearsay.ui.model.message.Captions;
+import hearsay.ui.model.message.Notice;
+import hearsay.ui.model.message.Notices;
+import hearsay.ui.model.setup.ClusterChoice;
+import hearsay.ui.model.task.BackgroundWork;
+import hearsay.verify.rule.Story;
+import hearsay.verify.rule.program.RuleSource;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import org.jspecify.annotations.Nullable;
+
+/// The commands that run a user's rule on the window's cluster, and the owner of their runners. A
+/// file is open exactly as long as the cluster runs a version of it. Application thread only,
+/// except for [#close].
+public final class RuleFiles implements AutoCloseable {
+  private static final Texts TEXTS = Texts.of(RuleFiles.class);
+
+  public static final String EXTENSION = ".py";
+
+  /// The fewest nodes for a story, so that healing the links afterwards shows some merges.
+  private static final int MIN_STORY_NODES = 3;
+
+  private final RunningCluster running;
+  private final ClusterChoice choice;
+  private final StoryPlayer player;
+  private final Captions captions;
+  private final Notices notices;
+  private final ReadOnlyObjectWrapper<@Nullable RuleStatus> status = new ReadOnlyObjectWrapper<>();
+  private @Nullable String python;
+
+  // A rule passes through these three stages. Whichever holds it must close it.
+  private volatile @Nullable Loading loading;
+  private volatile @Nullable Starting starting;
+  private volatile @Nullable Open open;
+
+  /// The user's own size and topology, while a story's cluster has replaced them.
+  private @Nullable Detour detour;
+
+  private record Loading(
+      RuleSource source, CompletableFuture<LoadedRule> result, Consumer<LoadedRule> then) {}
+
+  private record Starting(LoadedRule loaded, Runnable then) {}
+
+  private record Open(LoadedRule loaded, RuleWatch watch) {}
+
+  private record Shape(int nodes, Topology topology) {}
+
+  private record Detour(Shape own, Shape story) {}
+
+  public RuleFiles(
+      RunningCluster running,
+      ClusterChoice choice,
+      StoryPlayer player,
+      Captions captions,
+      Notices notices) {
+    this.running = running;
+    this.choice = choice;
+    this.player = player;
+    this.captions = captions;
+    this.notices = notices;
+  }
+
+  public static boolean isRuleFile(String name) {
+    return name.toLowerCase(Locale.ROOT).endsWith(EXTENSION);
+  }
+
+  /// Returns the size of the cluster on which a rule file's story is played.
+  public static int nodesFor(Story story) {
+    return Math.max(MIN_STORY_NODES, story.nodes());
+  }
+
+  /// The state of the open file; null if the cluster runs a built-in rule.
+  public ReadOnlyObjectProperty<@Nullable RuleStatus> statusProperty() {
+    return status.getReadOnlyProperty();
+  }
+
+  /// Sets the interpreter for the files that the user opens; null to search for one.
+  public void usePython(@Nullable String interpreter) {
+    python = interpreter;
+  }
+
+  /// Starts over with the rule in a file. Asks first if the run has updates or cut links.
+  public void askToOpen(Path file) {
+    askToEndRun(() -> load(RuleSource.ofFile(file, python), this::startFresh));
+  }
+
+  /// Starts over with the saved version of the open file. Like *Start over*, it does not ask, and
+  /// offers to restore the previous run instead.
+  public void restart() {
+    var current = open;
+    if (current != null) {
+      load(current.loaded().source(), this::startFresh);
+    }
+  }
+
+  /// Plays the story of the verdict on a new cluster of the version that was checked. It asks like
+  /// [#askToOpen], because the story's captions leave no time for the offer to restore the run.
+  public void askToPlay() {
+    var current = open;
+    if (current != null) {
+      var finding = current.watch().finding();
+      var source = current.loaded().source();
+      finding
+          .verdict()
+          .story()
+          .ifPresent(
+              story ->
+                  askToEndRun(
+                      () -> load(source, loaded -> startStory(loaded, finding.version(), story))));
+    }
+  }
+
+  private void askToEndRun(Runnable replace) {
+    if (player.ownsRun()) {
+      replace.run();
+    } else {
+      choice.askToEndRun(replace);
+    }
+  }
+
+  private void load(RuleSource source, Consumer<LoadedRule> then) {
+    cancelLoading();
+    choice.dismissConfirmation();
+    notices.withdrawRefusal();
+    captions.showText(TEXTS.phrase("loading", source.name()));
+    try (var thread = new SerialExecutor("hearsay-rule-load")) {
+      loading = new Loading(source, thread.submit(() -> LoadedRule.load(source)), then);
+    }
+  }
+
+  private void cancelLoading() {
+    var cancelled = loading;
+    loading = null;
+    if (cancelled != null) {
+      var _ = cancelled.result().thenAccept(LoadedRule::closeAsync);
+    }
+  }
+
+  private void startFresh(LoadedRule loaded) {
+    var type = loaded.rule().rule().type();
+    var isSameType = type.equals(running.settings().rule().type());
+    var shape = isSameType ? ownShape() : new Shape(type.defaultNodes(), ownShape().topology());
+    start(loaded, shape, () -> {});
+  }
+
+  private void startStory(LoadedRule loaded, FileVersion checked, Story story) {
+    if (!loaded.version().hasSameContent(checked)) {
+      loaded.closeAsync();
+      captions.showText(TEXTS.phrase("changed", loaded.source().name()));
+      return;
+    }
+    var next = new Detour(ownShape(), new Shape(nodesFor(story), Topology.MESH));
+    choice.endComparisonOfSameRule();
+    start(
+        loaded,
+        next.story(),
+        () -> {
+          detour = next;
+          player.play(story);
+        });
+  }
+
+  private Shape ownShape() {
+    var shape = choice.shape();
+    var now = new Shape(shape.nodesProperty().get(), shape.topologyProperty().get());
+    return detour != null && detour.story().equals(now) ? detour.own() : now;
+  }
+
+  private void start(LoadedRule loaded, Shape shape, Runnable then) {
+    Runnable failed =
+        () -> {
+          starting = null;
+          loaded.closeAsync();
+        };
+    if (choice.start(loaded.rule(), shape.nodes(), shape.topology(), failed)) {
+      player.close();
+      starting = new Starting(loaded, then);
+    } else {
+      loaded.closeAsync();
+    }
+  }
+
+  /// Takes over the rule that the running cluster was started with, and starts watching its file.
+  public void adopt(LoadedRule loaded) {
+    var before = open;
+    // A check that is under way, or its verdict, also holds for the new runner of the same file.
+    // Without a file, nothing tells whether the code has changed, so it is checked again.
+    var isWatched =
+        before != null
+            && before.loaded().source().equals(loaded.source())
+            && loaded.source().watched().isPresent();
+    if (before != null) {
+      before.loaded().closeAsync();
+      if (!isWatched) {
+        before.watch().close();
+      }
+    }
+    open =
+        new Open(
+            loaded,
+            before != null && isWatched
+                ? before.watch()
+                : new RuleWatch(loaded.source(), loaded.version()));
+  }
+
+  /// Closes the runner that the new cluster does not use. A rule that is still loading is dropped,
+  /// because the user has chosen another cluster since.
+  public void clusterChanged() {
+    var arrived = starting;
+    var before = open;
+    starting = null;
+    detour = null;
+    if (arrived != null) {
+      adopt(arrived.loaded());
+      arrived.then().run();
+      return;
+    }
+    cancelLoading();
+    if (before != null && !running.settings().rule().isCustom()) {
+      open = null;
+      before.watch().close();
+      before.loaded().closeAsync();
+    }
+  }
+
+  /// Whether the nodes' runner has ended, so that only [#restart] gives a working cluster.
+  public boolean isStopped() {
+    var current = open;
+    return current != null && !current.loaded().isAlive();
+  }
+
+  public boolean isLoading() {
+    return loading != null;
+  }
+
+  /// Whether the next frame would change the status.
+  public boolean hasNews() {
+    return !Objects.equals(currentStatus(), status.get());
+  }
+
+  public void onFrame() {
+    var pending = loading;
+    if (pending != null && pending.result().isDone()) {
+      loading = null;
+      captions.withdraw(TEXTS.get("loading", pending.source().name()));
+      if (pending.result().isCompletedExceptionally()) {
+        refuse(pending);
+      } else {
+        pending.then().accept(pending.result().resultNow());
+      }
+    }
+    if (hasNews()) {
+      status.set(currentStatus());
+    }
+  }
+
+  private void refuse(Loading failed) {
+    var cause = failed.result().exceptionNow();
+    var reason =
+        cause instanceof RuleFault ? cause.getLocalizedMessage() : BackgroundWork.reason(cause);
+    notices.refuse(
+        new Notice(
+            String.valueOf(reason),
+            TEXTS.phrase("again"),
+            () -> askToEndRun(() -> load(failed.source(), failed.then()))));
+  }
+
+  private @Nullable RuleStatus currentStatus() {
+    var current = open;
+    if (current == null) {
+      return null;
+    }
+    var loaded = current.loaded();
+    var finding = current.watch().finding();
+    var isOlder =
+        !finding.version().isMissing() && !finding.version().hasSameContent(loaded.version());
+    return new RuleStatus(
+        loaded.source().name(),
+        finding.verdict(),
+        !loaded.isAlive()
+            ? RuleStatus.Running.STOPPED
+            : isOlder ? RuleStatus.Running.OLDER_VERSION : RuleStatus.Running.SAVED_VERSION,
+        loading != null || starting != null);
+  }
+
+  /// Ends every runner. A node that is waiting for one is released at once.
+  @Override
+  public void close() {
+    cancelLoading();
+    var arriving = starting;
+    if (arriving != null) {
+      arriving.loaded().close();
+    }
+    var current = open;
+    if (current != null) {
+      current.watch().close();
+      current.loaded().close();
+    }
+  }
+}

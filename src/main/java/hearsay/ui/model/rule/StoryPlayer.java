@@ -1,0 +1,165 @@
+package hearsay.ui.model.rule;
+
+import hearsay.base.concurrent.SerialExecutor;
+import hearsay.base.text.Phrase;
+import hearsay.base.text.Texts;
+import hearsay.cluster.Cluster;
+import hearsay.journal.event.JournalEvent.FrameDelivered;
+import hearsay.ui.model.command.LinkCommands;
+import hearsay.ui.model.command.PaceControl;
+import hearsay.ui.model.command.RunningCluster;
+import hearsay.ui.model.format.PaceScale;
+import hearsay.ui.model.message.Caption;
+import hearsay.ui.model.message.Captions;
+import hearsay.ui.model.pulse.ShownMoment;
+import hearsay.verify.rule.LiveStory;
+import hearsay.verify.rule.Story;
+import hearsay.verify.rule.StoryException;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Plays a story on the window's cluster and on any comparison cluster, with a caption for each
+/// step. Application thread only, except for [#close].
+public final class StoryPlayer implements AutoCloseable {
+  private static final Texts TEXTS = Texts.of(StoryPlayer.class);
+
+  private final RunningCluster running;
+  private final PaceControl pace;
+  private final LinkCommands links;
+  private final Captions captions;
+
+  /// The story of the running cluster, until the user changes or replaces that cluster.
+  private volatile @Nullable Playback playback;
+
+  private String shownCaption = "";
+
+  public StoryPlayer(
+      RunningCluster running, PaceControl pace, LinkCommands links, Captions captions) {
+    this.links = links;
+    this.running = running;
+    this.pace = pace;
+    this.captions = captions;
+  }
+
+  /// Starts a story on the next frame. The cluster must be a new, full mesh with the story's nodes.
+  public void play(Story story) {
+    close();
+    playback = new Playback(story);
+  }
+
+  public boolean isPlaying() {
+    var current = playback;
+    return current != null && !current.hasEnded;
+  }
+
+  /// Whether everything that has happened in the running cluster belongs to a story.
+  boolean ownsRun() {
+    return playback != null;
+  }
+
+  /// Stops the story because the user is changing the cluster, which the story cannot allow for.
+  public void interrupt() {
+    if (isPlaying()) {
+      captions.showText(TEXTS.phrase("story.interrupted"));
+    }
+    close();
+  }
+
+  /// Shows the player's latest caption. It is withdrawn when a message arrives, so that the message
+  /// bar can explain the merge.
+  public void onFrame(ShownMoment showing) {
+    var current = playback;
+    if (current == null) {
+      return;
+    }
+    if (!current.hasStarted) {
+      start(current);
+    }
+    if (showing.fresh().stream().anyMatch(it -> it.event() instanceof FrameDelivered)) {
+      captions.withdraw(shownCaption);
+    }
+    var next = current.caption.getAndSet(null);
+    if (next != null) {
+      shownCaption = next.toString();
+      if (next.equals(TEXTS.phrase("story.end"))) {
+        // A broken law often gives a wrong value only once the nodes have merged.
+        captions.offer(next, new Caption.Run(TEXTS.phrase("story.heal"), links::healAll));
+      } else {
+        captions.showText(next);
+      }
+    }
+  }
+
+  private void start(Playback next) {
+    next.hasStarted = true;
+    if (pace.hopNanos() == PaceScale.REAL_TIME_NANOS) {
+      pace.setHopNanos(PaceScale.LECTURE_NANOS);
+    }
+    var engines = running.engines();
+    next.start(engines.getFirst().asCluster(), pace.hopNanos(), true);
+    engines.stream().skip(1).forEach(twin -> next.start(twin.asCluster(), pace.hopNanos(), false));
+  }
+
+  /// Stops the story without a caption.
+  @Override
+  public void close() {
+    var current = playback;
+    if (current != null) {
+      current.isCancelled = true;
+      playback = null;
+    }
+  }
+
+  /// One playing of a story, with a thread for each cluster.
+  private static final class Playback {
+    final Story story;
+    final AtomicReference<@Nullable Phrase> caption = new AtomicReference<>();
+    boolean hasStarted;
+    volatile boolean hasEnded;
+    volatile boolean isCancelled;
+
+    Playback(Story story) {
+      this.story = story;
+    }
+
+    void start(Cluster cluster, long hopNanos, boolean isMain) {
+      try (var thread = new SerialExecutor("hearsay-story")) {
+        var _ =
+            thread.submit(
+                () -> {
+                  play(cluster, hopNanos, isMain ? caption::set : _ -> {});
+                  if (isMain) {
+                    hasEnded = true;
+                  }
+                  return story;
+                });
+      }
+    }
+
+    private void play(Cluster cluster, long hopNanos, Consumer<Phrase> captions)
+        throws InterruptedException {
+      var steps = story.steps();
+      captions.accept(TEXTS.phrase("story.start"));
+      try {
+        // The slider's command may still be queued, and the first step must already be slow.
+        cluster.time().setHopNanos(hopNanos);
+        new LiveStory(cluster, story, () -> isCancelled)
+            .play(
+                position ->
+                    captions.accept(
+                        TEXTS.phrase(
+                            "story.step",
+                            position,
+                            steps.size(),
+                            steps.get(position - 1).toString())));
+        captions.accept(TEXTS.phrase("story.end"));
+      } catch (CancellationException e) {
+        // Nobody reads the captions of a cancelled story.
+      } catch (StoryException | RuntimeException e) {
+        captions.accept(TEXTS.phrase("story.stopped", String.valueOf(e.getMessage())));
+      }
+    }
+  }
+}

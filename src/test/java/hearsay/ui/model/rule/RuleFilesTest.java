@@ -1,0 +1,284 @@
+package hearsay.ui.model.rule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import hearsay.base.text.Phrase;
+import hearsay.base.text.Texts;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Topology;
+import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.PulsedLab;
+import hearsay.ui.model.message.Notice;
+import hearsay.ui.model.rule.RuleStatus.Running;
+import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.model.settings.WindowPreset;
+import hearsay.ui.model.setup.ClusterChoice;
+import hearsay.ui.model.setup.TwinVariant;
+import hearsay.verify.rule.check.CheckOutcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The loop of saving, checking, playing and restarting, with real runners and nodes.
+class RuleFilesTest {
+  private static final Texts TEXTS = Texts.of(RuleFiles.class);
+  private static final Texts MODEL = Texts.of(ClusterChoice.class);
+  private static final long HOP_NANOS = 20_000_000;
+
+  /// Each runner leaves a file named after its process ID.
+  private static final String HEAD =
+      """
+      import os
+      open(os.path.join(os.path.dirname(os.path.abspath(__file__)), "runners", str(os.getpid())), "w").close()
+      TYPE = "counter"
+      def empty(): return 0
+      def value(state): return state
+      def merge(a, b): return max(a, b)
+      """;
+
+  /// A decrement breaks `grows`.
+  private static final String MAXIMUM =
+      "def apply(state, op): return state + (op.amount if op.kind == 'increment' else -op.amount)";
+
+  /// Any update breaks `meaning`.
+  private static final String HUNDREDS = "def apply(state, op): return state + 100";
+
+  @TempDir private Path directory;
+  private Path file;
+  private PulsedLab lab;
+  private LabViewModel model;
+
+  @BeforeEach
+  void startWithAVersionedCounter() throws IOException {
+    Files.createDirectory(directory.resolve("runners"));
+    file = directory.resolve("my_rule.py");
+    lab = new PulsedLab(new ClusterSettings(2, Rule.VERSIONED, Topology.MESH, HOP_NANOS, 1));
+    model = lab.model();
+  }
+
+  @AfterEach
+  void noRunnerOutlivesTheWindow() {
+    lab.close();
+    awaitRunners(0);
+  }
+
+  @Test
+  void savingChecksAgainAndOnlyARestartOrAStoryRunsTheNewVersion() throws IOException {
+    open(MAXIMUM);
+    awaitStory("n1-1");
+    assertThat(model.setupProperty().get().ruleName()).isEqualTo("my_rule.py");
+    assertThat(status().running()).isEqualTo(Running.SAVED_VERSION);
+
+    save(HUNDREDS);
+    awaitStory("n1+1");
+    assertThat(status().running()).isEqualTo(Running.OLDER_VERSION);
+    model.start().startOver();
+    lab.pulse();
+    assertThat(incrementN1()).isEqualTo(1);
+
+    model.rules().askToPlay();
+    assertThat(question()).as("the user's update would be lost").isNotEmpty();
+    model.gate().confirmation().confirm();
+    awaitEndOfStory();
+    assertThat(lab.value("n1")).isEqualTo(100);
+    assertThat(status().running()).isEqualTo(Running.SAVED_VERSION);
+
+    var first = model.cluster();
+    model.rules().askToPlay();
+    assertThat(question()).as("the story's own run needs no question").isEmpty();
+    awaitEndOfStory();
+    assertThat(model.cluster()).isNotSameAs(first);
+    assertThat(List.of(lab.value("n1"), lab.value("n2"), lab.value("n4")))
+        .containsExactly(100L, 0L, -1L);
+
+    save(MAXIMUM);
+    model.rules().restart();
+    lab.pulse();
+    assertThat(lab.now().nodes()).as("the size before the story").hasSize(5);
+    assertThat(incrementN1()).isEqualTo(1);
+    awaitStory("n1-1");
+    awaitRunners(1);
+  }
+
+  @Test
+  void brokenOrDeletedFileLeavesTheClusterRunning() throws IOException {
+    var before = model.cluster();
+    open("def apply(:");
+    assertThat(model.cluster()).isSameAs(before);
+    assertThat(model.rules().statusProperty().get()).isNull();
+    var notice = model.notices().shown().getFirst();
+    assertThat(notice.text()).contains("my_rule.py", "7");
+
+    save(MAXIMUM);
+    notice.action().run();
+    lab.pulse();
+    awaitStory("n1-1");
+
+    var running = model.cluster();
+    save("def apply(:");
+    lab.until(() -> status().verdict() instanceof RuleVerdict.Checked(CheckOutcome.NotLoaded _));
+    assertThat(status().canRestart()).isFalse();
+    Files.delete(file);
+    lab.until(() -> status().verdict() instanceof RuleVerdict.Missing);
+    assertThat(model.cluster()).isSameAs(running);
+    assertThat(incrementN1()).isEqualTo(1);
+  }
+
+  @Test
+  void storyIsNotPlayedOnAVersionSavedAfterItsCheck() throws IOException {
+    open(MAXIMUM);
+    awaitStory("n1-1");
+    incrementN1();
+    var running = model.cluster();
+
+    model.rules().askToPlay();
+    save(HUNDREDS);
+    model.gate().confirmation().confirm();
+    lab.pulse();
+
+    assertThat(model.cluster()).isSameAs(running);
+    assertThat(lab.caption().content()).isEqualTo(TEXTS.phrase("changed", "my_rule.py"));
+  }
+
+  @Test
+  void storyPlaysBesideABuiltInRuleAndStopsWhenTheUserActs() throws IOException {
+    open(HUNDREDS);
+    awaitStory("n1+1");
+    model.choice().askFor(TwinVariant.of(Rule.PN));
+    model.gate().confirmation().confirm();
+    lab.pulse();
+
+    model.rules().askToPlay();
+    awaitEndOfStory();
+    lab.until(() -> twinValue() == 1);
+    assertThat(lab.value("n1")).isEqualTo(100);
+
+    model.pace().setHopNanos(5_000_000_000L);
+    model.rules().askToPlay();
+    lab.until(model.storyPlayer()::isPlaying);
+    model.operations().operate("n2", 1);
+    assertThat(model.storyPlayer().isPlaying()).isFalse();
+  }
+
+  private long twinValue() {
+    var node = model.twin().snapshot().orElseThrow().node("n1").orElseThrow();
+    return node.state().asCounter().value().longValue();
+  }
+
+  @Test
+  void forkKeepsTheRuleButNoPresetSettingOrRecordingDoes() throws IOException {
+    open(HUNDREDS);
+    incrementN1();
+    model.choice().askForFork(lab.now(), "now");
+    model.gate().confirmation().confirm();
+    lab.pulse();
+    assertThat(model.cluster().journal().isFork()).isTrue();
+    assertThat(incrementN1()).isEqualTo(200);
+
+    model.start().toggle(LabSettings.DEFAULT.start().size());
+    assertThat(model.settings().start().cluster().rule()).isEqualTo(Rule.VERSIONED);
+    assertThat(model.activity().recentFiles()).isEmpty();
+    var preset = directory.resolve("class.preset");
+    model.start().presets().save(preset);
+    lab.until(() -> !model.notices().shown().isEmpty());
+    assertThat(model.notices().shown())
+        .extracting(Notice::advice)
+        .containsExactly(MODEL.phrase("preset.custom.why"));
+    assertThat(WindowPreset.read(preset).start().cluster().rule()).isEqualTo(Rule.VERSIONED);
+
+    model.sessions().show(model.sessions().current(), "run");
+    model.timeline().backToLive();
+    lab.pulse();
+    model.choice().askForFork(lab.now(), "then");
+    assertThat(question()).isEmpty();
+    assertThat(lab.caption().content()).isEqualTo(MODEL.phrase("choice.fork.custom", "my_rule.py"));
+  }
+
+  @Test
+  void lessonClosesTheFileAndReturnsToTheLastBuiltInRule() throws IOException {
+    open(HUNDREDS);
+
+    model.lessons().startBuiltIn("partition-and-heal");
+    lab.until(model.lessons()::isPlaying);
+    lab.until(() -> model.rules().statusProperty().get() == null);
+    awaitRunners(0);
+    model.lessons().close();
+
+    lab.until(() -> lab.now().rule() == Rule.VERSIONED);
+  }
+
+  @Test
+  void startOverReplacesARunnerThatHasExited() throws IOException {
+    open("def apply(state, op): return state + 1 if op.kind == 'increment' else os._exit(3)");
+    model.operations().operate("n1", -1);
+    lab.until(() -> status().running() == Running.STOPPED);
+
+    model.start().startOver();
+    lab.pulse();
+
+    assertThat(incrementN1()).isEqualTo(1);
+  }
+
+  private void save(String apply) throws IOException {
+    Files.writeString(file, HEAD + apply + "\n");
+  }
+
+  private void open(String apply) throws IOException {
+    save(apply);
+    model.rules().askToOpen(file);
+    lab.pulse();
+  }
+
+  private RuleStatus status() {
+    return Objects.requireNonNull(
+        model.rules().statusProperty().get(), () -> "" + model.notices().shown());
+  }
+
+  private String question() {
+    return model.gate().confirmation().questionProperty().get();
+  }
+
+  private long incrementN1() {
+    long before = lab.value("n1");
+    model.operations().operate("n1", 1);
+    lab.until(() -> lab.value("n1") != before);
+    return lab.value("n1");
+  }
+
+  private void awaitStory(String story) {
+    lab.until(() -> status().verdict().story().map(Object::toString).orElse("").equals(story));
+  }
+
+  private void awaitEndOfStory() {
+    Phrase end = TEXTS.phrase("story.end");
+    lab.until(() -> lab.caption().content().equals(end) && !model.storyPlayer().isPlaying());
+    lab.pulse();
+  }
+
+  private void awaitRunners(int count) {
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .until(
+            () -> {
+              try (var runners = Files.list(directory.resolve("runners"))) {
+                return runners
+                        .flatMap(
+                            it ->
+                                ProcessHandle.of(Long.parseLong(it.getFileName().toString()))
+                                    .stream())
+                        .filter(ProcessHandle::isAlive)
+                        .count()
+                    == count;
+              }
+            });
+  }
+}
