@@ -35,6 +35,9 @@ public final class FlightTable {
   /// The number of messages with new state above which all are drawn as dots instead of badges.
   private static final int MAX_BADGES = 48;
 
+ /// With more messages than this, those of a user's own rule show a value without its state.
+ private static final int MAX_PRINTED_BADGES = 6;
+
   /// Redundant messages have badges only while about this many entries or fewer are in flight.
   private static final int MAX_REDUNDANT_ENTRIES = 16;
 
@@ -114,7 +117,9 @@ public final class FlightTable {
       ClusterSnapshot snapshot, CardPlan plan, FlightSample sample, Map<FrameKey, Long> arrivals) {
     var informative = sample.informative().size();
     Function<Message, MessageContent> none = _ -> MessageContent.NONE;
-    var content = informative > MAX_BADGES ? none : contents(snapshot, plan.metrics().size());
+    var isCustom = snapshot.rule().isCustom();
+ var size = isCustom && informative > MAX_PRINTED_BADGES ? CardSize.SMALL : plan.metrics().size();
+ var content = informative > MAX_BADGES ? none : contents(snapshot, size);
     var redundant =
         sample.redundant().stream()
             .filter(it -> transfersState(it.message()))
@@ -124,7 +129,6 @@ public final class FlightTable {
         informative + redundant <= MAX_REDUNDANT_ENTRIES
             && !snapshot.operations().acknowledged().isEmpty();
     // Every round of whole states ends in a redundant one, which would be too loud at full size.
-    var isCustom = snapshot.rule().isCustom();
     var isBrief =
         (isCustom || !snapshot.rule().type().isCounter()) && plan.metrics().size() == CardSize.FULL;
     var quiet = isBrief ? contents(snapshot, CardSize.SMALL) : content;

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.flight;
 
+import hearsay.ui.model.entry.CustomState;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /// The active [MessageEffect] animations, derived from journal entries. Each animation starts at
 /// its journal entry's timestamp, so the live view and a replay look the same.
 public final class MessageEffects {
+  /// The fault of a user's own rule is cut to fit a link. The inspector shows all of it.
+  private static final int MAX_FAULT_LENGTH = 40;
+
   /// The maximum number of active effects; the oldest are dropped first.
   static final int MAX_EFFECTS = 400;
 
@@ -112,7 +116,8 @@ public final class MessageEffects {
         frame.reason().hasKey("version.old")
             ? MessageEffect.Kind.REDUNDANT
             : kind(frame.reception());
-    var text = kind == MessageEffect.Kind.REJECTED ? frame.reason().text() : "";
+    var reason = kind == MessageEffect.Kind.REJECTED ? frame.reason().text() : "";
+ var text = frame.after().rule().isCustom() ? CustomState.line(reason, MAX_FAULT_LENGTH) : reason;
     addArrival(kind, frame.link(), shape, text, entry);
   }
 

@@ -28,8 +28,9 @@ final class RecoveryText {
       return "";
     }
     if (!environment.isLogged()) {
-      // The empty state of a user's own counter need not have the value 0.
-      return (node.state().rule().type().supportsLog() ? TEXTS : CART).get("disk.none");
+      return switch (node.state().rule().type()) { case PN, VERSIONED -> TEXTS.get("disk.none"); case CART -> CART.get("disk.none");
+ // Its empty state need not have the value 0.
+ case CUSTOM_COUNTER -> Texts.of(RecoveryText.class, "rule").get("disk.none"); };
     }
     if (node.isLogDamaged()) {
       return StoredText.translate(node.activity());

@@ -53,7 +53,7 @@ public final class InspectorPane extends StackPane {
 
   private HBox head() {
     title.getStyleClass().add("inspector-title");
-    title.setMinWidth(Region.USE_PREF_SIZE);
+    title.setWrapText(true); title.setMinHeight(Region.USE_PREF_SIZE);
     subtitle.getStyleClass().addAll("inspector-subtitle", Tone.QUIET.style());
     subtitle.setWrapText(true);
     subtitle.setMinHeight(Region.USE_PREF_SIZE);
@@ -72,6 +72,8 @@ public final class InspectorPane extends StackPane {
       scroll.setVvalue(0);
     }
     title.setText(now.title());
+ // A subtitle gives way first. A long title, such as that of a message, wraps.
+ title.setMinWidth(now.subtitle().isEmpty() ? 0 : Region.USE_PREF_SIZE);
     subtitle.setText(now.subtitle());
     state.setText(now.state());
     if (before.tone() != now.tone()) {
