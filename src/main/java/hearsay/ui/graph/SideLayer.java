@@ -42,7 +42,8 @@ final class SideLayer {
     var label = GroupText.labelSize(groups, em);
     var around =
         new HullLayout.Surroundings(plan, links, area, label, List.of(tools))
-            .withRequestLabels(snapshot).withCorrections(snapshot);
+            .withRequestLabels(snapshot)
+            .withCorrections(snapshot);
     quorums = question.isStatusHidden() ? Map.of() : SideQuorum.ofSides(snapshot);
     var found = HullLayout.hulls(groups, side -> titles(snapshot, side), around);
     labelBounds =

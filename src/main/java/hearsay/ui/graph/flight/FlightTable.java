@@ -35,8 +35,8 @@ public final class FlightTable {
   /// The number of messages with new state above which all are drawn as dots instead of badges.
   private static final int MAX_BADGES = 48;
 
- /// With more messages than this, those of a user's own rule show a value without its state.
- private static final int MAX_PRINTED_BADGES = 6;
+  /// With more messages than this, those of a user's own rule show a value without its state.
+  private static final int MAX_PRINTED_BADGES = 6;
 
   /// Redundant messages have badges only while about this many entries or fewer are in flight.
   private static final int MAX_REDUNDANT_ENTRIES = 16;
@@ -118,8 +118,9 @@ public final class FlightTable {
     var informative = sample.informative().size();
     Function<Message, MessageContent> none = _ -> MessageContent.NONE;
     var isCustom = snapshot.rule().isCustom();
- var size = isCustom && informative > MAX_PRINTED_BADGES ? CardSize.SMALL : plan.metrics().size();
- var content = informative > MAX_BADGES ? none : contents(snapshot, size);
+    var size =
+        isCustom && informative > MAX_PRINTED_BADGES ? CardSize.SMALL : plan.metrics().size();
+    var content = informative > MAX_BADGES ? none : contents(snapshot, size);
     var redundant =
         sample.redundant().stream()
             .filter(it -> transfersState(it.message()))

@@ -1,6 +1,5 @@
 package hearsay.ui.graph.flight;
 
-import hearsay.ui.model.entry.CustomState;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -8,6 +7,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.ui.model.entry.CustomState;
 import hearsay.ui.model.history.Timeline;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -117,7 +117,8 @@ public final class MessageEffects {
             ? MessageEffect.Kind.REDUNDANT
             : kind(frame.reception());
     var reason = kind == MessageEffect.Kind.REJECTED ? frame.reason().text() : "";
- var text = frame.after().rule().isCustom() ? CustomState.line(reason, MAX_FAULT_LENGTH) : reason;
+    var text =
+        frame.after().rule().isCustom() ? CustomState.line(reason, MAX_FAULT_LENGTH) : reason;
     addArrival(kind, frame.link(), shape, text, entry);
   }
 

@@ -40,9 +40,9 @@ public final class HullLayout {
   private static final double REQUEST_LABEL_EM = 1.3;
 
   /// How far a badge extends above its card, in ems.
- private static final double BADGE_EM = 1;
+  private static final double BADGE_EM = 1;
 
- private static final double LABEL_STEP = 12;
+  private static final double LABEL_STEP = 12;
   private static final double CLEARANCE = 4;
 
   // Penalties for a label position, in pixels of extra distance from the label's partition side.
@@ -93,16 +93,21 @@ public final class HullLayout {
         taken.add(new Box(card.x() - overhang, card.bottom(), card.width() + 2 * overhang, height));
         taken.add(new Box(card.x(), card.y() - height / 2, card.width(), height / 2));
       }
-      return new Surroundings(plan, links, area, label, taken); }
+      return new Surroundings(plan, links, area, label, taken);
+    }
 
-/// Reserves room above every card for the badge that corrects a user's own rule.
-public Surroundings withCorrections(ClusterSnapshot snapshot) {
- if (!snapshot.rule().isCustom() || plan.metrics().size() == CardSize.DOT) { return this; }
- var taken = new ArrayList<>(notes);
- var height = BADGE_EM * plan.metrics().em();
- for (var card : plan.boxes().values()) { taken.add(new Box(card.x(), card.y() - height, card.width(), height)); }
- return new Surroundings(plan, links, area, label, taken);
-}
+    /// Reserves room above every card for the badge that corrects a user's own rule.
+    public Surroundings withCorrections(ClusterSnapshot snapshot) {
+      if (!snapshot.rule().isCustom() || plan.metrics().size() == CardSize.DOT) {
+        return this;
+      }
+      var taken = new ArrayList<>(notes);
+      var height = BADGE_EM * plan.metrics().em();
+      for (var card : plan.boxes().values()) {
+        taken.add(new Box(card.x(), card.y() - height, card.width(), height));
+      }
+      return new Surroundings(plan, links, area, label, taken);
+    }
   }
 
   static List<Hull> hulls(List<Group> groups, Surroundings around) {

@@ -28,9 +28,12 @@ final class RecoveryText {
       return "";
     }
     if (!environment.isLogged()) {
-      return switch (node.state().rule().type()) { case PN, VERSIONED -> TEXTS.get("disk.none"); case CART -> CART.get("disk.none");
- // Its empty state need not have the value 0.
- case CUSTOM_COUNTER -> Texts.of(RecoveryText.class, "rule").get("disk.none"); };
+      return switch (node.state().rule().type()) {
+        case PN, VERSIONED -> TEXTS.get("disk.none");
+        case CART -> CART.get("disk.none");
+        // Its empty state need not have the value 0.
+        case CUSTOM_COUNTER -> Texts.of(RecoveryText.class, "rule").get("disk.none");
+      };
     }
     if (node.isLogDamaged()) {
       return StoredText.translate(node.activity());

@@ -3,12 +3,14 @@ package hearsay.ui.graph.model;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
+import java.util.regex.Pattern;
 
 /// The part of a printed state that fits on a card. An ellipsis stands for what is left out.
 ///
 /// @param isWhole whether nothing is left out
 public record StateExcerpt(List<String> lines, boolean isWhole) {
   private static final char ELLIPSIS = '…';
+  private static final Pattern AFTER_BRACKET = Pattern.compile("[)\\]}], ");
 
   /// The room for a text.
   ///
@@ -36,8 +38,13 @@ public record StateExcerpt(List<String> lines, boolean isWhole) {
       width += room.ruler().applyAsDouble(point);
       start -= Character.charCount(point);
     }
-    var element = text.indexOf(", ", Math.max(0, start - 2), last);
-    return element < 0 ? start : element + 2;
+    var from = Math.max(0, start - 3);
+    var bracket = AFTER_BRACKET.matcher(text).region(from, last);
+    if (bracket.find()) {
+      return bracket.end();
+    }
+    var comma = text.indexOf(", ", from, last);
+    return comma < 0 ? start : comma + 2;
   }
 
   /// Adds the lines, and returns the index of the first character that is left out.
@@ -64,7 +71,7 @@ public record StateExcerpt(List<String> lines, boolean isWhole) {
     var space = -1;
     for (var i = end; i > (start + end) / 2; i--) {
       if (text.charAt(i) == ' ') {
-        if (i >= 2 && text.charAt(i - 1) == ',' && ")]}".indexOf(text.charAt(i - 2)) >= 0) {
+        if (i >= 2 && AFTER_BRACKET.matcher(text).region(i - 2, i + 1).matches()) {
           return i + 1;
         }
         space = Math.max(space, i + 1);

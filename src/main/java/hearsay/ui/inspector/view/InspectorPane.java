@@ -9,6 +9,7 @@ import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.ui.model.selection.SelectionState;
+import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
@@ -21,6 +22,11 @@ import javafx.scene.layout.VBox;
 /// The pane that displays an [Inspection]. The pane updates only changed parts, which avoids
 /// flicker and preserves the scroll position. Confined to the application thread.
 public final class InspectorPane extends StackPane {
+  private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
+
+  /// A title with more characters than this is set smaller, so that it wraps between words.
+  private static final int MAX_LARGE_TITLE = 17;
+
   private final InspectorViewModel viewModel;
   private final ByteHighlight marking = new ByteHighlight();
   private final RowViews rows;
@@ -53,7 +59,8 @@ public final class InspectorPane extends StackPane {
 
   private HBox head() {
     title.getStyleClass().add("inspector-title");
-    title.setWrapText(true); title.setMinHeight(Region.USE_PREF_SIZE);
+    title.setWrapText(true);
+    title.setMinHeight(Region.USE_PREF_SIZE);
     subtitle.getStyleClass().addAll("inspector-subtitle", Tone.QUIET.style());
     subtitle.setWrapText(true);
     subtitle.setMinHeight(Region.USE_PREF_SIZE);
@@ -72,8 +79,9 @@ public final class InspectorPane extends StackPane {
       scroll.setVvalue(0);
     }
     title.setText(now.title());
- // A subtitle gives way first. A long title, such as that of a message, wraps.
- title.setMinWidth(now.subtitle().isEmpty() ? 0 : Region.USE_PREF_SIZE);
+    // A subtitle gives way first. A long title, such as that of a message, wraps.
+    title.setMinWidth(now.subtitle().isEmpty() ? 0 : Region.USE_PREF_SIZE);
+    title.pseudoClassStateChanged(LONG, now.title().length() > MAX_LARGE_TITLE);
     subtitle.setText(now.subtitle());
     state.setText(now.state());
     if (before.tone() != now.tone()) {
