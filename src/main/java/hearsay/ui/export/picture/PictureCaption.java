@@ -33,7 +33,7 @@ final class PictureCaption extends HBox {
   PictureCaption(String title, Journal journal) {
     this.journal = journal;
     end = journal.end();
-    var name = new Label(ClusterChoice.titled(title, journal.latest().rule()));
+    var name = new Label(ClusterChoice.titled(title, journal.latest()));
     name.getStyleClass().add("picture-title");
     var space = new Region();
     HBox.setHgrow(space, Priority.ALWAYS);

@@ -78,7 +78,8 @@ public record MessageContent(List<Cell> cells, Form form) {
     return new MessageContent(cells, cells.size() > maxCells ? Form.BAR : Form.GRID);
   }
 
-  private static MessageContent ofCustom(CustomCounterState state, boolean isBrief) {
+  /// Returns the badge for a user's own counter. A brief badge has only the value.
+  public static MessageContent ofCustom(CustomCounterState state, boolean isBrief) {
     var value = new Cell("", NumberText.of(state.value()), Cell.NEUTRAL, 1);
     var isValueEnough = isBrief || state.text().equals(state.value().toString());
     return new MessageContent(

@@ -31,7 +31,7 @@ public record CustomContent(
   private static final int MAX_SPOKEN_CHARACTERS = 200;
 
   /// Returns the content of each running node by name.
-  static Map<String, CustomContent> of(ClusterSnapshot snapshot, CardMarks marks) {
+  public static Map<String, CustomContent> of(ClusterSnapshot snapshot, CardMarks marks) {
     var states = new LinkedHashMap<String, CustomState>();
     for (var name : NodeNames.sorted(snapshot.nodes().keySet())) {
       snapshot
