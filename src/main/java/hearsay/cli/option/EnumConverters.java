@@ -3,6 +3,7 @@ package hearsay.cli.option;
 import hearsay.cli.support.CommandTexts;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.ui.model.rule.RuleFiles;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +37,9 @@ public final class EnumConverters {
   }
 
   private static Rule toRule(String text) {
+    if (RuleFiles.isRuleFile(text)) {
+      throw new TypeConversionException(CommandTexts.get("rule.file", text));
+    }
     return Rule.parse(text)
         .orElseThrow(() -> unknown(text, Rule.BUILT_IN.stream().map(Rule::keyword)));
   }

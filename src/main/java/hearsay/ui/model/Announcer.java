@@ -5,11 +5,14 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.ui.model.lesson.LessonSpeech;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.narration.SpokenEvents;
+import hearsay.ui.model.rule.RuleStatus;
+import hearsay.ui.model.rule.RuleVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
+import org.jspecify.annotations.Nullable;
 
 /// The source of screen reader announcements. Lesson text is announced before cluster events.
 /// Application thread only.
@@ -21,7 +24,7 @@ public final class Announcer {
 
   private final ReadOnlyStringWrapper line = new ReadOnlyStringWrapper("");
 
-  /// Lesson lines to announce on the next frame.
+  /// Lesson lines and verdicts to announce on the next frame.
   private final List<String> waiting = new ArrayList<>();
 
   Announcer() {}
@@ -37,6 +40,15 @@ public final class Announcer {
           before instanceof View.Playing(_, var earlier)
               ? speech.newLines(earlier, progress)
               : speech.lines(progress));
+    }
+  }
+
+  /// Announces each new verdict on the open rule file.
+  void follow(@Nullable RuleStatus before, @Nullable RuleStatus now) {
+    if (now != null
+        && !(now.verdict() instanceof RuleVerdict.Checking)
+        && (before == null || !before.verdict().equals(now.verdict()))) {
+      waiting.add(now.verdict().headline(now.name()));
     }
   }
 

@@ -166,6 +166,7 @@ public final class LabViewModel implements AutoCloseable {
     var lesson = lessons.viewProperty();
     lesson.subscribe(this::followLesson);
     lesson.subscribe((before, now) -> announcer.follow(before, now, Lessons.language()));
+    rules.statusProperty().subscribe((before, now) -> announcer.follow(before, now));
     new InspectorOpener(this).install();
   }
 

@@ -50,7 +50,8 @@ class RuleFileOptionsTest {
   }
 
   @Test
-  void ruleInPlaceOfARecordingIsNotRun() {
+  void ruleFileInTheWrongPlaceIsNotRun() {
+    assertThat(refusal("--rule", "mine.py")).contains(CommandTexts.get("rule.file", "mine.py"));
     assertThat(refusal("Mine.PY")).contains(CommandTexts.get("rule.misplaced", "Mine.PY"));
   }
 

@@ -287,7 +287,7 @@ public final class RuleFiles implements AutoCloseable {
     var isOlder =
         !finding.version().isMissing() && !finding.version().hasSameContent(loaded.version());
     return new RuleStatus(
-        loaded.source().name(),
+        loaded.rule().name(),
         finding.verdict(),
         !loaded.isAlive()
             ? RuleStatus.Running.STOPPED

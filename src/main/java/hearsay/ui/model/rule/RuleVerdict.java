@@ -39,9 +39,16 @@ public sealed interface RuleVerdict {
   default List<String> evidence() {
     if (this instanceof Checked(CheckOutcome.Broken broken)) {
       var lines = broken.counterexample().lines();
-      return List.of(lines.getFirst(), lines.get(lines.size() - 2), lines.getLast(), broken.hint());
+      return List.of(lines.getFirst(), lines.get(lines.size() - 2), lines.getLast());
     }
     return isPassed() ? List.of() : details();
+  }
+
+  /// Returns a line about the usual cause of a broken property.
+  default Optional<String> hint() {
+    return this instanceof Checked(CheckOutcome.Broken broken)
+        ? Optional.of(broken.hint())
+        : Optional.empty();
   }
 
   default Optional<Story> story() {

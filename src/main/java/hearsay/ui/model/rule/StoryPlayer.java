@@ -80,7 +80,8 @@ public final class StoryPlayer implements AutoCloseable {
     if (showing.fresh().stream().anyMatch(it -> it.event() instanceof FrameDelivered)) {
       captions.withdraw(shownCaption);
     }
-    var next = current.caption.getAndSet(null);
+    // A replacement stops the nodes first, which must not be reported as the story's failure.
+    var next = running.isBusy() ? null : current.caption.getAndSet(null);
     if (next != null) {
       shownCaption = next.toString();
       if (next.equals(TEXTS.phrase("story.end"))) {

@@ -41,7 +41,7 @@ public final class ClusterChoice {
   private static final Texts COMMANDS = Texts.of(CommandGate.class, "commands");
 
   /// The most characters of a rule's name. A longer one would shrink the whole toolbar.
-  private static final int MAX_NAME_LENGTH = 28;
+  private static final int MAX_NAME_LENGTH = 22;
 
   private final RunningCluster running;
   private final Comparison twin;

@@ -130,14 +130,24 @@ public final class RuleStrip {
     evidence.setVisible(!isChecking);
     if (!isChecking) {
       evidence.getChildren().setAll(verdict.evidence().stream().map(this::line).toList());
+      verdict.hint().map(this::hint).ifPresent(evidence.getChildren()::add);
     }
     evidence.setManaged(!evidence.getChildren().isEmpty());
   }
 
   private Label line(String text) {
-    var label = new Label(text.strip().replaceFirst(": +", ": "));
-    label.getStyleClass().add(text.startsWith(" ") ? "rule-state" : "rule-line");
+    var label = new Label(text.strip().replaceFirst(": +", ": ").replaceAll("\\R", " "));
+    if (text.startsWith(" ")) {
+      label.getStyleClass().add("rule-state");
+    }
     label.maxWidthProperty().bind(evidence.widthProperty());
+    return label;
+  }
+
+  private Label hint(String text) {
+    var label = line(text);
+    label.getStyleClass().add("rule-hint");
+    label.setWrapText(true);
     return label;
   }
 

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
@@ -73,8 +74,11 @@ class RuleFilesTest {
 
   @Test
   void savingChecksAgainAndOnlyARestartOrAStoryRunsTheNewVersion() throws IOException {
+    var spoken = new ArrayList<String>();
+    model.announcer().lineProperty().subscribe(line -> spoken.add(line));
     open(MAXIMUM);
     awaitStory("n1-1");
+    assertThat(spoken).anyMatch(line -> line.contains(status().verdict().headline("my_rule.py")));
     assertThat(model.setupProperty().get().ruleName()).isEqualTo("my_rule.py");
     assertThat(status().running()).isEqualTo(Running.SAVED_VERSION);
 
