@@ -209,6 +209,9 @@ class EventWordsTest {
         arguments(
             new JournalEvent.NodeFailed("n1", Detail.literal("no message")),
             ANALYSIS.text("detail", ANALYSIS.text("node.failed", "n1"), "no message")),
+        arguments(
+            new JournalEvent.RuleFailed("n1", Detail.literal("KeyError")),
+            ANALYSIS.text("detail", ANALYSIS.text("rule.failed", "n1"), "KeyError")),
         arguments(new JournalEvent.NodeRemoved("n1"), ANALYSIS.text("node.removed", "n1")),
         arguments(new JournalEvent.AmnesiaChanged(true), ANALYSIS.text("amnesia.on")),
         arguments(

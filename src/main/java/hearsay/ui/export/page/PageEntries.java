@@ -1,6 +1,5 @@
 package hearsay.ui.export.page;
 
-import hearsay.base.text.Printable;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
@@ -17,6 +16,9 @@ import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.graph.model.CardCell;
 import hearsay.ui.graph.model.CardMarks;
 import hearsay.ui.graph.model.CartContents;
+import hearsay.ui.graph.model.CustomContent;
+import hearsay.ui.graph.model.StateExcerpt;
+import hearsay.ui.model.entry.CustomState;
 import hearsay.ui.model.entry.Entry;
 import hearsay.ui.model.entry.EntryStyle;
 import hearsay.ui.model.entry.Replicas;
@@ -28,10 +30,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The rows of entries, and the carts, that an exported page draws on cards and messages. Each
-/// distinct row and cell is stored once and referred to by its index.
+/// The rows of entries, the carts and the printed states that an exported page draws on cards and
+/// messages. Each distinct row and cell is stored once and referred to by its index.
 final class PageEntries {
   static final int NO_ROW = -1;
+
+  /// The room for a printed state on a card, in characters.
+  private static final StateExcerpt.Room EXCERPT = new StateExcerpt.Room(25, 2, _ -> 1);
+
+  private static final int MAX_TIP_CHARACTERS = 500;
 
   private static final Texts TEXTS = Texts.of(PageEntries.class);
 
@@ -43,11 +50,14 @@ final class PageEntries {
   private final Map<JsonNode, Integer> rows = new LinkedHashMap<>();
   private ClusterSnapshot snapshot = ClusterSnapshot.EMPTY;
   private Replicas replicas = Replicas.of(snapshot);
+  private Map<String, CustomContent> customContents = Map.of();
 
   /// Sets the snapshot that determines the labels and style of subsequent rows.
   void advanceTo(ClusterSnapshot snapshot) {
     this.snapshot = snapshot;
     replicas = Replicas.of(snapshot);
+    customContents =
+        snapshot.rule().isCustom() ? CustomContent.of(snapshot, CardMarks.NONE) : Map.of();
   }
 
   int row(NodeSnapshot node) {
@@ -55,13 +65,31 @@ final class PageEntries {
       return NO_ROW;
     }
     return switch (node.state()) {
+      case CustomCounterState _ -> card(node, JsonNodeFactory.instance.objectNode());
       case CounterState counter -> row(counter);
       case CartState cart ->
-          index(
+          card(
+              node,
               PageCarts.card(
                   CartContents.of(node, cart, snapshot.cartLedger(), replicas, CardMarks.NONE),
                   this::vector));
     };
+  }
+
+  /// Adds the state of a custom rule to a card, and returns the card's index.
+  private int card(NodeSnapshot node, ObjectNode card) {
+    var content = customContents.get(node.name());
+    if (content != null) {
+      var printed =
+          card.putObject("printed")
+              .put("letter", content.letter())
+              .put("correction", content.correction());
+      printed.put("tip", CustomState.line(content.line(), MAX_TIP_CHARACTERS));
+      StateExcerpt.of(content.line(), content.differsAt(), EXCERPT)
+          .lines()
+          .forEach(printed.putArray("lines")::add);
+    }
+    return index(card);
   }
 
   int row(CounterState state) {
@@ -72,11 +100,7 @@ final class PageEntries {
               ? NO_ROW
               : index(
                   false, List.of(field("version", pair.version()), field("value", pair.value())));
-      case CustomCounterState custom ->
-          index(
-              JsonNodeFactory.instance
-                  .objectNode()
-                  .put("printed", Printable.shortened(custom.text())));
+      case CustomCounterState _ -> NO_ROW; // shown only on cards and whole-state messages
     };
   }
 
@@ -88,7 +112,7 @@ final class PageEntries {
       return index(PageCarts.message(CartBadge.of(cart.state().view(), replicas, false)));
     }
     if (message instanceof Message.CustomCounter counter) {
-      return index(false, List.of(field("value", counter.state().value())));
+      return index(PageCarts.message(MessageContent.ofCustom(counter.state(), false)));
     }
     if (message instanceof Message.Quorum quorum) {
       return index(

@@ -3,7 +3,6 @@ package hearsay.ui.export.page;
 import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
-import hearsay.journal.event.NodeNames;
 import hearsay.journal.file.Session;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.model.format.PointInTime;
@@ -63,11 +62,7 @@ public final class PageExport {
   private static String page(Session session, String title, ObjectNode data) throws IOException {
     var end = session.journal().latest();
     var rule = end.rule();
-    data.put(
-            "title",
-            rule.isCustom()
-                ? title + " · " + NodeNames.printable(end.ruleName())
-                : ClusterChoice.titled(title, rule))
+    data.put("title", ClusterChoice.titled(title, end))
         .put("hasValues", rule.type().isCounter())
         .put("language", Language.current().toLanguageTag());
     var texts = data.putObject("texts");
@@ -92,6 +87,7 @@ public final class PageExport {
             resource("data.js")
                 + resource("entries.js")
                 + resource("carts.js")
+                + resource("printed.js")
                 + resource("graph.js")
                 + resource("charts.js")
                 + resource("page.js"))

@@ -29,6 +29,7 @@ final class PageMessages {
   private static final int REDUNDANT = 1;
   private static final int LOST = 2;
   private static final int UNKNOWN = 3;
+  private static final int MERGE_FAILED = 4;
 
   /// @param sentMillis the send time on the page's clock, which keeps running during a pause
   /// @param row the index of the message's content in [PageEntries]
@@ -67,12 +68,7 @@ final class PageMessages {
                   time.millis(),
                   entries.row(message)));
       case JournalEvent.FrameDelivered delivered ->
-          end(
-              delivered.frame(),
-              ticks,
-              delivered.reception() == Reception.CHANGED || delivered.kind().isQuorum()
-                  ? APPLIED
-                  : REDUNDANT);
+          end(delivered.frame(), ticks, outcome(delivered));
       case JournalEvent.FrameLost lost -> end(lost.frame(), ticks, LOST);
       case JournalEvent.FrameHeld held -> {
         var original = messages.get(held.frame().original());
@@ -83,6 +79,15 @@ final class PageMessages {
       }
       case JournalEvent.FrameUnsent _ -> {}
     }
+  }
+
+  private static int outcome(JournalEvent.FrameDelivered delivered) {
+    if (delivered.reception() == Reception.REFUSED && delivered.after().rule().isCustom()) {
+      return MERGE_FAILED;
+    }
+    return delivered.reception() == Reception.CHANGED || delivered.kind().isQuorum()
+        ? APPLIED
+        : REDUNDANT;
   }
 
   void sample(ClusterSnapshot shown) {

@@ -3,11 +3,13 @@ package hearsay.ui.export.page;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.ui.graph.style.NumberText;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -86,6 +88,8 @@ final class PageStates {
 
   private static Shown shown(NodeSnapshot node) {
     return switch (node.state()) {
+      case CustomCounterState counter ->
+          new Shown(NumberText.of(counter.value()), counter.value(), NodeNames.signed(node.lost()));
       case CounterState _ -> {
         var number = node.hasKnownValue() ? node.shownValue() : null;
         yield new Shown(

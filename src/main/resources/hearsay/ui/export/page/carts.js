@@ -28,7 +28,8 @@ function drawSlots(parent, slots, old, [x, y, width, height], em) {
 function drawCart(parent, cart, before, [, , width, height], em, isFull) {
   const pad = (isFull ? 0.55 : 0.25) * em, inner = width - 2 * pad, top = pad + 1.75 * em, tiles = (isFull ? 2.7 : 2.15) * em;
   drawSlots(parent, cart.slots, before.slots, [pad, top, inner, tiles], em);
-  const notes = isFull ? cart.notes : [cart.summary], first = top + tiles + 0.2 * em;
+  const notes = cart.printed ? [] : isFull ? cart.notes : [cart.summary], first = top + tiles + 0.2 * em;
+  if (cart.printed) drawPrinted(parent, cart.printed, [pad, first, inner, height - pad / 2 - first], em);
   const step = Math.min(1.7 * em, (height - pad / 2 - first) / Math.max(1, notes.length));
   notes.forEach(([words, isWarning, vector], place) => {
     const y = first + place * step, room = Math.min(0.62 * inner, cellsOf(vector).length * 2.7 * em);

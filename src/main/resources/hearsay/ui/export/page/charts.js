@@ -107,7 +107,8 @@ function drawDiagram(now) {
     // In slow motion, a push that changes nothing may be the point of the recording.
     const isSlowPush = kind === DISC && data.real.length && took > 100 * pace;
     if (!isShown && !isSlowPush || sent > now) continue;
-    pen.strokeStyle = pen.fillStyle = colour(isLost ? 'cut' : isShown ? originColour(row) : 'link');
+    const hasMergeFailed = outcome === 4 && part === 1;
+    pen.strokeStyle = pen.fillStyle = colour(isLost || hasMergeFailed ? 'cut' : isShown ? originColour(row) : 'link');
     pen.setLineDash(isLost ? [5, 4] : []);
     const tipX = x(arrived), tipY = y(from) + (y(to) - y(from)) * part * (isLost ? 0.6 : 1), back = Math.atan2(y(from) - tipY, x(sent) - tipX);
     line(pen, x(sent), y(from), tipX, tipY);

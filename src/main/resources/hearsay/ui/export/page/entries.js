@@ -26,14 +26,6 @@ function drawEntries(parent, row, [x, y, width, height], before = row) {
   }
 }
 
-// A custom counter's row is an object with its state as the rule prints it. A text that is too wide loses its end.
-const printedOf = row => data.rows[row]?.printed;
-function drawPrinted(parent, printed, [x, y, width, height], em) {
-  const text = svg('text', parent, { class: 'printed', x: x + width / 2, y: y + height / 2 + 0.3 * em, 'font-size': 0.9 * em });
-  text.textContent = printed;
-  for (const kept = [...printed]; text.getComputedTextLength() > width && kept.pop();) text.textContent = kept.join('') + '…';
-}
-
 function messageWidth(row, height) {
   const cells = cellsOf(row), longestCell = Math.max(...cells.map(([label, text]) => Math.max(0.65 * Math.min(8, label.length), text.length)));
   return isBar(row) && cells.length > 1 ? 1.6 * height : cells.length * height * Math.min(2, 0.35 + 0.3 * longestCell);

@@ -60,10 +60,11 @@ function showNode(node, time) {
   if (node.shown === JSON.stringify(state) || !node.box) return state;
   node.shown = JSON.stringify(state);
   node.card.classList.toggle('down', isDown(state));
-  node.loss.textContent = state.lost ? `${state.lost} ${say.lost}` : '';
+  const printed = printedOf(state.row);
+  node.loss.textContent = printed?.correction || (state.lost ? `${state.lost} ${say.lost}` : '');
   node.request.textContent = isDown(state) ? '' : status;
   node.request.style.fill = `var(--${tone})`;
-  node.whole.textContent = [state.title, cartOf(state.row)?.details, printedOf(state.row)].filter(Boolean).join(': ');
+  node.whole.textContent = [state.title, cartOf(state.row)?.details, printed?.tip].filter(Boolean).join(': ');
   fitted(state.title, text => { node.label.textContent = text; return node.label.getComputedTextLength() <= node.room; });
   const cart = cartOf(state.row);
   node.value.textContent = !cart ? state.value : node.isDot ? cart.initials : '';
@@ -74,7 +75,7 @@ function showNode(node, time) {
   node.chip.setAttribute('width', node.label.getComputedTextLength() + 0.8 * em);
   node.entries.replaceChildren();
   if (cart && !node.isDot) drawCart(node.entries, cart, cartOf(state.before) ?? cart, node.box, em, data.card === 'full');
-  else if (node.rowBox && printedOf(state.row)) drawPrinted(node.entries, printedOf(state.row), node.rowBox, em);
+  else if (node.rowBox && printed) drawPrinted(node.entries, printed, node.rowBox, em);
   else if (node.rowBox) drawEntries(node.entries, state.row, node.rowBox, state.before);
   return state;
 }
@@ -176,9 +177,9 @@ function showWords(time, states) {
     const others = isCut => links.filter(link => link.isThere && link.isCut === isCut && (link.from === number || link.to === number))
       .map(link => states[link.from === number ? link.to : link.from].title).join(', ');
     const linked = others(false), severed = others(true);
-    const cart = cartOf(states[number].row);
+    const cart = cartOf(states[number].row), printed = printedOf(states[number].row);
     return [filled(say.node, states[number].title, states[number].value), cart?.details, cart?.clock, states[number].status,
-      linked && filled(say.linked, linked), severed && filled(say.severed, severed)].filter(Boolean).join(', ');
+      printed?.correction, printed?.tip, linked && filled(say.linked, linked), severed && filled(say.severed, severed)].filter(Boolean).join(', ');
   });
   graph.setAttribute('aria-label', say.graph + ': ' + described.filter(Boolean).join('; '));
 }

@@ -8,6 +8,7 @@ import hearsay.journal.CustomJournal;
 import hearsay.journal.file.Session;
 import hearsay.teach.vote.Phone;
 import hearsay.ui.model.narration.StoryLine;
+import hearsay.ui.model.setup.ClusterChoice;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +31,14 @@ class CustomRulePageTest {
         new Session(journal, List.of(), Map.of(), 0), "run", 0, Long.MAX_VALUE, page, _ -> {});
 
     try (var reader = new Phone(browser.get(), profile, page.toUri())) {
-      reader.awaits("byId('title').textContent.includes('my</script><b')", "true");
+      reader.awaits("byId('title').textContent", "run · " + ClusterChoice.name(journal.latest()));
       reader.says("jump(data.end)");
 
-      assertThat(reader.says("nodes[0].entries.textContent")).contains("state ");
+      assertThat(reader.says("nodes[0].entries.textContent")).contains("state");
+      assertThat(
+              reader.says(
+                  "nodes.map(node => node.entries.querySelector('.letter').textContent).join('')"))
+          .isEqualTo("αβ");
       assertThat(reader.says("nodes[0].whole.textContent")).contains("</script>");
       assertThat(reader.says("nodes[0].entries.getBBox().width <= nodes[0].box[2]"))
           .isEqualTo("true");
@@ -44,6 +49,7 @@ class CustomRulePageTest {
       assertThat(reader.says("document.querySelector('main').textContent"))
           .contains("KeyError")
           .doesNotContain("undefined", "NaN");
+      assertThat(reader.says("data.frames.at(2 - FRAME)")).as("the failed merge").isEqualTo("4");
       assertThat(reader.says("document.querySelectorAll('#hostile').length")).isEqualTo("0");
     }
   }
