@@ -94,7 +94,7 @@ def dump(state):
     try:
         pickler.dump(state)
     except (TypeError, ValueError, RecursionError, pickle.PicklingError) as error:
-        raise Fault("copy", describe(error))
+        raise Fault("copy", re.sub("fast mode: | including object type .*", "", describe(error)))
     return output.getvalue()
 
 
@@ -387,10 +387,11 @@ def watch(send, errors):
     global has_alarm
     watched, spent, used = None, 0, 0
     while True:
-        has_alarm = False  # an idle runner has no alarm, so it survives a laptop's sleep
-        faulthandler.cancel_dump_traceback_later()
         if running:
             set_alarm(errors)
+        else:  # an idle runner has no alarm, so it survives a laptop's sleep
+            faulthandler.cancel_dump_traceback_later()
+            has_alarm = False
         sleep(TICK)
         before, used = used, time.process_time()
         if running is None or running is not watched:
