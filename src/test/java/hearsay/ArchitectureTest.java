@@ -51,6 +51,7 @@ class ArchitectureTest {
     "hearsay.teach.classroom..",
     "hearsay.cluster..",
     "hearsay.verify.conformance..",
+    "hearsay.verify.rule.check..",
     "hearsay.verify.rule.program.."
   };
 
