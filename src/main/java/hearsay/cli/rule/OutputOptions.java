@@ -76,8 +76,8 @@ final class OutputOptions {
       switch (rule) {
         case NamedRule.BuiltIn it ->
             StoryWindow.open(it.rule(), story, command.getOut(), command.getErr());
-        // TODO67 StoryWindow.open(it.source(), story, command.getOut(), command.getErr());
-        case NamedRule.Custom _ -> throw new UnsupportedOperationException();
+        case NamedRule.Custom it ->
+            StoryWindow.open(it.source(), story, command.getOut(), command.getErr());
       }
     }
   }

@@ -506,15 +506,9 @@ public final class ClusterChoice {
   /// Appends the rule to an export's title, because the rule can explain lost updates. Nothing is
   /// appended for the PN-counter.
   public static String titled(String title, ClusterSnapshot cluster) {
-    return cluster.rule().isCustom()
-        ? title + " · " + name(cluster)
-        : titled(title, cluster.rule());
-  }
-
-  public static String titled(String title, Rule rule) {
-    return switch (rule.type()) {
+    return switch (cluster.rule().type()) {
       case PN -> title;
-      case VERSIONED, CART, CUSTOM_COUNTER -> title + " · " + name(rule);
+      case VERSIONED, CART, CUSTOM_COUNTER -> title + " · " + name(cluster);
     };
   }
 }
