@@ -32,7 +32,9 @@ final class CustomWhy {
         case CustomClaim.Fault(var nodes, var reason) ->
             lines.add(RULE.get("why.fault", CustomClaim.names(nodes), nodes.size(), reason.text()));
         case CustomClaim.AllWrong _, CustomClaim.SomeWrong _ -> {
-          lines.add(defect.text() + ".");
+          if (!lines.isEmpty()) { // a fault has taken the headline
+            lines.add(defect.text() + ".");
+          }
           lines.addAll(audit.evidence(defect));
           lines.add(state(audit.firstWrongNode(), now));
         }
