@@ -40,19 +40,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     var updates = new UpdateActions(lab, this);
     var others = otherEntries();
     return ActionGroup.varying(
-        "menu.cluster",
-        () ->
-            Stream.of(updates.entries(), others, ruleFileEntries()).flatMap(List::stream).toList());
-  }
-
-  private List<MenuEntry> ruleFileEntries() {
-    var rules = lab.rules();
-    var status = rules.statusProperty().get();
-    return status == null
-        ? List.of()
-        : List.of(
-            Action.of("rule.restart", rules::restart).enabledIf(status::canRestart),
-            Action.of("rule.play", rules::askToPlay).enabledIf(status::canPlay));
+        "menu.cluster", () -> Stream.concat(updates.entries().stream(), others.stream()).toList());
   }
 
   private List<MenuEntry> otherEntries() {
@@ -218,10 +206,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     entries.add(SEPARATOR);
     Rule.CARTS.forEach(rule -> entries.add(rule(rule)));
     entries.add(SEPARATOR);
-    if (!choice.fileName().isEmpty()) {
-      entries.add(
-          Action.named(TEXTS.get("rule.own", choice.fileName()), () -> {}).checkedIf(() -> true));
-    }
+    entries.addAll(ruleFileEntries());
     entries.add(openRule());
     entries.add(SEPARATOR);
     entries.add(
@@ -239,6 +224,17 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
           case CART, CUSTOM_COUNTER -> counterOnly(Action.of("rule.show", () -> {}));
         });
     return entries;
+  }
+
+  private List<MenuEntry> ruleFileEntries() {
+    var rules = lab.rules();
+    var status = rules.statusProperty().get();
+    return status == null
+        ? List.of()
+        : List.of(
+            Action.named(TEXTS.get("rule.own", status.name()), () -> {}).checkedIf(() -> true),
+            Action.of("rule.restart", rules::restart).enabledIf(status::canRestart),
+            Action.of("rule.play", rules::askToPlay).enabledIf(status::canPlay));
   }
 
   /// A preset or kiosk that hides the File menu must not let visitors run files from here.

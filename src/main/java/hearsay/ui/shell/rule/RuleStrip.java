@@ -56,6 +56,7 @@ public final class RuleStrip {
     restart.setMinWidth(Region.USE_PREF_SIZE);
     sign.getStyleClass().add("verdict-shape");
     headline.setWrapText(true);
+    version.setWrapText(true);
     evidence.setId("ruleEvidence");
     evidence.getStyleClass().add("rule-evidence");
     evidence.setMinWidth(0);
