@@ -35,11 +35,12 @@ class RuleFilesTest {
   private static final Texts MODEL = Texts.of(ClusterChoice.class);
   private static final long HOP_NANOS = 20_000_000;
 
-  /// Each runner leaves a file named after its process ID.
+  /// Each runner appends its process ID to a file. It creates none, which could race the clean-up.
   private static final String HEAD =
       """
       import os
-      open(os.path.join(os.path.dirname(os.path.abspath(__file__)), "runners", str(os.getpid())), "w").close()
+      runners = os.open(os.path.join(os.path.dirname(__file__), "runners"), os.O_WRONLY | os.O_APPEND)
+      os.write(runners, b"%d\\n" % os.getpid())
       TYPE = "counter"
       def empty(): return 0
       def value(state): return state
@@ -60,7 +61,7 @@ class RuleFilesTest {
 
   @BeforeEach
   void startWithAVersionedCounter() throws IOException {
-    Files.createDirectory(directory.resolve("runners"));
+    Files.createFile(directory.resolve("runners"));
     file = directory.resolve("my_rule.py");
     lab = new PulsedLab(new ClusterSettings(2, Rule.VERSIONED, Topology.MESH, HOP_NANOS, 1));
     model = lab.model();
@@ -120,7 +121,7 @@ class RuleFilesTest {
     assertThat(model.cluster()).isSameAs(before);
     assertThat(model.rules().statusProperty().get()).isNull();
     var notice = model.notices().shown().getFirst();
-    assertThat(notice.text()).contains("my_rule.py", "7");
+    assertThat(notice.text()).contains("my_rule.py", "8");
 
     save(MAXIMUM);
     notice.action().run();
@@ -273,12 +274,9 @@ class RuleFilesTest {
         .atMost(Duration.ofSeconds(60))
         .until(
             () -> {
-              try (var runners = Files.list(directory.resolve("runners"))) {
+              try (var runners = Files.lines(directory.resolve("runners"))) {
                 return runners
-                        .flatMap(
-                            it ->
-                                ProcessHandle.of(Long.parseLong(it.getFileName().toString()))
-                                    .stream())
+                        .flatMap(it -> ProcessHandle.of(Long.parseLong(it)).stream())
                         .filter(ProcessHandle::isAlive)
                         .count()
                     == count;
