@@ -128,13 +128,13 @@ class RuleCheckTest {
     assertThat(broken.details()).endsWith(broken.hint());
   }
 
-  /// Merging in the other order gives a `Counter` in another order, which Python finds equal.
+  /// Its `apply` and `merge` order the version vector differently, which Python finds equal.
   @Test
   @Tag("long")
-  void correctCounterPassesWithRisingProgress() throws Exception {
+  void correctCartPassesWithRisingProgress() throws Exception {
     var progress = new ArrayList<Double>();
 
-    var outcome = CHECK.check(start(PN_COUNTER), progress::add);
+    var outcome = CHECK.check(start(OR_SET), progress::add);
 
     assertThat(outcome).isInstanceOf(CheckOutcome.Passed.class);
     assertThat(progress).isSorted().endsWith(1.0);
