@@ -103,6 +103,7 @@ public final class LabViewModel implements AutoCloseable {
   private final PulseListeners pulses = new PulseListeners();
   private final PulseRate rate = new PulseRate(System.nanoTime());
   private final CaptionActions captionActions;
+  private final boolean areLessonsKnown;
 
   /// The view model whose lesson applies: the main one if this is the other half of a comparison.
   private LabViewModel lessonOwner = this;
@@ -156,12 +157,8 @@ public final class LabViewModel implements AutoCloseable {
     notes = new TeacherNotes(settings.notes());
     lessons =
         new Lessons(
-            running,
-            choice,
-            new LessonComparison(timeline, sessions, twin),
-            captions,
-            notices,
-            settings.areLessonsKnown());
+            running, choice, new LessonComparison(timeline, sessions, twin), captions, notices);
+    areLessonsKnown = settings.areLessonsKnown();
     Bindings.bindContentBidirectional(lessons.completed(), activity.completedLessons());
     var lesson = lessons.viewProperty();
     lesson.subscribe(this::followLesson);
@@ -509,7 +506,7 @@ public final class LabViewModel implements AutoCloseable {
         appearance.looks(),
         panes.saved(),
         panes.knownProperty().get(),
-        lessons.knownProperty().get(),
+        areLessonsKnown,
         notes.placeProperty().get(),
         activity.toSettings());
   }

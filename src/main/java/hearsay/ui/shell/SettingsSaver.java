@@ -36,10 +36,7 @@ final class SettingsSaver {
     debounce.setOnFinished(event -> write());
     InvalidationListener changed = property -> debounce.playFromStart();
     Stream.of(
-            Stream.of(
-                lab.start().chosenProperty(),
-                lab.lessons().knownProperty(),
-                lab.notes().placeProperty()),
+            Stream.of(lab.start().chosenProperty(), lab.notes().placeProperty()),
             lab.appearance().savedProperties(),
             lab.activity().savedProperties(),
             lab.panes().savedProperties())

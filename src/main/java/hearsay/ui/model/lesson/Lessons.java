@@ -21,8 +21,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import javafx.beans.property.ReadOnlyBooleanProperty;
-import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
@@ -69,7 +67,6 @@ public final class Lessons {
   private final ReadOnlyStringWrapper missing = new ReadOnlyStringWrapper("");
   private final ReadOnlyStringWrapper mistake = new ReadOnlyStringWrapper("");
 
-  private final ReadOnlyBooleanWrapper known = new ReadOnlyBooleanWrapper();
   private final ObservableSet<String> completed = FXCollections.observableSet();
 
   private final ClassVotes votes = new ClassVotes();
@@ -88,8 +85,7 @@ public final class Lessons {
       ClusterChoice choice,
       LessonComparison comparison,
       Captions captions,
-      Notices notices,
-      boolean areKnown) {
+      Notices notices) {
     this.running = running;
     this.comparison = comparison;
     this.captions = captions;
@@ -97,7 +93,6 @@ public final class Lessons {
     handIn = new HandIn(loader);
     stage = new LessonStage(running, choice, captions);
     previous = new PreviousSetup(running, choice, notices);
-    known.set(areKnown);
   }
 
   public ReadOnlyObjectProperty<View> viewProperty() {
@@ -118,11 +113,6 @@ public final class Lessons {
   /// instructions match the button labels. Untranslated lessons fall back to English.
   public static String language() {
     return Language.current().getLanguage();
-  }
-
-  /// Whether the user has ever used the lesson chooser.
-  public ReadOnlyBooleanProperty knownProperty() {
-    return known.getReadOnlyProperty();
   }
 
   /// The IDs of the lessons of the [Course] that the user has played to the end.
@@ -240,7 +230,6 @@ public final class Lessons {
   }
 
   private void leave(View next) {
-    known.set(known.get() || view.get() instanceof View.Choice);
     player = null;
     isHidden = false;
     comparison.reset();

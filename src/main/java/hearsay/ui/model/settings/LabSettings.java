@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// them, so that a temporary experiment does not affect the next launch.
 ///
 /// @param arePanesKnown whether the introduction to the panes has been shown
-/// @param areLessonsKnown whether the user has seen the initial lesson chooser
+/// @param areLessonsKnown unused; it is kept so that an older release finds its setting unchanged
 /// @param notes the bounds of the teacher notes window; null if it was never opened
 public record LabSettings(
     Start start,

@@ -111,7 +111,7 @@ public record WindowPreset(
         remembered.looks(),
         panes.withFilters(remembered.panes().filters()),
         remembered.arePanesKnown(),
-        true, // a preset skips the initial lesson chooser
+        remembered.areLessonsKnown(),
         remembered.notes(),
         remembered.activity());
   }
