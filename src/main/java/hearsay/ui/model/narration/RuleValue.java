@@ -1,5 +1,6 @@
 package hearsay.ui.model.narration;
 
+import hearsay.base.text.Language;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Item;
@@ -8,12 +9,16 @@ import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.ExpectedCart;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Set;
 
 /// A value that a custom rule shows or should show.
 public sealed interface RuleValue {
-  record Count(BigInteger number) implements RuleValue {}
+  record Count(BigInteger number) implements RuleValue {
+    /// Two numbers of up to 13 digits fit in a headline.
+    private static final int MAX_EXACT_BITS = 40;
+  }
 
   record Cart(Set<Item> items) implements RuleValue {}
 
@@ -39,9 +44,11 @@ public sealed interface RuleValue {
         : new Cart(ExpectedCart.ofAll(now));
   }
 
-  /// Returns "−10" or "[milk, eggs]".
+  /// Returns "−10", "1.235e+20" or "[milk, eggs]".
   default String text() {
     return switch (this) {
+      case Count(var number) when number.bitLength() > Count.MAX_EXACT_BITS ->
+          String.format(Language.current(), "%.3e", new BigDecimal(number)).replace('-', '−');
       case Count(var number) -> NodeNames.number(number);
       case Cart(var items) -> "[" + CartNames.items(items) + "]";
     };

@@ -88,7 +88,7 @@ public final class SpokenEvents {
     return switch (frame.after()) {
       // A custom rule's value can have hundreds of digits, which this format shortens.
       case CustomCounterState counter ->
-          new Update(from, SPEECH, "event.heard", NodeNames.number(counter.value()));
+          new Update(from, SPEECH, "event.heard", RuleValue.shown(counter).text());
       case CounterState counter ->
           new Update(from, SPEECH, "event.heard", counter.value().toString());
       case CartState cart ->

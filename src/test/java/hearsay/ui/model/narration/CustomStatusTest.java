@@ -109,6 +109,14 @@ class CustomStatusTest {
   }
 
   @Test
+  void aRunawayValueIsShortenedSoThatTheCorrectOneStaysVisible() {
+    var rule = TestRules.oneNumber((_, other) -> other.multiply(BigInteger.TEN.pow(30)));
+
+    assertThat(status(new CustomRun(rule).play("n1-1 n1>n2")).headline().text())
+        .contains("−1.000e+30");
+  }
+
+  @Test
   void wordsEachStepOfAStory() {
     var removal = "n1+milk n1>n2 n1-milk n2+eggs";
     Approvals.verify(
