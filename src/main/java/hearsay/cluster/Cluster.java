@@ -116,7 +116,8 @@ public final class Cluster implements Engine {
   ///
   /// @throws IOException if a port or write-ahead log cannot be opened, or a custom rule fails
   public static Cluster start(ClusterSettings settings) throws IOException {
-    var cluster = new Cluster(settings);
+    var code = settings.custom();
+    var cluster = new Cluster(code == null ? settings : settings.withRule(code.forNewCluster()));
     return cluster.initialize(
         () -> {
           cluster.membership.start();

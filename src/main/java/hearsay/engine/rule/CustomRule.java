@@ -25,6 +25,12 @@ public interface CustomRule extends MergeRule<String, CustomRule.View> {
   /// Returns the one payload that stands for all states equal to this one. It is a valid state too.
   String canonical(String payload);
 
+  /// Returns this rule for a cluster that starts empty. It forgets the names that it has given to
+  /// the replicas of earlier clusters.
+  default CustomRule forNewCluster() {
+    return this;
+  }
+
   /// What a node shows for a state. Equal states have the same text.
   sealed interface View {
     /// Returns the state as its language prints it.

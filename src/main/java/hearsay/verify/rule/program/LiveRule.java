@@ -66,6 +66,11 @@ final class LiveRule implements CustomRule {
     return state(payload).key();
   }
 
+  @Override
+  public CustomRule forNewCluster() {
+    return new LiveRule(program, states, faults);
+  }
+
   private ProgramState state(String payload) {
     var state = states.find(payload);
     if (state == null) {
