@@ -41,6 +41,9 @@ final class Launcher {
       return startCommand(command, source);
     }
     var file = Objects.requireNonNull(source.file());
+    if (file.toString().endsWith(".java")) {
+      throw new RuleFault(Kind.UNREADABLE, Detail.of("rule.java", source.name()), 0, true);
+    }
     var settings = Requests.settings(file.toAbsolutePath(), read(file, source.name()), callLimit);
     var python = source.python();
     var child =

@@ -34,6 +34,13 @@ class RuleProtocolTest {
   }
 
   @Test
+  void javaFileWithoutACommandNamesTheOption() throws IOException {
+    var file = Files.writeString(folder.resolve("Mine.java"), RuleExamples.java());
+
+    assertThat(faultOf(() -> Programs.start(file)).getMessage()).contains("--command java");
+  }
+
+  @Test
   void javaExampleIsAPnCounterThatReportsItsErrors() throws IOException {
     var trap = "if (op.amount() == 13) throw new IllegalStateException(\"a \\\"b\\\"\"); ";
     var marker = "var totals =";
