@@ -6,7 +6,7 @@ import java.util.List;
 
 /// A story whose last step breaks a property.
 ///
-/// @param isShortest false if it is a shortened random story, so that a shorter one may exist
+/// @param isShortest false if it is a shortened story, so that a shorter one may exist
 public record Counterexample(Story story, Violation violation, boolean isShortest)
     implements Finding {
   @Override

@@ -5,6 +5,7 @@ import hearsay.engine.crdt.Operation;
 import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// What users expect of a data type: which updates they can make, and what they should then see.
 public enum Meaning {
@@ -29,6 +30,15 @@ public enum Meaning {
             new Operation.Remove(Item.MILK),
             new Operation.Remove(Item.EGGS))
         : List.of(Operation.of(1), Operation.of(-1), Operation.of(10), Operation.of(-10));
+  }
+
+  /// Returns pairs of an operation and its opposite, which cover every item.
+  List<List<Operation>> opposites() {
+    return isCart()
+        ? Stream.of(Item.values())
+            .map(item -> List.<Operation>of(new Operation.Add(item), new Operation.Remove(item)))
+            .toList()
+        : List.of(List.of(Operation.of(10), Operation.of(-10)));
   }
 
   boolean accepts(Operation operation) {

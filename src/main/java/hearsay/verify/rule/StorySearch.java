@@ -103,7 +103,7 @@ public final class StorySearch<S> {
   public static <S> SearchResult run(
       Subject<S> subject, List<Property> properties, DoubleConsumer progress) {
     var search = new StorySearch<>(subject, properties, progress);
-    var found = search.breadthFirst().or(search::atRandom);
+    var found = search.breadthFirst().or(search::onEveryNode).or(search::atRandom);
     return new SearchResult(search.stories, found);
   }
 
@@ -149,8 +149,28 @@ public final class StorySearch<S> {
         .map(step -> new Move<>(path, step));
   }
 
-  private Optional<Finding> atRandom() {
+  /// Catches a rule that knows only the nodes and items of the other stories.
+  private Optional<Finding> onEveryNode() {
     isExhaustive = false;
+    for (int node = 2; node <= StoryParser.MAX_NODES; node++) {
+      for (var pair : subject.meaning().opposites()) {
+        stories++;
+        var found =
+            firstFailure(
+                List.of(
+                    new Step.Apply(node, pair.getFirst()),
+                    new Step.Merge(node, 1),
+                    new Step.Apply(node, pair.getLast()),
+                    new Step.Merge(node, 1)));
+        if (found.isPresent()) {
+          return found.map(this::shrink);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Finding> atRandom() {
     stories += RANDOM_STORIES;
     var random = new SplittableRandom(SEED);
     var paths = new ArrayList<>(Stream.generate(() -> start).limit(RANDOM_STORIES).toList());
@@ -226,7 +246,8 @@ public final class StorySearch<S> {
 
   /// Plays the steps that are allowed, up to the first that goes wrong.
   private Optional<Finding> firstFailure(List<Step> steps) {
-    var paths = new ArrayList<>(List.of(start));
+    var empty = Situation.start(subject, Math.max(NODES, new Story(steps).nodes()));
+    var paths = new ArrayList<>(List.of(new Path<>(List.of(), empty)));
     for (var step : steps) {
       if (paths.getLast().end().allows(step)) {
         var found = advance(List.of(new Move<>(paths.getLast(), step)), it -> paths.add(it.path()));

@@ -44,8 +44,11 @@ public sealed interface RuleVerdict {
     return isPassed() ? List.of() : details();
   }
 
-  /// Returns a line about the usual cause of a broken property.
+  /// Returns a line about the usual cause of a broken property, or about the limits of a pass.
   default Optional<String> hint() {
+    if (this instanceof Checked(CheckOutcome.Passed passed)) {
+      return Optional.of(passed.hint());
+    }
     return this instanceof Checked(CheckOutcome.Broken broken)
         ? Optional.of(broken.hint())
         : Optional.empty();

@@ -34,7 +34,12 @@ public sealed interface CheckOutcome {
     return 0;
   }
 
-  record Passed(int stories, Meaning meaning, List<Property> properties) implements CheckOutcome {
+  /// No story breaks a property.
+  ///
+  /// @param usesTime whether the states of a user's rule depend on the time of an update. Stories
+  ///   have perfect clocks, so such a rule may still fail on a cluster.
+  record Passed(int stories, Meaning meaning, List<Property> properties, boolean usesTime)
+      implements CheckOutcome {
     public Passed {
       properties = List.copyOf(properties);
     }
@@ -42,7 +47,7 @@ public sealed interface CheckOutcome {
     @Override
     public String summary(String name) {
       var names = properties.stream().map(Property::keyword).collect(Collectors.joining(", "));
-      return text("passed", name, names);
+      return usesTime ? text("passed.time", name) : text("passed", name, names);
     }
 
     @Override
@@ -55,7 +60,12 @@ public sealed interface CheckOutcome {
               StorySearch.EXHAUSTIVE_STEPS,
               StorySearch.RANDOM_STORIES,
               StorySearch.RANDOM_STEPS),
-          text("unproved"));
+          hint());
+    }
+
+    /// Returns a line about what a pass does not show.
+    public String hint() {
+      return usesTime ? text("hint.time") : text("unproved");
     }
   }
 

@@ -7,6 +7,7 @@ import hearsay.verify.rule.FailedCall;
 import hearsay.verify.rule.Property;
 import hearsay.verify.rule.StorySearch;
 import hearsay.verify.rule.Subject;
+import hearsay.verify.rule.TimeUse;
 import hearsay.verify.rule.program.RuleProgram;
 import hearsay.verify.rule.program.RuleSource;
 import java.time.Duration;
@@ -84,7 +85,9 @@ public record RuleCheck(List<Property> properties, Duration timeLimit) {
     var result = StorySearch.run(subject, properties, progress);
     var meaning = subject.meaning();
     return switch (result.finding().orElse(null)) {
-      case null -> new CheckOutcome.Passed(result.stories(), meaning, properties);
+      case null ->
+          new CheckOutcome.Passed(
+              result.stories(), meaning, properties, isCustom && TimeUse.isIn(subject));
       case Counterexample it -> new CheckOutcome.Broken(result.stories(), meaning, it, isCustom);
       case FailedCall it -> new CheckOutcome.Faulted(result.stories(), meaning, it);
     };

@@ -11,6 +11,7 @@ import hearsay.verify.rule.Property;
 import hearsay.verify.rule.Violation.Row;
 import hearsay.verify.rule.check.CheckOutcome.Broken;
 import hearsay.verify.rule.check.CheckOutcome.Faulted;
+import hearsay.verify.rule.check.CheckOutcome.Passed;
 import hearsay.verify.rule.program.RuleProgram;
 import hearsay.verify.rule.program.RuleSource;
 import java.io.IOException;
@@ -136,8 +137,29 @@ class RuleCheckTest {
 
     var outcome = CHECK.check(start(OR_SET), progress::add);
 
-    assertThat(outcome).isInstanceOf(CheckOutcome.Passed.class);
+    assertThat(((Passed) outcome).usesTime()).isFalse();
     assertThat(progress).isSorted().endsWith(1.0);
+  }
+
+  @Test
+  @Tag("long")
+  void cartThatKnowsOnlyTheUsualNodesOrItemsFails() throws Exception {
+    var cart = template(RuleTemplate.CART) + TAGS.formatted("(op.node, op.number)");
+    var shown = "def value(s): return {item for item, (node, _) in s[0] - s[1] if %s}\n";
+
+    assertThat(check(cart + shown.formatted("node < 'n4'")).story())
+        .hasValueSatisfying(story -> assertThat(story).hasToString("n4+milk"));
+    assertThat(check(cart + shown.formatted("item != 'bread'")).story())
+        .hasValueSatisfying(story -> assertThat(story).hasToString("n2+bread"));
+  }
+
+  @Test
+  @Tag("long")
+  void passThatMayDependOnPerfectClocksSaysSo() throws Exception {
+    var passed = (Passed) check(template(RuleTemplate.CART) + TAGS.formatted("op.time"));
+
+    assertThat(passed.usesTime()).isTrue();
+    assertThat(passed.summary("rule.py")).contains("op.time");
   }
 
   @Test
