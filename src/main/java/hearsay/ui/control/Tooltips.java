@@ -6,6 +6,7 @@ import javafx.event.EventHandler;
 import javafx.scene.Node;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseEvent;
+import javafx.util.Duration;
 
 /// Localized tooltips. They are created on first hover, because each tooltip needs its own window
 /// and scene and most tooltips are never shown.
@@ -13,9 +14,14 @@ public final class Tooltips {
   private Tooltips() {}
 
   /// Returns a tooltip that lets Esc reach the window, where it may be meant to close a panel.
+  ///
+  /// It closes as soon as the pointer leaves. While one lingers, JavaFX opens the next without
+  /// delay, in the path of the pointer, where it would take the click that is meant for the
+  /// control.
   public static Tooltip create() {
     var tip = new Tooltip();
     tip.setConsumeAutoHidingEvents(false);
+    tip.setHideDelay(Duration.ZERO);
     return tip;
   }
 

@@ -2,13 +2,13 @@ package hearsay.ui.timeline;
 
 import hearsay.base.text.Texts;
 import hearsay.ui.control.FormControls;
+import hearsay.ui.control.Tooltips;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.session.Sessions;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 
@@ -65,7 +65,9 @@ public final class HistoryBanner extends HBox {
     if (!text.equals(wholeText)) {
       wholeText = text;
       // A long recording name may be truncated.
-      label.setTooltip(timeline.isRecording() ? new Tooltip(text) : null);
+      var tip = Tooltips.create();
+      tip.setText(text);
+      label.setTooltip(timeline.isRecording() ? tip : null);
       fit();
     }
   }
