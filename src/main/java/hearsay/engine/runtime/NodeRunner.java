@@ -12,7 +12,6 @@ import hearsay.engine.net.transport.FrameId;
 import hearsay.engine.net.transport.LossReason;
 import hearsay.engine.net.transport.SystemClock;
 import hearsay.engine.net.transport.Transport;
-import hearsay.engine.net.transport.WriteBatch;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeCore;
@@ -205,8 +204,7 @@ public final class NodeRunner implements AutoCloseable {
   /// run on the node's event loop and must not block.
   public CompletableFuture<QuorumOutcome> call(
       ClientCall call, ConsistencyLevel level, long timeoutNanos, ClientCall.Listener listener) {
-    // A write sends each replica a delta and then a request to confirm it.
-    return WriteBatch.run(() -> quorums.submit(call, level, timeoutNanos, listener));
+    return quorums.submit(call, level, timeoutNanos, listener);
   }
 
   /// Applies operations like [#operate], then waits until `level` replicas have them. See [#call].

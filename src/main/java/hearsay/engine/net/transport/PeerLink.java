@@ -86,9 +86,7 @@ final class PeerLink {
       return shouldReport() ? LossReason.SEVERED.detail() : null;
     } else if (connection != null) {
       queue.add(message, true);
-      if (!WriteBatch.defers(this)) {
-        flush(connection);
-      }
+      flush(connection);
     } else if (dial != null) {
       queue.add(message, false);
     } else if (System.nanoTime() - retryAtNanos < 0) {
@@ -114,13 +112,6 @@ final class PeerLink {
     var attempt = new Dial(peer, this, links);
     Thread.ofVirtual().name("hearsay-dial").start(attempt);
     dial = attempt; // assigned last, because starting the thread can fail
-  }
-
-  /// Writes the messages that a [WriteBatch] has left in the queue.
-  synchronized void flushBatch() {
-    if (connection != null) {
-      flush(connection);
-    }
   }
 
   private void flush(OutgoingConnection open) {
