@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
-import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.MissingParameterException;
 
 class ManualCommandsTest {
@@ -36,14 +35,7 @@ class ManualCommandsTest {
 
   @Test
   void referenceMatchesTheHelpTexts() {
-    var header =
-        """
-        # Command-line reference
-
-        This page is [generated](contributing.md#wording-and-approval-files) from the output of `--help`.
-        """;
-
-    Approvals.verify(ManualPages.CLI_REFERENCE, header + reference(commandLine()));
+    Approvals.verify(ManualPages.CLI_REFERENCE, new CommandReference(commandLine()).page());
   }
 
   @ParameterizedTest
@@ -120,19 +112,5 @@ class ManualCommandsTest {
   private static void collectErrors(CommandLine command) {
     command.getCommandSpec().parser().collectErrors(true);
     command.getSubcommands().values().forEach(ManualCommandsTest::collectErrors);
-  }
-
-  private static String reference(CommandLine command) {
-    var page =
-        new StringBuilder("\n## " + command.getCommandSpec().qualifiedName() + "\n\n```text\n");
-    command
-        .getUsageMessage(Ansi.OFF)
-        .lines()
-        .forEach(line -> page.append(line.stripTrailing()).append('\n'));
-    page.append("```\n");
-    command.getSubcommands().values().stream()
-        .filter(each -> !each.getCommandSpec().usageMessage().hidden())
-        .forEach(each -> page.append(reference(each)));
-    return page.toString();
   }
 }

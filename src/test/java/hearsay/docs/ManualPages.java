@@ -13,10 +13,13 @@ final class ManualPages {
 
   private ManualPages() {}
 
+  /// The README, the pages in `docs` and the READMEs of the source folders.
   static List<Path> all() throws IOException {
-    try (var files = Files.list(Path.of("docs"))) {
+    try (var files = Files.list(Path.of("docs"));
+        var folders = Files.list(Path.of("src"))) {
       var pages = files.filter(file -> file.toString().endsWith(".md")).sorted();
-      return Stream.concat(Stream.of(README), pages).toList();
+      var readmes = folders.map(folder -> folder.resolve(README)).filter(Files::exists).sorted();
+      return Stream.of(Stream.of(README), pages, readmes).flatMap(each -> each).toList();
     }
   }
 

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ManualTest {
   @ParameterizedTest
@@ -31,11 +32,24 @@ class ManualTest {
   }
 
   @Test
-  void readmeIsShortAndLinksToEveryPage() throws IOException {
-    var pages = new ArrayList<>(ManualPages.all());
-    pages.remove(ManualPages.README);
+  void everyPageCanBeReachedFromTheReadme() throws IOException {
+    var pages = ManualPages.all();
+    var reached = new ArrayList<>(List.of(ManualPages.README));
+    for (int i = 0; i < reached.size(); i++) {
+      var page = reached.get(i);
+      for (var link : links(page)) {
+        var target = page.resolveSibling(link.split("#", 2)[0]).normalize();
+        if (pages.contains(target) && !reached.contains(target)) {
+          reached.add(target);
+        }
+      }
+    }
 
-    assertThat(links(ManualPages.README).stream().map(Path::of)).containsAll(pages);
+    assertThat(reached).containsAll(pages);
+  }
+
+  @Test
+  void readmeIsShort() throws IOException {
     assertThat(find("(\\S+)", ManualPages.read(ManualPages.README))).hasSizeLessThan(1_000);
   }
 
@@ -51,9 +65,11 @@ class ManualTest {
     }
   }
 
-  @Test
-  void protocolExamplesAreValidFrames() throws IOException {
-    var examples = find("(?s)```hex\n(.*?)```", ManualPages.read(Path.of("docs/protocol.md")));
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"docs/protocol.md", "src/test/resources/hearsay/docs/whole-state-frames.md"})
+  void protocolExamplesAreValidFrames(Path page) throws IOException {
+    var examples = find("(?s)```hex\n(.*?)```", ManualPages.read(page));
 
     assertThat(examples).isNotEmpty();
     for (var example : examples) {
