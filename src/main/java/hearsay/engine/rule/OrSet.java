@@ -11,8 +11,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /// An observed-remove set: a remove cancels only the adds that it has seen, so a concurrent add
-/// wins (Shapiro, Preguiça, Baquero, Zawirski: "A comprehensive study of convergent and commutative
-/// replicated data types", 2011, section 3.3.5). A version vector takes the place of tombstones.
+/// wins. A version vector takes the place of tombstones (Bieniusa et al.: "An optimized
+/// conflict-free replicated set", INRIA RR-8083, 2012).
 final class OrSet implements MergeRule<OrSet.State, CartView> {
   /// The adds that are still in force, and all updates seen. `seen` includes every dot.
   record State(Set<Dot> dots, VersionVector seen) {
