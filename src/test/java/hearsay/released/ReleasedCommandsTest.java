@@ -3,14 +3,19 @@ package hearsay.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cli.RootCommand;
+import hearsay.teach.lesson.file.LessonFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 class ReleasedCommandsTest {
@@ -43,8 +48,40 @@ class ReleasedCommandsTest {
 
   @ParameterizedTest
   @MethodSource("lessons")
+  void aCopiedLessonStillOpens(Path lesson) throws IOException {
+    assertThat(LessonFile.read(lesson, 1).lesson()).isPresent();
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @MethodSource("lessons")
   void aCopiedLessonStillRuns(Path lesson) {
     assertThat(run("lesson", "run", lesson.toString())).as("%s", output).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "merge-maximum",
+        "src/test/resources/hearsay/released/e1b6e21c/lessons/merge-maximum.yaml"
+      })
+  void savedAnswersKeepTheirMarks(String lesson) {
+    var answers = Samples.ROOT.resolve("e1b6e21c/answers.txt");
+
+    assertThat(run("lesson", "grade", lesson, answers.toString())).as("%s", output).isZero();
+    assertThat(output.toString()).contains("Student One,1 of 2,page 3; page 4,page 4,");
+  }
+
+  @Tag("long")
+  @Test
+  void aProgramThatSpeaksRuleProtocol1StillPasses(@TempDir Path scratch) throws IOException {
+    var program = scratch.resolve("Counter.java");
+    Files.copy(Samples.ROOT.resolve("e1b6e21c/Counter.java.txt"), program);
+    var java = '"' + Path.of(System.getProperty("java.home"), "bin", "java").toString() + '"';
+
+    assertThat(run("rule", "check", "--command", java, program.toString()))
+        .as("%s", output)
+        .isZero();
   }
 
   @Test

@@ -7,7 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/// Files that released builds wrote, in one folder per commit. Never regenerate or edit them.
+/// Files that released builds wrote, in one folder per commit. Never regenerate or edit them. A
+/// Java program ends in `.txt`, so that the formatter leaves it alone.
 final class Samples {
   static final Path ROOT = Path.of("src/test/resources/hearsay/released");
 
