@@ -170,7 +170,8 @@ class ArchitectureTest {
         Room.of(
             "teach.lesson",
             "base.contract engine.crdt engine.protocol engine.fault base.text base.file"
-                + " base.concurrent journal cluster verify.simulation engine.node.quorum"),
+                + " base.concurrent journal cluster verify.simulation verify.rule"
+                + " engine.node.quorum"),
         Room.of("ui.model", LAB + " engine.rule verify.rule"),
         Room.of("ui.draw", "base.contract ui.model"),
         Room.of("ui.control", "base.contract base.text ui.model"),

@@ -71,9 +71,16 @@ final class PlayCommand implements Callable<Integer> {
       output.show(rule, story);
       return ExitCode.OK;
     } catch (StoryException e) {
-      var message = CommandTexts.withAsciiQuotes(String.valueOf(e.getMessage()));
-      throw new ParameterException(spec.commandLine(), message, e);
+      var message = String.valueOf(e.getMessage());
+      if (e.isIncompleteStep() && words.stream().allMatch(PlayCommand::mayBeUnquoted)) {
+        message = RuleTexts.get("story.unquoted", message);
+      }
+      throw new ParameterException(spec.commandLine(), CommandTexts.withAsciiQuotes(message), e);
     }
+  }
+
+  private static boolean mayBeUnquoted(String word) {
+    return word.matches("[^\\s>]*");
   }
 
   /// With `--command` the file is optional, so the first word may already belong to the story.

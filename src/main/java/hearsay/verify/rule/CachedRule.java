@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /// A built-in rule that remembers its results, because a search meets the same states repeatedly.
-final class CachedRule<S, V> implements Subject<S> {
+class CachedRule<S, V> implements Subject<S> {
   /// A cache that reaches this size is emptied.
   private static final int MAX_ENTRIES = 200_000;
 

@@ -1,14 +1,25 @@
 package hearsay.verify.rule;
 
+import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Update;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.rule.MergeRule;
 import java.math.BigInteger;
+import java.util.Optional;
 
 /// The built-in counters as merge rules, so that stories can be played on them too.
 final class CounterRules {
   private CounterRules() {}
+
+  static Subject<PnCounter> pn() {
+    return new CachedRule<>(new Pn(), Value.Total::new, Meaning.COUNTER, StateText::of) {
+      @Override
+      public Optional<PnCounter> ownEntry(PnCounter state, ActorId replica) {
+        return Optional.of(PnCounter.of(replica, state.tally(replica)));
+      }
+    };
+  }
 
   record Pn() implements MergeRule<PnCounter, BigInteger> {
     @Override

@@ -28,7 +28,7 @@ public record FailedCall(
 
   /// Returns the failure of the call that precedes every story.
   public static FailedCall ofEmpty(RuleFault fault) {
-    return new FailedCall(new Story(List.of()), fault, "empty()", List.of(), false, true);
+    return new FailedCall(Story.EMPTY, fault, "empty()", List.of(), false, true);
   }
 
   static <S> FailedCall of(
@@ -38,11 +38,12 @@ public record FailedCall(
       boolean isForLaw,
       boolean isShortest) {
     return switch (failure.call()) {
+      case Call.Empty<S> _ -> ofEmpty(failure.fault());
       case Call.Apply<S>(var state, var update) -> {
         var op =
             TEXTS.get(
                 "found.op",
-                update.replica().name() + update.operation(),
+                Step.replicaName(update.replica()) + update.operation(),
                 Long.toString(update.number()),
                 Long.toString(update.timeMillis()));
         var rows = List.of(new Row("state", subject.text(state)), new Row("op", op));

@@ -114,8 +114,11 @@ public final class LiveStory {
       onStep.accept(position);
       var refusal =
           switch (step) {
-            case Step.Apply apply -> apply(apply);
+            case Step.Apply apply when apply.timeMillis().isEmpty() && apply.sent().isEmpty() ->
+                apply(apply);
             case Step.Merge merge -> merge(merge, position);
+            case Step.Apply _, Step.Send _, Step.Deliver _, Step.Restart _ ->
+                throw new StoryException("live.unsupported", position, step.toString());
           };
       pause(step instanceof Step.Merge ? MERGE_PAUSE_HOPS : UPDATE_PAUSE_HOPS);
       bookmarks.add(new Bookmark(cluster.journal().end(), step.toString()));

@@ -143,7 +143,7 @@ final class PropertyChecker<S> {
   }
 
   private Optional<Violation> grows(Situation<S> before, Step step, Situation<S> after) {
-    if (step instanceof Step.Merge) {
+    if (!(step instanceof Step.Apply)) {
       return Optional.empty();
     }
     var old = new Named<>("before", before.state(step.node()));

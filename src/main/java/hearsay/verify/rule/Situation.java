@@ -1,56 +1,115 @@
 package hearsay.verify.rule;
 
-import hearsay.engine.crdt.ActorId;
+import static hearsay.base.contract.Contract.require;
+
 import hearsay.engine.crdt.Update;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The nodes after some steps of a story: their states, and the updates that each has seen.
-/// Immutable. Nodes are numbered from 1.
-public record Situation<S>(Subject<S> subject, List<Node<S>> nodes) {
-  /// One node.
-  ///
-  /// @param seen the number of updates seen from each node
-  /// @param own the updates made at this node, in order
-  record Node<S>(S state, List<Integer> seen, List<PastUpdate> own) {}
+/// The nodes and the network after some steps of a story. Immutable, so keeping an earlier
+/// situation undoes a step. Nodes are numbered from 1.
+public final class Situation<S> {
+  /// What a node holds or a message carries: a state, and the updates that went into it.
+  private record Content<S>(S state, UpdateIds seen) {
+    Content<Object> map(Function<S, Object> key) {
+      return new Content<>(key.apply(state), seen);
+    }
+  }
 
-  static <S> Situation<S> start(Subject<S> subject, int nodes) {
-    var empty = new Node<>(subject.empty(), Collections.nCopies(nodes, 0), List.of());
-    return new Situation<>(subject, Collections.nCopies(nodes, empty));
+  /// The updates made at one node.
+  ///
+  /// @param updates all of them, in order, across restarts
+  /// @param replica the number of the current replica, not counting those that made no update
+  /// @param count how many of the updates the current replica made
+  private record Writer(List<PastUpdate> updates, int replica, int count) {
+    Writer then(PastUpdate update) {
+      var longer = new ArrayList<>(updates);
+      longer.add(update);
+      return new Writer(List.copyOf(longer), replica, count + 1);
+    }
+
+    Writer restarted() {
+      return count == 0 ? this : new Writer(updates, replica + 1, 0);
+    }
+
+    UpdateIds ofCurrentReplica() {
+      var ids = UpdateIds.NONE;
+      for (var update : updates.subList(updates.size() - count, updates.size())) {
+        ids = ids.with(update.id());
+      }
+      return ids;
+    }
+  }
+
+  private final Subject<S> subject;
+  private final Story story;
+  private final List<Content<S>> nodes;
+  private final List<Writer> writers;
+
+  /// Every message that has been sent, by number. A delivery leaves it here, to arrive again.
+  private final Map<Integer, Content<S>> network;
+
+  private Situation(
+      Subject<S> subject,
+      Story story,
+      List<Content<S>> nodes,
+      List<Writer> writers,
+      Map<Integer, Content<S>> network) {
+    this.subject = subject;
+    this.story = story;
+    this.nodes = nodes;
+    this.writers = writers;
+    this.network = network;
+  }
+
+  public static <S> Situation<S> start(Subject<S> subject, int nodes) {
+    return new Situation<>(
+        subject,
+        Story.EMPTY,
+        Collections.nCopies(nodes, new Content<>(subject.empty(), UpdateIds.NONE)),
+        Collections.nCopies(nodes, new Writer(List.of(), 1, 0)),
+        Map.of());
   }
 
   /// Returns the situation at the end of a story.
   ///
-  /// @throws StoryException if a step does not suit the data type, or what its node shows, or if
-  ///   the rule fails
+  /// @throws StoryException as [#then] does
   public static <S> Situation<S> play(Subject<S> subject, Story story) throws StoryException {
     var now = start(subject, story.nodes());
-    int position = 0;
     for (var step : story.steps()) {
-      position++;
-      boolean isCart = subject.meaning().isCart();
-      if (step instanceof Step.Apply(_, var operation) && !subject.meaning().accepts(operation)) {
-        throw new StoryException(isCart ? "step.cart" : "step.counter", position, step.toString());
-      }
-      if (!now.allows(step)) {
-        throw new StoryException(
-            isCart ? "step.absent" : "step.negative",
-            position,
-            step.toString(),
-            Step.nodeName(step.node()),
-            now.shown(step.node()).text());
-      }
-      var failure = subject.prepare(Stream.of(now.call(step, position)));
-      if (failure.isPresent()) {
-        var played = new Story(story.steps().subList(0, position));
-        throw new StoryException(FailedCall.of(subject, played, failure.get(), false, false));
-      }
-      now = now.after(step, position);
+      now = now.then(step);
     }
     return now;
+  }
+
+  /// Plays one more step, whose nodes must exist.
+  ///
+  /// @throws StoryException if the step does not suit the data type, the messages so far or what
+  ///   its node shows, or if the rule fails
+  public Situation<S> then(Step step) throws StoryException {
+    require(new Story(List.of(step)).nodes() <= size(), "the step names an unknown node");
+    var refusal = refusal(step);
+    if (refusal.isPresent()) {
+      throw refusal.get().at(story.steps().size() + 1, step.toString());
+    }
+    var failure = subject.prepare(calls(step));
+    if (failure.isPresent()) {
+      throw new StoryException(
+          FailedCall.of(subject, story.then(step), failure.get(), false, false));
+    }
+    return after(step);
+  }
+
+  /// Returns the steps that led here.
+  public Story story() {
+    return story;
   }
 
   public int size() {
@@ -63,68 +122,121 @@ public record Situation<S>(Subject<S> subject, List<Node<S>> nodes) {
 
   /// Returns what the node should show, given the updates that it has seen.
   public Value expected(int node) {
+    var seen = nodes.get(node - 1).seen();
     var updates = new ArrayList<PastUpdate>();
-    for (int writer = 0; writer < size(); writer++) {
-      updates.addAll(nodes.get(writer).own().subList(0, nodes.get(node - 1).seen().get(writer)));
+    for (var writer : writers) {
+      for (var update : writer.updates()) {
+        if (seen.contains(update.id())) {
+          updates.add(update);
+        }
+      }
     }
     return subject.meaning().expected(updates);
   }
 
-  S state(int node) {
+  public S state(int node) {
     return nodes.get(node - 1).state();
   }
 
-  /// Returns the nodes with each state replaced by its [Subject#key].
-  List<Node<Object>> keys() {
-    return nodes.stream().map(it -> new Node<>(subject.key(it.state), it.seen, it.own)).toList();
+  /// Returns a value that is equal for situations that differ only in the steps that led to them.
+  ///
+  /// @param stateKey decides which states count as equal
+  Object key(Function<S, Object> stateKey) {
+    var messages = new HashMap<List<?>, Object>();
+    network.forEach(
+        (name, it) -> messages.put(List.of(name, story.sender(name)), it.map(stateKey)));
+    return List.of(
+        nodes.stream().map(it -> it.map(stateKey)).toList(), writers, Map.copyOf(messages));
   }
 
   boolean allows(Step step) {
+    return refusal(step).isEmpty();
+  }
+
+  private Optional<Refusal> refusal(Step step) {
+    if (step instanceof Step.Apply(int node, var operation, _, _)) {
+      var meaning = subject.meaning();
+      if (!meaning.accepts(operation)) {
+        return Refusal.of(meaning.isCart() ? "step.cart" : "step.counter");
+      }
+      if (!meaning.allows(shown(node), operation)) {
+        var key = meaning.isCart() ? "step.absent" : "step.negative";
+        return Refusal.of(key, Step.nodeName(node), shown(node));
+      }
+    }
+    return story.refusal(step);
+  }
+
+  /// Returns the calls that [#after] would make.
+  Stream<Call<S>> calls(Step step) {
+    var own = state(step.node());
     return switch (step) {
-      case Step.Apply(int node, var operation) -> subject.meaning().allows(shown(node), operation);
-      case Step.Merge _ -> true;
+      case Step.Apply apply -> Stream.of(new Call.Apply<>(own, update(apply)));
+      case Step.Merge(int from, _) -> Stream.of(new Call.Merge<>(own, state(from)));
+      case Step.Deliver(int name, _) -> Stream.of(new Call.Merge<>(own, message(name).state()));
+      case Step.Send _, Step.Restart _ -> Stream.empty();
     };
   }
 
-  /// Returns the call that [#after] would make.
-  Call<S> call(Step step, int position) {
+  /// Plays a step that this situation allows, and whose calls have been prepared.
+  Situation<S> after(Step step) {
+    var own = nodes.get(step.node() - 1);
+    var writer = writers.get(step.node() - 1);
     return switch (step) {
-      case Step.Apply apply -> new Call.Apply<>(state(step.node()), update(apply, position));
-      case Step.Merge(int from, int node) -> new Call.Merge<>(state(node), state(from));
+      case Step.Apply apply -> applied(apply, own, writer);
+      case Step.Send(_, int name) -> next(step, own, writer, sending(name, own));
+      case Step.Deliver(int name, _) -> next(step, merged(own, message(name)), writer, network);
+      case Step.Merge(int from, _) -> next(step, merged(own, nodes.get(from - 1)), writer, network);
+      case Step.Restart _ ->
+          next(step, new Content<>(subject.empty(), UpdateIds.NONE), writer.restarted(), network);
     };
   }
 
-  /// Plays a step that this situation allows. `position` is its place in the story, from 1.
-  Situation<S> after(Step step, int position) {
-    var before = nodes.get(step.node() - 1);
-    var changed =
-        switch (step) {
-          case Step.Apply apply -> applied(before, apply, position);
-          case Step.Merge(int from, _) -> merged(before, nodes.get(from - 1));
-        };
-    return new Situation<>(subject, with(nodes, step.node() - 1, changed));
+  private Update update(Step.Apply step) {
+    var writer = writers.get(step.node() - 1);
+    return new Update(
+        step.operation(),
+        Step.replica(Step.nodeName(step.node()), writer.replica()),
+        writer.count() + 1,
+        step.timeMillisAt(story.steps().size() + 1));
   }
 
-  private Update update(Step.Apply step, int position) {
-    var replica = new ActorId(Step.nodeName(step.node()), 0);
-    int number = nodes.get(step.node() - 1).own().size() + 1;
-    return new Update(step.operation(), replica, number, position);
+  private Situation<S> applied(Step.Apply step, Content<S> before, Writer writer) {
+    // The ID ignores other nodes' steps, so that their order does not affect the key.
+    int id = writer.updates().size() * size() + step.node() - 1;
+    var update = update(step);
+    var own = new Content<>(subject.apply(before.state(), update), before.seen().with(id));
+    var wrote = writer.then(new PastUpdate(id, step.operation(), before.seen()));
+    if (step.sent().isEmpty()) {
+      return next(step, own, wrote, network);
+    }
+    var pushed =
+        subject
+            .ownEntry(own.state(), update.replica())
+            .map(entry -> new Content<>(entry, wrote.ofCurrentReplica()))
+            .orElse(own);
+    return next(step, own, wrote, sending(step.sent().getAsInt(), pushed));
   }
 
-  private Node<S> applied(Node<S> node, Step.Apply step, int position) {
-    var update = update(step, position);
-    var seen = with(node.seen(), step.node() - 1, node.own().size() + 1);
-    var own = new ArrayList<>(node.own());
-    own.add(new PastUpdate(step.node(), step.operation(), seen));
-    return new Node<>(subject.apply(node.state(), update), seen, List.copyOf(own));
+  private Content<S> merged(Content<S> own, Content<S> other) {
+    return new Content<>(subject.merge(own.state(), other.state()), own.seen().union(other.seen()));
   }
 
-  private Node<S> merged(Node<S> node, Node<S> sender) {
-    var seen =
-        IntStream.range(0, size())
-            .mapToObj(i -> Math.max(node.seen().get(i), sender.seen().get(i)))
-            .toList();
-    return new Node<>(subject.merge(node.state(), sender.state()), seen, node.own());
+  private Content<S> message(int name) {
+    return Objects.requireNonNull(network.get(name), "the message must have been sent");
+  }
+
+  private Map<Integer, Content<S>> sending(int name, Content<S> content) {
+    var more = new HashMap<>(network);
+    more.put(name, content);
+    return Map.copyOf(more);
+  }
+
+  private Situation<S> next(
+      Step step, Content<S> own, Writer writer, Map<Integer, Content<S>> messages) {
+    int index = step.node() - 1;
+    return new Situation<>(
+        subject, story.then(step), with(nodes, index, own), with(writers, index, writer), messages);
   }
 
   private static <T> List<T> with(List<T> list, int index, T element) {

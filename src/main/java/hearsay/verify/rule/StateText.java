@@ -17,7 +17,8 @@ final class StateText {
     var entries = new StringJoiner(", ", " (", ")").setEmptyValue("");
     state.forEach(
         (replica, tally) ->
-            entries.add(replica.name() + " +" + tally.increments() + " -" + tally.decrements()));
+            entries.add(
+                Step.replicaName(replica) + " +" + tally.increments() + " -" + tally.decrements()));
     return state.value().toString() + entries;
   }
 
@@ -31,7 +32,7 @@ final class StateText {
       case Basis.None _ -> items;
       case Basis.Printed(var text) -> text;
       case Basis.Timestamp(long time, var writer) ->
-          TEXTS.get("state.timestamp", items, Long.toString(time), writer.name());
+          TEXTS.get("state.timestamp", items, Long.toString(time), Step.replicaName(writer));
       case Basis.Siblings(var siblings) -> {
         var list = new StringJoiner("; ");
         siblings.forEach(it -> list.add(new Value.Items(it.items()).text() + vector(it.vector())));
@@ -41,7 +42,12 @@ final class StateText {
         var list = new StringJoiner(", ").setEmptyValue(items);
         dots.forEach(
             dot ->
-                list.add(dot.item().keyword() + " " + dot.replica().name() + ":" + dot.number()));
+                list.add(
+                    dot.item().keyword()
+                        + " "
+                        + Step.replicaName(dot.replica())
+                        + ":"
+                        + dot.number()));
         yield TEXTS.get("state.dots", list.toString(), vector(seen).strip());
       }
     };
@@ -50,7 +56,8 @@ final class StateText {
   /// Returns " [n1:2 n2:1]".
   private static String vector(PnCounter vector) {
     var entries = new StringJoiner(" ", " [", "]");
-    vector.forEach((replica, tally) -> entries.add(replica.name() + ":" + tally.increments()));
+    vector.forEach(
+        (replica, tally) -> entries.add(Step.replicaName(replica) + ":" + tally.increments()));
     return entries.toString();
   }
 }

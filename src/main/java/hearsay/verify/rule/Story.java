@@ -1,13 +1,24 @@
 package hearsay.verify.rule;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
-/// Steps on nodes that start empty. An update's time is its position in the story, from 1.
-/// [StoryParser] reads the text that `toString` gives.
+/// Steps on nodes that start empty. [StoryParser] reads the text that `toString` gives.
 public record Story(List<Step> steps) {
+  public static final Story EMPTY = new Story(List.of());
+
   public Story {
     steps = List.copyOf(steps);
+  }
+
+  /// Returns this story with one more step.
+  public Story then(Step step) {
+    var longer = new ArrayList<>(steps);
+    longer.add(step);
+    return new Story(longer);
   }
 
   /// Returns the number of nodes, which are n1 up to the highest node that a step names.
@@ -16,10 +27,45 @@ public record Story(List<Step> steps) {
   }
 
   private static int highestNode(Step step) {
-    return switch (step) {
-      case Step.Apply(int node, _) -> node;
-      case Step.Merge(int from, int node) -> Math.max(from, node);
-    };
+    return step instanceof Step.Merge(int from, int node) ? Math.max(from, node) : step.node();
+  }
+
+  /// Returns the node that sends a message, if any step does.
+  public OptionalInt sender(int message) {
+    var sent = OptionalInt.of(message);
+    return steps.stream().filter(step -> step.sent().equals(sent)).mapToInt(Step::node).findFirst();
+  }
+
+  /// Returns the lowest number that no message has.
+  public int unusedMessage() {
+    int message = 1;
+    while (sender(message).isPresent()) {
+      message++;
+    }
+    return message;
+  }
+
+  /// Returns why a step cannot come next under any rule: it reuses a message's name, or delivers a
+  /// message that has not been sent, or delivers one to its sender.
+  Optional<Refusal> refusal(Step next) {
+    if (next.sent().isPresent() && sender(next.sent().getAsInt()).isPresent()) {
+      var renamed =
+          next instanceof Step.Apply(int node, var operation, var time, _)
+              ? new Step.Apply(node, operation, time, OptionalInt.of(unusedMessage()))
+              : new Step.Send(next.node(), unusedMessage());
+      return Refusal.of("step.taken", renamed);
+    }
+    if (next instanceof Step.Deliver(int message, int node)) {
+      int other = node == 1 ? 2 : 1;
+      var sender = sender(message);
+      if (sender.isEmpty()) {
+        return Refusal.of("step.unsent", new Step.Send(other, message));
+      }
+      if (sender.getAsInt() == node) {
+        return Refusal.of("step.sender", new Step.Deliver(message, other));
+      }
+    }
+    return Optional.empty();
   }
 
   @Override

@@ -38,39 +38,22 @@ public final class StorySearch<S> {
   /// Roughly how much of the time the breadth-first search takes, for reporting progress.
   private static final double EXHAUSTIVE_SHARE = 0.4;
 
-  private record Path<S>(List<Step> steps, Situation<S> end) {}
-
-  /// A path and its next step.
-  private record Move<S>(Path<S> from, Step step) {
+  private record Move<S>(Situation<S> from, Step step) {
     Story story() {
-      var longer = new ArrayList<>(from.steps());
-      longer.add(step);
-      return new Story(longer);
-    }
-
-    Call<S> call() {
-      return from.end().call(step, from.steps().size() + 1);
+      return from.story().then(step);
     }
 
     Played<S> play() {
-      return new Played<>(this, from.end().after(step, from.steps().size() + 1));
+      return new Played<>(from, step, from.after(step));
     }
   }
 
-  private record Played<S>(Move<S> move, Situation<S> after) {
-    Situation<S> before() {
-      return move.from().end();
-    }
-
-    Path<S> path() {
-      return new Path<>(move.story().steps(), after);
-    }
-  }
+  private record Played<S>(Situation<S> before, Step step, Situation<S> after) {}
 
   private final Subject<S> subject;
   private final DoubleConsumer progress;
   private final PropertyChecker<S> checker;
-  private final Path<S> start;
+  private final Situation<S> start;
   private final List<Step> updates = new ArrayList<>();
   private final List<Step> merges = new ArrayList<>();
   private int stories;
@@ -82,7 +65,7 @@ public final class StorySearch<S> {
     this.subject = subject;
     this.progress = progress;
     checker = new PropertyChecker<>(subject, properties);
-    start = new Path<>(List.of(), Situation.start(subject, NODES));
+    start = Situation.start(subject, NODES);
     for (int node = 1; node <= NODES; node++) {
       for (var operation : subject.meaning().operations()) {
         updates.add(new Step.Apply(node, operation));
@@ -109,12 +92,13 @@ public final class StorySearch<S> {
 
   /// Of the stories that lead to the same situation, only the first is continued.
   private Optional<Finding> breadthFirst() {
-    var reached = new HashSet<List<?>>(List.of(start.end().keys(), start.end().nodes()));
+    var reached = new HashSet<Object>();
+    isNew(start, true, reached);
     var level = List.of(start);
     for (int length = 1; length <= EXHAUSTIVE_STEPS; length++) {
       boolean isLast = length == EXHAUSTIVE_STEPS;
       boolean isExact = length <= EXACT_STEPS;
-      var next = new ArrayList<Path<S>>();
+      var next = new ArrayList<Situation<S>>();
       var batches =
           level.stream().flatMap(this::moves).gather(Gatherers.windowFixed(BATCH_STORIES)).toList();
       for (int i = 0; i < batches.size(); i++) {
@@ -124,7 +108,7 @@ public final class StorySearch<S> {
                 played -> {
                   stories++;
                   if (!isLast && isNew(played.after(), isExact, reached)) {
-                    next.add(played.path());
+                    next.add(played.after());
                   }
                 });
         if (found.isPresent()) {
@@ -138,15 +122,15 @@ public final class StorySearch<S> {
     return Optional.empty();
   }
 
-  private static boolean isNew(Situation<?> situation, boolean isExact, Set<List<?>> reached) {
-    boolean isNewVariant = isExact && reached.add(situation.nodes());
-    return reached.add(situation.keys()) || isNewVariant;
+  private boolean isNew(Situation<S> situation, boolean isExact, Set<Object> reached) {
+    boolean isNewVariant = isExact && reached.add(situation.key(state -> state));
+    return reached.add(situation.key(subject::key)) || isNewVariant;
   }
 
-  private Stream<Move<S>> moves(Path<S> path) {
+  private Stream<Move<S>> moves(Situation<S> situation) {
     return Stream.concat(updates.stream(), merges.stream())
-        .filter(path.end()::allows)
-        .map(step -> new Move<>(path, step));
+        .filter(situation::allows)
+        .map(step -> new Move<>(situation, step));
   }
 
   /// Catches a rule that knows only the nodes and items of the other stories.
@@ -173,11 +157,11 @@ public final class StorySearch<S> {
   private Optional<Finding> atRandom() {
     stories += RANDOM_STORIES;
     var random = new SplittableRandom(SEED);
-    var paths = new ArrayList<>(Stream.generate(() -> start).limit(RANDOM_STORIES).toList());
+    var situations = new ArrayList<>(Stream.generate(() -> start).limit(RANDOM_STORIES).toList());
     for (int length = 1; length <= RANDOM_STEPS; length++) {
-      var moves = paths.stream().map(path -> randomMove(path, random)).toList();
-      paths.clear();
-      var found = advance(moves, played -> paths.add(played.path()));
+      var moves = situations.stream().map(situation -> randomMove(situation, random)).toList();
+      situations.clear();
+      var found = advance(moves, played -> situations.add(played.after()));
       if (found.isPresent()) {
         return found.map(this::shrink);
       }
@@ -186,12 +170,12 @@ public final class StorySearch<S> {
     return Optional.empty();
   }
 
-  private Move<S> randomMove(Path<S> path, RandomGenerator random) {
+  private Move<S> randomMove(Situation<S> situation, RandomGenerator random) {
     while (true) { // a merge is always allowed
       var steps = random.nextBoolean() ? updates : merges;
       var step = steps.get(random.nextInt(steps.size()));
-      if (path.end().allows(step)) {
-        return new Move<>(path, step);
+      if (situation.allows(step)) {
+        return new Move<>(situation, step);
       }
     }
   }
@@ -199,19 +183,19 @@ public final class StorySearch<S> {
   /// Plays and checks the moves in order, up to the first that goes wrong. There are three batches,
   /// because each needs the results of the one before.
   private Optional<Finding> advance(List<Move<S>> moves, Consumer<Played<S>> passed) {
-    var failed = prepare(moves, move -> Stream.of(move.call()), Move::story, false);
+    var failed = prepare(moves, move -> move.from().calls(move.step()), Move::story, false);
     if (failed.isPresent()) {
       return failed;
     }
     var played = moves.stream().map(Move::play).toList();
-    return prepareLaws(played, it -> checker.innerMerges(it.before(), it.move().step(), it.after()))
+    return prepareLaws(played, it -> checker.innerMerges(it.before(), it.step(), it.after()))
         .or(() -> prepareLaws(played, it -> checker.outerMerges(it.after())))
         .or(() -> check(played, passed));
   }
 
   private Optional<Finding> prepareLaws(
       List<Played<S>> played, Function<Played<S>, Stream<Call<S>>> calls) {
-    return prepare(played, calls, it -> it.move().story(), true);
+    return prepare(played, calls, it -> it.after().story(), true);
   }
 
   /// Sends the calls of all the moves as one batch. A failure goes to the first that made the call.
@@ -235,9 +219,9 @@ public final class StorySearch<S> {
 
   private Optional<Finding> check(List<Played<S>> played, Consumer<Played<S>> passed) {
     for (var it : played) {
-      var violation = checker.check(it.before(), it.move().step(), it.after());
+      var violation = checker.check(it.before(), it.step(), it.after());
       if (violation.isPresent()) {
-        return Optional.of(new Counterexample(it.move().story(), violation.get(), isExhaustive));
+        return Optional.of(new Counterexample(it.after().story(), violation.get(), isExhaustive));
       }
       passed.accept(it);
     }
@@ -247,10 +231,12 @@ public final class StorySearch<S> {
   /// Plays the steps that are allowed, up to the first that goes wrong.
   private Optional<Finding> firstFailure(List<Step> steps) {
     var empty = Situation.start(subject, Math.max(NODES, new Story(steps).nodes()));
-    var paths = new ArrayList<>(List.of(new Path<>(List.of(), empty)));
+    var situations = new ArrayList<>(List.of(empty));
     for (var step : steps) {
-      if (paths.getLast().end().allows(step)) {
-        var found = advance(List.of(new Move<>(paths.getLast(), step)), it -> paths.add(it.path()));
+      if (situations.getLast().allows(step)) {
+        var found =
+            advance(
+                List.of(new Move<>(situations.getLast(), step)), it -> situations.add(it.after()));
         if (found.isPresent()) {
           return found;
         }

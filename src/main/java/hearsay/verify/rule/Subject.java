@@ -1,5 +1,6 @@
 package hearsay.verify.rule;
 
+import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CartView;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.rule.CartRules;
@@ -28,6 +29,12 @@ public interface Subject<S> extends MergeRule<S, Value> {
     return state;
   }
 
+  /// Returns the replica's own part of a state, if a node pushes only that part after an update.
+  /// Otherwise, it pushes the whole state.
+  default Optional<S> ownEntry(S state, ActorId replica) {
+    return Optional.empty();
+  }
+
   /// Announces calls, so that a rule in another process can make them in one batch. Unless a
   /// failure is returned, these calls will then succeed. Every call must be announced.
   default Optional<Call.Failure<S>> prepare(Stream<Call<S>> calls) {
@@ -43,7 +50,7 @@ public interface Subject<S> extends MergeRule<S, Value> {
   static Subject<?> of(Rule rule) {
     return switch (rule.type()) {
       case CUSTOM_COUNTER -> throw new IllegalArgumentException("not a built-in rule");
-      case PN -> ofCounter(new CounterRules.Pn(), Meaning.COUNTER, StateText::of);
+      case PN -> CounterRules.pn();
       case VERSIONED ->
           ofCounter(new CounterRules.Versioned(), Meaning.UNSIGNED_COUNTER, StateText::of);
       case CART -> {

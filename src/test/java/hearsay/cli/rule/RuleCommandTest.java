@@ -39,10 +39,21 @@ class RuleCommandTest {
           lww    | n1+milk n1>n2 n1-milk    | {"nodes":{"n1":[],"n2":["milk"]}}
           or-set | n2+milk n2+eggs n2+bread | {"nodes":{"n1":[],"n2":["bread","eggs","milk"]}}
           pn     | n1-10 n2+1 n1>n2         | {"nodes":{"n1":-10,"n2":-9}}
+          pn     | A+1 > m1 A:restart m1>B  | {"nodes":{"n1":0,"n2":1}}
           """)
   void playPrintsEveryNodeAsJson(String rule, String story, String expected) {
     assertThat(run("rule", "play", rule, story, "--json")).isZero();
     assertThat(out.toString().strip()).isEqualTo(expected);
+  }
+
+  @Test
+  void onlyAnUnquotedStoryGetsAdviceOnQuotes() {
+    var advice = RuleTexts.get("story.unquoted", "").substring(0, 20);
+
+    assertThat(run("rule", "play", "pn", "n1+1 m1")).isEqualTo(2);
+    assertThat(err.toString()).contains("m1>n2").doesNotContain(advice);
+    assertThat(run("rule", "play", "pn", "n1+1", "m1")).isEqualTo(2);
+    assertThat(err.toString()).contains(advice);
   }
 
   @Test
@@ -94,6 +105,7 @@ class RuleCommandTest {
     "rule check lww --save no/such/run.hearsay, run.hearsay",
     "rule play lww, STORY",
     "rule play lww n1+milk n1 n1-milk, '>'",
+    "rule play pn n1+1 m1>n2, n1>m1",
     "rule play lww n1-milk, n1-milk"
   })
   void badInputExitsWithTwo(String command, String mentioned) {

@@ -106,6 +106,23 @@ class RuleFileCommandTest {
   }
 
   @Test
+  void playGivesAFileTheTimesAndReplicaIdsAndSendsItsWholeState() throws IOException {
+    var source =
+        """
+        TYPE = "counter"
+        def empty(): return {}
+        def apply(s, op): return {**s, f"{op.node} {op.number}": op.time}
+        def merge(a, b): return {**a, **b}
+        def value(s): return sum(s.get(it, 0) for it in ("n1 1", "n1#2 1", "n2 1"))
+        """;
+    var story = "n1+1@-20>m1 n1:restart n1+1@500 m1>n2 n2+1>m2 m2>n3 m2>n1 m2>n1";
+
+    assertThat(rule("play", file("a.py", source), story, "--json")).isZero();
+
+    assertThat(output().strip()).isEqualTo("{\"nodes\":{\"n1\":485,\"n2\":-15,\"n3\":-15}}");
+  }
+
+  @Test
   void playRecordsAStoryUpToTheMergeThatFails() throws Exception {
     var saved = directory.resolve("story.hearsay");
     var file = file("a.py", MERGE_FAILS);

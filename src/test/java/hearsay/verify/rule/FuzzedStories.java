@@ -26,6 +26,7 @@ public final class FuzzedStories implements FuzzedReader {
   public List<byte[]> examples() {
     return List.of(
         "n1+milk n1>n2 n1-milk n2+eggs n2>n1".getBytes(UTF_8),
+        "A+milk@-5>m1 n1:restart n1>m2 m1>B m1>B n1 <-> n2".getBytes(UTF_8),
         "“N3 + Bread, n3→n12; n12−bread”".getBytes(UTF_8));
   }
 }

@@ -38,7 +38,7 @@ class LiveStoryTest {
     var session = LiveStory.record(rule, story, HOP_NANOS);
     var pure = Situation.start(Subject.of(rule), story.nodes());
     for (int i = 0; i < story.steps().size(); i++) {
-      pure = pure.after(story.steps().get(i), i + 1);
+      pure = pure.after(story.steps().get(i));
       var snapshot = session.journal().snapshotAt(session.bookmarks().get(i).position());
       for (int node = 1; node <= story.nodes(); node++) {
         assertThat(shown(snapshot, node))

@@ -41,7 +41,22 @@ class StoryParserTest {
 
   @ParameterizedTest
   @CsvSource({
-    "n1, step.shell, ''",
+    "n1, step.incomplete, ''",
+    "m1, step.incomplete, ''",
+    "n1+1>n2, step.form, ''",
+    "m1>m2, step.form, ''",
+    "n1>n2@5, step.form, ''",
+    "n1:crash, step.form, ''",
+    "z+1, step.form, ''",
+    "n1>m0, step.message, 9999",
+    "n1+1>m10000, step.message, 9999",
+    "n1+1@, step.time, 999999999999999",
+    "n1+1@1.5, step.time, 999999999999999",
+    "n1+1@+5, step.time, 999999999999999",
+    "n1+1@-1000000000000000, step.time, 999999999999999",
+    "n1+1@18446744073709551617, step.time, 999999999999999",
+    "n13:restart, step.node, 12",
+    "a>n1, step.self, ''",
     "milk, step.form, ''",
     "n1+, step.form, ''",
     "n1<n2, step.form, ''",
@@ -59,7 +74,59 @@ class StoryParserTest {
   })
   void badStepIsNamed(String step, String key, String detail) {
     assertThatThrownBy(() -> StoryParser.parse("n1+milk " + step))
-        .hasMessage(new StoryException(key, 2, step, detail).getMessage());
+        .hasMessage(new StoryException(key, 2, step, detail).getMessage())
+        .hasMessageFindingMatch("[ (]n1(\\+1|\\+milk|>n2|>m1)");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          n1+1>m1 n2>m7 m1>n3 n1:restart       | n1+1>m1 n2>m7 m1>n3 n1:restart
+          n1+milk@5 n1-milk@-5>m1 n2-1@0       | n1+milk@5 n1-milk@-5>m1 n2-1@0
+          n1+1 > m1, M1 -> N2                  | n1+1>m1 m1>n2
+          n1 + milk @ −5 → m1; n1 : Restart.   | n1+milk@-5>m1 n1:restart
+          A+1>m1 m1>B B > C c-1 L:restart      | n1+1>m1 m1>n2 n2>n3 n3-1 n12:restart
+          n1 => n3 n1 --> n2 n1 ⇒ n2           | n1>n3 n1>n2 n1>n2
+          n3 <- n1 n1>m1 n2 ← m1               | n1>n3 n1>m1 m1>n2
+          n1 <-> n3 A ↔ B                      | n1>n3 n3>n1 n1>n2 n2>n1
+          n1 adds eggs, B removes eggs         | n1+eggs n2-eggs
+          n1 restarts n2 restart               | n1:restart n2:restart
+          """)
+  void everySpellingPrintsInTheStandardNotation(String typed, String standard)
+      throws StoryException {
+    var story = StoryParser.parse(typed);
+
+    assertThat(story).hasToString(standard).isEqualTo(StoryParser.parse(standard));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "n1+1 > n2",
+        "n1+1 restart",
+        "restart n1",
+        "n1+1 restart n2",
+        "n1 <- n2 <- n3",
+        "n1+1 <-> n2",
+        "n1+1@1,000",
+        "n1+1 -1"
+      })
+  void ambiguousSpellingIsRefused(String text) {
+    assertThatThrownBy(() -> StoryParser.parse(text)).isInstanceOf(StoryException.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "n2>m1, step.taken, n2>m2",
+    "n2+1@4>m1, step.taken, n2+1@4>m2",
+    "m2>n2, step.unsent, n1>m2",
+    "m1>n1, step.sender, m1>n2"
+  })
+  void misusedMessageIsNamedWithAValidStep(String step, String key, String valid) {
+    assertThatThrownBy(() -> StoryParser.parse("n1+1>m1 " + step + " n1>m2"))
+        .hasMessage(new StoryException(key, 2, step, valid).getMessage());
   }
 
   @Test

@@ -6,8 +6,6 @@ import hearsay.verify.rule.Call;
 import hearsay.verify.rule.Meaning;
 import hearsay.verify.rule.Subject;
 import hearsay.verify.rule.Value;
-import hearsay.verify.rule.program.Call.Apply;
-import hearsay.verify.rule.program.Call.Merge;
 import hearsay.verify.rule.program.ProgramState;
 import hearsay.verify.rule.program.RuleProgram;
 import java.util.HashMap;
@@ -35,22 +33,15 @@ public final class ProgramSubject implements Subject<ProgramState> {
   @Override
   public Optional<Call.Failure<ProgramState>> prepare(Stream<Call<ProgramState>> calls) {
     var unknown = calls.filter(call -> !results.containsKey(call)).distinct().toList();
-    program.prefetch(unknown.stream().map(ProgramSubject::request).toList());
+    program.prefetch(unknown);
     for (var call : unknown) {
       try {
-        results.put(call, program.call(request(call)));
+        results.put(call, program.call(call));
       } catch (RuleFault fault) {
         return Optional.of(new Call.Failure<>(call, fault));
       }
     }
     return Optional.empty();
-  }
-
-  private static hearsay.verify.rule.program.Call request(Call<ProgramState> call) {
-    return switch (call) {
-      case Call.Apply<ProgramState>(var state, var update) -> new Apply(state, update);
-      case Call.Merge<ProgramState>(var own, var other) -> new Merge(own, other);
-    };
   }
 
   @Override

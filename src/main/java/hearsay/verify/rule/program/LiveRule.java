@@ -5,6 +5,7 @@ import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Update;
 import hearsay.engine.rule.CustomRule;
 import hearsay.engine.rule.RuleFault;
+import hearsay.verify.rule.Step;
 import hearsay.verify.rule.Value;
 import java.util.HashMap;
 import java.util.Map;
@@ -83,9 +84,6 @@ final class LiveRule implements CustomRule {
   private synchronized ActorId alias(ActorId replica) {
     return aliases.computeIfAbsent(
         replica,
-        _ -> {
-          int count = writersByName.merge(replica.name(), 1, Integer::sum);
-          return new ActorId(replica.name(), count == 1 ? 0 : count);
-        });
+        _ -> Step.replica(replica.name(), writersByName.merge(replica.name(), 1, Integer::sum)));
   }
 }

@@ -2,8 +2,9 @@ package hearsay.verify.rule.program;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Operation;
+import hearsay.verify.rule.Call;
+import hearsay.verify.rule.Step;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -25,19 +26,19 @@ final class Requests {
     return line.append("}\n").toString().getBytes(UTF_8);
   }
 
-  static byte[] of(Collection<Call> calls) {
+  static byte[] of(Collection<Call<ProgramState>> calls) {
     var lines = new StringBuilder();
     for (var call : calls) {
       switch (call) {
-        case Call.Empty _ -> lines.append("{\"call\":\"empty\"");
-        case Call.Merge(var own, var other) -> {
+        case Call.Empty<ProgramState> _ -> lines.append("{\"call\":\"empty\"");
+        case Call.Merge<ProgramState>(var own, var other) -> {
           field(lines.append("{\"call\":\"merge\""), "a", own.id());
           field(lines, "b", other.id());
         }
-        case Call.Apply(var state, var update) -> {
+        case Call.Apply<ProgramState>(var state, var update) -> {
           field(lines.append("{\"call\":\"apply\""), "state", state.id());
           lines.append(",\"op\":{\"kind\":").append(kindAndSubject(update.operation()));
-          field(lines, "node", nodeName(update.replica()));
+          field(lines, "node", Step.replicaName(update.replica()));
           lines.append(",\"number\":").append(update.number());
           lines.append(",\"time\":").append(update.timeMillis()).append('}');
         }
@@ -54,10 +55,6 @@ final class Requests {
       case Operation.Add(var item) -> "\"add\",\"item\":\"" + item.keyword() + '"';
       case Operation.Remove(var item) -> "\"remove\",\"item\":\"" + item.keyword() + '"';
     };
-  }
-
-  private static String nodeName(ActorId replica) {
-    return replica.incarnation() == 0 ? replica.name() : replica.toString();
   }
 
   private static void field(StringBuilder line, String name, String text) {

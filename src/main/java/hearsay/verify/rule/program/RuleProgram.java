@@ -6,6 +6,7 @@ import hearsay.engine.rule.CustomRule;
 import hearsay.engine.rule.MergeRule;
 import hearsay.engine.rule.RuleFault;
 import hearsay.engine.rule.RuleFault.Kind;
+import hearsay.verify.rule.Call;
 import hearsay.verify.rule.Meaning;
 import hearsay.verify.rule.Value;
 import hearsay.verify.rule.program.ChildProcess.Line;
@@ -55,12 +56,12 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
   /// Guards the fields below, and the order of requests and replies.
   private final ReentrantLock lock = new ReentrantLock();
 
-  private final Deque<Call> unanswered = new ArrayDeque<>();
-  private final Map<Call, ProgramState> results = new HashMap<>();
-  private final Map<Call, RuleFault> failures = new HashMap<>();
+  private final Deque<Call<ProgramState>> unanswered = new ArrayDeque<>();
+  private final Map<Call<ProgramState>, ProgramState> results = new HashMap<>();
+  private final Map<Call<ProgramState>, RuleFault> failures = new HashMap<>();
   private long sent;
   private volatile @Nullable RuleFault death;
-  private volatile @Nullable Call fatalCall;
+  private volatile @Nullable Call<ProgramState> fatalCall;
 
   private RuleProgram(
       RuleSource source, ChildProcess child, Duration silenceLimit, Meaning meaning) {
@@ -121,23 +122,23 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
   }
 
   /// Returns the call during which the program died.
-  public Optional<Call> fatalCall() {
+  public Optional<Call<ProgramState>> fatalCall() {
     return Optional.ofNullable(fatalCall);
   }
 
   @Override
   public ProgramState empty() {
-    return call(new Call.Empty());
+    return call(new Call.Empty<>());
   }
 
   @Override
   public ProgramState apply(ProgramState state, Update update) {
-    return call(new Call.Apply(state, update));
+    return call(new Call.Apply<>(state, update));
   }
 
   @Override
   public ProgramState merge(ProgramState own, ProgramState other) {
-    return call(new Call.Merge(own, other));
+    return call(new Call.Merge<>(own, other));
   }
 
   @Override
@@ -145,7 +146,7 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
     return state.value();
   }
 
-  public ProgramState call(Call call) {
+  public ProgramState call(Call<ProgramState> call) {
     acquire();
     try {
       if (!unanswered.isEmpty() || !results.containsKey(call)) {
@@ -165,7 +166,7 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
   /// their results and faults.
   ///
   /// @throws RuleFault only if the caller is interrupted
-  public void prefetch(Collection<? extends Call> calls) {
+  public void prefetch(Collection<? extends Call<ProgramState>> calls) {
     acquire();
     try {
       exchange(calls);
@@ -189,7 +190,7 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
     }
   }
 
-  private void exchange(Collection<? extends Call> calls) {
+  private void exchange(Collection<? extends Call<ProgramState>> calls) {
     receive(); // what an interrupted caller left behind
     if (death != null) {
       return;
@@ -234,7 +235,7 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
   }
 
   /// Caches a call's result or fault, and throws the fault if the program cannot go on.
-  private void record(Call call, Reply reply, String line) {
+  private void record(Call<ProgramState> call, Reply reply, String line) {
     if (states.isFull()) {
       throw faults.of(Kind.TOO_LARGE, Detail.of("rule.full"));
     }

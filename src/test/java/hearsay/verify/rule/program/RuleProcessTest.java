@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import hearsay.engine.rule.RuleFault;
 import hearsay.engine.rule.RuleFault.Kind;
+import hearsay.verify.rule.Call;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ class RuleProcessTest {
         Programs.write(folder, "def apply(state, op):\n  while op.amount == 2: pass\n  return 5");
     try (var program = RuleProgram.start(RuleSource.ofFile(file, null))) {
       var empty = program.empty();
-      var calls = Stream.of(1, 2, 3).map(it -> new Call.Apply(empty, increment(it))).toList();
+      var calls = Stream.of(1, 2, 3).map(it -> new Call.Apply<>(empty, increment(it))).toList();
 
       program.prefetch(calls);
 

@@ -10,6 +10,7 @@ import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Update;
 import hearsay.engine.rule.RuleFault.Kind;
+import hearsay.verify.rule.Call;
 import hearsay.verify.rule.Meaning;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -110,7 +111,7 @@ class RuleProtocolTest {
 
       program.prefetch(
           IntStream.rangeClosed(1, 5000)
-              .mapToObj(i -> new Call.Apply(empty, increment(i)))
+              .mapToObj(i -> new Call.Apply<>(empty, increment(i)))
               .toList());
       program.close(); // from here on, only cached results are available
 
