@@ -91,7 +91,7 @@ public final class Cluster implements Engine {
             members,
             new StepCondition(clock, members, matcher, requests),
             links::passable);
-    this.clocks = new NodeClocks(clock, journal);
+    this.clocks = new NodeClocks(journal);
     this.operations =
         new OperationDispatcher(settings.rule(), members, clock, clocks, journal, client);
     this.demoNodes = new DemoNodes(settings.listenConfig().identity());

@@ -13,7 +13,8 @@ public interface ClusterFactory {
   /// Returns a factory that forks the latest state of a cluster and keeps its undo history.
   static ClusterFactory resuming(Engine old) {
     return settings -> {
-      var successor = Cluster.fork(old.journal().latest(), settings);
+      var latest = old.journal().latest().withClockAtLeast(old.nextClockMillis());
+      var successor = Cluster.fork(latest, settings);
       old.steps().copyHistoryTo(successor.steps());
       return successor;
     };

@@ -73,7 +73,7 @@ public interface Engine extends AutoCloseable {
   }
 
   /// Applies an operation at a given correct time, so that two clusters give it the same timestamp.
-  /// The time should be at least [#nextClockMillis]. The cluster's clock is advanced to it.
+  /// The time should be at least [#nextClockMillis]. The nodes' clocks are advanced to it.
   default CompletableFuture<Outcome> operate(String node, Operation operation, long clockMillis) {
     return operate(node, operation);
   }
@@ -85,7 +85,7 @@ public interface Engine extends AutoCloseable {
     return operateConcurrently(operations);
   }
 
-  /// Sets a node's clock ahead of cluster time, or behind it if the offset is negative.
+  /// Sets a node's clock ahead of the correct time, or behind it if the offset is negative.
   ///
   /// @throws IllegalArgumentException if the engine or the data type has no clocks
   default void setClockOffset(String node, long offsetMillis) {

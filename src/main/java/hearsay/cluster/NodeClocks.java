@@ -1,35 +1,33 @@
 package hearsay.cluster;
 
-import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.member.ForkPoint;
 import hearsay.journal.Journal;
+import hearsay.journal.WallClock;
 import hearsay.journal.event.JournalEvent;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /// The clocks that give updates their timestamps. A node's clock shows the correct time plus an
-/// offset, which survives a restart. Timers and message delays do not use these clocks.
-/// Thread-safe.
+/// offset, which survives a restart. The correct time runs with the timeline: at real speed, and
+/// also during a pause. Timers and message delays use cluster time instead. Thread-safe.
 final class NodeClocks {
-  private final ClusterClock clock;
   private final Journal journal;
   private final Map<String, Long> offsetsMillis = new HashMap<>();
 
-  /// The correct time at which cluster time was 0.
+  /// The correct time at the start of the timeline.
   private long epochMillis;
 
-  /// The cluster time of the latest update.
+  /// The correct time of the latest update.
   private long lastMillis;
 
-  NodeClocks(ClusterClock clock, Journal journal) {
-    this.clock = clock;
+  NodeClocks(Journal journal) {
     this.journal = journal;
   }
 
   /// Continues the clocks of a snapshot. Otherwise, old writes would beat the new ones.
   synchronized void continueFrom(ForkPoint fork) {
     epochMillis = fork.snapshot().clockMillis();
+    lastMillis = epochMillis;
     fork.nodes().forEach(node -> setOffset(node.name(), node.clockOffsetMillis()));
   }
 
@@ -44,15 +42,18 @@ final class NodeClocks {
     return offsetsMillis.getOrDefault(node, 0L);
   }
 
-  /// Returns the correct time for the next update. It is later than the last update's time, even if
-  /// cluster time is paused or slow.
+  /// Returns the correct time for the next update, which is later than that of the last update.
   synchronized long nextMillis() {
-    return epochMillis + Math.max(lastMillis + 1, TimeUnit.NANOSECONDS.toMillis(clock.nowNanos()));
+    return Math.max(lastMillis + 1, nowMillis());
   }
 
-  /// Records an update's correct time, and advances cluster time so that it is not in the future.
+  /// Records an update's correct time, and advances the clocks so that it is not in the future.
   synchronized void reach(long timeMillis) {
-    lastMillis = Math.max(lastMillis, timeMillis - epochMillis);
-    clock.advanceTo(TimeUnit.MILLISECONDS.toNanos(lastMillis));
+    lastMillis = Math.max(lastMillis, timeMillis);
+    epochMillis += Math.max(0, timeMillis - nowMillis());
+  }
+
+  private long nowMillis() {
+    return epochMillis + WallClock.millis() - journal.originMillis();
   }
 }

@@ -49,6 +49,7 @@ public final class Journal {
   private long lastNanos = Long.MIN_VALUE;
 
   private volatile long originMillis;
+  private volatile CorrectTime correctTime = CorrectTime.FROM_ZERO;
 
   private boolean isCompactionPending;
 
@@ -144,13 +145,27 @@ public final class Journal {
       atNanos = entry.atNanos();
     }
     var journal = new Journal(base, entries, originMillis);
-    journal.latest();
+    journal.correctTime =
+        CorrectTime.ofRecording(base, journal.read(0, FORK_ENTRIES), journal.latest());
     return journal;
   }
 
   /// Returns the run's start time in epoch milliseconds, or 0 if the journal is empty.
   public long originMillis() {
     return originMillis;
+  }
+
+  /// Returns what a correct node clock shows at a time since the epoch, given the snapshot of then.
+  public long clockMillis(ClusterSnapshot snapshot, long wallMillis) {
+    return correctTime.at(snapshot, wallMillis - originMillis);
+  }
+
+  /// Returns a snapshot of this journal with the exact time on its clocks, from which a fork
+  /// continues.
+  public ClusterSnapshot withExactClock(ClusterSnapshot snapshot) {
+    return find(snapshot.position() - 1)
+        .map(last -> snapshot.withClockAtLeast(clockMillis(snapshot, last.wallMillis())))
+        .orElse(snapshot);
   }
 
   /// Returns the snapshot before the oldest retained entry.
@@ -200,6 +215,8 @@ public final class Journal {
       long wallMillis = WallClock.millis();
       if (position == 0) {
         originMillis = wallMillis;
+      } else if (event instanceof JournalEvent.Forked fork) {
+        correctTime = CorrectTime.of(fork);
       }
       store.append(new JournalEntry(position, lastNanos, wallMillis, event));
       fill = store.fillRatio();

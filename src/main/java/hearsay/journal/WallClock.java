@@ -13,7 +13,7 @@ public final class WallClock {
     return EPOCH_NANOS + nanoTime;
   }
 
-  static long millis() {
+  public static long millis() {
     return nanosAt(System.nanoTime()) / 1_000_000;
   }
 }

@@ -92,7 +92,7 @@ class CartClusterTest {
     cluster.operate("n2", new Add(MILK)).join();
     cluster.operate("n1", new Add(EGGS)).join();
 
-    assertThat(times(cluster).getLast()).isEqualTo(cluster.journal().latest().clockMillis());
+    assertThat(times(cluster).getLast()).isGreaterThan(times(cluster).getFirst());
     assertThat(cluster.time().step()).isTrue();
     cluster.time().resume();
     awaitItems(cluster, EGGS);
@@ -116,8 +116,7 @@ class CartClusterTest {
   void twoClustersCanGiveAnUpdateTheSameTime() throws IOException {
     var ahead = start(Rule.LWW, 1);
     var behind = start(Rule.LWW, 1);
-    ahead.clock().advanceTo(HOUR_MILLIS * 1_000_000);
-    long time = Math.max(ahead.nextClockMillis(), behind.nextClockMillis());
+    long time = HOUR_MILLIS;
 
     ahead.operate("n1", new Add(MILK), time).join();
     behind.operateConcurrently(Map.of("n1", new Add(MILK)), time).join();
@@ -148,9 +147,8 @@ class CartClusterTest {
   @Test
   void forksContinueTheTimeAndTheOffsets() throws IOException {
     var cluster = start(Rule.LWW, 2);
-    cluster.clock().advanceTo(HOUR_MILLIS * 1_000_000);
     cluster.setClockOffset("n2", -2 * HOUR_MILLIS);
-    cluster.operate("n1", new Add(MILK)).join();
+    cluster.operate("n1", new Add(MILK), HOUR_MILLIS).join();
     awaitItems(cluster, MILK);
 
     var fork = fork(fork(cluster));

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /// The adds and removes that a cluster has acknowledged, from which the expected cart follows.
 ///
-/// @param epochMillis the cluster time that passed before this cluster was forked, or 0
+/// @param epochMillis how far a correct node clock is known to be ahead of cluster time
 /// @param entries oldest first. The last [#MIN_RECENT] updates are all present; an older one is
 ///   present at least while it can affect an expected cart.
 public record CartLedger(long epochMillis, List<Entry> entries) {
@@ -33,6 +33,11 @@ public record CartLedger(long epochMillis, List<Entry> entries) {
   /// Returns the ledger of a cluster that is forked from this one at cluster time `atMillis`.
   public CartLedger forked(long atMillis) {
     return new CartLedger(epochMillis + atMillis, entries);
+  }
+
+  /// Returns this ledger with an epoch of at least `millis`.
+  public CartLedger withEpochAtLeast(long millis) {
+    return millis > epochMillis ? new CartLedger(millis, entries) : this;
   }
 
   /// Returns the updates in `history` but not in `known`, oldest first.

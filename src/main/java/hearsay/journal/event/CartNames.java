@@ -4,6 +4,7 @@ import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Update;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -12,7 +13,6 @@ import java.util.stream.Collectors;
 /// The names of items, carts, operations and timestamps, in the current language.
 public final class CartNames {
   private static final long MILLIS_PER_SECOND = 1_000;
-  private static final long MILLIS_PER_MINUTE = 60_000;
 
   private CartNames() {}
 
@@ -53,12 +53,26 @@ public final class CartNames {
 
   /// Returns a timestamp as "1:05.250", or "−0:30.000" from a clock that is slow at the start.
   public static String time(long millis) {
-    return String.format(
-        Locale.ROOT,
-        "%s%d:%02d.%03d",
-        millis < 0 ? "−" : "",
-        Math.abs(millis / MILLIS_PER_MINUTE),
-        Math.abs(millis % MILLIS_PER_MINUTE / MILLIS_PER_SECOND),
-        Math.abs(millis % MILLIS_PER_SECOND));
+    var size = Math.abs(millis);
+    return (millis < 0 ? "−" : "")
+        + clock(size / MILLIS_PER_SECOND)
+        + String.format(Locale.ROOT, ".%03d", size % MILLIS_PER_SECOND);
+  }
+
+  /// Returns a timestamp rounded down to whole seconds, such as "1:05" or "12:01:05".
+  public static String wholeSeconds(long millis) {
+    return (millis < 0 ? "−" : "") + clock(Math.abs(Math.floorDiv(millis, MILLIS_PER_SECOND)));
+  }
+
+  private static String clock(long seconds) {
+    var time = Duration.ofSeconds(seconds);
+    return time.toHours() == 0
+        ? String.format(Locale.ROOT, "%d:%02d", time.toMinutes(), time.toSecondsPart())
+        : String.format(
+            Locale.ROOT,
+            "%d:%02d:%02d",
+            time.toHours(),
+            time.toMinutesPart(),
+            time.toSecondsPart());
   }
 }

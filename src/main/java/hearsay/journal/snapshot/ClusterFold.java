@@ -184,6 +184,12 @@ final class ClusterFold {
     requests = event.requests() == null ? null : new RequestFold(event.requests());
   }
 
+  /// Records that a correct node clock has reached `millis`.
+  void advanceClock(long millis) {
+    long epochMillis = millis - atNanos / ClusterSnapshot.NANOS_PER_MILLI;
+    operations.updateCart(cart -> cart.withEpochAtLeast(epochMillis));
+  }
+
   /// Starts tracking on first use, so that a run without reads or quorums does not pay for it.
   private void trackRequests() {
     if (requests == null) {
@@ -268,6 +274,7 @@ final class ClusterFold {
       operations.updateCart(
           cart ->
               cart.with(new CartLedger.Entry(update, event.before().history()), this::histories));
+      advanceClock(update.timeMillis() - node.clockOffsetMillis());
     } else if (!wasClicked) {
       var counted = new Tally(event.increments(), event.decrements());
       nodes.setActivity(event.node(), NodeActivityText.counted(counted), atNanos);

@@ -361,8 +361,15 @@ public record ClusterSnapshot(
     return cart == null ? CartLedger.EMPTY : cart;
   }
 
-  /// Returns the time on a correct clock. Unlike [#atNanos], it continues across a fork of carts or
-  /// custom counters.
+  /// Returns a copy in which a correct node clock has reached `millis`.
+  public ClusterSnapshot withClockAtLeast(long millis) {
+    var fold = new ClusterFold(this);
+    fold.advanceClock(millis);
+    return fold.snapshot();
+  }
+
+  /// Returns a time that a correct node clock has reached, and that is not before any update of a
+  /// cart. Only the journal knows the exact time.
   public long clockMillis() {
     return cartLedger().epochMillis() + atNanos / NANOS_PER_MILLI;
   }

@@ -67,9 +67,9 @@ record CartSections(InspectionContext context, NodeSnapshot node, CartState cart
   }
 
   private String clock() {
-    var snapshot = context.snapshot();
-    var sinceMillis = Math.max(0, context.now() - snapshot.atNanos()) / MILLI_NANOS;
-    var millis = snapshot.clockMillis() + sinceMillis + node.clockOffsetMillis();
+    var wallMillis = context.showing().wallNanos() / MILLI_NANOS;
+    var millis =
+        context.journal().clockMillis(context.snapshot(), wallMillis) + node.clockOffsetMillis();
     return CartNames.time(millis) + " · " + NodeCommands.clockName(node.clockOffsetMillis());
   }
 

@@ -23,6 +23,7 @@ public final class NodeCommands {
   /// The control that a lesson must unlock before the user can set a clock.
   public static final Control CLOCK_CONTROL = Control.EVERYTHING;
 
+  private static final long HOUR_MILLIS = 3_600_000;
   private static final Texts TEXTS = Texts.of(NodeCommands.class);
 
   private final CommandGate gate;
@@ -65,8 +66,12 @@ public final class NodeCommands {
             captions::showText);
   }
 
-  /// Returns "10 s slow", "correct" or "60 s fast".
+  /// Returns "10 s slow", "correct" or "12 h fast".
   public static String clockName(long offsetMillis) {
+    if (offsetMillis != 0 && offsetMillis % HOUR_MILLIS == 0) {
+      var key = offsetMillis < 0 ? "clock.slow.hours" : "clock.fast.hours";
+      return TEXTS.get(key, Math.abs(offsetMillis / HOUR_MILLIS));
+    }
     return offsetMillis == 0
         ? TEXTS.get("clock.correct")
         : TEXTS.get(offsetMillis < 0 ? "clock.slow" : "clock.fast", Math.abs(offsetMillis / 1e3));
