@@ -101,6 +101,7 @@ final class CardLayer {
 
   /// Updates the cards, and returns whether they are shown as converged.
   boolean show(ShownMoment now, CardPlan plan, List<Group> groups, Highlights highlights) {
+    var journal = model.timeline().journal();
     var uiState =
         new CardModels.UiState(
             model.operations().armedProperty().getValue(),
@@ -111,10 +112,10 @@ final class CardLayer {
             model.question().isSetupHidden()
                 ? CardMarks.STATE_HIDDEN
                 : CardMarks.of(
-                    model.timeline().journal(),
+journal,
                     now.snapshot(),
                     now.timerNanos(),
-                    new ShownPage(model.lessons().viewProperty().get()).highlightedEntries()),
+                    new ShownPage(model.lessons().viewProperty().get()).highlightedEntries()).withClock(journal.clockMillis(now.snapshot(), now.wallNanos() / 1_000_000)),
             model.badges().getValue());
     var models =
         CardModels.of(

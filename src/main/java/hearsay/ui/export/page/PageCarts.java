@@ -26,7 +26,7 @@ final class PageCarts {
     }
     var notes = card.putArray("notes");
     cart.rows().forEach(row -> note(notes.addArray(), row, vectors));
-    note(card.putArray("summary"), cart.summary(), vectors);
+    note(card.putArray("summary"), cart.oneLine(), vectors);
     return card;
   }
 

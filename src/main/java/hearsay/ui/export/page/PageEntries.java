@@ -71,7 +71,7 @@ final class PageEntries {
           card(
               node,
               PageCarts.card(
-                  CartContents.of(node, cart, snapshot.cartLedger(), replicas, CardMarks.NONE),
+                  CartContents.of(node, cart, snapshot, replicas, CardMarks.NONE),
                   this::vector));
     };
   }

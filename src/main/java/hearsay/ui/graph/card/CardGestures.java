@@ -124,7 +124,7 @@ public final class CardGestures {
         card.requestFocus(); // arrow keys continue from here, and no text field gets the digits
         var tile = picked(event, ItemTile.class);
         if (tile != null) {
-          tile.addIfAbsent();
+          tile.toggle();
         }
       }
       if (card.name().equals(CollapsedNodes.NAME)) {

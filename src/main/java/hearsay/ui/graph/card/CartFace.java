@@ -43,11 +43,11 @@ final class CartFace implements CardFace {
     static final Spacing FULL = new Spacing(0.5, 0.3, 1.5, 3.3);
     static final Spacing WITH_DOTS = new Spacing(0.5, 0.3, 1.5, 1.7);
     static final Spacing SMALL = new Spacing(0.3, 0.15, 1.25, 1.2);
+    static final Spacing SMALL_WITH_SIBLINGS = new Spacing(0.3, 0.15, 1.25, 2.1);
   }
 
   private final Pane pane = Styles.styled(new Pane(), "face", "cart-face");
   private final Label name = Styles.styled(new Label(), "name", "name-chip");
-  private final Label version = Styles.styled(new Label(), "version");
   private final Label state = Styles.styled(new Label(), "node-state");
   private final Label clock = Styles.styled(new Label(), "clock");
   private final Label recovery = Styles.styled(new Label(), "node-aside");
@@ -71,15 +71,15 @@ final class CartFace implements CardFace {
     restart.getStyleClass().setAll("restart");
     restart.setId("restart-" + node);
     restart.setOnAction(_ -> nodes.restart(node));
-    Stream.of(name, version, state, restart).forEach(it -> it.setMinWidth(Region.USE_PREF_SIZE));
-    Tooltips.install(version, () -> CART.get("version.tip"));
+    Stream.of(name, state, restart).forEach(it -> it.setMinWidth(Region.USE_PREF_SIZE));
+    clock.setGraphic(Styles.styled(new Region(), "clock-icon"));
     Tooltips.install(clock, () -> CART.get("clock.tip"));
     Tooltips.install(
         basis, () -> details.isEmpty() ? CART.get("details.none") : String.join("\n", details));
     Tooltips.install(printed, printedTip::get, printedTip);
     var space = new Region();
     HBox.setHgrow(space, Priority.ALWAYS);
-    header.getChildren().addAll(name, version, state, space, clock, new CardMenuButton(node));
+    header.getChildren().addAll(name, state, space, clock, new CardMenuButton(node));
     for (var row : List.of(header, down)) {
       row.setAlignment(Pos.CENTER_LEFT);
       row.setManaged(false);
@@ -100,12 +100,12 @@ final class CartFace implements CardFace {
     var cart = requireNonNull(model.cart());
     details = cart.details();
     name.setText(model.shortTitle(NAME_CHARACTERS));
-    version.setText(model.version());
     state.setText(model.statusText());
-    clock.setText(cart.clock());
+    clock.setText(cart.time().isEmpty() ? cart.clock() : cart.time());
+ Styles.toggle(clock, "wrong", !cart.clock().isEmpty());
     recovery.setText(model.recoveryText());
     Visibility.set(state, model.isDown());
-    Visibility.set(clock, !cart.clock().isEmpty() && !model.isDown());
+    Visibility.set(clock, !clock.getText().isEmpty() && !model.isDown());
     basis.setVisible(!model.isDown() && model.custom() == null);
     printed.setVisible(model.custom() != null);
     down.setVisible(model.isDown());
@@ -115,7 +115,7 @@ final class CartFace implements CardFace {
 
   private void place(CardModel model, CartContent cart, CardMetrics metrics) {
     var isSmall = metrics.size() == CardSize.SMALL;
-    var spacing = isSmall ? Spacing.SMALL : cart.hasDots() ? Spacing.WITH_DOTS : Spacing.FULL;
+    var spacing = isSmall ? (cart.hasSiblings() ? Spacing.SMALL_WITH_SIBLINGS : Spacing.SMALL) : cart.hasDots() ? Spacing.WITH_DOTS : Spacing.FULL;
     var em = metrics.em();
     var inner = new Box(0, 0, metrics.width(), metrics.height()).grown(-spacing.margin() * em);
     var gap = spacing.gap() * em;
@@ -124,7 +124,7 @@ final class CartFace implements CardFace {
     var foot = new Box(inner.x(), inner.bottom() - footHeight, inner.width(), footHeight).snapped();
     header.resizeRelocate(head.x(), head.y(), head.width(), head.height());
     down.resizeRelocate(foot.x(), foot.y(), foot.width(), foot.height());
-    basis.show(isSmall ? List.of(cart.summary()) : cart.rows(), foot, isSmall ? 0.9 * em : em);
+    basis.show(isSmall ? cart.summary() : cart.rows(), foot, isSmall ? 0.9 * em : em);
     if (model.custom() != null) {
       printed.show(model.custom(), foot, em);
       printedTip.set(StateBox.tip(model.custom()));

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.card;
 
+import hearsay.ui.graph.model.CartContent.Anomaly;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
@@ -13,16 +14,19 @@ import javafx.scene.Group;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
-/// One item on a cart's card: its name, its dots, and the buttons that add and remove it.
+/// One item on a cart's card: its picture if it is in the cart, its name, its dots, and the buttons that add and remove it.
 final class ItemTile extends Pane {
   private static final Texts CART = Texts.of(ItemTile.class, "cart");
   private static final PseudoClass IN_CART = PseudoClass.getPseudoClass("in-cart");
   private static final PseudoClass CHANGED = PseudoClass.getPseudoClass("changed");
 
+  private static final PseudoClass ANOMALY = PseudoClass.getPseudoClass("anomaly");
+
   // Sizes in em.
-  private static final double NAME_FONT = 1.25;
-  private static final double NAME_LINE = 1.3;
-  private static final double DOT_LINE = 1;
+  private static final double LINE = 0.92;
+  private static final double MIN_PICTURE = 1.1;
+  private static final double MAX_PICTURE = 2.6;
+  private static final double MIN_STACKED_HEIGHT = 2;
   private static final double MAX_BUTTON = 1.35;
   private static final double INSET = 0.14;
 
@@ -31,7 +35,7 @@ final class ItemTile extends Pane {
   private final String node;
   private final OperationButton add;
   private final OperationButton remove;
-  private final Group texts = new Group();
+  private final Group content = new Group();
   private @Nullable Look shown;
 
   ItemTile(OperationCommands operations, String node, Item item) {
@@ -40,7 +44,7 @@ final class ItemTile extends Pane {
     remove = new OperationButton(operations, node, new Operation.Remove(item));
     setId("item-" + item.keyword() + "-" + node);
     getStyleClass().add("item");
-    getChildren().addAll(texts, add, remove);
+    getChildren().addAll(content, add, remove);
     getChildren().forEach(child -> child.setManaged(false));
     setManaged(false);
   }
@@ -61,38 +65,69 @@ final class ItemTile extends Pane {
     shown = look;
     pseudoClassStateChanged(IN_CART, slot.isInCart());
     pseudoClassStateChanged(CHANGED, slot.isChanged());
+    pseudoClassStateChanged(ANOMALY, slot.anomaly() != Anomaly.NONE);
     var name = CartNames.item(slot.item());
     add.setAccessibleText(CART.get(slot.isInCart() ? "add.again" : "add", name, node));
     var inset = Math.ceil(INSET * em);
-    var size = Math.floor(Math.min(MAX_BUTTON * em, (box.height() - 2.5 * inset) / 2));
+    var isStacked = box.height() >= MIN_STACKED_HEIGHT * em;
+    var size =
+        Math.floor(isStacked ? Math.min(MAX_BUTTON * em, (box.height() - 2.5 * inset) / 2) : em);
     var left = box.width() - inset - size;
-    add.resizeRelocate(left, inset, size, size);
-    remove.resizeRelocate(left, box.height() - inset - size, size, size);
-    showTexts(slot, name, 2 * inset, left - 2.5 * inset, em);
+    var top = isStacked ? inset : Math.rint((box.height() - size) / 2);
+    add.resizeRelocate(left, top, size, size);
+    if (isStacked) {
+      remove.resizeRelocate(left, box.height() - inset - size, size, size);
+    } else if (slot.isInCart()) {
+      left -= size + 1;
+      remove.resizeRelocate(left, top, size, size);
+    }
+    showContent(slot, new Box(inset, inset, left - 1.5 * inset, box.height() - 2 * inset), em);
   }
 
-  /// Handles a click beside the buttons. Only the + button adds an item again.
-  void addIfAbsent() {
-    if (add.isVisible() && !remove.isVisible()) {
-      add.fire();
+  /// Handles a click beside the buttons, which adds a missing item and removes a present one.
+  void toggle() {
+    if (add.isVisible()) {
+      (remove.isVisible() ? remove : add).fire();
     }
   }
 
-  /// Centres the name and the dots vertically. An ellipsis stands for dots that do not fit.
-  private void showTexts(CartContent.Slot slot, String name, double x, double width, double em) {
+  /// Stacks the picture, the caption and the dots. If there is too little room, the caption goes
+  /// first, and an ellipsis stands for dots that do not fit.
+  private void showContent(CartContent.Slot slot, Box box, double em) {
+    var isPlain = slot.anomaly() == Anomaly.NONE;
+    var hasPicture = slot.isInCart() || !isPlain;
+    var line = LINE * em;
+    var room = (int) Math.max(0, (box.height() - MIN_PICTURE * em) / line);
     var dots = slot.dots();
-    var room = (int) Math.max(1, (getHeight() / em - NAME_LINE) / DOT_LINE);
-    var lines = Math.min(dots.size(), room);
-    var top = (getHeight() - em * (NAME_LINE + lines * DOT_LINE)) / 2;
-    var title =
-        new FittedText(name, slot.isInCart(), x, top + em * NAME_LINE / 2, NAME_FONT * em, width);
-    texts.getChildren().setAll(Styles.styled(title, "item-name"));
-    for (var i = 0; i < lines; i++) {
-      var more = i == lines - 1 && dots.size() > lines ? "…" : "";
-      var middle = top + em * (NAME_LINE + (i + 0.5) * DOT_LINE);
-      var dot = new FittedText(dots.get(i).text() + more, true, x, middle, DOT_LINE * em, width);
-      StateCell.colour(dot, dots.get(i).colour());
-      texts.getChildren().add(Styles.styled(dot, "item-dot"));
+    var dotLines = Math.min(dots.size(), Math.max(1, room));
+    var hasCaption = !hasPicture || room > dotLines;
+    var textHeight = (dotLines + (hasCaption ? 1 : 0)) * line;
+    var picture =
+        hasPicture ? Math.min(Math.min(MAX_PICTURE * em, box.width()), box.height() - textHeight) : 0;
+    var y = box.y() + (box.height() - picture - textHeight) / 2;
+    content.getChildren().clear();
+    if (hasPicture) {
+      var x = box.x() + (box.width() - picture) / 2;
+      content.getChildren().add(new ItemPicture(slot.item(), !slot.isInCart(), x, y, picture));
+      y += picture;
     }
+    if (hasCaption) {
+      var caption = isPlain ? CartNames.item(slot.item()) : slot.anomaly().text();
+      addLine(caption, hasPicture, box, y, line).getStyleClass().add("item-name");
+      y += line;
+    }
+    for (var i = 0; i < dotLines; i++) {
+      var more = i == dotLines - 1 && dots.size() > dotLines ? "…" : "";
+      var dot = addLine(dots.get(i).text() + more, true, box, y + i * line, line);
+      StateCell.colour(dot, dots.get(i).colour());
+      dot.getStyleClass().add("item-dot");
+    }
+  }
+
+  private FittedText addLine(String text, boolean isBold, Box box, double y, double height) {
+    var x = box.x() + Math.max(0, box.width() - height * FittedText.ems(text, isBold)) / 2;
+    var line = new FittedText(text, isBold, x, y + height / 2, height, box.width());
+    content.getChildren().add(line);
+    return line;
   }
 }

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.flight;
 
+import hearsay.ui.model.entry.StateChange;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -71,7 +72,7 @@ public final class MessageEffects {
 
   private static boolean changesState(JournalEvent event) {
     return event instanceof JournalEvent.FrameDelivered frame
-        && frame.reception() == Reception.CHANGED;
+        && StateChange.isMadeBy(frame);
   }
 
   private static boolean changesCluster(JournalEvent event) {
@@ -115,7 +116,7 @@ public final class MessageEffects {
     var kind =
         frame.reason().hasKey("version.old")
             ? MessageEffect.Kind.REDUNDANT
-            : kind(frame.reception());
+            : kind(frame);
     var reason = kind == MessageEffect.Kind.REJECTED ? frame.reason().text() : "";
     var text =
         frame.after().rule().isCustom() ? CustomState.line(reason, MAX_FAULT_LENGTH) : reason;
@@ -138,9 +139,9 @@ public final class MessageEffects {
     return flight == null ? 0 : end.atNanos() - flight.sentAtNanos();
   }
 
-  private static MessageEffect.Kind kind(Reception reception) {
-    return switch (reception) {
-      case CHANGED -> MessageEffect.Kind.APPLIED;
+  private static MessageEffect.Kind kind(JournalEvent.FrameDelivered frame) {
+    return switch (frame.reception()) {
+      case CHANGED -> changesState(frame) ? MessageEffect.Kind.APPLIED : MessageEffect.Kind.REDUNDANT;
       case KNEW -> MessageEffect.Kind.REDUNDANT;
       case REFUSED, IGNORED -> MessageEffect.Kind.REJECTED;
     };

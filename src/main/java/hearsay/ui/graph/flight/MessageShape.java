@@ -1,5 +1,6 @@
 package hearsay.ui.graph.flight;
 
+import hearsay.ui.model.entry.StateChange;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
@@ -21,7 +22,7 @@ public enum MessageShape {
 
   /// Whether a message is drawn at full size. A quorum message matters even if it changes no state.
   public static boolean isProminent(InFlightMessage flight, ClusterSnapshot snapshot) {
-    return flight.message().kind().isQuorum() || snapshot.wouldChangeReceiver(flight);
+    return flight.message().kind().isQuorum() || StateChange.isPossible(flight, snapshot);
   }
 
   boolean isQuorum() {

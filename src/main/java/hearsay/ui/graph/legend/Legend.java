@@ -90,7 +90,7 @@ public final class Legend extends Pane {
   /// Returns null if the symbol is not drawn. `type` is null if the data type is not known.
   private static @Nullable Item item(Symbol symbol, @Nullable DataType type, boolean hasBadges) {
     return switch (symbol) {
-      case VERSION -> type == null ? null : new Item(type.hasHistory() ? "count" : "version", "v3");
+      case VERSION -> type == null ? null : version(type);
       case MESSAGE -> type != null && hasBadges ? badge(type) : new Item("message", "");
       case LOST -> new Item("lost", "");
       case REPLY -> type != null && type.supportsQuorums() ? new Item("reply", "✓") : null;
@@ -99,6 +99,14 @@ public final class Legend extends Pane {
       case UNCHANGED -> hasBadges || type == null ? new Item("unchanged", "=") : null;
       case STATE -> type != null && hasDigests(type) && !hasBadges ? new Item("state", "") : null;
       case DISCOVERY -> new Item("discovery", "");
+    };
+  }
+
+  private static @Nullable Item version(DataType type) {
+    return switch (type) {
+      case PN, CUSTOM_COUNTER -> new Item("count", "v3");
+      case VERSIONED -> new Item("version", "v3");
+      case CART -> null;
     };
   }
 

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.model;
 
+import java.util.OptionalLong;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
@@ -15,8 +16,9 @@ import java.util.Set;
 /// @param earlierStates for each node that has just changed, its state before the change
 /// @param pointedAt the nodes whose entries a lesson points at
 /// @param isStateHidden whether cards omit the state, whose form reveals the counter type
+/// @param clockMillis the time on a correct clock; empty if cards show no running clock
 public record CardMarks(
-    Map<String, ReplicaState> earlierStates, Set<String> pointedAt, boolean isStateHidden) {
+    Map<String, ReplicaState> earlierStates, Set<String> pointedAt, boolean isStateHidden, OptionalLong clockMillis) {
   public static final CardMarks NONE = new CardMarks(Map.of(), Set.of(), false);
   public static final CardMarks STATE_HIDDEN = new CardMarks(Map.of(), Set.of(), true);
 
@@ -25,6 +27,14 @@ public record CardMarks(
 
   /// The number of journal entries searched. In a busier cluster, highlights end sooner.
   private static final int MAX_SEARCHED = 512;
+
+  public CardMarks(Map<String, ReplicaState> earlierStates, Set<String> pointedAt, boolean isStateHidden) {
+    this(earlierStates, pointedAt, isStateHidden, OptionalLong.empty());
+  }
+
+  public CardMarks withClock(long millis) {
+    return new CardMarks(earlierStates, pointedAt, isStateHidden, OptionalLong.of(millis));
+  }
 
   /// Reads the recent changes from the journal, so that history and exports match the live view.
   /// Changes age in cluster time, so they stay highlighted during a pause.

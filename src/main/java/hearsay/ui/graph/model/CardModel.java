@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param title the display name
 /// @param titles the titles of all cards, used to abbreviate this one unambiguously
 /// @param value the number, or the items of a cart
-/// @param version for example "v5"; empty if the state is unknown
+/// @param version for example "v5"; empty for a cart, or if the state is unknown
 /// @param state the entries; without cells if they are unknown or the counter has none
 /// @param cart the cart; null on the card of a counter
 /// @param custom the state of a user's own rule; null for a built-in rule or a node that is down
@@ -80,56 +80,27 @@ public record CardModel(
   /// Returns a copy without the anti-entropy countdown, so that a change of the countdown alone
   /// does not trigger a layout pass.
   public CardModel withoutRounds() {
-    var isRound = lineKind == LineKind.ROUND;
-    return new CardModel(
-        name,
-        title,
-        titles,
-        value,
-        version,
-        state,
-        cart,
-        custom,
-        slices,
-        unconfirmed,
-        isRound ? "" : line,
-        isRound ? LineKind.EVENT : lineKind,
-        recoveryText,
-        group,
-        lifecycle,
-        isPaused,
-        armed,
-        lost,
-        isSelected,
-        isPast,
-        highlight);
+    return lineKind == LineKind.ROUND ? copy(new CardLine("", LineKind.EVENT), true) : this;
   }
 
-  /// A copy that hides slices, lost updates and recovery text, so as not to reveal a lesson's
-  /// answer.
+  /// A copy that hides slices, lost updates, marked items and recovery text, so as not to reveal a
+  /// lesson's answer.
   public CardModel withoutConclusions() {
+    return copy(new CardLine(line, lineKind), false);
+  }
+
+  private CardModel copy(CardLine newLine, boolean hasConclusions) {
     return new CardModel(
-        name,
-        title,
-        titles,
-        value,
-        version,
-        state.form() == CardState.Form.PROGRESS ? CardState.NONE : state,
-        cart,
-        custom == null ? null : custom.withoutCorrection(),
-        List.of(),
-        unconfirmed,
-        line,
-        lineKind,
-        isDown() ? "" : recoveryText,
-        group,
-        lifecycle,
-        isPaused,
-        armed,
-        Tally.ZERO,
-        isSelected,
-        isPast,
-        highlight);
+        name, title, titles, value, version,
+        hasConclusions || state.form() != CardState.Form.PROGRESS ? state : CardState.NONE,
+        hasConclusions || cart == null ? cart : cart.withoutAnomalies(),
+        hasConclusions || custom == null ? custom : custom.withoutCorrection(),
+        hasConclusions ? slices : List.of(),
+        unconfirmed, newLine.text(), newLine.kind(),
+        hasConclusions || !isDown() ? recoveryText : "",
+        group, lifecycle, isPaused, armed,
+        hasConclusions ? lost : Tally.ZERO,
+        isSelected, isPast, highlight);
   }
 
   /// Shortens the title to about `width` characters, keeping it distinct from other cards' titles.
@@ -214,7 +185,9 @@ public record CardModel(
         Stream.of(
                 version.isEmpty()
                     ? lifecycle == NodeSnapshot.Lifecycle.TRACED ? value : ""
-                    : (cart == null ? TEXTS : CART).get("spoken", value, version.substring(1)),
+                    : TEXTS.get("spoken", value, version.substring(1)),
+ cart == null ? "" : CART.get("spoken", value),
+ cart == null ? "" : cart.anomalies(),
                 custom == null ? "" : custom.description(),
                 cart == null ? "" : String.join("; ", cart.details()),
                 cart == null ? "" : cart.clock(),

@@ -122,6 +122,7 @@ public final class CardModels {
       var slices =
           node.isRunning() ? pies.getOrDefault(node.state().hash(), List.of()) : List.<Slice>of();
       var isStateKnown = node.hasKnownValue() && !node.isTraced();
+ var cart = cart(snapshot, node, replicas, uiState.marks());
       models.put(
           node.name(),
           new CardModel(
@@ -129,11 +130,11 @@ public final class CardModels {
               snapshot.displayName(node.name()),
               titles,
               value(node, number -> numbers.computeIfAbsent(number, NumberText::of)),
-              isStateKnown
+              isStateKnown && cart == null
                   ? "v" + numbers.computeIfAbsent(node.shownVersion(), NumberText::of)
                   : "",
               CardState.of(node, replicas, unconfirmed, slices, uiState.marks()),
-              cart(snapshot, node, replicas, uiState.marks()),
+cart,
               custom.get(node.name()),
               slices,
               node.isRunning() ? unconfirmed.in(node.state()) : Tally.ZERO,
@@ -179,7 +180,7 @@ public final class CardModels {
       ClusterSnapshot snapshot, NodeSnapshot node, Replicas replicas, CardMarks marks) {
     return switch (node.state()) {
       case CounterState _ -> null;
-      case CartState cart -> CartContents.of(node, cart, snapshot.cartLedger(), replicas, marks);
+      case CartState cart -> CartContents.of(node, cart, snapshot, replicas, marks);
     };
   }
 

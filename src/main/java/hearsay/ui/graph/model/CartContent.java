@@ -1,5 +1,6 @@
 package hearsay.ui.graph.model;
 
+import hearsay.base.text.Texts;
 import hearsay.base.text.Language;
 import hearsay.engine.crdt.Item;
 import hearsay.journal.event.CartNames;
@@ -11,22 +12,44 @@ import java.util.stream.Collectors;
 /// @param slots one for every [Item], so that each item keeps its place on all cards
 /// @param hasDots whether the slots need room for dots
 /// @param rows the lines below the items on a full card, at most [#MAX_ROWS]
-/// @param summary the only line below the items on a small card
+/// @param summary the lines below the items on a small card, at most [#MAX_SUMMARY_ROWS]
+/// @param hasSiblings whether a small card needs room for two lines
+/// @param time the running clock and its error; empty unless timestamps decide
 /// @param clock how wrong the node's clock is; empty if it is correct
 /// @param details what the rule decides by, unabridged, for tooltips and screen readers
 public record CartContent(
     List<Slot> slots,
     boolean hasDots,
     List<Row> rows,
-    Row summary,
+    List<Row> summary,
+ boolean hasSiblings,
+ String time,
     String clock,
     List<String> details) {
   static final int MAX_ROWS = 3;
+  static final int MAX_SUMMARY_ROWS = 2;
+
+  private static final Texts CART = Texts.of(CartContent.class, "cart");
+
+  /// How an item differs from the expected cart of the updates that the node has seen.
+  public enum Anomaly {
+    NONE,
+    LOST,
+    CAME_BACK;
+
+    public String text() {
+      return switch (this) {
+        case NONE -> "";
+        case LOST -> CART.get("item.lost");
+        case CAME_BACK -> CART.get("item.back");
+      };
+    }
+  }
 
   /// The place of one item.
   ///
   /// @param isChanged whether the item or its dots have just changed
-  public record Slot(Item item, boolean isInCart, List<Dot> dots, boolean isChanged) {}
+  public record Slot(Item item, boolean isInCart, List<Dot> dots, boolean isChanged, Anomaly anomaly) {}
 
   /// One add that keeps an item in the cart.
   ///
@@ -45,6 +68,28 @@ public record CartContent(
     static Row warning(String text) {
       return new Row(text, text, List.of(), true);
     }
+  }
+
+  /// Returns the summary for a card that has room for one line only.
+  public Row oneLine() {
+    return switch (summary.size()) {
+      case 0 -> Row.of("");
+      case 1 -> summary.getFirst();
+      default -> Row.of(CART.get("siblings", details.size()));
+    };
+  }
+
+  CartContent withoutAnomalies() {
+    var plain = slots.stream().map(it -> new Slot(it.item, it.isInCart, it.dots, it.isChanged, Anomaly.NONE));
+    return new CartContent(plain.toList(), hasDots, rows, summary, hasSiblings, time, clock, details);
+  }
+
+  /// Returns "eggs: lost", for screen readers.
+  String anomalies() {
+    return slots.stream()
+        .filter(slot -> slot.anomaly != Anomaly.NONE)
+        .map(slot -> CartNames.item(slot.item) + ": " + slot.anomaly.text())
+        .collect(Collectors.joining(", "));
   }
 
   /// Returns the first letter of each item in the cart, for a disc, or a dash for an empty cart.

@@ -1,5 +1,8 @@
 package hearsay.ui.graph.model;
 
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.ExpectedCart;
+import hearsay.ui.graph.model.CartContent.Anomaly;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
@@ -24,15 +27,19 @@ public final class CartContents {
 
   private final NodeSnapshot node;
   private final CartState cart;
+ private final ExpectedCart expected;
+ private final Basis basis;
   private final Replicas replicas;
   private final CardMarks marks;
 
   /// The state before the changes that are highlighted.
   private final CartState earlier;
 
-  private CartContents(NodeSnapshot node, CartState cart, Replicas replicas, CardMarks marks) {
+  private CartContents(NodeSnapshot node, CartState cart, ExpectedCart expected, Replicas replicas, CardMarks marks) {
     this.node = node;
     this.cart = cart;
+ this.expected = expected;
+ basis = marks.isStateHidden() ? new Basis.None() : cart.view().basis();
     this.replicas = replicas;
     this.marks = marks;
     earlier =
@@ -43,39 +50,37 @@ public final class CartContents {
   }
 
   public static CartContent of(
-      NodeSnapshot node, CartState cart, CartLedger ledger, Replicas replicas, CardMarks marks) {
-    var contents = new CartContents(node, cart, replicas, marks);
-    return switch (marks.isStateHidden() ? new Basis.None() : cart.view().basis()) {
+      NodeSnapshot node, CartState cart, ClusterSnapshot snapshot, Replicas replicas, CardMarks marks) {
+    var contents = new CartContents(node, cart, ExpectedCart.compare(snapshot, cart), replicas, marks);
+    return switch (contents.basis) {
       // The card shows a printed state as CustomContent.
-      case Basis.None _, Basis.Printed _ ->
-          contents.content(false, List.of(), Row.of(""), List.of());
-      case Basis.Timestamp stamp -> contents.ofTimestamp(stamp, ledger);
+      case Basis.None _, Basis.Printed _ -> contents.content(List.of(), List.of(), List.of());
+      case Basis.Timestamp stamp -> contents.ofTimestamp(stamp, snapshot.cartLedger());
       case Basis.Siblings(var siblings) -> contents.ofSiblings(siblings);
       case Basis.Dots dots -> contents.ofDots(dots);
     };
   }
 
   private CartContent ofTimestamp(Basis.Timestamp stamp, CartLedger ledger) {
-    var rows = new ArrayList<Row>();
-    var summary = Row.of(CartText.timestamp(stamp, replicas));
-    rows.add(Row.of(CART.get("written", summary.text())));
-    var discarded = DiscardedWrite.of(ledger, cart.history(), stamp);
-    if (discarded.isPresent()) {
-      var update = discarded.get().update();
-      var time = CartNames.time(update.timeMillis());
-      if (discarded.get().hadSeenWinner() && update.replica().equals(node.actor())) {
-        var operation = CartNames.operation(update.operation());
-        var isTie = update.timeMillis() == stamp.timeMillis();
-        rows.add(Row.warning(CART.get(isTie ? "ignored.tie" : "ignored", operation, time)));
-        summary = Row.warning(CART.get("ignored.brief", time, CartNames.time(stamp.timeMillis())));
-      } else {
-        var key = update.timeMillis() == stamp.timeMillis() ? "discarded.tie" : "discarded";
-        rows.add(Row.warning(CART.get(key, replicas.label(update.replica()), time)));
-      }
-    } else if (node.clockOffsetMillis() == 0) {
-      rows.add(Row.of(CART.get("clock", NodeCommands.clockName(0))));
+    var winner = CartText.timestamp(stamp, replicas);
+    var written = Row.of(CART.get("written", winner));
+    var discarded = DiscardedWrite.of(ledger, node.actor(), cart.history(), stamp);
+    if (discarded.isEmpty()) {
+      return content(List.of(written), List.of(Row.of(winner)), List.of(written.text()));
     }
-    return content(false, rows, summary, rows.stream().map(Row::text).toList());
+    var update = discarded.get().update();
+    var operation = CartNames.operation(update.operation());
+    var time = replicas.time(update.timeMillis());
+    var verb = discarded.get().hadSeenWinner() ? "ignored" : "discarded";
+    var isTie = update.timeMillis() == stamp.timeMillis();
+    var own = replicas.label(update.replica());
+    var other = replicas.label(stamp.writer());
+    var reason = isTie ? CART.get("tie", own, other) : CART.get(verb, operation, time);
+    var brief = isTie ? reason : CART.get(verb + ".brief", time, replicas.time(stamp.timeMillis()));
+    return content(
+        List.of(written, Row.warning(reason)),
+        List.of(Row.warning(brief)),
+        List.of(written.text(), isTie ? CART.get("details.tie", own, other) : reason));
   }
 
   private CartContent ofSiblings(List<Basis.Sibling> siblings) {
@@ -87,17 +92,17 @@ public final class CartContents {
       rows.add(new Row(text, items, cells(sibling.vector()), false));
       details.add(CART.get("details.sibling", text, vector(sibling.vector())));
     }
-    var summary =
-        switch (rows.size()) {
-          case 0 -> Row.of("");
-          case 1 -> new Row(CART.get("vector"), "", rows.getFirst().vector(), false);
-          default -> Row.of(CART.get("siblings", rows.size()));
-        };
-    if (rows.size() > CartContent.MAX_ROWS) {
-      rows.subList(CartContent.MAX_ROWS - 1, rows.size()).clear();
-      rows.add(Row.of(CART.get("siblings.more", siblings.size() - rows.size())));
+    return content(first(rows, CartContent.MAX_ROWS), first(rows, CartContent.MAX_SUMMARY_ROWS), details);
+  }
+
+  /// Returns at most `max` rows. The last one counts the siblings that do not fit.
+  private static List<Row> first(List<Row> siblings, int max) {
+    if (siblings.size() <= max) {
+      return siblings;
     }
-    return content(false, rows, summary, details);
+    var rows = new ArrayList<>(siblings.subList(0, max - 1));
+    rows.add(Row.of(CART.get("siblings.more", siblings.size() - rows.size())));
+    return rows;
   }
 
   private CartContent ofDots(Basis.Dots dots) {
@@ -111,26 +116,50 @@ public final class CartContents {
       details.add(CART.get("details.seen", vector(dots.seen())));
     }
     var seen = new Row(CART.get("seen"), CART.get("seen.brief"), cells(dots.seen()), false);
-    return content(true, List.of(seen), dots.seen().isEmpty() ? Row.of("") : seen, details);
+    return content(List.of(seen), dots.seen().isEmpty() ? List.of() : List.of(seen), details);
   }
 
-  private CartContent content(boolean hasDots, List<Row> rows, Row summary, List<String> details) {
+  private CartContent content(List<Row> rows, List<Row> summary, List<String> details) {
     var offsetMillis = marks.isStateHidden() ? 0 : node.clockOffsetMillis();
     var isUnused = rows.isEmpty() && cart.history().isEmpty() && !marks.isStateHidden();
     return new CartContent(
-        Stream.of(Item.values()).map(item -> slot(item, hasDots)).toList(),
-        hasDots,
+        Stream.of(Item.values()).map(this::slot).toList(),
+        basis instanceof Basis.Dots,
         isUnused ? List.of(Row.of(CART.get("unused"))) : List.copyOf(rows),
-        summary,
+        List.copyOf(summary),
+        basis instanceof Basis.Siblings,
+        time(),
         offsetMillis == 0 ? "" : CART.get("clock", NodeCommands.clockName(offsetMillis)),
         List.copyOf(details));
   }
 
-  private CartContent.Slot slot(Item item, boolean hasDots) {
+  private String time() {
+    // Of all rules, only last writer wins has no basis before its first write.
+    var hasTimestamps = basis instanceof Basis.Timestamp || basis instanceof Basis.None;
+    if (!hasTimestamps || marks.isStateHidden() || marks.clockMillis().isEmpty()) {
+      return "";
+    }
+    var offsetMillis = node.clockOffsetMillis();
+    var time = CartNames.wholeSeconds(marks.clockMillis().getAsLong() + offsetMillis);
+    return offsetMillis == 0 ? time : time + " · " + NodeCommands.clockName(offsetMillis);
+  }
+
+  private CartContent.Slot slot(Item item) {
     var isInCart = cart.items().contains(item);
     var dots = dots(cart, item);
     var isChanged = isInCart != earlier.items().contains(item) || !dots.equals(dots(earlier, item));
-    return new CartContent.Slot(item, isInCart, hasDots ? dots : List.of(), isChanged);
+    var shownDots = basis instanceof Basis.Dots ? dots : List.<CartContent.Dot>of();
+    return new CartContent.Slot(item, isInCart, shownDots, isChanged, anomaly(item));
+  }
+
+  private Anomaly anomaly(Item item) {
+    if (marks.isStateHidden() || node.isDown()) {
+      return Anomaly.NONE;
+    }
+    if (expected.lost().contains(item)) {
+      return Anomaly.LOST;
+    }
+    return expected.cameBack().contains(item) ? Anomaly.CAME_BACK : Anomaly.NONE;
   }
 
   private List<CartContent.Dot> dots(CartState state, Item item) {

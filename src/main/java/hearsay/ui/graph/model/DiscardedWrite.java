@@ -1,18 +1,20 @@
 package hearsay.ui.graph.model;
 
+import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Update;
 import hearsay.journal.event.CartLedger;
 import java.util.Optional;
 
-/// An update that a node has seen, but that had no part in the timestamped cart that it shows.
+/// A node's own update that had no part in the timestamped cart that it shows. The update may be in
+/// the histories of other nodes too, but that does not mean that its cart ever reached them.
 ///
 /// @param hadSeenWinner whether the update's node already showed that cart, so that the update
 ///   changed nothing there
 record DiscardedWrite(Update update, boolean hadSeenWinner) {
-  /// Returns the latest update in `history` that the writer of the winning cart had not seen.
-  static Optional<DiscardedWrite> of(CartLedger ledger, PnCounter history, Basis.Timestamp stamp) {
+  /// Returns the replica's latest update that the writer of the winning cart had not seen.
+  static Optional<DiscardedWrite> of(CartLedger ledger, ActorId replica, PnCounter history, Basis.Timestamp stamp) {
     var seen =
         ledger.entries().reversed().stream().filter(it -> it.update().isIn(history)).toList();
     return seen.stream()
@@ -23,7 +25,8 @@ record DiscardedWrite(Update update, boolean hadSeenWinner) {
         .flatMap(
             winner ->
                 seen.stream()
-                    .filter(it -> !it.equals(winner) && !it.update().isIn(winner.seen()))
+.filter(it -> it.update().replica().equals(replica))
+.filter(it -> !it.equals(winner) && !it.update().isIn(winner.seen()))
                     .findFirst()
                     .map(it -> new DiscardedWrite(it.update(), winner.update().isIn(it.seen()))));
   }

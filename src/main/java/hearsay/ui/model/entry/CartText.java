@@ -3,7 +3,6 @@ package hearsay.ui.model.entry;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.PnCounter;
-import hearsay.journal.event.CartNames;
 import java.util.List;
 
 /// The notation for timestamps, dots and version vectors in all views.
@@ -12,9 +11,9 @@ public final class CartText {
 
   private CartText() {}
 
-  /// Returns "0:09.250 by n2".
+  /// Returns "0:09 by n2".
   public static String timestamp(Basis.Timestamp stamp, Replicas replicas) {
-    return CART.get("stamp", CartNames.time(stamp.timeMillis()), replicas.label(stamp.writer()));
+    return CART.get("stamp", replicas.time(stamp.timeMillis()), replicas.label(stamp.writer()));
   }
 
   /// Returns "n1·2".

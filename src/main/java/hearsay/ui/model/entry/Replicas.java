@@ -1,5 +1,8 @@
 package hearsay.ui.model.entry;
 
+import hearsay.engine.crdt.Update;
+import hearsay.journal.event.CartLedger;
+import hearsay.journal.event.CartNames;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
@@ -37,8 +40,10 @@ public final class Replicas {
 
   private final List<ActorId> columns;
   private final EntryStyle style;
+  private final CartLedger ledger;
 
-  private Replicas(Map<ActorId, Integer> incarnations, Set<ActorId> shown, EntryStyle style) {
+  private Replicas(Map<ActorId, Integer> incarnations, Set<ActorId> shown, EntryStyle style, CartLedger ledger) {
+    this.ledger = ledger;
     this.incarnations = incarnations;
     this.style = style;
     columns = style == EntryStyle.ROW ? shown.stream().sorted(order()).toList() : List.of();
@@ -49,7 +54,7 @@ public final class Replicas {
     if (nodes.size() > MAX_BAR_NODES
         || snapshot.isTraced()
         || nodes.stream().anyMatch(it -> PnOperations.of(it.state()).size() > MAX_BAR_ENTRIES)) {
-      return new Replicas(Map.of(), Set.of(), EntryStyle.DOT);
+      return new Replicas(Map.of(), Set.of(), EntryStyle.DOT, snapshot.cartLedger());
     }
     var updated = new HashSet<>(snapshot.operations().acknowledged().keySet());
     var current = new HashSet<ActorId>();
@@ -68,7 +73,7 @@ public final class Replicas {
     return new Replicas(
         incarnations(snapshot, all, current),
         shown,
-        shown.size() <= MAX_ROW_ENTRIES ? EntryStyle.ROW : EntryStyle.BAR);
+        shown.size() <= MAX_ROW_ENTRIES ? EntryStyle.ROW : EntryStyle.BAR, snapshot.cartLedger());
   }
 
   /// Incarnation numbers are random, so their order is inferred from the acknowledged updates.
@@ -118,6 +123,21 @@ public final class Replicas {
           case 2 -> "″";
           default -> "′" + index;
         };
+  }
+
+  /// Returns a timestamp in whole seconds, unless milliseconds decide between updates of that
+  /// second. They do not if one replica made those updates in the order of their timestamps.
+  public String time(long millis) {
+    var close =
+        ledger.entries().stream()
+            .map(CartLedger.Entry::update)
+            .filter(it -> Math.floorDiv(it.timeMillis(), 1_000) == Math.floorDiv(millis, 1_000))
+            .toList();
+    var times = close.stream().map(Update::timeMillis).distinct().toList();
+    var isInOrder =
+        close.stream().map(Update::replica).distinct().count() == 1
+            && times.equals(times.stream().sorted().toList());
+    return times.size() > 1 && !isInOrder ? CartNames.time(millis) : CartNames.wholeSeconds(millis);
   }
 
   /// Whether rows show a later incarnation of the node, such as n2′, that has made no update yet.

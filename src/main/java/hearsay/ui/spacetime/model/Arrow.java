@@ -1,6 +1,7 @@
 package hearsay.ui.spacetime.model;
 
-import hearsay.engine.node.peer.Reception;
+import hearsay.ui.model.entry.StateChange;
+import hearsay.journal.event.JournalEvent;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.FrameKey;
@@ -50,6 +51,7 @@ public final class Arrow {
   private long endNanos;
   private long triggerPosition = NO_TRIGGER;
   private @Nullable String origin;
+  private @Nullable String payload;
 
   /// Creates a message in flight.
   ///
@@ -95,12 +97,14 @@ public final class Arrow {
     copy.setCarriesUpdate(carriesUpdate);
     copy.triggerPosition = triggerPosition;
     copy.origin = origin;
+    copy.payload = payload;
     return copy;
   }
 
   void setSource(Message message, long trigger) {
     var entries = PnOperations.carried(message);
     origin = entries.size() == 1 ? entries.actorAt(0).name() : null;
+    payload = StateChange.payload(message);
     triggerPosition = trigger;
   }
 
@@ -128,9 +132,12 @@ public final class Arrow {
     endNanos = nanos;
   }
 
-  static Outcome outcome(Reception reception) {
-    return switch (reception) {
-      case CHANGED -> Outcome.CHANGED;
+  Outcome outcomeOf(JournalEvent.FrameDelivered delivery) {
+    return switch (delivery.reception()) {
+      case CHANGED ->
+          StateChange.isMadeBy(delivery)
+              ? Outcome.CHANGED
+              : StateChange.holds(delivery.before(), payload) ? Outcome.REDUNDANT : Outcome.REFUSED;
       case KNEW -> Outcome.REDUNDANT;
       case REFUSED, IGNORED -> Outcome.REFUSED;
     };

@@ -2,6 +2,7 @@ package hearsay.ui.spacetime.model;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.ui.model.entry.StateChange;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -161,11 +162,13 @@ public final class DiagramIndex {
           arrow.dueAt(event.dueNanos());
         }
       }
-      case JournalEvent.FrameDelivered event ->
-          ended(
-              event.frame(),
-              isIgnoredUpdate ? Arrow.Outcome.REFUSED : Arrow.outcome(event.reception()),
-              entry);
+      case JournalEvent.FrameDelivered event -> {
+        var arrow = find(event.frame());
+        if (arrow != null) {
+          var outcome = isIgnoredUpdate ? Arrow.Outcome.REFUSED : arrow.outcomeOf(event);
+          ended(arrow, outcome, entry.position(), entry.atNanos());
+        }
+      }
       case JournalEvent.FrameLost event -> ended(event.frame(), Arrow.Outcome.LOST, entry);
       case JournalEvent.ClusterEvent _,
           JournalEvent.NodeEvent _,
@@ -240,7 +243,7 @@ public final class DiagramIndex {
     for (var flight : snapshot.flights().values()) {
       var arrow = open.inFlight(flight.frame());
       if (arrow != null) {
-        arrow.setUseful(snapshot.wouldChangeReceiver(flight));
+        arrow.setUseful(StateChange.isPossible(flight, snapshot));
       }
     }
   }

@@ -69,12 +69,17 @@ class CartCardsTest {
   }
 
   @Test
-  void clickOnAnItemAddsIt(FxRobot robot) {
+  void clickOnAnItemAddsOrRemovesIt(FxRobot robot) {
     until(model, () -> view.lookup("#item-eggs-n1") != null);
 
     robot.clickOn("#item-eggs-n1");
 
     until(model, () -> texts("item-eggs-n2").equals(List.of("eggs", "n1·1")));
+    assertThat(onFx(() -> view.lookupAll(".item-picture"))).isNotEmpty();
+
+    robot.clickOn("#item-eggs-n2");
+
+    until(model, () -> view.lookupAll(".item-picture").isEmpty());
   }
 
   @Test

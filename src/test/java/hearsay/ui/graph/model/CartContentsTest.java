@@ -1,5 +1,8 @@
 package hearsay.ui.graph.model;
 
+import static hearsay.ui.graph.model.CartContent.Anomaly.CAME_BACK;
+import static hearsay.ui.graph.model.CartContent.Anomaly.LOST;
+import static hearsay.ui.graph.model.CartContent.Anomaly.NONE;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,36 +27,82 @@ class CartContentsTest {
   void timestampNamesTheWinnerAndTheDiscardedCart() {
     var world = new CartWorld(Rule.LWW, 3).play(CONFLICT);
 
-    for (var node : List.of("n1", "n2")) {
-      assertThat(cart(world, node).slots()).map(Slot::isInCart).containsExactly(true, true, false);
-      assertThat(cart(world, node).rows())
-          .map(Row::text)
-          .containsExactly(
-              CART.get("written", Texts.of(CartText.class, "cart").get("stamp", "0:03.000", "n2")),
-              CART.get("discarded", "n1", "0:02.000"));
-    }
+    var written = CART.get("written", Texts.of(CartText.class, "cart").get("stamp", "0:03", "n2"));
+
+    assertThat(cart(world, "n1").slots()).map(Slot::isInCart).containsExactly(true, true, false);
+    assertThat(cart(world, "n1").rows())
+        .map(Row::text)
+        .containsExactly(written, CART.get("discarded", "−milk", "0:02"));
+    assertThat(cart(world, "n2").rows()).map(Row::text).containsExactly(written);
   }
 
   @Test
   void writeThatSawAllOthersDiscardsNothing() {
     var world = new CartWorld(Rule.LWW, 3).play(CONFLICT + " n1+bread");
 
-    assertThat(cart(world, "n1").rows().getLast())
-        .isEqualTo(Row.of(CART.get("clock", NodeCommands.clockName(0))));
+    assertThat(cart(world, "n1").rows()).noneMatch(Row::isWarning);
   }
 
   @Test
-  void slowNodeSaysWhyItsClickChangedNothing() {
+  void onlyTheSlowNodeSaysThatItIgnoredItsWrite() {
     var world =
         new CartWorld(Rule.LWW, 3).setClock("n2", -10_000).play("n1+milk n1>n2 n2+eggs n2>n1");
 
     var slow = cart(world, "n2");
 
     assertThat(slow.clock()).contains(NodeCommands.clockName(-10_000));
-    assertThat(slow.rows().getLast().text()).isEqualTo(CART.get("ignored", "+eggs", "−0:08.000"));
-    assertThat(slow.summary().text()).contains("−0:08.000", "0:01.000");
-    assertThat(cart(world, "n1").rows().getLast().text())
-        .isEqualTo(CART.get("discarded", "n2", "−0:08.000"));
+    assertThat(slow.rows().getLast().text()).isEqualTo(CART.get("ignored", "+eggs", "−0:08"));
+    assertThat(slow.oneLine().text()).contains("−0:08", "0:01");
+    assertThat(cart(world, "n1").rows()).noneMatch(Row::isWarning);
+  }
+
+  @Test
+  void millisecondsAppearOnlyIfTheyDecide() {
+    var world = new CartWorld(Rule.LWW, 2).setClock("n2", -999).play("n1+milk n2+eggs n2>n1");
+
+    assertThat(cart(world, "n1").oneLine().text())
+        .isEqualTo(CART.get("discarded.brief", "0:01.000", "0:01.001"));
+  }
+
+  @Test
+  void tieNamesTheIdsInTheirOrderAsText() {
+    var world = new CartWorld(Rule.LWW, 12).setClock("n10", -1_000).play("n4+milk n10+eggs n4>n10");
+
+    assertThat(cart(world, "n10").oneLine().text()).isEqualTo(CART.get("tie", "n10", "n4"));
+  }
+
+  @Test
+  void clockRunsOnlyWhereTimestampsDecide() {
+    var marks = CardMarks.NONE.withClock(42_900);
+
+    assertThat(List.of(Rule.LWW, Rule.SIBLINGS, Rule.OR_SET))
+        .map(rule -> new CartWorld(rule, 2).setClock("n1", 10_000))
+        .map(world -> requireNonNull(card(world, marks, "n1").cart()).time())
+        .containsExactly("0:52 · " + NodeCommands.clockName(10_000), "", "");
+  }
+
+  @Test
+  void lostAndReturnedItemsAreMarkedUnlessThatRevealsAnAnswer() {
+    var lost = new CartWorld(Rule.LWW, 2).play("n1+milk n2+eggs n2>n1");
+    var back = card(new CartWorld(Rule.SIBLINGS, 2).play(CONFLICT), CardMarks.NONE, "n1");
+
+    assertThat(cart(lost, "n1").slots()).map(Slot::anomaly).containsExactly(LOST, NONE, NONE);
+    assertThat(requireNonNull(back.cart()).slots()).map(Slot::anomaly).containsExactly(CAME_BACK, NONE, NONE);
+    assertThat(back.accessibleText()).contains(CAME_BACK.text());
+    assertThat(back.withoutConclusions().accessibleText()).doesNotContain(CAME_BACK.text());
+    assertThat(back.version()).isEmpty();
+  }
+
+  @Test
+  void smallCardShowsBothSiblingsWithTheirWriters() {
+    var world = new CartWorld(Rule.SIBLINGS, 12).play("n1+milk n1>n9 n1>n3 n9-milk n3+eggs n9>n3");
+
+    assertThat(cart(world, "n3").summary())
+        .map(row -> row.brief() + " " + figures(row))
+        .containsExactlyInAnyOrder("empty [1, 0, 1]", "milk, eggs [1, 1, 0]");
+    assertThat(cart(world, "n3").summary().getFirst().vector())
+        .map(CardCell::label)
+        .containsExactly("n1", "n3", "n9");
   }
 
   @Test
@@ -82,7 +131,7 @@ class CartContentsTest {
     assertThat(cart.slots())
         .map(slot -> slot.dots().stream().map(CartContent.Dot::text).toList())
         .containsExactly(List.of(), List.of("n2·1", "n3·1"), List.of());
-    assertThat(figures(cart.summary())).containsExactly("2", "1", "1");
+    assertThat(figures(cart.oneLine())).containsExactly("2", "1", "1");
   }
 
   @Test

@@ -78,7 +78,7 @@ class CartStatusPropertyTest {
     }
   }
 
-  private static final class RandomStory {
+  static final class RandomStory {
     private final CartJournal journal;
     private final Random random;
     private final List<Map.Entry<FrameKey, Link>> inFlight = new ArrayList<>();

@@ -1,0 +1,120 @@
+package hearsay.ui.model.narration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.engine.crdt.Basis;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.Rule;
+import hearsay.engine.protocol.Message;
+import hearsay.engine.rule.CartRules;
+import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Verdict;
+import hearsay.ui.graph.model.CardMarks;
+import hearsay.ui.graph.model.CartContent;
+import hearsay.ui.graph.model.CartContents;
+import hearsay.ui.model.entry.Replicas;
+import hearsay.ui.spacetime.model.Arrow;
+import hearsay.ui.spacetime.model.DiagramReader;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/// Plays the message bar's random stories, and checks that the cards, the count of nodes that are
+/// up to date and the diagram say only what each node really did.
+class CartViewsPropertyTest {
+  private static final int RUNS = Integer.getInteger("schedules", 60);
+
+  private final Set<String> seen = new HashSet<>();
+
+  @Test
+  void cardSaysThatItsNodeDiscardedOnlyAWriteThatItMade() {
+    for (int seed = 0; seed < RUNS; seed++) {
+      var journal = story(Rule.LWW, seed);
+      var written = new HashMap<String, List<Long>>();
+      var now = ClusterSnapshot.EMPTY;
+      for (var entry : journal.read(0, (int) journal.end())) {
+        now = now.with(entry);
+        if (entry.event() instanceof JournalEvent.OperationsApplied it && it.update() != null) {
+          written.computeIfAbsent(it.node(), _ -> new ArrayList<>()).add(it.update().timeMillis());
+        }
+        checkCards(now, written, seed);
+      }
+    }
+    assertThat(seen).contains("discarded");
+  }
+
+  private void checkCards(ClusterSnapshot now, Map<String, List<Long>> written, int seed) {
+    var replicas = Replicas.of(now);
+    for (var node : now.running()) {
+      var cart = (CartState) node.state();
+      var rows = CartContents.of(node, cart, now, replicas, CardMarks.NONE).rows();
+      for (var warning : rows.stream().filter(CartContent.Row::isWarning).toList()) {
+        seen.add("discarded");
+        long winner = ((Basis.Timestamp) cart.view().basis()).timeMillis();
+        assertThat(written.getOrDefault(node.name(), List.of()))
+            .as("seed %d: %s says %s", seed, node.name(), warning.text())
+            .anyMatch(
+                time ->
+                    time == winner
+                        || (time < winner && warning.text().contains(replicas.time(time))));
+      }
+    }
+  }
+
+  @Test
+  void nodesCountAsUpToDateOnlyIfMergingAllStatesWouldNotChangeThem() {
+    for (int seed = 0; seed < RUNS; seed++) {
+      var rule = Rule.CARTS.get(seed % Rule.CARTS.size());
+      var journal = story(rule, seed);
+      var now = ClusterSnapshot.EMPTY;
+      for (var entry : journal.read(0, (int) journal.end())) {
+        now = now.with(entry);
+        if (Verdict.of(now) instanceof Verdict.Spreading(int upToDate, int nodes)) {
+          var payloads =
+              now.running().stream().map(it -> ((CartState) it.state()).payload()).toList();
+          var merged = payloads.stream().reduce(CartRules.of(rule)::merge).orElseThrow();
+          int unchanged = (int) payloads.stream().filter(merged::equals).count();
+          // With updates that only a message has, or that no node has all of, no count is given.
+          assertThat(upToDate).as("seed %d, after %s", seed, entry).isIn(0, unchanged);
+          seen.add(upToDate == nodes ? "all" : "some");
+        }
+      }
+    }
+    assertThat(seen).contains("all", "some");
+  }
+
+  @Test
+  void arrowChangesItsReceiverOnlyIfTheRuleDid() {
+    for (int seed = 0; seed < RUNS; seed++) {
+      var journal = story(Rule.CARTS.get(seed % Rule.CARTS.size()), seed);
+      var index = DiagramReader.readAll(journal, Long.MAX_VALUE);
+      var arrows = new ArrayList<Arrow>();
+      index.arrows(0, index.end(), arrows::add);
+      for (var arrow : arrows.stream().filter(it -> it.outcome().isDelivered()).toList()) {
+        var sent = (JournalEvent.FrameSent) journal.entry(arrow.sentPosition()).event();
+        var delivery = (JournalEvent.FrameDelivered) journal.entry(arrow.endPosition()).event();
+        var before = (CartState) delivery.before();
+        var after = (CartState) delivery.after();
+        assertThat(arrow.outcome() == Arrow.Outcome.CHANGED)
+            .as("seed %d: %s", seed, delivery)
+            .isEqualTo(!before.payload().equals(after.payload()));
+        if (((Message.Cart) sent.message()).state().payload().equals(before.payload())) {
+          assertThat(arrow.outcome()).as("seed %d", seed).isEqualTo(Arrow.Outcome.REDUNDANT);
+          seen.add(before.equals(after) ? "nothing" : "history only");
+        }
+      }
+    }
+    assertThat(seen).contains("history only");
+  }
+
+  private static Journal story(Rule rule, int seed) {
+    return new CartStatusPropertyTest.RandomStory(rule, new Random(seed)).play();
+  }
+}
