@@ -20,7 +20,7 @@ final class VerdictDescription {
     return switch (verdict) {
       case Verdict.Converged(_, var value) -> TEXTS.get("converged", number(value));
       case Verdict.Spreading(int upToDate, int nodes) when upToDate == nodes ->
- TEXTS.get("spreading.same");
+          TEXTS.get("spreading.same");
       case Verdict.Spreading(int upToDate, int nodes) ->
           upToDate == 0 ? TEXTS.get("spreading.none") : TEXTS.get("spreading", upToDate, nodes);
       case Verdict.Partitioned(var heal, _) ->

@@ -1,16 +1,16 @@
 package hearsay.journal.verdict;
 
-import java.util.Collections;
-import hearsay.engine.crdt.WholeState;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.crdt.WholeState;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,8 @@ final class WholeStateCheck {
   static Verdict check(ClusterSnapshot snapshot, List<NodeSnapshot> running) {
     var ofHistories = new PnConvergenceCheck(snapshot, running).check();
     if (ofHistories instanceof Verdict.Spreading(int informed, int nodes)) {
-      return mergeFailure(snapshot, running).orElseGet(() -> new Verdict.Spreading(upToDate(snapshot, running, informed), nodes));
+      return mergeFailure(snapshot, running)
+          .orElseGet(() -> new Verdict.Spreading(upToDate(snapshot, running, informed), nodes));
     }
     if (ofHistories instanceof Verdict.Partitioned || ofHistories instanceof Verdict.Full) {
       return ofHistories;
@@ -42,7 +43,8 @@ final class WholeStateCheck {
   }
 
   /// Counts the nodes whose state is the one that all updates lead to. A node that lacks only the
-  /// history of a write that changed nothing is among them, unless the rule is custom and so may be wrong.
+  /// history of a write that changed nothing is among them, unless the rule is custom and so may be
+  /// wrong.
   private static int upToDate(ClusterSnapshot snapshot, List<NodeSnapshot> running, int informed) {
     var all = PnOperations.join(running);
     if (snapshot.rule().isCustom() || !all.covers(PnOperations.inFlight(snapshot))) {

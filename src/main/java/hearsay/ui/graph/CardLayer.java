@@ -112,10 +112,11 @@ final class CardLayer {
             model.question().isSetupHidden()
                 ? CardMarks.STATE_HIDDEN
                 : CardMarks.of(
-journal,
-                    now.snapshot(),
-                    now.timerNanos(),
-                    new ShownPage(model.lessons().viewProperty().get()).highlightedEntries()).withClock(journal.clockMillis(now.snapshot(), now.wallNanos() / 1_000_000)),
+                        journal,
+                        now.snapshot(),
+                        now.timerNanos(),
+                        new ShownPage(model.lessons().viewProperty().get()).highlightedEntries())
+                    .withClock(journal.clockMillis(now.snapshot(), now.wallNanos() / 1_000_000)),
             model.badges().getValue());
     var models =
         CardModels.of(

@@ -71,8 +71,7 @@ final class PageEntries {
           card(
               node,
               PageCarts.card(
-                  CartContents.of(node, cart, snapshot, replicas, CardMarks.NONE),
-                  this::vector));
+                  CartContents.of(node, cart, snapshot, replicas, CardMarks.NONE), this::vector));
     };
   }
 

@@ -102,7 +102,7 @@ final class CartFace implements CardFace {
     name.setText(model.shortTitle(NAME_CHARACTERS));
     state.setText(model.statusText());
     clock.setText(cart.time().isEmpty() ? cart.clock() : cart.time());
- Styles.toggle(clock, "wrong", !cart.clock().isEmpty());
+    Styles.toggle(clock, "wrong", !cart.clock().isEmpty());
     recovery.setText(model.recoveryText());
     Visibility.set(state, model.isDown());
     Visibility.set(clock, !clock.getText().isEmpty() && !model.isDown());
@@ -115,7 +115,10 @@ final class CartFace implements CardFace {
 
   private void place(CardModel model, CartContent cart, CardMetrics metrics) {
     var isSmall = metrics.size() == CardSize.SMALL;
-    var spacing = isSmall ? (cart.hasSiblings() ? Spacing.SMALL_WITH_SIBLINGS : Spacing.SMALL) : cart.hasDots() ? Spacing.WITH_DOTS : Spacing.FULL;
+    var spacing =
+        isSmall
+            ? (cart.hasSiblings() ? Spacing.SMALL_WITH_SIBLINGS : Spacing.SMALL)
+            : cart.hasDots() ? Spacing.WITH_DOTS : Spacing.FULL;
     var em = metrics.em();
     var inner = new Box(0, 0, metrics.width(), metrics.height()).grown(-spacing.margin() * em);
     var gap = spacing.gap() * em;

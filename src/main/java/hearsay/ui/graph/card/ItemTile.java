@@ -1,20 +1,20 @@
 package hearsay.ui.graph.card;
 
-import hearsay.ui.graph.model.CartContent.Anomaly;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.journal.event.CartNames;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CartContent;
-import hearsay.ui.graph.style.Styles;
+import hearsay.ui.graph.model.CartContent.Anomaly;
 import hearsay.ui.model.command.OperationCommands;
 import javafx.css.PseudoClass;
 import javafx.scene.Group;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
-/// One item on a cart's card: its picture if it is in the cart, its name, its dots, and the buttons that add and remove it.
+/// One item on a cart's card: its picture if it is in the cart, its name, its dots, and the buttons
+/// that add and remove it.
 final class ItemTile extends Pane {
   private static final Texts CART = Texts.of(ItemTile.class, "cart");
   private static final PseudoClass IN_CART = PseudoClass.getPseudoClass("in-cart");
@@ -103,7 +103,9 @@ final class ItemTile extends Pane {
     var hasCaption = !hasPicture || room > dotLines;
     var textHeight = (dotLines + (hasCaption ? 1 : 0)) * line;
     var picture =
-        hasPicture ? Math.min(Math.min(MAX_PICTURE * em, box.width()), box.height() - textHeight) : 0;
+        hasPicture
+            ? Math.min(Math.min(MAX_PICTURE * em, box.width()), box.height() - textHeight)
+            : 0;
     var y = box.y() + (box.height() - picture - textHeight) / 2;
     content.getChildren().clear();
     if (hasPicture) {

@@ -1,7 +1,5 @@
 package hearsay.ui.graph.flight;
 
-import hearsay.ui.model.entry.StateChange;
-import hearsay.engine.node.peer.Reception;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -9,6 +7,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.model.entry.CustomState;
+import hearsay.ui.model.entry.StateChange;
 import hearsay.ui.model.history.Timeline;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -71,8 +70,7 @@ public final class MessageEffects {
   }
 
   private static boolean changesState(JournalEvent event) {
-    return event instanceof JournalEvent.FrameDelivered frame
-        && StateChange.isMadeBy(frame);
+    return event instanceof JournalEvent.FrameDelivered frame && StateChange.isMadeBy(frame);
   }
 
   private static boolean changesCluster(JournalEvent event) {
@@ -113,10 +111,7 @@ public final class MessageEffects {
       addArrival(MessageEffect.Kind.FLASH, frame.link(), shape, "", entry);
     }
     // An older version is routine gossip, unlike a conflict between equal versions.
-    var kind =
-        frame.reason().hasKey("version.old")
-            ? MessageEffect.Kind.REDUNDANT
-            : kind(frame);
+    var kind = frame.reason().hasKey("version.old") ? MessageEffect.Kind.REDUNDANT : kind(frame);
     var reason = kind == MessageEffect.Kind.REJECTED ? frame.reason().text() : "";
     var text =
         frame.after().rule().isCustom() ? CustomState.line(reason, MAX_FAULT_LENGTH) : reason;
@@ -141,7 +136,8 @@ public final class MessageEffects {
 
   private static MessageEffect.Kind kind(JournalEvent.FrameDelivered frame) {
     return switch (frame.reception()) {
-      case CHANGED -> changesState(frame) ? MessageEffect.Kind.APPLIED : MessageEffect.Kind.REDUNDANT;
+      case CHANGED ->
+          changesState(frame) ? MessageEffect.Kind.APPLIED : MessageEffect.Kind.REDUNDANT;
       case KNEW -> MessageEffect.Kind.REDUNDANT;
       case REFUSED, IGNORED -> MessageEffect.Kind.REJECTED;
     };

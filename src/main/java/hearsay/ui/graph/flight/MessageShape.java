@@ -1,9 +1,9 @@
 package hearsay.ui.graph.flight;
 
-import hearsay.ui.model.entry.StateChange;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.ui.model.entry.StateChange;
 
 /// The shape used to draw a message, chosen by its purpose.
 public enum MessageShape {

@@ -1,6 +1,5 @@
 package hearsay.ui.graph.model;
 
-import java.util.OptionalLong;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
@@ -9,6 +8,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.entry.Replicas;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /// The input that decides which entries the cards emphasise.
@@ -18,7 +18,10 @@ import java.util.Set;
 /// @param isStateHidden whether cards omit the state, whose form reveals the counter type
 /// @param clockMillis the time on a correct clock; empty if cards show no running clock
 public record CardMarks(
-    Map<String, ReplicaState> earlierStates, Set<String> pointedAt, boolean isStateHidden, OptionalLong clockMillis) {
+    Map<String, ReplicaState> earlierStates,
+    Set<String> pointedAt,
+    boolean isStateHidden,
+    OptionalLong clockMillis) {
   public static final CardMarks NONE = new CardMarks(Map.of(), Set.of(), false);
   public static final CardMarks STATE_HIDDEN = new CardMarks(Map.of(), Set.of(), true);
 
@@ -28,7 +31,8 @@ public record CardMarks(
   /// The number of journal entries searched. In a busier cluster, highlights end sooner.
   private static final int MAX_SEARCHED = 512;
 
-  public CardMarks(Map<String, ReplicaState> earlierStates, Set<String> pointedAt, boolean isStateHidden) {
+  public CardMarks(
+      Map<String, ReplicaState> earlierStates, Set<String> pointedAt, boolean isStateHidden) {
     this(earlierStates, pointedAt, isStateHidden, OptionalLong.empty());
   }
 

@@ -91,16 +91,27 @@ public record CardModel(
 
   private CardModel copy(CardLine newLine, boolean hasConclusions) {
     return new CardModel(
-        name, title, titles, value, version,
+        name,
+        title,
+        titles,
+        value,
+        version,
         hasConclusions || state.form() != CardState.Form.PROGRESS ? state : CardState.NONE,
         hasConclusions || cart == null ? cart : cart.withoutAnomalies(),
         hasConclusions || custom == null ? custom : custom.withoutCorrection(),
         hasConclusions ? slices : List.of(),
-        unconfirmed, newLine.text(), newLine.kind(),
+        unconfirmed,
+        newLine.text(),
+        newLine.kind(),
         hasConclusions || !isDown() ? recoveryText : "",
-        group, lifecycle, isPaused, armed,
+        group,
+        lifecycle,
+        isPaused,
+        armed,
         hasConclusions ? lost : Tally.ZERO,
-        isSelected, isPast, highlight);
+        isSelected,
+        isPast,
+        highlight);
   }
 
   /// Shortens the title to about `width` characters, keeping it distinct from other cards' titles.
@@ -186,8 +197,8 @@ public record CardModel(
                 version.isEmpty()
                     ? lifecycle == NodeSnapshot.Lifecycle.TRACED ? value : ""
                     : TEXTS.get("spoken", value, version.substring(1)),
- cart == null ? "" : CART.get("spoken", value),
- cart == null ? "" : cart.anomalies(),
+                cart == null ? "" : CART.get("spoken", value),
+                cart == null ? "" : cart.anomalies(),
                 custom == null ? "" : custom.description(),
                 cart == null ? "" : String.join("; ", cart.details()),
                 cart == null ? "" : cart.clock(),

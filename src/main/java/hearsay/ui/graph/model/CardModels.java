@@ -122,7 +122,7 @@ public final class CardModels {
       var slices =
           node.isRunning() ? pies.getOrDefault(node.state().hash(), List.of()) : List.<Slice>of();
       var isStateKnown = node.hasKnownValue() && !node.isTraced();
- var cart = cart(snapshot, node, replicas, uiState.marks());
+      var cart = cart(snapshot, node, replicas, uiState.marks());
       models.put(
           node.name(),
           new CardModel(
@@ -134,7 +134,7 @@ public final class CardModels {
                   ? "v" + numbers.computeIfAbsent(node.shownVersion(), NumberText::of)
                   : "",
               CardState.of(node, replicas, unconfirmed, slices, uiState.marks()),
-cart,
+              cart,
               custom.get(node.name()),
               slices,
               node.isRunning() ? unconfirmed.in(node.state()) : Tally.ZERO,

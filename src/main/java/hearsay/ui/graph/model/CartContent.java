@@ -1,7 +1,7 @@
 package hearsay.ui.graph.model;
 
-import hearsay.base.text.Texts;
 import hearsay.base.text.Language;
+import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Item;
 import hearsay.journal.event.CartNames;
 import java.util.List;
@@ -22,8 +22,8 @@ public record CartContent(
     boolean hasDots,
     List<Row> rows,
     List<Row> summary,
- boolean hasSiblings,
- String time,
+    boolean hasSiblings,
+    String time,
     String clock,
     List<String> details) {
   static final int MAX_ROWS = 3;
@@ -49,7 +49,8 @@ public record CartContent(
   /// The place of one item.
   ///
   /// @param isChanged whether the item or its dots have just changed
-  public record Slot(Item item, boolean isInCart, List<Dot> dots, boolean isChanged, Anomaly anomaly) {}
+  public record Slot(
+      Item item, boolean isInCart, List<Dot> dots, boolean isChanged, Anomaly anomaly) {}
 
   /// One add that keeps an item in the cart.
   ///
@@ -80,8 +81,11 @@ public record CartContent(
   }
 
   CartContent withoutAnomalies() {
-    var plain = slots.stream().map(it -> new Slot(it.item, it.isInCart, it.dots, it.isChanged, Anomaly.NONE));
-    return new CartContent(plain.toList(), hasDots, rows, summary, hasSiblings, time, clock, details);
+    var plain =
+        slots.stream()
+            .map(it -> new Slot(it.item, it.isInCart, it.dots, it.isChanged, Anomaly.NONE));
+    return new CartContent(
+        plain.toList(), hasDots, rows, summary, hasSiblings, time, clock, details);
   }
 
   /// Returns "eggs: lost", for screen readers.

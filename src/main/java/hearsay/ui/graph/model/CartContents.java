@@ -1,8 +1,5 @@
 package hearsay.ui.graph.model;
 
-import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.ExpectedCart;
-import hearsay.ui.graph.model.CartContent.Anomaly;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
@@ -11,7 +8,10 @@ import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.journal.event.CartLedger;
 import hearsay.journal.event.CartNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.ui.graph.model.CartContent.Anomaly;
 import hearsay.ui.graph.model.CartContent.Row;
 import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.entry.CartText;
@@ -27,19 +27,24 @@ public final class CartContents {
 
   private final NodeSnapshot node;
   private final CartState cart;
- private final ExpectedCart expected;
- private final Basis basis;
+  private final ExpectedCart expected;
+  private final Basis basis;
   private final Replicas replicas;
   private final CardMarks marks;
 
   /// The state before the changes that are highlighted.
   private final CartState earlier;
 
-  private CartContents(NodeSnapshot node, CartState cart, ExpectedCart expected, Replicas replicas, CardMarks marks) {
+  private CartContents(
+      NodeSnapshot node,
+      CartState cart,
+      ExpectedCart expected,
+      Replicas replicas,
+      CardMarks marks) {
     this.node = node;
     this.cart = cart;
- this.expected = expected;
- basis = marks.isStateHidden() ? new Basis.None() : cart.view().basis();
+    this.expected = expected;
+    basis = marks.isStateHidden() ? new Basis.None() : cart.view().basis();
     this.replicas = replicas;
     this.marks = marks;
     earlier =
@@ -50,8 +55,13 @@ public final class CartContents {
   }
 
   public static CartContent of(
-      NodeSnapshot node, CartState cart, ClusterSnapshot snapshot, Replicas replicas, CardMarks marks) {
-    var contents = new CartContents(node, cart, ExpectedCart.compare(snapshot, cart), replicas, marks);
+      NodeSnapshot node,
+      CartState cart,
+      ClusterSnapshot snapshot,
+      Replicas replicas,
+      CardMarks marks) {
+    var contents =
+        new CartContents(node, cart, ExpectedCart.compare(snapshot, cart), replicas, marks);
     return switch (contents.basis) {
       // The card shows a printed state as CustomContent.
       case Basis.None _, Basis.Printed _ -> contents.content(List.of(), List.of(), List.of());
@@ -92,7 +102,8 @@ public final class CartContents {
       rows.add(new Row(text, items, cells(sibling.vector()), false));
       details.add(CART.get("details.sibling", text, vector(sibling.vector())));
     }
-    return content(first(rows, CartContent.MAX_ROWS), first(rows, CartContent.MAX_SUMMARY_ROWS), details);
+    return content(
+        first(rows, CartContent.MAX_ROWS), first(rows, CartContent.MAX_SUMMARY_ROWS), details);
   }
 
   /// Returns at most `max` rows. The last one counts the siblings that do not fit.

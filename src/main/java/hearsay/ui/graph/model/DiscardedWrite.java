@@ -14,7 +14,8 @@ import java.util.Optional;
 ///   changed nothing there
 record DiscardedWrite(Update update, boolean hadSeenWinner) {
   /// Returns the replica's latest update that the writer of the winning cart had not seen.
-  static Optional<DiscardedWrite> of(CartLedger ledger, ActorId replica, PnCounter history, Basis.Timestamp stamp) {
+  static Optional<DiscardedWrite> of(
+      CartLedger ledger, ActorId replica, PnCounter history, Basis.Timestamp stamp) {
     var seen =
         ledger.entries().reversed().stream().filter(it -> it.update().isIn(history)).toList();
     return seen.stream()
@@ -25,8 +26,8 @@ record DiscardedWrite(Update update, boolean hadSeenWinner) {
         .flatMap(
             winner ->
                 seen.stream()
-.filter(it -> it.update().replica().equals(replica))
-.filter(it -> !it.equals(winner) && !it.update().isIn(winner.seen()))
+                    .filter(it -> it.update().replica().equals(replica))
+                    .filter(it -> !it.equals(winner) && !it.update().isIn(winner.seen()))
                     .findFirst()
                     .map(it -> new DiscardedWrite(it.update(), winner.update().isIn(it.seen()))));
   }

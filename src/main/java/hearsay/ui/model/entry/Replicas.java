@@ -1,13 +1,13 @@
 package hearsay.ui.model.entry;
 
-import hearsay.engine.crdt.Update;
-import hearsay.journal.event.CartLedger;
-import hearsay.journal.event.CartNames;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.crdt.Update;
 import hearsay.engine.node.BuggyState;
 import hearsay.engine.protocol.Message;
+import hearsay.journal.event.CartLedger;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -42,7 +42,8 @@ public final class Replicas {
   private final EntryStyle style;
   private final CartLedger ledger;
 
-  private Replicas(Map<ActorId, Integer> incarnations, Set<ActorId> shown, EntryStyle style, CartLedger ledger) {
+  private Replicas(
+      Map<ActorId, Integer> incarnations, Set<ActorId> shown, EntryStyle style, CartLedger ledger) {
     this.ledger = ledger;
     this.incarnations = incarnations;
     this.style = style;
@@ -73,7 +74,8 @@ public final class Replicas {
     return new Replicas(
         incarnations(snapshot, all, current),
         shown,
-        shown.size() <= MAX_ROW_ENTRIES ? EntryStyle.ROW : EntryStyle.BAR, snapshot.cartLedger());
+        shown.size() <= MAX_ROW_ENTRIES ? EntryStyle.ROW : EntryStyle.BAR,
+        snapshot.cartLedger());
   }
 
   /// Incarnation numbers are random, so their order is inferred from the acknowledged updates.

@@ -1,7 +1,5 @@
 package hearsay.ui.model.entry;
 
-import hearsay.journal.snapshot.InFlightMessage;
-import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.VersionedCounter;
@@ -9,6 +7,8 @@ import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
 import org.jspecify.annotations.Nullable;
 
 /// Tells a change of a rule's state from a change of its history alone. A history also spreads for

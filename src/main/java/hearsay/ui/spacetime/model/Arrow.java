@@ -1,12 +1,12 @@
 package hearsay.ui.spacetime.model;
 
-import hearsay.ui.model.entry.StateChange;
-import hearsay.journal.event.JournalEvent;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.PnOperations;
+import hearsay.ui.model.entry.StateChange;
 import org.jspecify.annotations.Nullable;
 
 /// A message in the space–time diagram. The arrow's end point is set when the journal records the

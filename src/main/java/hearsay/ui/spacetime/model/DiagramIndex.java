@@ -2,11 +2,11 @@ package hearsay.ui.spacetime.model;
 
 import static hearsay.base.contract.Contract.require;
 
-import hearsay.ui.model.entry.StateChange;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.model.entry.StateChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

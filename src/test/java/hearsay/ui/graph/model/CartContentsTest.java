@@ -87,7 +87,9 @@ class CartContentsTest {
     var back = card(new CartWorld(Rule.SIBLINGS, 2).play(CONFLICT), CardMarks.NONE, "n1");
 
     assertThat(cart(lost, "n1").slots()).map(Slot::anomaly).containsExactly(LOST, NONE, NONE);
-    assertThat(requireNonNull(back.cart()).slots()).map(Slot::anomaly).containsExactly(CAME_BACK, NONE, NONE);
+    assertThat(requireNonNull(back.cart()).slots())
+        .map(Slot::anomaly)
+        .containsExactly(CAME_BACK, NONE, NONE);
     assertThat(back.accessibleText()).contains(CAME_BACK.text());
     assertThat(back.withoutConclusions().accessibleText()).doesNotContain(CAME_BACK.text());
     assertThat(back.version()).isEmpty();
