@@ -27,7 +27,7 @@ public final class NodeNames {
   /// The maximum number of names in a caption. Longer captions are hard to read on a projector.
   public static final int MAX_NAMED = 4;
 
-  private static final int MAX_LISTED_LINKS = 4;
+  public static final int MAX_LISTED_LINKS = 4;
 
   /// The maximum displayed length of a name, enough for an IPv6 address with a port.
   private static final int MAX_CHARACTERS = 48;
@@ -70,7 +70,12 @@ public final class NodeNames {
 
   /// Joins the first few items with commas and appends the number of omitted items.
   public static String joinTruncated(List<String> parts) {
-    return joinTruncated(parts, parts.size() <= MAX_LISTED ? MAX_LISTED : MAX_LISTED - 1);
+    return joinTruncated(parts, countListed(parts.size()));
+  }
+
+  /// Returns how many items of a list [#joinTruncated] spells out.
+  public static int countListed(int size) {
+    return size <= MAX_LISTED ? size : MAX_LISTED - 1;
   }
 
   public static String joinTruncated(List<String> parts, int limit) {

@@ -4,6 +4,7 @@ import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Update;
 import hearsay.journal.event.CartLedger;
 import java.util.List;
 import java.util.Set;
@@ -33,6 +34,14 @@ public record ExpectedCart(
   /// Returns the expected items of the updates in a history of a node or a message.
   public static Set<Item> ofSeen(ClusterSnapshot snapshot, PnCounter history) {
     return itemsOf(snapshot.cartLedger().latest(update -> update.isIn(history)));
+  }
+
+  /// Returns the acknowledged updates that no running node has seen and no message carries.
+  public static List<Update> lostUpdates(ClusterSnapshot snapshot) {
+    var kept = PnOperations.join(snapshot.running()).merge(PnOperations.inFlight(snapshot));
+    return snapshot
+        .cartLedger()
+        .between(kept, PnOperations.of(snapshot.operations().acknowledged()));
   }
 
   /// Compares a state with the expected cart of the updates that it has seen.

@@ -143,6 +143,18 @@ public record Explanation(List<Missing> missing, List<Disagreement> disagreement
         .toList();
   }
 
+  /// Returns the external nodes that disagree with the running nodes or cannot be reached.
+  public static List<String> dissenters(ClusterSnapshot snapshot) {
+    var hashes = snapshot.running().stream().map(node -> node.state().hash()).distinct().toList();
+    return present(snapshot)
+        .filter(
+            node ->
+                snapshot.external().isUnreachable(node)
+                    || (hashes.size() == 1 && !hashes.contains(node.shownHash())))
+        .map(NodeSnapshot::name)
+        .toList();
+  }
+
   /// Counts the external nodes whose last reported state equals that of all running nodes.
   public static int countAgreeingExternal(ClusterSnapshot snapshot) {
     var hashes = snapshot.running().stream().map(node -> node.state().hash()).distinct().toList();

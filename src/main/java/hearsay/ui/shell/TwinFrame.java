@@ -8,17 +8,11 @@ import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.Twin;
-import hearsay.ui.model.narration.CostText;
-import hearsay.ui.model.narration.StoryLine;
-import hearsay.ui.model.narration.VerdictText;
 import hearsay.ui.shell.menu.ClusterMenus;
 import hearsay.ui.shell.menu.EngineBanner;
 import hearsay.ui.shell.menu.FileMenu;
 import javafx.beans.binding.Bindings;
-import javafx.beans.property.BooleanProperty;
-import javafx.beans.property.SimpleBooleanProperty;
 import javafx.css.PseudoClass;
-import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -41,7 +35,6 @@ final class TwinFrame extends HBox {
   private final FileMenu files;
 
   private final LabViewModel first;
-  private final BooleanProperty areCostsComparable = new SimpleBooleanProperty();
 
   private final Label mainHeading;
   private final Region mainVerdict;
@@ -54,8 +47,9 @@ final class TwinFrame extends HBox {
     this.files = files;
     first = viewModel;
     mainVerdict = (Region) view.getBottom();
-    mainHeading = new TwinHeading(viewModel.story(), "twinHere", ContentDisplay.LEFT);
+    mainHeading = heading("twinHere");
     Visibility.bind(mainHeading, twin.shownProperty().isNotNull().and(twin.visibleProperty()));
+    viewModel.verdict().comparedProperty().bind(mainHeading.visibleProperty());
     var side = new VBox(mainHeading, view);
     VBox.setVgrow(view, Priority.ALWAYS);
     markWhenWrong(side, viewModel);
@@ -77,7 +71,6 @@ final class TwinFrame extends HBox {
                         : 0,
                 mainHeading.visibleProperty(),
                 mainHeading.textProperty(),
-                mainHeading.graphicProperty(),
                 mainHeading.layoutBoundsProperty(),
                 sign.widthProperty()));
   }
@@ -106,9 +99,7 @@ final class TwinFrame extends HBox {
     model
         .verdict()
         .verdictProperty()
-        .subscribe(
-            status ->
-                column.pseudoClassStateChanged(WRONG, status.tone() == VerdictText.Tone.WRONG));
+        .subscribe(status -> column.pseudoClassStateChanged(WRONG, status.kind().isWrong()));
   }
 
   private void add(Region side) {
@@ -122,13 +113,8 @@ final class TwinFrame extends HBox {
     getChildren().remove(twinColumn);
     twinColumn = null;
     twinVerdict = null;
-    areCostsComparable.unbind();
+
     if (model != null) {
-      var here = first.snapshotProperty();
-      var there = model.snapshotProperty();
-      areCostsComparable.bind(
-          Bindings.createBooleanBinding(
-              () -> CostText.areComparable(here.get(), there.get()), here, there));
       LocalizedBindings.bind(
           mainHeading.textProperty(),
           twin::mainTitle,
@@ -141,7 +127,8 @@ final class TwinFrame extends HBox {
   }
 
   private Region side(LabViewModel model) {
-    var name = new TwinHeading(model.story(), "twinThere", ContentDisplay.RIGHT);
+    var name = heading("twinThere");
+    model.verdict().comparedProperty().set(true);
     LocalizedBindings.bind(name.textProperty(), twin::otherTitle, model.snapshotProperty());
     var side = new BorderPane(new GraphView(model));
     side.getStyleClass().add("middle");
@@ -166,43 +153,10 @@ final class TwinFrame extends HBox {
     return column;
   }
 
-  /// The heading of a cluster in a comparison. If there is room, the heading also shows the cost of
-  /// spreading the last update, because hop counts alone can make the slower cluster look faster.
-  /// JavaFX thread only.
-  private final class TwinHeading extends Label {
-    /// An estimate of the average character width, in ems.
-    private static final double LETTER = 0.55;
-
-    /// The font size of the cost, relative to that of the heading.
-    private static final double COST_EM = 0.8;
-
-    /// Creates a heading. `outside` specifies whether the cost label is left or right of the text.
-    TwinHeading(StoryLine story, String id, ContentDisplay outside) {
-      setId(id);
-      getStyleClass().add("twin-name");
-      setContentDisplay(outside);
-      var cost = new Label();
-      cost.setId(id + "Cost");
-      cost.getStyleClass().add("twin-cost");
-      cost.textProperty()
-          .bind(
-              Bindings.createStringBinding(
-                  () -> areCostsComparable.get() ? story.costProperty().getValue().brief() : "",
-                  areCostsComparable,
-                  story.costProperty()));
-      graphicProperty()
-          .bind(
-              Bindings.createObjectBinding(
-                  () -> hasRoomFor(cost.getText()) ? cost : null,
-                  cost.textProperty(),
-                  textProperty(),
-                  widthProperty(),
-                  fontProperty()));
-    }
-
-    private boolean hasRoomFor(String cost) {
-      var letters = getText().length() + COST_EM * cost.length();
-      return !cost.isEmpty() && letters * LETTER * getFont().getSize() < getWidth();
-    }
+  private static Label heading(String id) {
+    var heading = new Label();
+    heading.setId(id);
+    heading.getStyleClass().add("twin-name");
+    return heading;
   }
 }

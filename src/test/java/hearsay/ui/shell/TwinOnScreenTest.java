@@ -415,14 +415,4 @@ class TwinOnScreenTest {
 
     lab.until(() -> twin().timeline().isLive() && say(twin().snapshotProperty().get(), 1));
   }
-
-  @Test
-  @Tag("long")
-  void eachSideSaysWhatAClickTook() {
-    lab.run(() -> lab.viewModel().operations().operate("n1", 1));
-
-    lab.until(() -> lab.isShown("#twinHereCost") && lab.isShown("#twinThereCost"));
-    assertThat(lab.text("#twinThereCost").replaceAll("\\d+", "2"))
-        .matches(LAB.pattern("cost.brief", ANY + "s", 2));
-  }
 }

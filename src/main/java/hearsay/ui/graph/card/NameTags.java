@@ -12,7 +12,6 @@ import hearsay.ui.model.narration.VerdictViewModel;
 import hearsay.ui.model.selection.SelectionState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Label;
@@ -21,9 +20,6 @@ import javafx.scene.layout.Pane;
 /// Name labels for nodes whose discs are too small to show a name. Only the selected node and nodes
 /// mentioned in the narration or the "Why?" explanation get a label. JavaFX thread only.
 public final class NameTags extends Pane {
-  /// Word separators of all supported languages.
-  private static final Pattern SEPARATORS = Pattern.compile("[\\s,;:'’]+");
-
   private final ObservableValue<ClusterSnapshot> snapshots;
   private final StoryLine story;
   private final VerdictViewModel verdict;
@@ -61,10 +57,10 @@ public final class NameTags extends Pane {
   }
 
   private List<String> named(CardPlan among) {
-    var why = String.join(" ", verdict.whyProperty().get().lines());
+    var why = verdict.whyProperty().get();
     return Stream.concat(
             Stream.of(selectionState.selectedNodeProperty().get()),
-            SEPARATORS.splitAsStream(!why.isEmpty() ? why : story.textProperty().get().text()))
+            (why.lines().isEmpty() ? story.textProperty().get().nodes() : why.nodes()).stream())
         .filter(among.boxes()::containsKey)
         .filter(node -> !node.equals(CollapsedNodes.NAME))
         .distinct()

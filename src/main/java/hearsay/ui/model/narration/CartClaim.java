@@ -10,16 +10,27 @@ import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A claim about a cart. [CartNarrator] decides which ones hold.
 public sealed interface CartClaim extends Claim {
   /// The headline that states a verdict.
-  record Standing(Verdict verdict, VerdictText wording) implements CartClaim {}
+  record Standing(Verdict verdict, VerdictText wording, List<String> nodes) implements CartClaim {
+    @Override
+    public Kind kind() {
+      return wording.kind();
+    }
+  }
 
   /// The details of a verdict, such as who has not seen what.
-  record Explained(VerdictText wording) implements CartClaim {}
+  record Explained(VerdictText wording, List<String> nodes) implements CartClaim {}
 
-  record Invitation() implements CartClaim {}
+  record Invitation() implements CartClaim {
+    @Override
+    public Kind kind() {
+      return Kind.INVITATION;
+    }
+  }
 
   record Replicated() implements CartClaim {}
 
@@ -44,8 +55,8 @@ public sealed interface CartClaim extends Claim {
   default String text() {
     var texts = Texts.of(CartClaim.class, "cart");
     return switch (this) {
-      case Standing(_, var wording) -> wording.text();
-      case Explained(var wording) -> wording.detail();
+      case Standing(_, var wording, _) -> wording.text();
+      case Explained(var wording, _) -> wording.detail();
       case Invitation() -> texts.get("invite");
       case Replicated() -> texts.get("replicated");
       case Setup(var rule) -> ClusterChoice.name(rule);
@@ -54,6 +65,23 @@ public sealed interface CartClaim extends Claim {
       case Merge(_, _, var wording) -> wording;
       case Ineffective(_, var wording) -> wording;
       case Lost(_, var wording) -> wording;
+    };
+  }
+
+  @Override
+  default List<String> nodes() {
+    return switch (this) {
+      case Standing(_, _, var nodes) -> nodes;
+      case Explained(_, var nodes) -> nodes;
+      case Outcome(var reasons, _) -> Mentions.all(reasons.stream().map(CartReason::nodes));
+      case Merge(var delivery, var reasons, _) ->
+          Mentions.all(
+              Stream.concat(
+                  Stream.of(List.of(delivery.link().to())),
+                  reasons.stream().map(CartReason::nodes)));
+      case Ineffective(var reason, _) -> reason.nodes();
+      case Lost(var updates, _) -> Mentions.origins(updates);
+      case Invitation _, Replicated _, Setup _, Expected _ -> List.of();
     };
   }
 }

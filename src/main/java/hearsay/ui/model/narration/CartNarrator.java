@@ -3,24 +3,21 @@ package hearsay.ui.model.narration;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
-import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Update;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.analysis.Spread;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.NodeStarted;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.ExpectedCart;
-import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
-import hearsay.ui.model.entry.Replicas;
-import hearsay.ui.model.narration.VerdictText.Tone;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Finds the [CartClaim]s that hold at one moment.
 final class CartNarrator implements DataNarrator {
@@ -34,12 +31,19 @@ final class CartNarrator implements DataNarrator {
   private final Verdict verdict;
   private final VerdictText wording;
   private final CartSentences sentences;
+  private final List<Update> lost;
+  private final List<Explanation.Missing> missing;
 
   CartNarrator(Situation situation) {
     this.situation = situation;
     now = situation.now();
     verdict = Verdict.of(now);
     sentences = new CartSentences(now);
+    lost = ExpectedCart.lostUpdates(now);
+    missing =
+        verdict instanceof Verdict.OfCart || now.running().isEmpty()
+            ? List.of()
+            : Explanation.brief(now, MAX_NAMED).missing().stream().limit(MAX_NAMED).toList();
     wording =
         VerdictText.of(verdict, detail())
             .withHeadline(headline())
@@ -62,21 +66,20 @@ final class CartNarrator implements DataNarrator {
         .flatMap(it -> cart(it.state()));
   }
 
-  /// Returns the expected cart of the updates that can still spread, or of all updates if the
-  /// verdict is about those that were lost.
-  static Set<Item> expected(Verdict verdict, ClusterSnapshot now) {
-    return verdict instanceof Verdict.CartLostWithCrash
-        ? ExpectedCart.ofAll(now)
-        : ExpectedCart.ofSeen(
-            now, PnOperations.join(now.running()).merge(PnOperations.inFlight(now)));
-  }
-
+  /// What the rule lost and what a crash lost are both named, so that neither hides the other.
   private String headline() {
-    if (verdict instanceof Verdict.CartLostWithCrash(_, var lost)
+    if (verdict instanceof Verdict.CartAnomaly && !lost.isEmpty()) {
+      return CART.get("lost.also", verdict.text(), named(lost), lost.size());
+    }
+    if (verdict instanceof Verdict.CartLostWithCrash
         && lost.stream().anyMatch(update -> now.node(update.replica().name()).isEmpty())) {
       return CART.get("lost.removed", named(lost));
     }
     return verdict.text();
+  }
+
+  private boolean isLossInHeadline() {
+    return verdict instanceof Verdict.CartAnomaly || verdict instanceof Verdict.CartLostWithCrash;
   }
 
   private String detail() {
@@ -89,13 +92,7 @@ final class CartNarrator implements DataNarrator {
     if (verdict instanceof Verdict.CartDiverged) {
       return CART.get("diverged");
     }
-    if (verdict instanceof Verdict.OfCart || now.running().isEmpty()) {
-      return "";
-    }
-    return Explanation.brief(now, MAX_NAMED).missing().stream()
-        .limit(MAX_NAMED)
-        .map(Explanation.Missing::text)
-        .collect(Collectors.joining(" · "));
+    return missing.stream().map(Explanation.Missing::text).collect(Collectors.joining(" · "));
   }
 
   private String named(List<Update> updates) {
@@ -114,12 +111,18 @@ final class CartNarrator implements DataNarrator {
 
   @Override
   public Claim convergence() {
-    return new CartClaim.Standing(verdict, wording);
+    return new CartClaim.Standing(
+        verdict, wording, isLossInHeadline() ? Mentions.origins(lost) : Mentions.of(verdict, now));
   }
 
   @Override
   public Claim explained() {
-    return lost().or(this::outcome).orElse(new CartClaim.Explained(wording));
+    var joining = verdict instanceof Verdict.Spreading ? now.joining() : List.<String>of();
+    var nodes = Mentions.all(Stream.concat(Stream.of(joining), missing.stream().map(Mentions::of)));
+    return lost()
+        .filter(_ -> isLossInHeadline())
+        .or(this::outcome)
+        .orElse(new CartClaim.Explained(wording, nodes));
   }
 
   @Override
@@ -142,26 +145,30 @@ final class CartNarrator implements DataNarrator {
     return Optional.of(new CartClaim.Setup(now.rule()));
   }
 
-  @Override
-  public Optional<Claim> merged() {
-    return Optional.empty();
-  }
-
-  /// An unexpected cart is explained for as long as the headline names it. Otherwise a crash or a
-  /// restart is the newer matter.
+  /// A loss has the line while it is the latest news. An unexpected cart is explained for as long
+  /// as the headline names it. Otherwise a crash or a restart is the newer matter.
   @Override
   public Optional<Claim> merging() {
-    if (verdict instanceof Verdict.CartAnomaly) {
-      return outcome();
-    }
-    if (situation.recent().nodeChange().isPresent() && verdict instanceof Verdict.OfCart) {
-      return Optional.empty();
-    }
-    if (verdict instanceof Verdict.CartLostWithCrash(_, var updates)
-        && newest().filter(updates::contains).isPresent()) {
+    var change = situation.recent().nodeChange();
+    var isNewestLost = isLossInHeadline() && newest().filter(lost::contains).isPresent();
+    if (change.filter(this::hasLostUpdates).isPresent()) {
       return lost();
     }
-    return outcome().or(this::ineffective).or(() -> situation.arrival().flatMap(this::merge));
+    if (verdict instanceof Verdict.CartAnomaly) {
+      return isNewestLost ? lost() : outcome();
+    }
+    if (change.isPresent() && verdict instanceof Verdict.OfCart) {
+      return Optional.empty();
+    }
+    return isNewestLost
+        ? lost()
+        : outcome().or(this::ineffective).or(() -> situation.arrival().flatMap(this::merge));
+  }
+
+  private boolean hasLostUpdates(JournalEvent change) {
+    return change instanceof JournalEvent.NodeCrashed(var name)
+        && now.node(name).stream()
+            .anyMatch(node -> lost.stream().anyMatch(it -> it.isIn(node.state().history())));
   }
 
   private Optional<Update> newest() {
@@ -169,15 +176,24 @@ final class CartNarrator implements DataNarrator {
   }
 
   private Optional<Claim> lost() {
-    return verdict instanceof Verdict.CartLostWithCrash(_, var updates)
-        ? Optional.of(new CartClaim.Lost(updates, CART.get("lost", named(updates))))
-        : Optional.empty();
+    return lost(CART, "lost");
+  }
+
+  private Optional<Claim> lost(Texts texts, String key) {
+    return lost.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new CartClaim.Lost(lost, texts.get(key, named(lost))));
+  }
+
+  @Override
+  public Optional<Claim> loss() {
+    return lost(Texts.of(CartNarrator.class), "verdict.lost");
   }
 
   /// The sides of a partition agree only for the time being, so that is no outcome.
   private Optional<Claim> outcome() {
     return agreed(now)
-        .filter(_ -> verdict instanceof Verdict.OfCart && wording.tone() != Tone.APART)
+        .filter(_ -> verdict instanceof Verdict.OfCart && wording.kind() != Kind.PARTITIONED)
         .map(cart -> new CartOutcome(cart, now).reasons())
         .filter(reasons -> !reasons.isEmpty())
         .map(reasons -> new CartClaim.Outcome(reasons, sentences.line(reasons)));
@@ -222,25 +238,21 @@ final class CartNarrator implements DataNarrator {
   }
 
   @Override
-  public Optional<Claim> unconfirmedLostWith(String down) {
-    return Optional.empty();
-  }
-
-  @Override
   public Claim restarted(NodeStarted back) {
-    var label = Replicas.of(now).label(back.actor());
-    var key = label.equals(back.node()) ? "restarted" : "restarted.as";
-    return new ClusterClaim.Restarted(back.node(), CART.phrase(key, back.node(), label));
+    return ClusterClaim.Restarted.empty(back, now, CART);
   }
 
-  /// The expected cart, whenever a running node shows another.
+  /// The expected cart, whenever a running node shows another, and a loss that nothing else names.
   @Override
   public List<Claim> totals(Claim line) {
-    var expected = expected(verdict, now);
+    var expected = ExpectedCart.ofAll(now);
     var isShown =
         now.running().stream()
             .flatMap(node -> cart(node.state()).stream())
             .allMatch(cart -> cart.items().equals(expected));
-    return isShown ? List.of() : List.of(new CartClaim.Expected(expected));
+    return Stream.concat(
+            isShown ? Stream.empty() : Stream.of(new CartClaim.Expected(expected)),
+            loss().filter(_ -> !isLossInHeadline() && !(line instanceof CartClaim.Lost)).stream())
+        .toList();
   }
 }

@@ -8,6 +8,7 @@ import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Update;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// One step of a cart's merge, in the terms that the cards show. [CartSentences] words it.
 public sealed interface CartReason {
@@ -42,4 +43,27 @@ public sealed interface CartReason {
 
   /// A remove was concurrent with the add of this dot.
   record AddWins(Dot dot, ActorId remover) implements CartReason {}
+
+  /// Returns the nodes whose writes, vector entries or dots this step compares.
+  default List<String> nodes() {
+    return switch (this) {
+      case Latest(var stamp) -> names(Stream.of(stamp.writer()));
+      case Replaced(var winner, var loser) -> names(Stream.of(winner.writer(), loser.writer()));
+      case Outdated(var winner, var loser) -> names(Stream.of(winner.writer(), loser.writer()));
+      case Ignored(var write, var held) -> names(Stream.of(write.replica(), held.writer()));
+      case Sole(var vector) -> Mentions.of(vector);
+      case Dominates(var newer, _) -> Mentions.of(newer);
+      case Concurrent(var siblings) ->
+          Mentions.all(siblings.stream().map(it -> Mentions.of(it.vector())));
+      case Inherited(_, var remover) -> List.of(remover.name());
+      case Dropped(var dots, var by, _) ->
+          names(Stream.concat(Stream.of(by), dots.stream().map(Dot::replica)));
+      case Unseen(var dot) -> List.of(dot.replica().name());
+      case AddWins(var dot, var remover) -> names(Stream.of(remover, dot.replica()));
+    };
+  }
+
+  private static List<String> names(Stream<ActorId> replicas) {
+    return replicas.map(ActorId::name).distinct().toList();
+  }
 }

@@ -1,6 +1,7 @@
 package hearsay.ui.model.narration;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.PnCounter;
@@ -8,7 +9,6 @@ import hearsay.engine.crdt.Update;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.ui.model.entry.EntryStyle;
 import hearsay.ui.model.entry.Replicas;
 import java.util.List;
 import java.util.Set;
@@ -20,6 +20,9 @@ final class CartSentences {
 
   /// The length up to which further sentences join the first one in the status bar.
   private static final int MAX_LINE_CHARACTERS = 116;
+
+  /// The most entries with which a vector still spells out its zeros.
+  private static final int MAX_ALIGNED_ENTRIES = 4;
 
   private final Replicas replicas;
 
@@ -59,16 +62,17 @@ final class CartSentences {
               write.timeMillis() == held.timeMillis() ? "ignored.tie" : "ignored",
               update(write),
               CartNames.time(write.timeMillis()),
-              CartNames.time(held.timeMillis()));
-      case CartReason.Sole(var vector) -> CART.get("sole", vector(vector));
+              CartNames.time(held.timeMillis()),
+              tieBreak(held.writer(), write.replica()));
+      case CartReason.Sole(var vector) -> CART.get("sole", vector(vector, vector));
       case CartReason.Dominates(var newer, var older) ->
-          CART.get("dominates", vector(newer), vector(older));
+          CART.get("dominates", vector(newer, older), vector(older, newer));
       case CartReason.Concurrent(var siblings) ->
           siblings.size() == 2
               ? CART.get(
                   "concurrent",
-                  vector(siblings.getFirst().vector()),
-                  vector(siblings.getLast().vector()))
+                  vector(siblings.getFirst().vector(), siblings.getLast().vector()),
+                  vector(siblings.getLast().vector(), siblings.getFirst().vector()))
               : CART.get("concurrent.many", siblings.size());
       case CartReason.Inherited(var item, var remover) ->
           CART.get("inherited", replicas.label(remover), CartNames.item(item));
@@ -99,7 +103,8 @@ final class CartSentences {
         CartNames.time(winner.timeMillis()),
         CartNames.time(loser.timeMillis()),
         replicas.label(winner.writer()),
-        replicas.label(loser.writer()));
+        replicas.label(loser.writer()),
+        tieBreak(winner.writer(), loser.writer()));
   }
 
   /// Returns "n1’s +milk".
@@ -108,13 +113,20 @@ final class CartSentences {
         "update", replicas.label(update.replica()), CartNames.operation(update.operation()));
   }
 
-  /// Returns "(2, 0, 0)" if the cards have one column per replica, and otherwise "(n1:2, n9:1)".
-  String vector(PnCounter vector) {
-    var figures =
-        replicas.style() == EntryStyle.ROW
-            ? replicas.row(vector).stream().map(entry -> Long.toString(entry.increments()))
-            : replicas.entries(vector).stream().map(it -> it.label() + ":" + it.increments());
-    return figures.collect(Collectors.joining(", ", "(", ")"));
+  /// Returns "(n1:2, n9:0)". The zeros stand for the entries that only `other` has.
+  String vector(PnCounter vector, PnCounter other) {
+    var both = vector.merge(other);
+    return replicas.entries(both.size() <= MAX_ALIGNED_ENTRIES ? both : vector).stream()
+        .map(it -> it.label() + ":" + vector.tally(it.actor()).increments())
+        .collect(Collectors.joining(", ", "(", ")"));
+  }
+
+  /// Says why a tie goes to `winner`. Two IDs of one node differ only in a random number.
+  private String tieBreak(ActorId winner, ActorId loser) {
+    return CART.get(
+        winner.name().equals(loser.name()) ? "tie.restart" : "tie.names",
+        replicas.label(winner),
+        replicas.label(loser));
   }
 
   private String dot(Basis.Dot dot) {

@@ -6,7 +6,7 @@ import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.Operation;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.verdict.Verdict;
+import hearsay.journal.snapshot.ExpectedCart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,15 +19,15 @@ final class CartWhy {
 
   private CartWhy() {}
 
-  static List<String> lines(Verdict verdict, ClusterSnapshot now) {
+  static List<String> lines(ClusterSnapshot now) {
     var lines = new ArrayList<String>();
     if (now.running().isEmpty()) {
       return lines;
     }
-    if (verdict instanceof Verdict.CartLostWithCrash) {
+    if (!ExpectedCart.lostUpdates(now).isEmpty()) {
       lines.add(CART.get("why.crash"));
     }
-    lines.add(CART.get("why.expected", CartNames.items(CartNarrator.expected(verdict, now))));
+    lines.add(CART.get("why.expected", CartNames.items(ExpectedCart.ofAll(now))));
     CartNarrator.agreed(now).ifPresent(cart -> lines.addAll(derivation(cart, now)));
     now.running().stream()
         .flatMap(node -> CartNarrator.cart(node.state()).stream())
@@ -55,12 +55,16 @@ final class CartWhy {
 
   private static List<String> derivation(CartState cart, ClusterSnapshot now) {
     var lines = new ArrayList<>(overruled(cart, now));
+    var ofSeen = ExpectedCart.ofSeen(now, cart.history());
+    if (!lines.isEmpty() && !ofSeen.equals(ExpectedCart.ofAll(now))) {
+      lines.addFirst(CART.get("why.seen", CartNames.items(ofSeen)));
+    }
     var sentences = new CartSentences(now);
     new CartOutcome(cart, now)
         .reasons().stream().limit(MAX_REASONS).map(sentences::sentence).forEach(lines::add);
     if (cart.view().basis() instanceof Basis.Siblings(var siblings) && siblings.size() > 1) {
       for (var sibling : siblings) {
-        var vector = sentences.vector(sibling.vector());
+        var vector = sentences.vector(sibling.vector(), cart.history());
         lines.add(CART.get("why.sibling", vector, CartNames.items(sibling.items())));
       }
     }

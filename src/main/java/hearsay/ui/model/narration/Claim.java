@@ -1,8 +1,18 @@
 package hearsay.ui.model.narration;
 
+import java.util.List;
+
 /// One statement in the status bar. A claim holds the facts that it states, so that it can be
 /// checked against the snapshot.
 public sealed interface Claim permits ClusterClaim, CounterClaim, CartClaim, CustomClaim {
   /// Returns the statement in the current language.
   String text();
+
+  /// Returns the nodes that the statement names, so that the graph can label them.
+  List<String> nodes();
+
+  /// Returns what the statement means as a headline.
+  default Kind kind() {
+    return Kind.REMARK;
+  }
 }

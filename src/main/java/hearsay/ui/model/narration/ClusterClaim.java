@@ -4,8 +4,11 @@ import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
 import hearsay.journal.analysis.Spread;
 import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.JournalEvent.NodeStarted;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Requests;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.lesson.OpenQuestion;
 import java.util.List;
 
@@ -14,14 +17,29 @@ public sealed interface ClusterClaim extends Claim {
   /// The placeholder for a status that would give away a lesson's answer.
   record Withheld() implements ClusterClaim {}
 
-  record LessonHarm(String message) implements ClusterClaim {}
+  record LessonHarm(String message) implements ClusterClaim {
+    @Override
+    public Kind kind() {
+      return Kind.ANOMALY;
+    }
+  }
 
   record NoUpdates() implements ClusterClaim {}
 
-  /// The `nodes` reach fewer than the `required` replicas: W if `isWrite`, and otherwise R.
+  /// The `affected` nodes reach fewer than the `required` replicas: W if `isWrite`, and otherwise
+  /// R.
   record NoQuorum(
-      List<String> nodes, boolean isEveryNode, boolean isWrite, int required, boolean isPartitioned)
-      implements ClusterClaim {}
+      List<String> affected,
+      boolean isEveryNode,
+      boolean isWrite,
+      int required,
+      boolean isPartitioned)
+      implements ClusterClaim {
+    @Override
+    public Kind kind() {
+      return isPartitioned ? Kind.PARTITIONED : Kind.UNAVAILABLE;
+    }
+  }
 
   record QuorumSize(boolean isWrite, int required, int replicas) implements ClusterClaim {}
 
@@ -29,14 +47,24 @@ public sealed interface ClusterClaim extends Claim {
   record TooFewNeighbours(String node, long neighbours, int required) implements ClusterClaim {}
 
   /// The headline for a request that is waiting or has gone wrong.
-  record Unsatisfied(ClientRequest request) implements ClusterClaim {}
+  record Unsatisfied(ClientRequest request) implements ClusterClaim {
+    @Override
+    public Kind kind() {
+      return request.isWaiting() ? Kind.IN_PROGRESS : Kind.UNAVAILABLE;
+    }
+  }
 
   record RequestStatus(ClientRequest request) implements ClusterClaim {}
 
   /// Every running node has a write whose client was never told so.
   record CountedAnyway(ClientRequest request) implements ClusterClaim {}
 
-  record NoPromiseBroken() implements ClusterClaim {}
+  record NoPromiseBroken() implements ClusterClaim {
+    @Override
+    public Kind kind() {
+      return Kind.AGREED;
+    }
+  }
 
   record Down(String node, boolean isFailure) implements ClusterClaim {}
 
@@ -46,7 +74,14 @@ public sealed interface ClusterClaim extends Claim {
   /// How the latest updates have spread.
   record Narrated(List<Spread> updates, StoryText wording) implements ClusterClaim {}
 
-  record Restarted(String node, Phrase wording) implements ClusterClaim {}
+  record Restarted(String node, Phrase wording) implements ClusterClaim {
+    /// Words the restart of a node without a log, with the `restarted` texts of a bundle.
+    static Restarted empty(NodeStarted back, ClusterSnapshot now, Texts texts) {
+      var label = Replicas.of(now).label(back.actor());
+      var key = label.equals(back.node()) ? "restarted" : "restarted.as";
+      return new Restarted(back.node(), texts.phrase(key, back.node(), label));
+    }
+  }
 
   record Counts(Requests.Outcomes ended, long waiting) implements ClusterClaim {}
 
@@ -76,9 +111,31 @@ public sealed interface ClusterClaim extends Claim {
       case NoPromiseBroken() -> requests.get("confirmed.kept");
       case Down(var node, var isFailure) -> texts.get(isFailure ? "failed" : "crashed", node);
       case Reconnected() -> texts.get("status.reconnected");
-      case Narrated(_, var wording) -> wording.text() + wording.more();
+      case Narrated(_, var wording) -> wording.text();
       case Restarted(_, var wording) -> wording.toString();
       case Counts(var ended, var waiting) -> QuorumSummary.counts(ended, waiting);
+    };
+  }
+
+  @Override
+  default List<String> nodes() {
+    return switch (this) {
+      case NoQuorum it -> it.isEveryNode() ? List.of() : Mentions.named(it.affected());
+      case TooFewNeighbours it -> List.of(it.node());
+      case Unsatisfied(var request) -> List.of(request.node());
+      case RequestStatus(var request) -> List.of(request.node());
+      case CountedAnyway(var request) -> List.of(request.node());
+      case Down it -> List.of(it.node());
+      case Narrated it -> it.wording().nodes();
+      case Restarted it -> List.of(it.node());
+      case Withheld _,
+          LessonHarm _,
+          NoUpdates _,
+          QuorumSize _,
+          NoPromiseBroken _,
+          Reconnected _,
+          Counts _ ->
+          List.of();
     };
   }
 }

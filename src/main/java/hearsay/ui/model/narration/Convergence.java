@@ -13,13 +13,19 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The claim of a [Verdict]. Lost writes that were never confirmed break no promise, so they are
 /// left out of the verdict and the total.
 ///
 /// @param unconfirmedLost those writes, by node
+/// @param concerned the nodes that the verdict or its details name
 public record Convergence(
-    Verdict verdict, VerdictText wording, Total total, Map<String, Tally> unconfirmedLost)
+    Verdict verdict,
+    VerdictText wording,
+    Total total,
+    Map<String, Tally> unconfirmedLost,
+    List<String> concerned)
     implements CounterClaim {
 
   public static Convergence of(ClusterSnapshot now) {
@@ -33,17 +39,29 @@ public record Convergence(
             now.external().isAllLocal());
     var verdict = verdict(now, !unconfirmed.isEmpty());
     var hasExternalNodes = now.nodes().values().stream().anyMatch(NodeSnapshot::isExternal);
+    var joining = verdict instanceof Verdict.Spreading ? now.joining() : List.<String>of();
     var wording =
         VerdictText.of(
                 verdict, total.increments(), total.decrements(), total.lost(), total.isAlone())
             .withPartition(now)
             .unlessOutranked(verdict, now)
             .withRemovals(verdict, now.nodes().keySet())
-            .withJoining(verdict instanceof Verdict.Spreading ? now.joining() : List.of())
+            .withJoining(joining)
             .withMean(verdict, now)
             .withDissent(hasExternalNodes ? Explanation.disagreementText(now) : "")
             .withBug(now.environment().bug());
-    return new Convergence(verdict, wording, total, unconfirmed);
+    var concerned =
+        Stream.of(
+            Mentions.of(verdict, now),
+            total.nodes(),
+            joining.size() == 1 ? joining : List.<String>of(),
+            hasExternalNodes ? Mentions.listed(Explanation.dissenters(now)) : List.<String>of());
+    return new Convergence(verdict, wording, total, unconfirmed, Mentions.all(concerned));
+  }
+
+  @Override
+  public Kind kind() {
+    return wording.kind();
   }
 
   /// Returns the lost updates by node, provided that none of them was confirmed.

@@ -23,7 +23,12 @@ public sealed interface CounterClaim extends Claim
   /// The headline before the first update.
   ///
   /// @param isCrowded whether the nodes are too small to have buttons
-  record Invitation(boolean isCrowded) implements CounterClaim {}
+  record Invitation(boolean isCrowded) implements CounterClaim {
+    @Override
+    public Kind kind() {
+      return Kind.INVITATION;
+    }
+  }
 
   record Replicated() implements CounterClaim {}
 
@@ -43,13 +48,18 @@ public sealed interface CounterClaim extends Claim
   record UnconfirmedLost(Map<String, Tally> updates) implements CounterClaim {}
 
   /// The sides of a healed partition agree on `value`.
-  record Merged(BigInteger value, String wording) implements CounterClaim {}
+  record Merged(BigInteger value, String wording) implements CounterClaim {
+    @Override
+    public Kind kind() {
+      return Kind.CONVERGED;
+    }
+  }
 
   /// Entries that the merge after a healed partition has raised.
   record Maxima(List<MergeText.Maximum> terms) implements CounterClaim {}
 
   /// What a delivery did to its receiver, which is still in the resulting state.
-  record Arrival(FrameDelivered delivery, String wording) implements CounterClaim {}
+  record Arrival(FrameDelivered delivery, StoryText wording) implements CounterClaim {}
 
   @Override
   default String text() {
@@ -66,7 +76,20 @@ public sealed interface CounterClaim extends Claim
           texts.get("status.unconfirmed", VerdictText.byNodeText(updates));
       case Merged(_, var wording) -> wording;
       case Maxima(var terms) -> texts.get("merge.rule", MergeText.listed(terms));
-      case Arrival(_, var wording) -> wording;
+      case Arrival(_, var wording) -> wording.text();
+    };
+  }
+
+  @Override
+  default List<String> nodes() {
+    return switch (this) {
+      case Convergence convergence -> convergence.concerned();
+      case Explained(var convergence) -> convergence.concerned();
+      case Total total -> Mentions.listed(total.lost().keySet());
+      case UnconfirmedLost(var updates) -> Mentions.listed(updates.keySet());
+      case Maxima(var terms) -> MergeText.owners(terms);
+      case Arrival(_, var wording) -> wording.nodes();
+      case Invitation _, Replicated _, Setup _, Merged _ -> List.of();
     };
   }
 }

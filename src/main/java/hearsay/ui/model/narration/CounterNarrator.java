@@ -112,7 +112,7 @@ final class CounterNarrator implements DataNarrator {
         .arrival()
         .flatMap(
             it ->
-                MergeText.arrival(it.delivery(), it.message(), now)
+                MergeText.narrate(it.delivery(), it.message(), now)
                     .map(text -> new CounterClaim.Arrival(it.delivery(), text)));
   }
 
@@ -139,6 +139,13 @@ final class CounterNarrator implements DataNarrator {
         .filter(_ -> !lost.isEmpty())
         .filter(node -> !PnOperations.stored(now).covers(PnOperations.of(node.state())))
         .map(_ -> new CounterClaim.UnconfirmedLost(lost));
+  }
+
+  @Override
+  public Optional<Claim> loss() {
+    return convergence.total().lost().isEmpty()
+        ? Optional.empty()
+        : Optional.of(convergence.total());
   }
 
   /// The details of the verdict already include the bug and the total.

@@ -4,7 +4,6 @@ import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.NodeNames;
-import hearsay.ui.model.narration.VerdictText.Shape;
 import java.util.List;
 
 /// A claim about a custom rule. It compares what nodes show with the updates that they have seen,
@@ -12,11 +11,12 @@ import java.util.List;
 public sealed interface CustomClaim extends Claim {
   /// A headline that proves the rule wrong. [RuleAudit] finds it.
   sealed interface Defect extends CustomClaim {
-    default Shape shape() {
+    @Override
+    default Kind kind() {
       return switch (this) {
-        case Fault _ -> Shape.EXCLAMATION;
-        case AllWrong _, SomeWrong _ -> Shape.CROSS;
-        case Diverged _ -> Shape.NOT_EQUAL;
+        case Fault _ -> Kind.ANOMALY;
+        case AllWrong _, SomeWrong _ -> Kind.WRONG_RESULT;
+        case Diverged _ -> Kind.DIVERGED;
       };
     }
   }
@@ -35,7 +35,7 @@ public sealed interface CustomClaim extends Claim {
       implements Defect {}
 
   /// The line under a defect.
-  record Evidence(Defect defect, String wording) implements CustomClaim {}
+  record Evidence(Defect defect, StoryText wording) implements CustomClaim {}
 
   /// What a delivery did to its receiver, which is still in the resulting state.
   ///
@@ -44,7 +44,7 @@ public sealed interface CustomClaim extends Claim {
       implements CustomClaim {}
 
   /// All running nodes show the result of all acknowledged updates.
-  record AllRight(int nodes, RuleValue value) implements CustomClaim {}
+  record AllRight(int count, RuleValue value) implements CustomClaim {}
 
   record Replicated(String ruleName) implements CustomClaim {}
 
@@ -64,7 +64,7 @@ public sealed interface CustomClaim extends Claim {
           oneShows.equals(otherShows)
               ? texts.get("differ.states", one, other)
               : texts.get("differ.values", one, oneShows.text(), other, otherShows.text());
-      case Evidence(_, var wording) -> wording;
+      case Evidence(_, var wording) -> wording.text();
       case Merge(var delivery, var received, var expected) -> {
         var result = RuleValue.shown(delivery.after());
         yield texts.get(
@@ -79,6 +79,18 @@ public sealed interface CustomClaim extends Claim {
       case AllRight(var nodes, var value) ->
           texts.get(value instanceof RuleValue.Count ? "right.counter" : "right.cart", nodes);
       case Replicated(var ruleName) -> texts.get("runs", NodeNames.printable(ruleName));
+    };
+  }
+
+  @Override
+  default List<String> nodes() {
+    return switch (this) {
+      case Fault(var nodes, _) -> nodes;
+      case SomeWrong(var nodes, _, _) -> nodes;
+      case Diverged it -> List.of(it.one(), it.other());
+      case Evidence it -> it.wording().nodes();
+      case Merge it -> List.of(it.delivery().link().to(), it.delivery().link().from());
+      case AllWrong _, AllRight _, Replicated _ -> List.of();
     };
   }
 

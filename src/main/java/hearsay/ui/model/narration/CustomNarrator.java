@@ -7,9 +7,7 @@ import hearsay.engine.protocol.Message;
 import hearsay.journal.event.JournalEvent.NodeStarted;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
-import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.narration.CustomClaim.Defect;
-import hearsay.ui.model.narration.VerdictText.Tone;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,9 +39,7 @@ final class CustomNarrator implements DataNarrator {
   @Override
   public VerdictText wording() {
     var plain = ofType.wording();
-    return defect
-        .map(it -> new VerdictText(it.shape(), Tone.WRONG, it.text(), "", plain.heal()))
-        .orElse(plain);
+    return defect.map(it -> new VerdictText(it.kind(), it.text(), "", plain.heal())).orElse(plain);
   }
 
   @Override
@@ -57,11 +53,14 @@ final class CustomNarrator implements DataNarrator {
   }
 
   private Optional<Claim> evidence() {
-    return defect.map(it -> new CustomClaim.Evidence(it, audit.evidence(it).getFirst()));
+    return defect.map(
+        it ->
+            new CustomClaim.Evidence(
+                it, new StoryText(audit.evidence(it).getFirst(), audit.witnesses())));
   }
 
   private Optional<Claim> allRight() {
-    return wording().tone() == Tone.GOOD && !isUntouched()
+    return wording().kind() == Kind.CONVERGED && !isUntouched()
         ? Optional.of(new CustomClaim.AllRight(now.running().size(), RuleValue.ofAllUpdates(now)))
         : Optional.empty();
   }
@@ -84,11 +83,6 @@ final class CustomNarrator implements DataNarrator {
   /// No lesson runs a custom rule, so the status is never withheld.
   @Override
   public Optional<Claim> setup() {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<Claim> merged() {
     return Optional.empty();
   }
 
@@ -136,21 +130,22 @@ final class CustomNarrator implements DataNarrator {
   }
 
   @Override
-  public Optional<Claim> unconfirmedLostWith(String down) {
-    return Optional.empty();
+  public Claim restarted(NodeStarted back) {
+    return ClusterClaim.Restarted.empty(back, now, RULE);
   }
 
   @Override
-  public Claim restarted(NodeStarted back) {
-    var label = Replicas.of(now).label(back.actor());
-    var key = label.equals(back.node()) ? "restarted" : "restarted.as";
-    return new ClusterClaim.Restarted(back.node(), RULE.phrase(key, back.node(), label));
+  public Optional<Claim> loss() {
+    return ofType.loss();
   }
 
-  /// A defect's headline and line already name the correct value.
+  /// A defect's headline and line already name the correct value, but not what a crash has lost.
   @Override
   public List<Claim> totals(Claim line) {
-    return defect.isPresent() || line instanceof CustomClaim.AllRight
+    if (defect.isPresent()) {
+      return loss().stream().toList();
+    }
+    return line instanceof CustomClaim.AllRight
         ? List.of()
         : allRight().map(List::of).orElseGet(() -> ofType.totals(line));
   }

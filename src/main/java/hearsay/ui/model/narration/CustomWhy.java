@@ -10,6 +10,7 @@ import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.journal.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,7 @@ final class CustomWhy {
   /// Returns the closing lines, which say what the nodes are compared with.
   static List<String> standard(Verdict verdict, ClusterSnapshot now) {
     var lines = new ArrayList<String>();
-    if (verdict instanceof Verdict.LostWithCrash || verdict instanceof Verdict.CartLostWithCrash) {
+    if (verdict instanceof Verdict.LostWithCrash || !ExpectedCart.lostUpdates(now).isEmpty()) {
       lines.add(RULE.get("why.crash"));
     }
     lines.add(
@@ -60,7 +61,7 @@ final class CustomWhy {
           case RuleValue.Count total -> RULE.get("why.total", total.text());
           case RuleValue.Cart _ ->
               Texts.of(CustomWhy.class, "cart")
-                  .get("why.expected", CartNames.items(CartNarrator.expected(verdict, now)));
+                  .get("why.expected", CartNames.items(ExpectedCart.ofAll(now)));
         });
     lines.add(RULE.get("why.method", NodeNames.printable(now.ruleName())));
     return lines;

@@ -40,7 +40,9 @@ sealed interface DataNarrator permits CounterNarrator, CartNarrator, CustomNarra
   Optional<Claim> setup();
 
   /// A headline for the result of a healed partition.
-  Optional<Claim> merged();
+  default Optional<Claim> merged() {
+    return Optional.empty();
+  }
 
   /// How the merge rule arrived at what the cards show.
   Optional<Claim> merging();
@@ -49,7 +51,12 @@ sealed interface DataNarrator permits CounterNarrator, CartNarrator, CustomNarra
   Optional<Claim> spread();
 
   /// The unconfirmed writes that were lost, if the node that is down held any of them.
-  Optional<Claim> unconfirmedLostWith(String down);
+  default Optional<Claim> unconfirmedLostWith(String down) {
+    return Optional.empty();
+  }
+
+  /// A few words on the updates that were lost with their nodes, for when the headline omits them.
+  Optional<Claim> loss();
 
   Claim restarted(NodeStarted back);
 

@@ -64,6 +64,11 @@ public final class MergeText {
     return terms.stream().limit(MAX_TERMS).map(Maximum::text).collect(Collectors.joining("; "));
   }
 
+  /// Returns the nodes whose entries [#listed] names.
+  static List<String> owners(List<Maximum> terms) {
+    return terms.stream().limit(MAX_TERMS).map(it -> it.entry().actor().name()).distinct().toList();
+  }
+
   /// Returns the sum of the merged entries once the nodes agree after a healed partition. For a
   /// versioned counter that has lost updates, names the version that won instead.
   public static Optional<String> headline(ClusterSnapshot now) {
@@ -106,14 +111,20 @@ public final class MergeText {
   /// merged, as with a digest, or if an injected bug has replaced the merge rule.
   public static Optional<String> arrival(
       FrameDelivered delivery, Message message, ClusterSnapshot now) {
+    return narrate(delivery, message, now).map(StoryText::text);
+  }
+
+  static Optional<StoryText> narrate(
+      FrameDelivered delivery, Message message, ClusterSnapshot now) {
     if (!hasCorrectMerge(now)) {
       return Optional.empty();
     }
-    var receiver = NodeNames.printable(now.displayName(delivery.link().to()));
+    var receiver = StoryText.names(List.of(delivery.link().to()), now);
     var isChange = delivery.reception() == Reception.CHANGED;
     if (isChange && !delivery.before().rule().type().hasHistory()) {
       return Optional.of(
-          TEXTS.get("merge.overwrite", receiver, pair(delivery.before()), pair(delivery.after())));
+          StoryText.sentence(
+              "merge.overwrite", receiver, pair(delivery.before()), pair(delivery.after())));
     }
     var before = PnOperations.of(delivery.before());
     var carried = PnOperations.carried(message);
@@ -132,7 +143,11 @@ public final class MergeText {
             : listed;
     return terms.isEmpty()
         ? Optional.empty()
-        : Optional.of(TEXTS.get(isChange ? "merge.changed" : "merge.redundant", receiver, all));
+        : Optional.of(
+            StoryText.sentence(
+                isChange ? "merge.changed" : "merge.redundant",
+                receiver,
+                new StoryText(all, owners(terms))));
   }
 
   private static boolean hasCorrectMerge(ClusterSnapshot now) {

@@ -68,6 +68,7 @@ public final class QuorumSummary {
     var nodes = now.withoutQuorum(quorum);
     return nodes.isEmpty()
         ? Optional.empty()
-        : Optional.of(REQUESTS.get(key, quorum, now.replicaCount(), StoryText.names(nodes, now)));
+        : Optional.of(
+            REQUESTS.get(key, quorum, now.replicaCount(), StoryText.names(nodes, now).text()));
   }
 }

@@ -122,6 +122,15 @@ final class RuleAudit {
     };
   }
 
+  /// Returns the nodes that have seen the same updates as a node with a wrong value, and the nodes
+  /// that made those updates.
+  List<String> witnesses() {
+    return Mentions.all(
+        readings.stream()
+            .filter(Reading::isWrong)
+            .flatMap(it -> Stream.of(withSameUpdates(it), Mentions.of(it.state().history()))));
+  }
+
   /// Returns the node that [#evidence] describes for a wrong value.
   String firstWrongNode() {
     return first(Reading::isWrong).node();

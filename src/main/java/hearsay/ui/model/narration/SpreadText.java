@@ -25,11 +25,10 @@ import java.util.stream.Collectors;
 
 /// Builder of the [StoryText] for an update that is not concurrent with any other.
 final class SpreadText {
-  private static final Texts TEXTS = Texts.of(SpreadText.class);
 
   private final Spread spread;
   private final String origin;
-  private final String originName;
+  private final StoryText originName;
   private final ClusterSnapshot now;
   private final List<Group> groups;
   private final Set<String> others;
@@ -43,7 +42,7 @@ final class SpreadText {
     this.now = now;
     groups = now.external().addToGroups(now.groups());
     origin = spread.origin();
-    originName = now.displayName(origin);
+    originName = StoryText.names(List.of(origin), now);
     // Receivers stay in the narration even if they have since crashed or left.
     others = present(now);
     others.addAll(spread.receipts().keySet());
@@ -98,9 +97,9 @@ final class SpreadText {
     if (unreachable.equals(others)) {
       return isLost(spread, now) && !present(now).contains(origin)
           ? lostAlone(spread, now)
-          : new StoryText(
-              TEXTS.get("story.alone", originName),
-              present(now).contains(origin) ? TEXTS.get("story.alone.more") : "");
+          : sentence("story.alone", originName)
+              .followedBy(
+                  present(now).contains(origin) ? sentence("story.alone.more") : StoryText.NONE);
     }
     var isDone = received.size() + unreachable.size() == others.size();
 
@@ -144,7 +143,10 @@ final class SpreadText {
     if (recipients.isEmpty()) {
       return switch (now.rule().type()) {
         case PN, VERSIONED, CUSTOM_COUNTER -> sentence("story.counted", originName);
-        case CART -> StoryText.plain(Texts.of(SpreadText.class, "cart").get("updated", originName));
+        case CART ->
+            new StoryText(
+                Texts.of(SpreadText.class, "cart").get("updated", originName.text()),
+                originName.nodes());
       };
     }
     if (received.isEmpty()
@@ -153,65 +155,61 @@ final class SpreadText {
       return sentence("story.mistaken", originName, names(recipients), recipients.size());
     }
     if (recipients.size() + unreachable.size() >= others.size()) {
-      return new StoryText(
-          TEXTS.get(
+      return sentence(
               recipients.stream().allMatch(this::hasUpdate) ? "story.told" : "story.tells",
               originName,
-              names(recipients),
-              all(recipients)),
-          cutOff());
+              namesUnlessAll(recipients),
+              all(recipients))
+          .followedBy(cutOff());
     }
     if (isSilent()) {
       return sentence("story.tells", originName, names(recipients), 0);
     }
     return recipients.size() == 1
         ? sentence("story.tells.one", originName, names(recipients))
-        : new StoryText(TEXTS.get("story.tells.some", originName, names(recipients)), cutOff());
+        : sentence("story.tells.some", originName, names(recipients)).followedBy(cutOff());
   }
 
   private StoryText done() {
     var direct = receivedFrom(origin);
     if (direct.size() == received.size()) {
-      return new StoryText(
-          TEXTS.get("story.told", originName, names(received), all(received)),
-          unreachable.isEmpty() ? duplicatesText() : cutOff());
+      return sentence("story.told", originName, namesUnlessAll(received), all(received))
+          .followedBy(unreachable.isEmpty() ? duplicatesText() : cutOff());
     }
     if (spread.isPartlyUnseen()) {
-      return sentence("story.unseen", originName, names(received), all(received));
+      return sentence("story.unseen", originName, namesUnlessAll(received), all(received));
     }
     var hops = received.stream().mapToInt(node -> receipt(node).hop()).max().orElse(0);
     if (hops > 2 || direct.isEmpty()) {
       var first = direct.isEmpty() ? spread.directTargets() : direct;
-      return new StoryText(
-          TEXTS.get("story.reached", originName, names(received), all(received), hops),
-          first.isEmpty() ? "" : TEXTS.get("story.reached.more", names(first)));
+      return sentence("story.reached", originName, namesUnlessAll(received), all(received), hops)
+          .followedBy(
+              first.isEmpty() ? StoryText.NONE : sentence("story.reached.more", names(first)));
     }
     var later = new HashSet<>(received);
     later.removeAll(direct);
     var forwarders = new HashSet<>(direct);
     forwarders.removeIf(node -> receivedFrom(node).isEmpty());
-    return new StoryText(
-        TEXTS.get(
+    return sentence(
             "story.passed",
             originName,
             names(direct),
             forwarders.equals(direct) && direct.size() > 1 ? 2 : 1,
             names(later),
-            names(forwarders.isEmpty() ? direct : forwarders)),
-        unreachable.isEmpty() ? duplicatesText() : cutOff());
+            names(forwarders.isEmpty() ? direct : forwarders))
+        .followedBy(unreachable.isEmpty() ? duplicatesText() : cutOff());
   }
 
   private StoryText inProgress() {
     var direct = receivedFrom(origin);
     return direct.isEmpty()
         ? beginning()
-        : new StoryText(
-            TEXTS.get(
+        : sentence(
                 isSilent() ? "story.keeping" : isStalled() ? "story.waiting" : "story.passing",
                 originName,
                 names(direct),
-                direct.size()),
-            cutOff());
+                direct.size())
+            .followedBy(cutOff());
   }
 
   /// Whether it is certain that no message is carrying the update. The result is false if the
@@ -274,27 +272,31 @@ final class SpreadText {
     return nodes.size() == others.size() && nodes.size() > 2 ? nodes.size() : 0;
   }
 
-  private String names(Collection<String> nodes) {
+  private StoryText namesUnlessAll(Set<String> nodes) {
+    return all(nodes) > 0 ? StoryText.NONE : names(nodes);
+  }
+
+  private StoryText names(Collection<String> nodes) {
     return StoryText.names(nodes, now);
   }
 
-  private String cutOff() {
-    return unreachable.isEmpty() ? "" : TEXTS.get("story.deaf", names(unreachable));
+  private StoryText cutOff() {
+    return unreachable.isEmpty() ? StoryText.NONE : sentence("story.deaf", names(unreachable));
   }
 
   /// Describes duplicate deliveries, which occur while the broadcast tree is forming.
-  private String duplicatesText() {
+  private StoryText duplicatesText() {
     var again = new HashMap<>(spread.cost().redundantByNode());
     again.keySet().retainAll(received);
     // A buggy merge treats duplicates as new, so the count would be wrong.
     if (again.isEmpty() || now.environment().bug().affectsMerge()) {
-      return "";
+      return StoryText.NONE;
     }
     var times = again.values().stream().distinct().toList();
-    return TEXTS.get(
+    return sentence(
         "story.again",
         again.size() > 1 && again.size() == received.size() ? 0 : again.size(),
-        names(again.keySet()),
+        again.size() == 1 ? names(again.keySet()) : StoryText.NONE,
         times.size() > 1 ? 0 : times.getFirst() + 1);
   }
 }

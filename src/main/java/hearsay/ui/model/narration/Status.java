@@ -1,8 +1,6 @@
 package hearsay.ui.model.narration;
 
 import hearsay.journal.event.Link;
-import hearsay.ui.model.narration.VerdictText.Shape;
-import hearsay.ui.model.narration.VerdictText.Tone;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,12 +8,14 @@ import java.util.stream.Collectors;
 
 /// What the status bar and the request badges say at one moment. [StatusRules] derives it.
 ///
+/// @param lineTopic the rank of the line, against the controls that may borrow it
 /// @param badges the request to show at each node, by node name
 /// @param heal the undirected links to heal in order to reconnect the cluster
 /// @param restart the node that has just gone down
 public record Status(
     Claim headline,
     Optional<Claim> line,
+    Topic lineTopic,
     List<Claim> totals,
     Map<String, Badge> badges,
     List<Link> heal,
@@ -24,34 +24,16 @@ public record Status(
       new Status(
           new ClusterClaim.NoUpdates(),
           Optional.empty(),
+          Topic.DETAILS,
           List.of(),
           Map.of(),
           List.of(),
           Optional.empty());
 
-  /// Returns the headline and the line in the current language, with the headline's icon and tone.
+  /// Returns the headline and the line in the current language, with the headline's kind.
   public VerdictText text() {
-    return switch (headline) {
-      case Convergence it -> text(it.wording().shape(), it.wording().tone());
-      case CartClaim.Standing it -> text(it.wording().shape(), it.wording().tone());
-      case CustomClaim.Defect it -> text(it.shape(), Tone.WRONG);
-      case CounterClaim.Merged _ -> text(Shape.CHECK, Tone.GOOD);
-      case ClusterClaim.LessonHarm _ -> text(Shape.EXCLAMATION, Tone.WRONG);
-      case ClusterClaim.NoQuorum it ->
-          text(it.isPartitioned() ? Shape.SLASHES : Shape.EXCLAMATION, Tone.APART);
-      case ClusterClaim.Unsatisfied(var request) ->
-          request.isWaiting()
-              ? text(Shape.PIE, Tone.SPREADING)
-              : text(Shape.EXCLAMATION, Tone.APART);
-      case ClusterClaim.NoPromiseBroken _ -> text(Shape.EQUAL, Tone.NEUTRAL);
-      case CounterClaim.Invitation _, CartClaim.Invitation _ -> text(Shape.PLUS, Tone.NEUTRAL);
-      case ClusterClaim _, CounterClaim _, CartClaim _, CustomClaim _ ->
-          text(Shape.NOTHING, Tone.NEUTRAL);
-    };
-  }
-
-  private VerdictText text(Shape shape, Tone tone) {
-    return new VerdictText(shape, tone, headline.text(), line.map(Claim::text).orElse(""), heal);
+    return new VerdictText(
+        headline.kind(), headline.text(), line.map(Claim::text).orElse(""), heal);
   }
 
   /// Whether the line spells out a merge.
@@ -72,7 +54,7 @@ public record Status(
     var text = text();
     var reason =
         line.filter(it -> it instanceof CartClaim.Outcome || it instanceof CustomClaim.Evidence);
-    return text.tone() == Tone.SPREADING
+    return headline.kind() == Kind.IN_PROGRESS
         ? ""
         : text.text() + reason.map(it -> ". " + it.text()).orElse("");
   }

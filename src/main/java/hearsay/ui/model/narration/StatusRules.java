@@ -8,18 +8,17 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.narration.ClusterClaim.NoQuorum;
-import hearsay.ui.model.narration.VerdictText.Shape;
-import hearsay.ui.model.narration.VerdictText.Tone;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The pure function from a [Situation] to its [Status]. [#headline] and [#line] list the claims in
-/// order of priority, and the first one that holds is shown.
+/// The pure function from a [Situation] to its [Status]. It says when the claim of each [Topic]
+/// holds.
 final class StatusRules {
   /// How long a finished request stays prominent, in real time.
   static final long FADE_MILLIS = 8_000;
@@ -29,6 +28,7 @@ final class StatusRules {
   private final Audience audience;
   private final Map<String, Badge> badges;
   private final DataNarrator data;
+  private final Kind kind;
   private final Optional<ClusterClaim.Down> down;
 
   private StatusRules(Situation situation, Map<String, Badge> badges) {
@@ -37,6 +37,7 @@ final class StatusRules {
     recent = situation.recent();
     audience = situation.audience();
     data = DataNarrator.of(situation);
+    kind = data.wording().kind();
     down = recent.nodeChange().flatMap(StatusRules::down);
   }
 
@@ -49,7 +50,13 @@ final class StatusRules {
     var setup =
         DataNarrator.of(situation).setup().filter(_ -> !situation.audience().isSetupHidden());
     return new Status(
-        new ClusterClaim.Withheld(), setup, List.of(), badges, List.of(), Optional.empty());
+        new ClusterClaim.Withheld(),
+        setup,
+        Topic.DETAILS,
+        List.of(),
+        badges,
+        List.of(),
+        Optional.empty());
   }
 
   /// The snapshot has already dropped the results from before a change of the network or the level.
@@ -71,8 +78,10 @@ final class StatusRules {
   }
 
   private Status status() {
-    var headline = headline();
-    var line = line(headline);
+    var verdict = data.convergence();
+    var headline = first(Topic::isHeadline, verdict).getValue();
+    var chosen = first(topic -> !topic.isHeadline(), headline);
+    var line = chosen.getValue();
     var totals = new ArrayList<>(data.totals(line));
     var counts = new ClusterClaim.Counts(now.requests().outcomes(), now.requests().pending());
     if (!counts.text().isEmpty()) {
@@ -81,51 +90,58 @@ final class StatusRules {
     return new Status(
         headline,
         Optional.of(line),
+        chosen.getKey(),
         totals,
         badges,
         data.wording().heal(),
         down.map(ClusterClaim.Down::node));
   }
 
-  /// Only the last two claims are green, so green means that none of the others holds.
-  private Claim headline() {
-    var tone = data.wording().tone();
-    var isSound = tone == Tone.GOOD || tone == Tone.SPREADING;
-    var isPartitioned = data.wording().shape() == Shape.SLASHES && now.groups().size() > 1;
-    return audience
-        .harm()
-        .<Claim>map(ClusterClaim.LessonHarm::new)
-        .or(() -> isSound || isPartitioned ? noQuorum() : Optional.empty())
-        .or(() -> when(!isSound, data.convergence()))
-        .or(
-            () ->
-                newest(recentResults().filter(it -> it.status() != ClientRequest.Status.CONFIRMED)))
-        .or(() -> when(tone == Tone.SPREADING, data.convergence()))
-        .or(() -> newest(now.requests().waiting().stream()))
-        .or(() -> unconfirmedLost().map(_ -> new ClusterClaim.NoPromiseBroken()))
-        .or(() -> when(data.isUntouched() && audience.isFree(), data.invitation()))
-        .or(() -> when(data.isUntouched(), new ClusterClaim.NoUpdates()))
-        .or(data::merged)
-        .orElse(data.convergence());
+  /// The last topic of the headline always holds, and so does that of the line.
+  private Map.Entry<Topic, Claim> first(Predicate<Topic> isCandidate, Claim headline) {
+    return Stream.of(Topic.values())
+        .filter(isCandidate)
+        .flatMap(topic -> claim(topic, headline).map(it -> Map.entry(topic, it)).stream())
+        .findFirst()
+        .orElseThrow();
   }
 
-  private Claim line(Claim headline) {
+  /// @param headline the chosen headline or, while it is being chosen, the verdict
+  private Optional<Claim> claim(Topic topic, Claim headline) {
+    var isSound = kind == Kind.CONVERGED || kind == Kind.IN_PROGRESS;
+    var isPartitioned = kind == Kind.PARTITIONED && now.groups().size() > 1;
     var isHealed = now.partitionMerge() != null && now.groups().size() == 1;
-    var isSpreading = data.verdict() instanceof Verdict.Spreading;
-    var isPlainStart = data.isUntouched() && data.wording().tone() == Tone.GOOD;
-    var merging = data.merging();
-    return merging
-        .filter(_ -> isHealed && !recent.isRequestNewer())
-        .or(() -> request(headline))
-        .or(this::unconfirmedLost)
-        .or(() -> headline instanceof NoQuorum it ? topologyLimit(it) : Optional.empty())
-        .or(() -> merging)
-        .or(data::spread)
-        .or(this::nodeChange)
-        .or(() -> when(isHealed && isSpreading, new ClusterClaim.Reconnected()))
-        .or(() -> headline instanceof NoQuorum it ? quorumSize(it) : Optional.empty())
-        .or(() -> data.introduction().filter(_ -> isPlainStart))
-        .orElseGet(data::explained);
+    return switch (topic) {
+      case LESSON_HARM -> audience.harm().map(ClusterClaim.LessonHarm::new);
+      case NO_QUORUM -> isSound || isPartitioned ? noQuorum() : Optional.empty();
+      case UNSOUND_DATA -> when(!isSound, headline);
+      case FAILED_REQUEST ->
+          newest(recentResults().filter(it -> it.status() != ClientRequest.Status.CONFIRMED));
+      case SPREADING -> when(kind == Kind.IN_PROGRESS, headline);
+      case WAITING_REQUEST -> newest(now.requests().waiting().stream());
+      case NO_PROMISE_BROKEN -> unconfirmedLost().map(_ -> new ClusterClaim.NoPromiseBroken());
+      case INVITATION -> when(data.isUntouched() && audience.isFree(), data.invitation());
+      case NO_UPDATES -> when(data.isUntouched(), new ClusterClaim.NoUpdates());
+      case HEALED -> data.merged();
+      case VERDICT -> Optional.of(headline);
+      case BOOKMARK_EDITOR, PROMPT, QUEUED_UPDATES, CAPTION, NOTICE, BOOKMARK -> Optional.empty();
+      case MERGE_AFTER_HEAL ->
+          isHealed && !recent.isRequestNewer() ? data.merging() : Optional.empty();
+      case REQUEST -> request(headline);
+      case UNCONFIRMED_LOSS -> unconfirmedLost();
+      case TOPOLOGY_LIMIT -> headline instanceof NoQuorum it ? topologyLimit(it) : Optional.empty();
+      case MERGE -> data.merging();
+      case SPREAD -> data.spread();
+      case NODE_CHANGE -> nodeChange();
+      case RECONNECTED ->
+          when(
+              isHealed && data.verdict() instanceof Verdict.Spreading,
+              new ClusterClaim.Reconnected());
+      case QUORUM_SIZE -> headline instanceof NoQuorum it ? quorumSize(it) : Optional.empty();
+      case INTRODUCTION ->
+          data.introduction().filter(_ -> data.isUntouched() && kind == Kind.CONVERGED);
+      case DETAILS -> Optional.of(data.explained());
+    };
   }
 
   private static Optional<Claim> when(boolean holds, Claim claim) {
@@ -164,7 +180,7 @@ final class StatusRules {
   }
 
   private Optional<Claim> topologyLimit(NoQuorum lack) {
-    return topologyLimit(lack.nodes().getFirst(), lack.required());
+    return topologyLimit(lack.affected().getFirst(), lack.required());
   }
 
   private Optional<Claim> topologyLimit(String node, int required) {
@@ -196,7 +212,7 @@ final class StatusRules {
     var isUnknown = request.status() == ClientRequest.Status.UNKNOWN;
     var isUnanswered =
         isUnknown || (request.isRead() && request.status() == ClientRequest.Status.FAILED);
-    var isCounted = isUnknown && data.wording().tone() == Tone.GOOD && !data.isUntouched();
+    var isCounted = isUnknown && kind == Kind.CONVERGED && !data.isUntouched();
     return (isUnanswered
             ? topologyLimit(request.node(), request.required())
             : Optional.<Claim>empty())
@@ -213,8 +229,7 @@ final class StatusRules {
     if (recent.nodeChange().orElse(null) instanceof JournalEvent.NodeStarted back) {
       return Optional.of(data.restarted(back));
     }
-    var wording = data.wording();
-    var isExplained = wording.tone() == Tone.WRONG || wording.shape() == Shape.EXCLAMATION;
+    var isExplained = kind.isWrong() || kind == Kind.UNAVAILABLE;
     return down.filter(_ -> !isExplained).map(Claim.class::cast);
   }
 

@@ -77,7 +77,9 @@ public final class StoryLine {
           new Situation(
               now, recent, spreads, updates.externalUpdates(), arrival, millis, askedAt, audience);
       status = StatusRules.apply(last);
-      setIfChanged(text, StoryText.plain(status.line().map(Claim::text).orElse("")));
+      setIfChanged(
+          text,
+          status.line().map(it -> new StoryText(it.text(), it.nodes())).orElse(StoryText.NONE));
       setIfChanged(cost, audience.isStatusHidden() ? CostText.NONE : CostText.of(spreads, now));
     }
     return status;

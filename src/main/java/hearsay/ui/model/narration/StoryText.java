@@ -18,22 +18,32 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A one-sentence narration, for beginners, of how an update spread.
 ///
-/// @param text the main text; may be empty
-/// @param more a continuation that is shown if it fits
-public record StoryText(String text, String more) {
+/// @param text the text; may be empty
+/// @param nodes the nodes that the text names
+public record StoryText(String text, List<String> nodes) {
   private static final Texts TEXTS = Texts.of(StoryText.class);
 
-  static final StoryText NONE = new StoryText("", "");
+  static final StoryText NONE = plain("");
 
   static StoryText plain(String text) {
-    return new StoryText(text, "");
+    return new StoryText(text, List.of());
   }
 
+  /// Formats a text. An argument that is itself a `StoryText` contributes its nodes.
   static StoryText sentence(String key, Object... arguments) {
-    return plain(TEXTS.get(key, arguments));
+    var nodes =
+        Stream.of(arguments)
+            .map(it -> it instanceof StoryText part ? part.nodes : List.<String>of());
+    var words = Stream.of(arguments).map(it -> it instanceof StoryText part ? part.text : it);
+    return new StoryText(TEXTS.get(key, words.toArray()), Mentions.all(nodes));
+  }
+
+  StoryText followedBy(StoryText next) {
+    return new StoryText(text + next.text, Mentions.all(Stream.of(nodes, next.nodes)));
   }
 
   /// Narrates the latest update, which must be the last element of `updates`. Any earlier elements
@@ -52,8 +62,8 @@ public record StoryText(String text, String more) {
 
   /// Narrates updates that an external node made or forwarded.
   static StoryText of(LatestUpdates.ExternalUpdates brought, ClusterSnapshot now) {
-    var sender = now.displayName(brought.sender());
-    var own = brought.operations().get(sender);
+    var sender = names(List.of(brought.sender()), now);
+    var own = brought.operations().get(now.displayName(brought.sender()));
     return own != null && brought.operations().size() == 1
         ? sentence("story.foreign", sender, NodeNames.signed(own))
         : sentence("story.brought", sender, names(brought.operations().keySet(), now));
@@ -64,9 +74,7 @@ public record StoryText(String text, String more) {
     // At the ledger's limit, the list may be incomplete.
     var isPart = updates.size() >= OperationLedger.MAX_REQUESTS;
     var who =
-        isPart
-            ? TEXTS.get("story.many")
-            : names(updates.stream().map(Spread::origin).toList(), now);
+        isPart ? sentence("story.many") : names(updates.stream().map(Spread::origin).toList(), now);
     var lost = lost(updates, now).stream().map(spread -> updateName(spread, now)).toList();
     if (isPart && !lost.isEmpty()) {
       return sentence("story.lost.some", who);
@@ -74,8 +82,10 @@ public record StoryText(String text, String more) {
     if (!lost.isEmpty()) {
       var which =
           lost.size() > NodeNames.MAX_NAMED
-              ? TEXTS.get("story.clicks", lost.size())
-              : NodeNames.joinWithAnd(lost);
+              ? sentence("story.clicks", lost.size())
+              : new StoryText(
+                  NodeNames.joinWithAnd(lost.stream().map(StoryText::text).toList()),
+                  Mentions.all(lost.stream().map(StoryText::nodes)));
       return sentence("story.lost", who, which, lost.size());
     }
     var all = present(now);
@@ -84,9 +94,9 @@ public record StoryText(String text, String more) {
     return !mistake.affectsMerge()
             && ((mistake == InjectedBug.NONE && !isPart) || isWholeSum(now))
             && updates.stream().allMatch(spread -> spread.receipts().keySet().containsAll(all))
-        ? new StoryText(TEXTS.get("story.count", who, updates.size()), sum(updates, now))
-        : new StoryText(
-            TEXTS.get("story.concurrent", who), TEXTS.get("story.concurrent.more", updates.size()));
+        ? sentence("story.count", who, updates.size()).followedBy(plain(sum(updates, now)))
+        : sentence("story.concurrent", who)
+            .followedBy(sentence("story.concurrent.more", updates.size()));
   }
 
   /// Narrates a large batch of concurrent updates from the snapshot alone, because the journal may
@@ -118,13 +128,13 @@ public record StoryText(String text, String more) {
     return sentence("story.lost.one", updateName(spread, now));
   }
 
-  static String updateName(Spread spread, ClusterSnapshot now) {
+  static StoryText updateName(Spread spread, ClusterSnapshot now) {
     var update = spread.operation().update();
     var what =
         update == null
             ? NodeNames.signed(spread.amount())
             : CartNames.operation(update.operation());
-    return TEXTS.get("whose", now.displayName(spread.origin()), what);
+    return sentence("whose", names(List.of(spread.origin()), now), what);
   }
 
   static boolean isLost(Spread spread, ClusterSnapshot now) {
@@ -183,8 +193,8 @@ public record StoryText(String text, String more) {
         .collect(Collectors.toSet());
   }
 
-  static String names(Collection<String> nodes, ClusterSnapshot now) {
-    return NodeNames.namesOrCount(
-        nodes.stream().map(now::displayName).toList(), TEXTS.get("nodes"));
+  static StoryText names(Collection<String> nodes, ClusterSnapshot now) {
+    var shown = nodes.stream().map(now::displayName).toList();
+    return new StoryText(NodeNames.namesOrCount(shown, TEXTS.get("nodes")), Mentions.named(nodes));
   }
 }

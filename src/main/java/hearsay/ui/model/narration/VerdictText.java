@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 ///
 /// @param detail an additional line; may be empty
 /// @param heal the undirected links to heal in order to reconnect the cluster; may be empty
-public record VerdictText(Shape shape, Tone tone, String text, String detail, List<Link> heal) {
+public record VerdictText(Kind kind, String text, String detail, List<Link> heal) {
   public enum Shape {
     CHECK,
     PIE,
@@ -47,6 +47,14 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
 
   public VerdictText {
     heal = List.copyOf(heal);
+  }
+
+  public Shape shape() {
+    return kind.shape;
+  }
+
+  public Tone tone() {
+    return kind.tone;
   }
 
   /// Describes a counter's verdict, given the totals of acknowledged updates.
@@ -86,61 +94,58 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     return of(verdict, detail);
   }
 
-  /// Gives a verdict of any data type its icon and tone.
+  /// Describes a verdict of any data type.
   static VerdictText of(Verdict verdict, String detail) {
+    var heal = verdict instanceof Verdict.Partitioned cut ? cut.heal() : List.<Link>of();
+    return new VerdictText(kindOf(verdict), verdict.text(), detail, heal);
+  }
+
+  private static Kind kindOf(Verdict verdict) {
     return switch (verdict) {
-      case Verdict.Converged _, Verdict.CartConverged _ ->
-          of(verdict, Shape.CHECK, Tone.GOOD, detail);
-      case Verdict.Spreading _ -> of(verdict, Shape.PIE, Tone.SPREADING, detail);
-      case Verdict.Partitioned(var heal, _) ->
-          new VerdictText(Shape.SLASHES, Tone.APART, verdict.text(), detail, heal);
+      case Verdict.Converged _, Verdict.CartConverged _ -> Kind.CONVERGED;
+      case Verdict.Spreading _ -> Kind.IN_PROGRESS;
+      case Verdict.Partitioned _ -> Kind.PARTITIONED;
       case Verdict.AgreeButWrong _,
           Verdict.LostWithCrash _,
           Verdict.LostToAmnesia _,
           Verdict.Overcounted _,
           Verdict.CartLostWithCrash _ ->
-          of(verdict, Shape.CROSS, Tone.WRONG, detail);
+          Kind.WRONG_RESULT;
       case Verdict.Stuck _,
           Verdict.Diverged _,
           Verdict.Full _,
           Verdict.CartDiverged _,
           Verdict.CounterDiverged _,
           Verdict.MergeFailed _ ->
-          of(verdict, Shape.NOT_EQUAL, Tone.WRONG, detail);
-      case Verdict.AgreeWithExternal(_, _, var failed) when failed.isEmpty() ->
-          of(verdict, Shape.EQUAL, Tone.NEUTRAL, detail);
-      case Verdict.NoneRunning(var failed) when failed.isEmpty() ->
-          of(verdict, Shape.NOTHING, Tone.NEUTRAL, detail);
-      case Verdict.AgreeWithExternal _,
-          Verdict.NoneRunning _,
-          Verdict.StoppedByError _,
-          Verdict.CartAnomaly _ ->
-          of(verdict, Shape.EXCLAMATION, Tone.WRONG, detail);
-      case Verdict.HeldOnlyByCrashed _ -> of(verdict, Shape.EXCLAMATION, Tone.APART, detail);
-      case Verdict.NotChecked _ -> of(verdict, Shape.NOTHING, Tone.NEUTRAL, detail);
+          Kind.DIVERGED;
+      case Verdict.AgreeWithExternal it -> it.failed().isEmpty() ? Kind.AGREED : Kind.ANOMALY;
+      case Verdict.NoneRunning it -> it.failed().isEmpty() ? Kind.REMARK : Kind.ANOMALY;
+      case Verdict.StoppedByError _, Verdict.CartAnomaly _ -> Kind.ANOMALY;
+      case Verdict.HeldOnlyByCrashed _ -> Kind.UNAVAILABLE;
+      case Verdict.NotChecked _ -> Kind.REMARK;
     };
   }
 
   VerdictText withHeadline(String headline) {
-    return new VerdictText(shape, tone, headline, detail, heal);
+    return new VerdictText(kind, headline, detail, heal);
   }
 
   /// Appends `dissent`, which describes the external nodes that disagree. If `dissent` is not
-  /// empty, the tone `GOOD` becomes `NEUTRAL`.
+  /// empty, the kind `CONVERGED` becomes `AGREED`.
   VerdictText withDissent(String dissent) {
     if (dissent.isEmpty()) {
       return this;
     }
     var all = joined(detail, dissent);
-    return tone == Tone.GOOD
-        ? new VerdictText(Shape.EQUAL, Tone.NEUTRAL, TEXTS.get("verdict.here", text), all, heal)
-        : new VerdictText(shape, tone, text, all, heal);
+    return kind == Kind.CONVERGED
+        ? new VerdictText(Kind.AGREED, TEXTS.get("verdict.here", text), all, heal)
+        : new VerdictText(kind, text, all, heal);
   }
 
   VerdictText withBug(InjectedBug bug) {
     return bug == InjectedBug.NONE
         ? this
-        : new VerdictText(shape, tone, text, joined(bugLabel(bug), detail), heal);
+        : new VerdictText(kind, text, joined(bugLabel(bug), detail), heal);
   }
 
   public static String bugLabel(InjectedBug bug) {
@@ -160,7 +165,7 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
             .filter(node -> held.containsKey(node.name()))
             .anyMatch(node -> node.state().version().compareTo(agreed.version()) > 0);
     var why = TEXTS.get("verdict.outranked", agreed.version().toString());
-    return isAnyHigher ? this : new VerdictText(shape, tone, text, why, heal);
+    return isAnyHigher ? this : new VerdictText(kind, text, why, heal);
   }
 
   /// If the node that held the lost updates is not in `present`, attributes the loss to the node's
@@ -172,28 +177,30 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     }
     var isAllRemoved = Collections.disjoint(present, lost.keySet());
     var said = TEXTS.get(isAllRemoved ? "verdict.removed" : "verdict.gone", byNodeText(lost));
-    return new VerdictText(shape, tone, said, detail, heal);
+    return new VerdictText(kind, said, detail, heal);
   }
 
   /// Describes the sides of a partition. If all local nodes are connected, the text names the links
   /// to heal instead. Those links either lead to external nodes, or are needed because the nodes do
   /// not forward updates.
   VerdictText withPartition(ClusterSnapshot snapshot) {
-    if (tone == Tone.GOOD && snapshot.groups().size() > 1 && !snapshot.external().mayBridge()) {
+    if (kind == Kind.CONVERGED
+        && snapshot.groups().size() > 1
+        && !snapshot.external().mayBridge()) {
       var agreed = TEXTS.get("verdict.partitioned.agreed");
-      return new VerdictText(Shape.SLASHES, Tone.APART, PartitionStatus.of(snapshot), agreed, heal);
+      return new VerdictText(Kind.PARTITIONED, PartitionStatus.of(snapshot), agreed, heal);
     }
-    if (shape == Shape.SLASHES && snapshot.groups().size() > 1) {
-      return new VerdictText(shape, tone, PartitionStatus.of(snapshot), detail, heal);
+    if (kind == Kind.PARTITIONED && snapshot.groups().size() > 1) {
+      return new VerdictText(kind, PartitionStatus.of(snapshot), detail, heal);
     }
     if (heal.isEmpty()) {
-      return shape == Shape.SLASHES && snapshot.environment().bug() == InjectedBug.SILENCE
-          ? new VerdictText(shape, tone, TEXTS.get("verdict.silent"), detail, heal)
+      return kind == Kind.PARTITIONED && snapshot.environment().bug() == InjectedBug.SILENCE
+          ? new VerdictText(kind, TEXTS.get("verdict.silent"), detail, heal)
           : this;
     }
     var named =
         new Verdict.Partitioned(heal.stream().map(snapshot::withDisplayNames).toList(), List.of());
-    return new VerdictText(shape, tone, named.text(), detail, heal);
+    return new VerdictText(kind, named.text(), detail, heal);
   }
 
   /// Adds the mean counter value to the text as long as no node has received all updates of a large
@@ -210,7 +217,7 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
             .map(node -> CounterNarrator.value(node.state()))
             .reduce(BigInteger.ZERO, BigInteger::add);
     var mean = TEXTS.get("verdict.mean", NodeNames.number(sum.divide(BigInteger.valueOf(nodes))));
-    return new VerdictText(shape, tone, text, joined(detail, mean), heal);
+    return new VerdictText(kind, text, joined(detail, mean), heal);
   }
 
   VerdictText withJoining(List<String> nodes) {
@@ -218,7 +225,7 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
       return this;
     }
     var joining = TEXTS.get("verdict.joining", nodes.size(), nodes.getFirst());
-    return new VerdictText(shape, tone, text, joined(joining, detail), heal);
+    return new VerdictText(kind, text, joined(joining, detail), heal);
   }
 
   static String total(CounterClaim.Total total) {
@@ -235,10 +242,6 @@ public record VerdictText(Shape shape, Tone tone, String text, String detail, Li
     return increments.signum() == 0 || decrements.signum() == 0
         ? sum
         : "%s − %s = %s".formatted(NodeNames.number(increments), NodeNames.number(decrements), sum);
-  }
-
-  private static VerdictText of(Verdict verdict, Shape shape, Tone tone, String detail) {
-    return new VerdictText(shape, tone, verdict.text(), detail, List.of());
   }
 
   /// The headline and detail as one sentence, for a screen reader.

@@ -26,6 +26,9 @@ public final class VerdictViewModel {
   private final BooleanProperty whyShown = new SimpleBooleanProperty();
   private final ReadOnlyObjectWrapper<Boolean> hidden = new ReadOnlyObjectWrapper<>(false);
 
+  private final ReadOnlyObjectWrapper<Topic> lineTopic =
+      new ReadOnlyObjectWrapper<>(Status.NONE.lineTopic());
+  private final BooleanProperty compared = new SimpleBooleanProperty();
   private Status shown = Status.NONE;
   private boolean isExplained;
   private long explainedAtNanos;
@@ -35,6 +38,16 @@ public final class VerdictViewModel {
   /// The headline, with the line under it as the detail.
   public ReadOnlyObjectProperty<VerdictText> verdictProperty() {
     return verdict.getReadOnlyProperty();
+  }
+
+  public ReadOnlyObjectProperty<Topic> lineTopicProperty() {
+    return lineTopic.getReadOnlyProperty();
+  }
+
+  /// Whether another cluster is shown alongside. The bar then omits the cost of the latest update,
+  /// because the two clusters may have accepted different updates last.
+  public BooleanProperty comparedProperty() {
+    return compared;
   }
 
   public ReadOnlyObjectProperty<String> totalsProperty() {
@@ -74,6 +87,7 @@ public final class VerdictViewModel {
     if (status != shown) {
       shown = status;
       setIfChanged(verdict, status.text());
+      setIfChanged(lineTopic, status.lineTopic());
       setIfChanged(totals, status.totalsText());
       setIfChanged(restart, showing.isLive() ? status.restart().orElse("") : "");
       setIfChanged(announcement, status.announcement());

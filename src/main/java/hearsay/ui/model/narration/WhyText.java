@@ -22,7 +22,9 @@ import java.util.stream.Collectors;
 
 /// An explanation of the convergence status, with the most important line first. Lines that explain
 /// the merge rule or quorums, or suggest a remedy, do not count toward [#MAX_LINES].
-public record WhyText(List<String> lines) {
+///
+/// @param nodes the nodes that the lines name as causes, sufferers or remedies
+public record WhyText(List<String> lines, List<String> nodes) {
   static final int MAX_LINES = 8;
 
   /// The maximum number of node failures to list. Further failures probably have the same cause.
@@ -35,10 +37,11 @@ public record WhyText(List<String> lines) {
 
   private static final Texts TEXTS = Texts.of(WhyText.class);
 
-  static final WhyText NONE = new WhyText(List.of());
+  static final WhyText NONE = new WhyText(List.of(), List.of());
 
   public WhyText {
     lines = List.copyOf(lines);
+    nodes = List.copyOf(nodes);
   }
 
   /// Explains a snapshot's status. Texts such as "5 s ago" count back from `nowMillis` (epoch
@@ -63,10 +66,9 @@ public record WhyText(List<String> lines) {
       lines.add(
           TEXTS.get("why.many", Explanation.countBehind(snapshot), snapshot.running().size()));
     }
-    missing.stream()
-        .limit(missing.size() > linesLeft ? Math.min(MAX_EXAMPLES, linesLeft - 1) : linesLeft)
-        .map(lack -> missingText(lack, snapshot, times, nowMillis))
-        .forEach(lines::add);
+    var count = missing.size() > linesLeft ? Math.min(MAX_EXAMPLES, linesLeft - 1) : linesLeft;
+    var examples = missing.stream().limit(count).toList();
+    examples.forEach(lack -> lines.add(missingText(lack, snapshot, times, nowMillis)));
     if (missing.isEmpty() && !(verdict instanceof Verdict.OfCart)) {
       lines.add(nothingMissingText(verdict, snapshot));
       unacknowledgedText(verdict, snapshot).ifPresent(lines::add);
@@ -102,12 +104,28 @@ public record WhyText(List<String> lines) {
       lines.addAll(0, CustomWhy.defects(snapshot));
       lines.addAll(CustomWhy.standard(verdict, snapshot));
     } else if (!snapshot.rule().type().isCounter()) {
-      lines.addAll(CartWhy.lines(verdict, snapshot));
+      lines.addAll(CartWhy.lines(snapshot));
     }
     var writeQuorum = snapshot.consistency().writeQuorum(snapshot.replicaCount());
     var isUnavailable = !snapshot.withoutQuorum(writeQuorum).isEmpty();
     lines.addAll(isUnavailable ? 0 : lines.size(), QuorumSummary.explanation(snapshot));
-    return new WhyText(lines);
+    return new WhyText(lines, nodes(verdict, examples, snapshot));
+  }
+
+  private static List<String> nodes(
+      Verdict verdict, List<Explanation.Missing> examples, ClusterSnapshot snapshot) {
+    var parts = new ArrayList<>(examples.stream().map(Mentions::of).toList());
+    parts.add(Mentions.of(verdict, snapshot));
+    parts.add(snapshot.failed().stream().limit(MAX_FAILED).map(NodeSnapshot::name).toList());
+    parts.add(Mentions.listed(Explanation.dissenters(snapshot)));
+    if (verdict instanceof Verdict.Partitioned(var heal, _)) {
+      var down = snapshot.down().stream().map(NodeSnapshot::name).toList();
+      parts.add(heal.isEmpty() ? Mentions.listed(down) : Mentions.ends(heal));
+    }
+    var replicas = snapshot.replicaCount();
+    parts.add(Mentions.named(snapshot.withoutQuorum(snapshot.consistency().writeQuorum(replicas))));
+    parts.add(Mentions.named(snapshot.withoutQuorum(snapshot.consistency().readQuorum(replicas))));
+    return Mentions.all(parts.stream());
   }
 
   /// Explains why a PN-counter lost updates, if the injected bug's description does not say why.

@@ -9,10 +9,12 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.narration.CostText;
+import hearsay.ui.model.narration.Topic;
 import hearsay.ui.model.narration.VerdictText;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.timeline.BookmarkEditor;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.Observable;
@@ -27,6 +29,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.text.Text;
 
 /// The controller of the status bar. The headline always describes the moment shown. Prompts and
 /// feedback on commands borrow the line under it. The height is fixed, so the bar never moves the
@@ -47,16 +50,6 @@ public final class VerdictController {
     }
   }
 
-  /// What has the line under the headline.
-  private enum Occupant {
-    PROMPT,
-    QUEUED_UPDATES,
-    CAPTION,
-    NOTICE,
-    BOOKMARK,
-    STATUS
-  }
-
   /// The room that the totals need to be legible, in ems.
   private static final int MIN_TOTALS_EM = 7;
 
@@ -65,6 +58,8 @@ public final class VerdictController {
 
   @FXML private HBox pill;
   @FXML private Region shape;
+  @FXML private HBox headline;
+  @FXML private Text ruler;
   @FXML private Label words;
   @FXML private Label totals;
   @FXML private Label cost;
@@ -99,6 +94,7 @@ public final class VerdictController {
             viewModel.operations().armedProperty(),
             viewModel.timeline().liveProperty(),
             viewModel.captions().currentProperty(),
+            viewModel.verdict().lineTopicProperty(),
             viewModel.verdict().restartProperty(),
             viewModel.verdict().hiddenProperty(),
             bookmarks.shownProperty(),
@@ -127,13 +123,16 @@ public final class VerdictController {
   private void bindWidth() {
     var em = viewModel.appearance().textSize();
     var level = viewModel.appearance().levelProperty();
+    var compared = viewModel.verdict().comparedProperty();
     Runnable fit =
         () -> {
           var width = Width.of(pill.getWidth() / em.get());
           selectPseudoClass(pill, Width.values(), width);
-          Visibility.set(cost, width == Width.WIDE && level.get() != DetailLevel.LECTURE);
+          Visibility.set(
+              cost, width == Width.WIDE && level.get() != DetailLevel.LECTURE && !compared.get());
         };
-    Stream.<Observable>of(pill.widthProperty(), em, level).forEach(cause -> cause.subscribe(fit));
+    Stream.<Observable>of(pill.widthProperty(), em, level, compared)
+        .forEach(cause -> cause.subscribe(fit));
     totals
         .visibleProperty()
         .bind(
@@ -141,18 +140,22 @@ public final class VerdictController {
                 () -> totals.getWidth() >= MIN_TOTALS_EM * em.get(), totals.widthProperty(), em));
   }
 
-  /// Gives a headline that does not fit a smaller font, until its text or the bar's width changes.
+  /// Gives a headline a smaller font if it would not fit in the normal one. An invisible copy is
+  /// measured, so the size depends only on the text and the room, and not on earlier layouts.
   private void shrinkLongHeadlines() {
-    words
-        .textTruncatedProperty()
-        .subscribe(
-            isCut -> {
-              if (isCut) {
-                words.pseudoClassStateChanged(LONG, true);
-              }
-            });
-    Stream.<Observable>of(words.textProperty(), pill.widthProperty())
-        .forEach(cause -> cause.subscribe(() -> words.pseudoClassStateChanged(LONG, false)));
+    ruler.textProperty().bind(words.textProperty());
+    var room =
+        headline
+            .widthProperty()
+            .subtract(why.widthProperty())
+            .subtract(headline.spacingProperty().multiply(2));
+    ruler.wrappingWidthProperty().bind(Bindings.max(0, room));
+    Runnable fit =
+        () ->
+            words.pseudoClassStateChanged(
+                LONG, ruler.getLayoutBounds().getHeight() > headline.getHeight());
+    Stream.<ObservableValue<?>>of(ruler.layoutBoundsProperty(), headline.heightProperty())
+        .forEach(cause -> cause.subscribe((_, _) -> fit.run()));
   }
 
   private static void selectPseudoClass(Node node, Enum<?>[] values, Enum<?> present) {
@@ -162,20 +165,34 @@ public final class VerdictController {
     }
   }
 
-  private Occupant occupant() {
+  /// Returns the most important of the topics that want the line under the headline.
+  private Topic occupant() {
     var bookmarks = viewModel.timeline().bookmarkModel();
-    if (bookmarks.editingProperty().get() >= 0) {
-      return Occupant.BOOKMARK;
-    } else if (isPrompting()) {
-      return Occupant.PROMPT;
-    } else if (viewModel.timeline().isLive() && !viewModel.operations().armed().isEmpty()) {
-      return Occupant.QUEUED_UPDATES;
-    } else if (caption().isShown()) {
-      return Occupant.CAPTION;
-    } else if (notice().isPresent()) {
-      return Occupant.NOTICE;
-    }
-    return bookmarks.shownProperty().get() == null ? Occupant.STATUS : Occupant.BOOKMARK;
+    var wants =
+        Map.of(
+            Topic.BOOKMARK_EDITOR,
+            bookmarks.editingProperty().get() >= 0,
+            Topic.PROMPT,
+            isPrompting(),
+            Topic.QUEUED_UPDATES,
+            viewModel.timeline().isLive() && !viewModel.operations().armed().isEmpty(),
+            Topic.CAPTION,
+            caption().isShown(),
+            Topic.NOTICE,
+            notice().isPresent(),
+            Topic.BOOKMARK,
+            bookmarks.shownProperty().get() != null,
+            statusTopic(),
+            true);
+    return wants.keySet().stream()
+        .filter(topic -> wants.getOrDefault(topic, false))
+        .sorted()
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private Topic statusTopic() {
+    return viewModel.verdict().lineTopicProperty().get();
   }
 
   private boolean isPrompting() {
@@ -194,7 +211,7 @@ public final class VerdictController {
 
   private void showLine() {
     var occupant = occupant();
-    var notice = notice().filter(_ -> occupant == Occupant.NOTICE);
+    var notice = notice().filter(_ -> occupant == Topic.NOTICE);
     captionText.setText(
         notice
             .map(it -> it.hasAction() ? it.text() : it.text() + "\n" + it.remedy())
@@ -204,28 +221,27 @@ public final class VerdictController {
     var action = new Caption("", action(occupant)).actionText();
     captionAction.setText(notice.filter(Notice::hasAction).map(Notice::remedy).orElse(action));
     dismiss.setText(TEXTS.get("dismiss", Math.max(0, viewModel.notices().shown().size() - 1)));
-    Visibility.set(detail, occupant == Occupant.STATUS);
-    Visibility.set(captionText, occupant == Occupant.CAPTION || notice.isPresent());
+    Visibility.set(detail, occupant == statusTopic());
+    Visibility.set(captionText, occupant == Topic.CAPTION || notice.isPresent());
     Visibility.set(captionAction, !captionAction.getText().isEmpty());
     Visibility.set(dismiss, notice.isPresent());
-    Visibility.set(fire, occupant == Occupant.QUEUED_UPDATES);
-    Visibility.set(note, occupant == Occupant.BOOKMARK);
-    why.setDisable(viewModel.verdict().hiddenProperty().get() || occupant == Occupant.PROMPT);
+    Visibility.set(fire, occupant == Topic.QUEUED_UPDATES);
+    Visibility.set(note, occupant == Topic.BOOKMARK || occupant == Topic.BOOKMARK_EDITOR);
+    why.setDisable(viewModel.verdict().hiddenProperty().get() || occupant == Topic.PROMPT);
   }
 
-  private Caption.Action action(Occupant occupant) {
+  private Caption.Action action(Topic occupant) {
     var down = viewModel.verdict().restartProperty().get();
-    return switch (occupant) {
-      case CAPTION -> caption().action();
-      case STATUS -> down.isEmpty() ? new Caption.Nothing() : new Caption.Restart(down);
-      case PROMPT, QUEUED_UPDATES, NOTICE, BOOKMARK -> new Caption.Nothing();
-    };
+    if (occupant == statusTopic() && !down.isEmpty()) {
+      return new Caption.Restart(down);
+    }
+    return occupant == Topic.CAPTION ? caption().action() : new Caption.Nothing();
   }
 
   @FXML
   private void act() {
     var occupant = occupant();
-    if (occupant == Occupant.NOTICE) {
+    if (occupant == Topic.NOTICE) {
       var notice = notice().orElseThrow();
       viewModel.notices().dismiss(notice);
       notice.action().run();

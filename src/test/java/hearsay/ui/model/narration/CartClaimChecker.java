@@ -8,6 +8,7 @@ import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Update;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.OperationsApplied;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -43,6 +44,7 @@ final class CartClaimChecker {
     var states = now.running().stream().map(it -> (CartState) it.state()).distinct().toList();
     for (var claim : ClaimChecker.claims(status).toList()) {
       seen.add(claim.getClass());
+      ClaimChecker.checkNodes(claim);
       assertThat(claim).isNotInstanceOf(CounterClaim.class);
       if (claim instanceof CartClaim it) {
         check(it, states, now);
@@ -52,7 +54,21 @@ final class CartClaimChecker {
       assertThat(now.groups()).hasSize(1);
       assertThat(states).map(CartState::items).containsExactly(expected(_ -> true));
     }
-    if (Verdict.of(now) instanceof Verdict.CartAnomaly) {
+    var kept = PnOperations.join(now.running()).merge(PnOperations.inFlight(now));
+    var lost = updates.keySet().stream().filter(it -> !it.isIn(kept)).toList();
+    if (!lost.isEmpty()) {
+      assertThat(status.text().spoken() + status.totalsText())
+          .as("names the oldest update that was lost with its node")
+          .contains(CartNames.operation(lost.getFirst().operation()));
+    }
+    var isSettled = states.size() == 1 && states.getFirst().history().covers(kept);
+    assertThat(status.text().kind().isWrong())
+        .as("marks the heading of a comparison")
+        .isEqualTo(
+            isSettled
+                && (!lost.isEmpty() || !states.getFirst().items().equals(expected(_ -> true))));
+    if (Verdict.of(now) instanceof Verdict.CartAnomaly
+        && !(status.line().orElseThrow() instanceof CartClaim.Lost)) {
       var outcome = (CartClaim.Outcome) status.line().orElseThrow();
       assertThat(outcome.reasons().getFirst())
           .isNotInstanceOfAny(CartReason.Latest.class, CartReason.Sole.class);
@@ -65,10 +81,10 @@ final class CartClaimChecker {
       case CartClaim.Invitation _, CartClaim.Setup _ ->
           throw new AssertionError("a viewer is not told this");
       case CartClaim.Replicated() -> assertThat(updates).isEmpty();
-      case CartClaim.Standing(var verdict, _) -> assertThat(verdict).isEqualTo(Verdict.of(now));
-      case CartClaim.Explained(var wording) -> assertThat(wording.tone()).isNotEqualTo(Tone.GOOD);
-      case CartClaim.Expected(var items) ->
-          assertThat(items).isIn(List.of(expected(_ -> true), expected(it -> it.isIn(kept))));
+      case CartClaim.Standing(var verdict, _, _) -> assertThat(verdict).isEqualTo(Verdict.of(now));
+      case CartClaim.Explained(var wording, _) ->
+          assertThat(wording.tone()).isNotEqualTo(Tone.GOOD);
+      case CartClaim.Expected(var items) -> assertThat(items).isEqualTo(expected(_ -> true));
       case CartClaim.Outcome(var reasons, _) -> {
         assertThat(states).hasSize(1);
         reasons.forEach(reason -> check(reason, states.getFirst()));

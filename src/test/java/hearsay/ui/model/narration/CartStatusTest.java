@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Approvals;
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.CartJournal;
@@ -16,6 +18,7 @@ import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,7 +80,7 @@ class CartStatusTest {
               "%-8s %s | %s%s\n"
                   .formatted(step, status.text().text(), status.text().detail(), totals));
         }
-        CartWhy.lines(journal.verdict(), journal.snapshot())
+        CartWhy.lines(journal.snapshot())
             .forEach(line -> report.append("Why?     ").append(line).append('\n'));
       }
     }
@@ -147,6 +150,46 @@ class CartStatusTest {
         .isEqualTo(CART.get("lost", CART.get("update", "n1", "+eggs")));
     assertThat(status.restart()).contains("n1");
     assertThat(status(journal.restart("n1").play("n2>n1")).text().tone()).isEqualTo(Tone.WRONG);
+  }
+
+  @Test
+  void neitherAnOldNorANewLossHidesTheOther() {
+    var journal = play(Rule.LWW, "n2+eggs n1+milk n2>n1 n1>n2 n1>n3");
+    var anomaly = status(journal).headline().text();
+    var both = CART.get("lost.also", anomaly, CART.get("update", "n1", "+bread"), 1);
+
+    var crashed = status(journal.play("n1+bread").crash("n1"));
+    assertThat(crashed.headline().text()).isEqualTo(both);
+    assertThat(crashed.line()).containsInstanceOf(CartClaim.Lost.class);
+    assertThat(crashed.totals()).containsExactly(new CartClaim.Expected(Set.of(Item.values())));
+
+    var later = status(journal.restart("n1").play("n2>n1 n2+milk n2>n1 n2>n3"));
+    assertThat(later.headline().text()).isEqualTo(both);
+    assertThat(later.line()).containsInstanceOf(CartClaim.Outcome.class);
+    assertThat(later.totals()).isEqualTo(crashed.totals());
+  }
+
+  @Test
+  void versionVectorsNameTheirNodesInALargeCluster() {
+    var nodes = IntStream.rangeClosed(1, 12).mapToObj(i -> "n" + i).toArray(String[]::new);
+    var journal =
+        new CartJournal(Rule.SIBLINGS, nodes).play("n1+milk n1>n3 n1>n9 n9-milk n3+eggs n9>n3");
+    assertThat(status(journal).text().detail())
+        .contains("(n1:1, n3:1, n9:0)", "(n1:1, n3:0, n9:1)");
+  }
+
+  @Test
+  void aTieNamesTheOrderThatDecidesIt() {
+    var sentences = new CartSentences(play(Rule.LWW, "n1+milk").snapshot());
+    var n4 = new Basis.Timestamp(1_000, new ActorId("n4", 1));
+    var n10 = new Basis.Timestamp(1_000, new ActorId("n10", 2));
+    var n4Again = new Basis.Timestamp(1_000, new ActorId("n4", 2));
+
+    assertThat(n4.writer()).isGreaterThan(n10.writer());
+    assertThat(sentences.sentence(new CartReason.Replaced(n4, n10)))
+        .endsWith(CART.get("tie.names", "n4", "n10"));
+    assertThat(sentences.sentence(new CartReason.Outdated(n4Again, n4)))
+        .endsWith(CART.get("tie.restart", "n4", "n4"));
   }
 
   @ParameterizedTest

@@ -18,11 +18,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Checks the claims about a PN-counter cluster against the snapshot and its own record of the
 /// journal.
 final class ClaimChecker {
+  private static final Pattern NODE = Pattern.compile("\\bn\\d+");
+
   private final Map<Long, JournalEntry> requests = new HashMap<>();
   private final List<JournalEvent.FrameDelivered> deliveries = new ArrayList<>();
   private Consistency level = Consistency.EVENTUAL;
@@ -35,6 +39,15 @@ final class ClaimChecker {
     return Stream.concat(
         Stream.concat(Stream.of(status.headline()), status.line().stream()),
         status.totals().stream());
+  }
+
+  /// A claim lists every node that its text names. A narration lists no others.
+  static void checkNodes(Claim claim) {
+    var named = NODE.matcher(claim.text()).results().map(MatchResult::group).toList();
+    assertThat(claim.nodes()).as(claim.text()).containsAll(named);
+    if (claim instanceof ClusterClaim.Narrated) {
+      assertThat(claim.nodes()).as(claim.text()).isSubsetOf(named);
+    }
   }
 
   void accept(JournalEntry entry) {
@@ -61,6 +74,7 @@ final class ClaimChecker {
     claims(status)
         .forEach(
             claim -> {
+              checkNodes(claim);
               switch (claim) {
                 case ClusterClaim it -> check(it, status, now);
                 case CounterClaim it -> check(it, status, now);

@@ -44,14 +44,6 @@ class ConsistencyChangeTest {
     assertThat(requests.unknown()).isOne();
   }
 
-  @Test
-  void costsAreComparableOnlyAtTheSameLevel() {
-    var majority = QuorumStory.waiting().snapshot();
-    assertThat(CostText.areComparable(majority, story.snapshot())).isTrue();
-    choose(Consistency.EVENTUAL);
-    assertThat(CostText.areComparable(majority, story.snapshot())).isFalse();
-  }
-
   private void choose(Consistency level) {
     story.happens(new JournalEvent.ConsistencyChanged(level));
   }

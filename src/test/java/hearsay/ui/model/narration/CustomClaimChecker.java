@@ -63,6 +63,7 @@ final class CustomClaimChecker {
       assertThat(states).map(RuleValue::shown).containsExactly(result(updates, states.getFirst()));
     }
     for (var claim : ClaimChecker.claims(status).toList()) {
+      ClaimChecker.checkNodes(claim);
       seen.add(claim.getClass());
       if (claim instanceof CustomClaim it) {
         check(it, status, states, now);

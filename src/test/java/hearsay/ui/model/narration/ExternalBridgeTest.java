@@ -53,8 +53,8 @@ class ExternalBridgeTest {
     var journal = story.spread(1);
     var news = LatestUpdates.before(journal, journal.end()).spreads();
 
-    assertThat(StoryText.of(news, story.snapshot()))
-        .isEqualTo(new StoryText(LAB.text("story.tells.one", "n1", "guest"), ""));
+    assertThat(StoryText.of(news, story.snapshot()).text())
+        .isEqualTo(LAB.text("story.tells.one", "n1", "guest"));
   }
 
   private void join(String external, String local) {

@@ -82,7 +82,7 @@ class ForeignStoryTest {
     story.click("n2", 1);
 
     assertThat(StoryText.of(news().spreads(), story.snapshot()).text())
-        .isEqualTo(LAB.text("story.alone", "n2"));
+        .isEqualTo(LAB.text("story.alone", "n2") + LAB.text("story.alone.more"));
   }
 
   @Test

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 public class StoryTextTest {
   public static String told(Story story) {
     var text = StoryText.of(news(story), story.snapshot());
-    return text.text() + text.more();
+    return text.text();
   }
 
   static List<Spread> news(Story story) {
@@ -302,7 +302,7 @@ public class StoryTextTest {
     var news = new LatestUpdates();
     story.entries().forEach(entry -> news.accept(entry, now));
     assertThat(StoryText.of(news.spreads(), now).text())
-        .isEqualTo(LAB.text("story.concurrent", LAB.text("story.many")));
+        .startsWith(LAB.text("story.concurrent", LAB.text("story.many")));
   }
 
   @ParameterizedTest

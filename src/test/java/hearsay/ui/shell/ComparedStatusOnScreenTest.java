@@ -1,0 +1,75 @@
+package hearsay.ui.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Topology;
+import hearsay.ui.model.settings.DetailLevel;
+import hearsay.ui.model.setup.TwinVariant;
+import javafx.css.PseudoClass;
+import javafx.scene.control.Label;
+import javafx.scene.layout.Region;
+import javafx.scene.text.Text;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// The headings and message bars of two clusters side by side.
+class ComparedStatusOnScreenTest {
+  @RegisterExtension
+  private final LabOnScreen lab =
+      new LabOnScreen(new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
+
+  @BeforeEach
+  void compare() {
+    lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+    lab.until(() -> lab.isShown("#twin") || lab.isShown("#restart"));
+    if (!lab.isShown("#twin")) {
+      lab.click("#restart");
+    }
+    lab.until(() -> lab.isShown("#twin #words"));
+  }
+
+  @Test
+  void neitherSideShowsATiming() {
+
+    lab.run(() -> lab.viewModel().operations().operate("n1", 1));
+    lab.until(() -> !lab.viewModel().story().costProperty().get().text().isEmpty());
+    // Only a wide bar has room for a cost.
+    lab.run(() -> ((Region) lab.node("#pill")).setMinWidth(3_000));
+    lab.until(() -> has("#pill", "wide"));
+
+    assertThat(lab.isShown("#cost")).isFalse();
+    assertThat(lab.onFx(() -> label("#twinHere").getGraphic() == null)).isTrue();
+    assertThat(lab.onFx(() -> label("#twinThere").getGraphic() == null)).isTrue();
+
+    lab.run(() -> lab.viewModel().twin().end());
+    lab.until(() -> lab.isShown("#cost"));
+  }
+
+  @Test
+  void aHeadlineShrinksOnlyWhileItLacksRoom() {
+    lab.until(() -> fits("#words") && fits("#twin #words"));
+    assertThat(lab.onFx(() -> ((Text) lab.node("#ruler")).getFont()))
+        .isEqualTo(lab.onFx(() -> label("#twin #words").getFont()));
+
+    lab.run(() -> ((Region) lab.node("#twin #why")).setMinWidth(400));
+    lab.until(() -> has("#twin #words", "long"));
+
+    lab.run(() -> ((Region) lab.node("#twin #why")).setMinWidth(0));
+    lab.until(() -> fits("#twin #words"));
+  }
+
+  private boolean fits(String id) {
+    return !has(id, "long") && !label(id).isTextTruncated();
+  }
+
+  private boolean has(String id, String pseudoClass) {
+    return lab.node(id).getPseudoClassStates().contains(PseudoClass.getPseudoClass(pseudoClass));
+  }
+
+  private Label label(String id) {
+    return (Label) lab.node(id);
+  }
+}
