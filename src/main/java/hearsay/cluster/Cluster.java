@@ -29,12 +29,16 @@ import hearsay.engine.runtime.Outcome;
 import hearsay.journal.Journal;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Consistency;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -69,6 +73,7 @@ public final class Cluster implements Engine {
   private final Retirement retirement;
 
   private final CommandLock commands;
+  private final ManualDelivery manual;
   private final Housekeeping housekeeping;
 
   private Cluster(ClusterSettings settings) throws IOException {
@@ -100,6 +105,7 @@ public final class Cluster implements Engine {
             settings, journal, members.externalNodes(), () -> members.size() > LARGE_CLUSTER_NODES);
     this.membership = new MembershipChanges(settings, journal, members, links, steps, discovery);
     this.retirement = new Retirement(clock, members, links, discovery);
+    this.manual = new ManualDelivery(this, commands, members, links, operations, clocks);
     this.housekeeping = new Housekeeping(this::runMaintenance);
   }
 
@@ -159,6 +165,9 @@ public final class Cluster implements Engine {
     } catch (IOException | RuntimeException failed) {
       close();
       throw failed;
+    }
+    if (settings.isManual()) {
+      journal.append(new JournalEvent.DeliveryChanged(true));
     }
     members.externalNodes().onNewLink(housekeeping::wake);
     housekeeping.start();
@@ -234,30 +243,51 @@ public final class Cluster implements Engine {
     return steps;
   }
 
+  /// Returns the commands that deliver, hold, drop and duplicate single messages. While delivery is
+  /// manual, updates and reads block until their messages are waiting.
+  public ManualDelivery manual() {
+    return manual;
+  }
+
   public TimeControl time() {
     return time;
   }
 
   @Override
   public CompletableFuture<Outcome> operate(String node, Operation operation) {
-    return operations.operate(node, operation, clocks::nextMillis);
+    return manual.isOn()
+        ? operate(node, operation, nextClockMillis())
+        : operations.operate(node, operation, clocks::nextMillis);
   }
 
   @Override
   public CompletableFuture<Outcome> operate(String node, Operation operation, long clockMillis) {
-    return operations.operate(node, operation, () -> clockMillis);
+    return manual.isOn()
+        ? CompletableFuture.completedFuture(manual.operate(node, operation, clockMillis))
+        : operations.operate(node, operation, () -> clockMillis);
   }
 
   @Override
   public CompletableFuture<Map<String, Outcome>> operateConcurrently(
       Map<String, Operation> byNode) {
-    return operations.operateConcurrently(byNode, clocks::nextMillis);
+    return manual.isOn()
+        ? operateConcurrently(byNode, nextClockMillis())
+        : operations.operateConcurrently(byNode, clocks::nextMillis);
   }
 
   @Override
   public CompletableFuture<Map<String, Outcome>> operateConcurrently(
       Map<String, Operation> byNode, long clockMillis) {
-    return operations.operateConcurrently(byNode, () -> clockMillis);
+    if (!manual.isOn()) {
+      return operations.operateConcurrently(byNode, () -> clockMillis);
+    }
+    byNode.forEach(operations::target);
+    var outcomes = new LinkedHashMap<String, Outcome>();
+    for (var node : NodeNames.sorted(byNode.keySet())) {
+      outcomes.put(
+          node, manual.operate(node, Objects.requireNonNull(byNode.get(node)), clockMillis));
+    }
+    return CompletableFuture.completedFuture(outcomes);
   }
 
   @Override
@@ -300,7 +330,8 @@ public final class Cluster implements Engine {
     if (settings.rule().type().isReplicatedWhole()) {
       throw Feature.QUORUMS.refused();
     }
-    return client.read(members.get(node));
+    var member = members.get(node);
+    return manual.isOn() ? manual.read(node, () -> client.read(member)) : client.read(member);
   }
 
   /// Reads a node's state directly, bypassing the journal. A crashed node reports its last state.

@@ -184,6 +184,9 @@ final class MembershipChanges {
   ///   node cannot be started, in which case the nodes already added are kept and linked
   List<String> add(int count) throws IOException {
     ClusterSettings.checkNodes(settings.rule(), members.size() + count);
+    if (members.isManual()) {
+      ClusterSettings.checkManualNodes(members.size() + count);
+    }
     OpenFiles.checkAvailable(OpenFiles.needed(settings, members.size() + count, topology));
     var added = new ArrayList<Members.Prepared>();
     try {

@@ -1,5 +1,6 @@
 package hearsay.cluster;
 
+import hearsay.base.text.Detail;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.member.Member;
 import hearsay.cluster.member.Members;
@@ -76,7 +77,27 @@ final class OperationDispatcher {
         .thenApply(done -> answers(outcomes));
   }
 
-  private Member target(String node, Operation operation) {
+  /// Applies an operation with a given timestamp, whatever the node's clock shows.
+  CompletableFuture<Outcome> operateAt(String node, Operation operation, long timestampMillis) {
+    return operate(node, operation, () -> timestampMillis - clocks.offsetMillis(node));
+  }
+
+  /// Journals an operation as requested and refused, without passing it to the node.
+  Outcome refuse(String node, Operation operation, Detail reason) {
+    var tally = operation.tally();
+    journal.append(new JournalEvent.OperationClicked(node, operation, batches.incrementAndGet()));
+    journal.append(
+        new JournalEvent.OperationsRefused(
+            node,
+            tally.increments(),
+            tally.decrements(),
+            reason,
+            rule.type().isCounter() ? null : operation));
+    return new Outcome.Refused(Outcome.Cause.COUNTER, reason);
+  }
+
+  /// Returns the node, after checking that it exists and that the operation suits the data type.
+  Member target(String node, Operation operation) {
     if (!rule.type().accepts(operation)) {
       throw CommandRefusal.because("refused.operation", operation, rule.keyword());
     }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import hearsay.base.text.Detail;
 import hearsay.base.text.LegacyDetails;
 import hearsay.cluster.settings.DiscoveryChoice;
+import hearsay.cluster.settings.ListenConfig;
 import hearsay.engine.net.discovery.DiscoveryServer;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -249,7 +250,10 @@ class ClusterDiscoveryTest {
   @DisabledOnOs(value = OS.MAC, disabledReason = "needs a second loopback address")
   void nodesAndTheServerListenWhereTheyAreTold() throws IOException {
     var settings = Clusters.settings(2).withDiscovery(new DiscoveryChoice.Embedded(0));
-    cluster = Cluster.start(settings.withHost("127.0.0.2"));
+    cluster =
+        Cluster.start(
+            settings.withListenConfig(
+                new ListenConfig("127.0.0.2", null, ListenConfig.LOOPBACK.name())));
     eventually().until(() -> now().environment().discovery() != null);
     awaitRegistered(2);
 
@@ -270,7 +274,12 @@ class ClusterDiscoveryTest {
     cluster = Clusters.start(1);
 
     assertThatIOException()
-        .isThrownBy(() -> Cluster.start(Clusters.settings(1).withHost("192.0.2.1")))
+        .isThrownBy(
+            () ->
+                Cluster.start(
+                    Clusters.settings(1)
+                        .withListenConfig(
+                            new ListenConfig("192.0.2.1", null, ListenConfig.LOOPBACK.name()))))
         .withMessageStartingWith("can't listen on 192.0.2.1:");
   }
 

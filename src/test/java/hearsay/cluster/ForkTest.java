@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.cluster.settings.ListenConfig;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Rule;
@@ -328,7 +329,11 @@ class ForkTest {
             () ->
                 Cluster.fork(
                     source.journal().latest(),
-                    source.settings().withLog(true).withHost("192.0.2.1")));
+                    source
+                        .settings()
+                        .withLog(true)
+                        .withListenConfig(
+                            new ListenConfig("192.0.2.1", null, ListenConfig.LOOPBACK.name()))));
 
     eventually().until(() -> clocks() == threads);
     awaitConverged(source, 1);

@@ -73,8 +73,8 @@ class QuorumClusterTest {
       assertThat(minorityRead.join().status()).isEqualTo(Status.FAILED);
       assertThat(cluster.read("n2").join().status()).isEqualTo(Status.CONFIRMED);
       var split = cluster.journal().latest();
-      assertThat(split.groups()).map(split::hasMajority).containsExactly(true, false);
-      assertThat(split.groups()).map(split::canConfirmWrites).containsExactly(true, false);
+      assertThat(split.withoutQuorum(split.replicaCount() / 2 + 1))
+          .containsExactlyInAnyOrderElementsOf(split.groups().getLast().members());
 
       cluster.steps().healAll();
       awaitConverged(cluster, 2);
@@ -151,7 +151,8 @@ class QuorumClusterTest {
       awaitConverged(cluster, 1);
       assertThat(events(cluster, JournalEvent.FrameSent.class).map(sent -> sent.link()))
           .isSubsetOf(cluster.links());
-      assertThat(cluster.journal().latest().reachableReplicas("n1")).isEqualTo(3);
+      assertThat(cluster.journal().latest().withoutQuorum(3)).doesNotContain("n1");
+      assertThat(cluster.journal().latest().withoutQuorum(4)).contains("n1");
 
       cluster.setConsistency(new Consistency(ConsistencyLevel.ALL, ConsistencyLevel.ONE));
       cluster.setTopology(Topology.MESH);

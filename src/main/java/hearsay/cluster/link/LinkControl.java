@@ -318,6 +318,7 @@ public final class LinkControl implements LinkTable {
   private void sever(Link link) {
     setOutgoing(link, LinkFaults.SEVERED);
     setIncoming(link, LinkFaults.SEVERED);
+    members.waitingMessages().loseAll(link);
   }
 
   /// Waits for a cut link's sockets to close. Waiting is separate from [#sever] so that several

@@ -126,7 +126,8 @@ public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSn
         base.gossip(),
         bug.appliesTo(snapshot.rule(), base.isLogged()) ? bug : InjectedBug.NONE,
         snapshot.consistency(),
-        base.custom());
+        base.custom(),
+        snapshot.isManual());
   }
 
   /// A payload means something only to the run of the program that returned it.

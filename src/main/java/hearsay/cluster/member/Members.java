@@ -5,6 +5,7 @@ import hearsay.cluster.observe.ExternalNodes;
 import hearsay.cluster.observe.FrameMatcher;
 import hearsay.cluster.observe.NodeAddresses;
 import hearsay.cluster.observe.NodeJournaler;
+import hearsay.cluster.observe.WaitingMessages;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandRefusal;
 import hearsay.cluster.settings.ListenConfig;
@@ -14,6 +15,7 @@ import hearsay.engine.net.transport.FaultyTransport;
 import hearsay.engine.net.transport.TcpTransport;
 import hearsay.engine.net.transport.Transport;
 import hearsay.engine.net.transport.socket.PortPicker;
+import hearsay.engine.node.Event;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
 import hearsay.engine.protocol.PeerAddress;
@@ -56,6 +58,8 @@ public final class Members {
   private final Set<Prepared> waiting = new HashSet<>();
 
   private final Map<String, Member> members = Collections.synchronizedMap(new LinkedHashMap<>());
+  private final WaitingMessages waitingMessages;
+  private volatile boolean isManual;
   private int lastNumber;
 
   public Members(
@@ -75,6 +79,13 @@ public final class Members {
     this.seeds = new SplittableRandom(settings.seed());
     this.recovery = new NodeRecovery(settings, empty, journal);
     this.externalNodes = new ExternalNodes(names, journal, empty);
+    this.isManual = settings.isManual();
+    this.waitingMessages =
+        new WaitingMessages(
+            names,
+            matcher,
+            clock::nowNanos,
+            name -> find(name).filter(Member::isRunning).isPresent());
   }
 
   /// A node that has opened its port and recovered its state but is not running yet.
@@ -129,6 +140,21 @@ public final class Members {
 
   public ExternalNodes externalNodes() {
     return externalNodes;
+  }
+
+  public WaitingMessages waitingMessages() {
+    return waitingMessages;
+  }
+
+  public boolean isManual() {
+    return isManual;
+  }
+
+  /// Sets whether messages wait for the user, also on nodes that start later. The caller tells the
+  /// running nodes.
+  public void setManual(boolean manual) {
+    isManual = manual;
+    all().forEach(member -> member.transport().intercept(manual ? waitingMessages : null));
   }
 
   public NodeRecovery recovery() {
@@ -239,6 +265,12 @@ public final class Members {
       members.put(prepared.name(), new Member(prepared.name(), address, instance));
     } else {
       known.restart(instance);
+      if (isManual) {
+        // Nothing repairs a message that is written to a connection of the crashed node.
+        all().stream()
+            .filter(it -> it != known && it.isRunning())
+            .forEach(it -> it.transport().reconnect(address));
+      }
     }
   }
 
@@ -258,7 +290,16 @@ public final class Members {
     var transport = prepared.transport();
     var journaler = prepared.journaler();
     long seed = seeds.nextLong();
-    return NodeRunner.start(settings, peers, transport, clock, journaler, seed, initial.log());
+    if (!isManual) {
+      return NodeRunner.start(settings, peers, transport, clock, journaler, seed, initial.log());
+    }
+    // The node must be quiet before it learns its peers, or it would contact one.
+    transport.intercept(waitingMessages);
+    var runner =
+        NodeRunner.start(settings, List.of(), transport, clock, journaler, seed, initial.log());
+    runner.offer(new Event.DeliveryChanged(true));
+    runner.offer(new Event.PeersLearned(peers));
+    return runner;
   }
 
   /// Sorts the nodes by number. The order determines the topology and which node is removed next.

@@ -60,7 +60,9 @@ public final class NodeRecovery {
       return new InitialState(before, new RecoveredState(empty, RecoveredState.Kind.AMNESIA), null);
     }
     return new InitialState(
-        newActor(node), new RecoveredState(empty, RecoveredState.Kind.NONE, true), null);
+        before == null ? newActor(node) : successor(before),
+        new RecoveredState(empty, RecoveredState.Kind.NONE, true),
+        null);
   }
 
   /// Restores a node's replica ID and state from a snapshot. If a peer later reports higher totals
@@ -84,6 +86,13 @@ public final class NodeRecovery {
     }
     return new InitialState(
         actor, new RecoveredState(state, RecoveredState.Kind.LOG, isActorNew), log);
+  }
+
+  /// Returns a random ID that sorts after `before`, so that a restarted node breaks a tie between
+  /// timestamps in the same way in every run. It uses a small part of the remaining range.
+  private ActorId successor(ActorId before) {
+    long range = ~before.incarnation() >>> 4;
+    return new ActorId(before.name(), before.incarnation() + 1 + incarnations.nextLong(range + 1));
   }
 
   private ActorId newActor(String node) {

@@ -13,6 +13,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,9 @@ public final class FrameMatcher {
   private final Journal journal;
   private final Map<Long, ConnectionTracker> connections = new ConcurrentHashMap<>();
   private final AtomicLong stateChanges = new AtomicLong();
+
+  /// The frames that wait for the user. They outlive their connections and their nodes.
+  private final Set<FrameKey> waiting = ConcurrentHashMap.newKeySet();
 
   public FrameMatcher(Journal journal) {
     this.journal = journal;
@@ -80,6 +84,27 @@ public final class FrameMatcher {
       trackInFlight(id);
     }
     journal.append(new JournalEvent.FrameHeld(key(id), link, kind, dueNanos));
+  }
+
+  /// Journals that a frame waits for the user. Returns false if it is already journalled as lost.
+  boolean waits(FrameId id, Link link, MessageKind kind, String name, long nowNanos) {
+    if (!settle(id)) {
+      return false;
+    }
+    waiting.add(key(id));
+    journal.append(new JournalEvent.FrameHeld(key(id), link, kind, nowNanos, name));
+    return true;
+  }
+
+  /// Journals a new duplicate of a waiting frame.
+  void copyWaits(FrameId id, Link link, Message message, String name, long nowNanos) {
+    var held = new JournalEvent.FrameHeld(key(id), link, message.kind(), nowNanos, name);
+    boolean hasOriginal = waiting.contains(key(id).original());
+    waiting.add(key(id));
+    journal.appendTogether(
+        hasOriginal
+            ? List.of(held)
+            : List.of(new JournalEvent.FrameSent(key(id), link, message, 0), held));
   }
 
   void delivered(FrameId id, Link link, NodeObservation.FrameHandled observation) {
@@ -169,6 +194,9 @@ public final class FrameMatcher {
   }
 
   private boolean settle(FrameId id) {
+    if (!waiting.isEmpty() && waiting.remove(key(id))) {
+      return true;
+    }
     var tracker = connections.get(id.connection());
     if (tracker == null) {
       return false;
@@ -197,7 +225,7 @@ public final class FrameMatcher {
     journal.append(new JournalEvent.FrameLost(frame, link, reason));
   }
 
-  private static FrameKey key(FrameId id) {
+  static FrameKey key(FrameId id) {
     return new FrameKey(id.connection(), id.ordinal(), id.copy());
   }
 }

@@ -11,6 +11,7 @@ import hearsay.journal.event.Consistency;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.Topology;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The initial configuration of a cluster. Settings that need a [Feature] which the rule lacks, or
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param bug the injected bug, which must apply to these settings; see [InjectedBug#appliesTo]
 /// @param consistency the initial levels; always eventual unless [#supportsQuorums]
 /// @param custom the code of a [custom][Rule#isCustom] rule, and null for a built-in one
+/// @param isManual whether the cluster starts with manual delivery
 public record ClusterSettings(
     int nodes,
     Rule rule,
@@ -35,11 +37,15 @@ public record ClusterSettings(
     GossipSettings gossip,
     InjectedBug bug,
     Consistency consistency,
-    @Nullable CustomRule custom) {
+    @Nullable CustomRule custom,
+    boolean isManual) {
   /// The default host, which other machines cannot reach.
   public static final String LOOPBACK = "127.0.0.1";
 
   public static final int MAX_NODES = 1_000;
+
+  /// The most nodes that a cluster can have during manual delivery.
+  public static final int MAX_MANUAL_NODES = 12;
 
   /// The most that a node's clock can be fast or slow: 24 hours.
   public static final long MAX_CLOCK_OFFSET_MILLIS = 86_400_000;
@@ -85,8 +91,21 @@ public record ClusterSettings(
         null);
   }
 
-  public ClusterSettings withConsistency(Consistency other) {
-    return new ClusterSettings(
+  /// Creates settings for automatic delivery.
+  public ClusterSettings(
+      int nodes,
+      Rule rule,
+      Topology topology,
+      long hopNanos,
+      long seed,
+      boolean isLogged,
+      DiscoveryChoice discovery,
+      ListenConfig listenConfig,
+      GossipSettings gossip,
+      InjectedBug bug,
+      Consistency consistency,
+      @Nullable CustomRule custom) {
+    this(
         nodes,
         rule,
         topology,
@@ -97,8 +116,21 @@ public record ClusterSettings(
         listenConfig,
         gossip,
         bug,
-        other,
-        custom);
+        consistency,
+        custom,
+        false);
+  }
+
+  public ClusterSettings withNodes(int count) {
+    return copy(it -> it.nodes = count);
+  }
+
+  public ClusterSettings withManual(boolean manual) {
+    return copy(it -> it.isManual = manual);
+  }
+
+  public ClusterSettings withConsistency(Consistency other) {
+    return copy(it -> it.consistency = other);
   }
 
   /// Returns a copy with another rule, and without the nodes and features that it does not support.
@@ -113,123 +145,83 @@ public record ClusterSettings(
 
   private ClusterSettings withRule(Rule other, @Nullable CustomRule code) {
     var type = other.type();
-    return new ClusterSettings(
-        Math.min(nodes, type.maxNodes()),
-        other,
-        topology,
-        hopNanos,
-        seed,
-        isLogged && type.supportsLog(),
-        type.supportsExternalNodes() ? discovery : new DiscoveryChoice.None(),
-        listenConfig,
-        gossip,
-        type.supportsInjectedBugs() ? bug : InjectedBug.NONE,
-        consistency,
-        code);
+    return copy(
+        it -> {
+          it.nodes = Math.min(nodes, type.maxNodes());
+          it.rule = other;
+          it.custom = code;
+          it.isLogged = isLogged && type.supportsLog();
+          it.discovery = type.supportsExternalNodes() ? discovery : new DiscoveryChoice.None();
+          it.bug = type.supportsInjectedBugs() ? bug : InjectedBug.NONE;
+        });
   }
 
   public ClusterSettings withTopology(Topology other) {
-    return new ClusterSettings(
-        nodes,
-        rule,
-        other,
-        hopNanos,
-        seed,
-        isLogged,
-        discovery,
-        listenConfig,
-        gossip,
-        bug,
-        consistency,
-        custom);
+    return copy(it -> it.topology = other);
   }
 
   public ClusterSettings withLog(boolean logged) {
-    return new ClusterSettings(
-        nodes,
-        rule,
-        topology,
-        hopNanos,
-        seed,
-        logged,
-        discovery,
-        listenConfig,
-        gossip,
-        bug,
-        consistency,
-        custom);
+    return copy(it -> it.isLogged = logged);
   }
 
   public ClusterSettings withDiscovery(DiscoveryChoice choice) {
-    return new ClusterSettings(
-        nodes,
-        rule,
-        topology,
-        hopNanos,
-        seed,
-        isLogged,
-        choice,
-        listenConfig,
-        gossip,
-        bug,
-        consistency,
-        custom);
-  }
-
-  public ClusterSettings withHost(String address) {
-    return withListenConfig(
-        new ListenConfig(address, listenConfig.identity(), listenConfig.name()));
+    return copy(it -> it.discovery = choice);
   }
 
   public ClusterSettings withListenConfig(ListenConfig other) {
-    return new ClusterSettings(
-        nodes,
-        rule,
-        topology,
-        hopNanos,
-        seed,
-        isLogged,
-        discovery,
-        other,
-        gossip,
-        bug,
-        consistency,
-        custom);
+    return copy(it -> it.listenConfig = other);
   }
 
   public ClusterSettings withGossip(GossipSettings other) {
-    return new ClusterSettings(
-        nodes,
-        rule,
-        topology,
-        hopNanos,
-        seed,
-        isLogged,
-        discovery,
-        listenConfig,
-        other,
-        bug,
-        consistency,
-        custom);
+    return copy(it -> it.gossip = other);
   }
 
   /// Returns a copy with the given bug injected. If the bug requires a particular rule or
   /// write-ahead log setting, the copy uses it.
   public ClusterSettings withBug(InjectedBug other) {
-    boolean needsLog = other.appliesTo(Rule.PN, isLogged) ? isLogged : !isLogged;
+    return copy(
+        it -> {
+          it.bug = other;
+          it.isLogged = other.appliesTo(Rule.PN, isLogged) ? isLogged : !isLogged;
+          if (other != InjectedBug.NONE) {
+            it.rule = Rule.PN;
+            it.custom = null;
+          }
+        });
+  }
+
+  private ClusterSettings copy(Consumer<Draft> change) {
+    var it = new Draft();
+    change.accept(it);
     return new ClusterSettings(
-        nodes,
-        other == InjectedBug.NONE ? rule : Rule.PN,
-        topology,
+        it.nodes,
+        it.rule,
+        it.topology,
         hopNanos,
         seed,
-        needsLog,
-        discovery,
-        listenConfig,
-        gossip,
-        other,
-        consistency,
-        other == InjectedBug.NONE ? custom : null);
+        it.isLogged,
+        it.discovery,
+        it.listenConfig,
+        it.gossip,
+        it.bug,
+        it.consistency,
+        it.custom,
+        it.isManual);
+  }
+
+  /// The settings of a copy, which are validated together once all changes are made.
+  private final class Draft {
+    int nodes = nodes();
+    Rule rule = rule();
+    Topology topology = topology();
+    boolean isLogged = isLogged();
+    DiscoveryChoice discovery = discovery();
+    ListenConfig listenConfig = listenConfig();
+    GossipSettings gossip = gossip();
+    InjectedBug bug = bug();
+    Consistency consistency = consistency();
+    @Nullable CustomRule custom = custom();
+    boolean isManual = isManual();
   }
 
   /// Returns the name of the custom rule, or null for a built-in one.
@@ -268,6 +260,13 @@ public record ClusterSettings(
     }
   }
 
+  /// Throws an [IllegalArgumentException] if manual delivery does not allow so many nodes.
+  public static void checkManualNodes(int nodes) {
+    if (nodes > MAX_MANUAL_NODES) {
+      throw CommandRefusal.because("refused.manual.nodes", MAX_MANUAL_NODES);
+    }
+  }
+
   public static boolean isClockOffset(long millis) {
     return millis >= -MAX_CLOCK_OFFSET_MILLIS && millis <= MAX_CLOCK_OFFSET_MILLIS;
   }
@@ -279,6 +278,9 @@ public record ClusterSettings(
         custom == null ? !rule.isCustom() : custom.rule() == rule,
         "a custom rule needs its code, and no other rule has any");
     checkNodes(rule, nodes);
+    if (isManual) {
+      checkManualNodes(nodes);
+    }
     if (isLogged) {
       Feature.LOG.require(rule);
     }

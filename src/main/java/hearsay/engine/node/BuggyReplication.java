@@ -132,6 +132,11 @@ final class BuggyReplication implements Replication {
   }
 
   @Override
+  public Message stateMessage() {
+    return new Message.Delta(entriesToSend());
+  }
+
+  @Override
   public void startAntiEntropy(Peer peer, long nowNanos) {
     outbox.send(peer.address(), new Message.Digest(digest()));
   }

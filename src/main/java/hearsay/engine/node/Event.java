@@ -98,6 +98,19 @@ public sealed interface Event {
   /// The user requested an immediate anti-entropy round.
   record RoundRequested() implements Event {}
 
+  /// Manual delivery was turned on or off. While it is on, the node sends only quorum messages and
+  /// what [Share] asks for. It starts no rounds, suspects no peer, and never retries a request or
+  /// lets it time out.
+  record DeliveryChanged(boolean isManual) implements Event {}
+
+  /// A request to send the whole state or, if `isWhole` is false, what the node pushes for its
+  /// latest update.
+  record Share(List<PeerAddress> peers, boolean isWhole) implements Event {
+    public Share {
+      peers = List.copyOf(peers);
+    }
+  }
+
   /// The last [Effect.Persist] is on disk.
   record Persisted() implements Event {}
 

@@ -45,6 +45,7 @@ public final class NodeCore {
   private final Replication replication;
   private final LocalOperations localOperations;
   private final Quorums quorums;
+  private boolean isManual;
 
   /// Creates a node. `random` is its only source of randomness and must not be shared.
   public NodeCore(NodeSettings settings, RandomGenerator random, long nowNanos) {
@@ -73,6 +74,23 @@ public final class NodeCore {
 
   /// Handles one event and returns the effects to execute, in order.
   public List<Effect> step(Event event, long nowNanos) {
+    if (!isManual || !startsOwnWork(event)) {
+      dispatch(event, nowNanos);
+    }
+    quorums.finishStep(nowNanos);
+    return outbox.drain();
+  }
+
+  /// Whether the event would make the node probe, retry or suspect without being asked to.
+  private static boolean startsOwnWork(Event event) {
+    return event instanceof Event.Tick
+        || event instanceof Event.RoundRequested
+        || event instanceof Event.LinkOpened
+        || event instanceof Event.ConnectionLost
+        || event instanceof Event.PeerUnreachable;
+  }
+
+  private void dispatch(Event event, long nowNanos) {
     switch (event) {
       case Event.Operate operation -> localOperations.operate(operation, nowNanos);
       case Event.Apply update -> replication.apply(update, nowNanos);
@@ -126,10 +144,27 @@ public final class NodeCore {
         localOperations.failed(reason, isUnknown, nowNanos);
       }
       case Event.RoundRequested _ -> startRound(nowNanos);
+      case Event.DeliveryChanged(var manual) -> setManual(manual, nowNanos);
+      case Event.Share(var receivers, var isWhole) -> {
+        var message = isWhole ? replication.stateMessage() : replication.updateMessage();
+        receivers.forEach(receiver -> outbox.sendEvenIfQuiet(receiver, message));
+      }
       case Event.Tick _ -> tick(nowNanos);
     }
-    quorums.finishStep(nowNanos);
-    return outbox.drain();
+  }
+
+  private void setManual(boolean manual, long nowNanos) {
+    isManual = manual;
+    outbox.setQuiet(manual);
+    quorums.setTimeStopped(manual, nowNanos);
+    // No probe is answered during manual delivery, so silence proves nothing.
+    for (var status : peers.statuses()) {
+      var peer = peers.find(status.address());
+      if (peer != null) {
+        revive(peer, Detail.of("peer.learned"), nowNanos);
+      }
+    }
+    round.resetBackoff(nowNanos);
   }
 
   /// Returns the replica's state, excluding local operations whose log write is still pending.
@@ -148,6 +183,9 @@ public final class NodeCore {
 
   /// Returns when the next [Event.Tick] is due, or [Long#MAX_VALUE] if none is needed.
   public long nextWakeNanos() {
+    if (isManual) {
+      return quorums.nextWakeNanos();
+    }
     long roundNanos = peers.isEmpty() ? Long.MAX_VALUE : round.nextNanos();
     return Math.min(Math.min(roundNanos, replication.nextWakeNanos()), quorums.nextWakeNanos());
   }

@@ -18,14 +18,26 @@ final class Outbox {
   private @Nullable Effect persist;
   private List<Effect> publications = new ArrayList<>();
   private final List<Effect> actions = new ArrayList<>();
+  private boolean isQuiet;
+
+  /// A quiet outbox discards gossip, which is every message that is not part of a quorum request.
+  void setQuiet(boolean quiet) {
+    isQuiet = quiet;
+  }
 
   void persist(ActorId actor, CounterState state) {
     require(persist == null, "a step may persist at most once");
     persist = new Effect.Persist(actor, state);
   }
 
-  /// Queues a message, splitting it if it does not fit in one frame.
   void send(PeerAddress to, Message message) {
+    if (!isQuiet || message.kind().isQuorum()) {
+      sendEvenIfQuiet(to, message);
+    }
+  }
+
+  /// Queues a message, splitting it if it does not fit in one frame.
+  void sendEvenIfQuiet(PeerAddress to, Message message) {
     for (var page : MessageSplitter.of(message)) {
       actions.add(new Effect.Send(to, page));
     }

@@ -124,6 +124,16 @@ final class PnReplication implements Replication {
   }
 
   @Override
+  public Message stateMessage() {
+    return new Message.State(state);
+  }
+
+  @Override
+  public Message updateMessage() {
+    return new Message.Delta(state.only(List.of(actor())));
+  }
+
+  @Override
   public void startAntiEntropy(Peer peer, long nowNanos) {
     if (peer.isKnown()) {
       oneWayRepair.sendIfSilent(peer, state, nowNanos);

@@ -43,6 +43,9 @@ final class Quorums implements LocalReplica {
   private boolean hasNewInput;
   private long syncNanos = Long.MAX_VALUE;
 
+  /// The time of requests, retries and holds, which stands still during manual delivery.
+  private final StoppableTime time = new StoppableTime();
+
   Quorums(
       NodeSettings settings,
       PeerTable peers,
@@ -67,8 +70,12 @@ final class Quorums implements LocalReplica {
   }
 
   long nextWakeNanos() {
-    long ownNanos = Math.min(syncNanos, responder.nextWakeNanos());
-    return coordinator == null ? ownNanos : Math.min(ownNanos, coordinator.nextWakeNanos());
+    long requestNanos = coordinator == null ? Long.MAX_VALUE : coordinator.nextWakeNanos();
+    return Math.min(syncNanos, time.whenAt(Math.min(responder.nextWakeNanos(), requestNanos)));
+  }
+
+  void setTimeStopped(boolean isStopped, long nowNanos) {
+    time.setStopped(isStopped, nowNanos);
   }
 
   @Nullable Detail refusal(ConsistencyLevel level, boolean isWrite) {
@@ -98,9 +105,9 @@ final class Quorums implements LocalReplica {
       var state = isWrite ? null : replication.state().asCounter();
       report(new QuorumStatus(request.id(), isWrite, Phase.CONFIRMED, 1, 1, 1, state, Detail.NONE));
     } else if (isWrite) {
-      coordinator(nowNanos).startWrite(request, operations.ownEntries(), nowNanos);
+      coordinator(nowNanos).startWrite(request, operations.ownEntries(), time.at(nowNanos));
     } else {
-      coordinator(nowNanos).startRead(request, nowNanos);
+      coordinator(nowNanos).startRead(request, time.at(nowNanos));
     }
     hasNewInput = true;
   }
@@ -156,7 +163,7 @@ final class Quorums implements LocalReplica {
 
   void onConnectionLost(PeerAddress address, long nowNanos) {
     if (coordinator != null) {
-      coordinator.onConnectionLost(address, nowNanos);
+      coordinator.onConnectionLost(address, time.at(nowNanos));
     }
   }
 
@@ -187,13 +194,13 @@ final class Quorums implements LocalReplica {
       return result;
     }
     if (coordinator != null) {
-      coordinator.onMismatch(from, mismatch, nowNanos);
+      coordinator.onMismatch(from, mismatch, time.at(nowNanos));
     }
     return result.reason().isEmpty() ? new ReceiveResult(result.reception(), mismatch) : result;
   }
 
   private void dispatch(PeerAddress from, Message.Quorum message, long nowNanos) {
-    responder.receive(from, message, nowNanos);
+    responder.receive(from, message, time.at(nowNanos));
     if (coordinator != null) {
       coordinator.receive(from, message);
       hasNewInput = true;
@@ -202,16 +209,16 @@ final class Quorums implements LocalReplica {
 
   /// Sends what has become due in this step, and starts a log write if an answer needs one.
   void finishStep(long nowNanos) {
-    responder.answer(nowNanos);
+    responder.answer(time.at(nowNanos));
     if (coordinator != null
-        && (hasNewInput || !toSelf.isEmpty() || nowNanos >= coordinator.nextWakeNanos())) {
+        && (hasNewInput || !toSelf.isEmpty() || time.at(nowNanos) >= coordinator.nextWakeNanos())) {
       do {
         while (!toSelf.isEmpty()) {
           dispatch(settings.address(), toSelf.remove(), nowNanos);
-          responder.answer(nowNanos);
+          responder.answer(time.at(nowNanos));
         }
-        coordinator.sendDue(nowNanos);
-      } while (!toSelf.isEmpty() || coordinator.reportProgress(nowNanos));
+        coordinator.sendDue(time.at(nowNanos));
+      } while (!toSelf.isEmpty() || coordinator.reportProgress(time.at(nowNanos)));
       hasNewInput = false;
     }
     syncIfNeeded(nowNanos);

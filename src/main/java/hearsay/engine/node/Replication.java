@@ -41,6 +41,14 @@ sealed interface Replication
 
   ReceiveResult receive(Peer from, Message message, long nowNanos);
 
+  /// Returns a message that carries the whole state and asks for no reply.
+  Message stateMessage();
+
+  /// Returns the message that announces the latest local update.
+  default Message updateMessage() {
+    return stateMessage();
+  }
+
   /// Starts an anti-entropy exchange by sending a message that a live peer must answer.
   void startAntiEntropy(Peer peer, long nowNanos);
 

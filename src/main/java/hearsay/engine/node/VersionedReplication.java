@@ -113,6 +113,11 @@ final class VersionedReplication implements Replication {
   }
 
   @Override
+  public Message stateMessage() {
+    return new Message.Push(state);
+  }
+
+  @Override
   public void startAntiEntropy(Peer peer, long nowNanos) {
     outbox.send(peer.address(), new Message.Pull(state));
   }

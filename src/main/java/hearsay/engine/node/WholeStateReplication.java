@@ -186,6 +186,11 @@ final class WholeStateReplication implements Replication {
   }
 
   @Override
+  public Message stateMessage() {
+    return Message.Whole.push(state);
+  }
+
+  @Override
   public void startAntiEntropy(Peer peer, long nowNanos) {
     outbox.send(peer.address(), Message.Whole.pull(state));
   }

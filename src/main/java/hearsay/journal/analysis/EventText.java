@@ -45,6 +45,7 @@ public final class EventText {
       case JournalEvent.AmnesiaChanged _, JournalEvent.NodeEvent _, JournalEvent.GossipEvent _ ->
           Kind.NODE;
       case JournalEvent.ConsistencyChanged _ -> Kind.OPERATION;
+      case JournalEvent.Moved _ -> Kind.MESSAGE;
       case JournalEvent.ClusterEvent _ -> Kind.TIME;
       case JournalEvent.OperationEvent _ -> Kind.OPERATION;
       case JournalEvent.FrameEvent _ -> Kind.MESSAGE;
@@ -71,6 +72,9 @@ public final class EventText {
       case JournalEvent.NodeRemoved removed -> TEXTS.get("node.removed", removed.node());
       case JournalEvent.ClockChanged changed -> clock(changed);
       case JournalEvent.AmnesiaChanged(var isOn) -> TEXTS.get(isOn ? "amnesia.on" : "amnesia.off");
+      case JournalEvent.DeliveryChanged(var isManual) ->
+          TEXTS.get(isManual ? "delivery.manual" : "delivery.automatic");
+      case JournalEvent.Moved(var move) -> MoveText.of(move);
       case JournalEvent.OperationEvent operation -> operation(operation);
       case JournalEvent.ConsistencyChanged changed -> RequestText.of(changed.consistency());
       case JournalEvent.FrameSent sent -> FrameText.sent(sent);

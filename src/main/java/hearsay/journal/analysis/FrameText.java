@@ -1,5 +1,6 @@
 package hearsay.journal.analysis;
 
+import hearsay.base.text.Printable;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
@@ -31,6 +32,10 @@ public final class FrameText {
   }
 
   static String held(JournalEvent.FrameHeld held) {
+    var name = held.name();
+    if (name != null) {
+      return TEXTS.get("frame.waits", Printable.line(name), held.link().from(), held.link().to());
+    }
     return TEXTS.get(
         "frame.held", label(held.frame(), held.kind()), held.link().from(), held.link().to());
   }

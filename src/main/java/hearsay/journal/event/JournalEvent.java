@@ -130,6 +130,12 @@ public sealed interface JournalEvent {
   /// The amnesia bug was turned on or off. This bug makes a restarted node reuse its replica ID.
   record AmnesiaChanged(boolean isOn) implements ClusterEvent {}
 
+  /// Manual delivery was turned on or off.
+  record DeliveryChanged(boolean isManual) implements ClusterEvent {}
+
+  /// The user made a move during manual delivery. Its effects follow.
+  record Moved(Move.Stored move) implements ClusterEvent {}
+
   /// The nodes started to use a discovery server.
   ///
   /// @param isEmbedded whether the server runs in this process
@@ -255,8 +261,16 @@ public sealed interface JournalEvent {
   record FrameUnsent(Link link, MessageKind kind, Detail reason) implements FrameEvent {}
 
   /// A frame was read from the socket, and its delivery is delayed until cluster time `dueNanos`.
-  record FrameHeld(FrameKey frame, Link link, MessageKind kind, long dueNanos)
-      implements FrameEvent {}
+  ///
+  /// @param name if not null, the frame waits under this name until the user delivers or drops it,
+  ///   and `dueNanos` is when it began to wait
+  record FrameHeld(
+      FrameKey frame, Link link, MessageKind kind, long dueNanos, @Nullable String name)
+      implements FrameEvent {
+    public FrameHeld(FrameKey frame, Link link, MessageKind kind, long dueNanos) {
+      this(frame, link, kind, dueNanos, null);
+    }
+  }
 
   /// A node processed a frame. `after` is the same object as `before` if the state did not change.
   record FrameDelivered(

@@ -37,7 +37,10 @@ record SessionHeader(
   static final String KIND = "session";
 
   /// The recording format version, to be increased whenever older releases cannot read new files.
-  static final int VERSION = 8;
+  static final int VERSION = 9;
+
+  /// The version of a recording with a custom rule, and with no manual delivery or held message.
+  static final int CUSTOM_VERSION = 8;
 
   /// The version of a recording with built-in carts and no custom rule.
   static final int CART_VERSION = 7;

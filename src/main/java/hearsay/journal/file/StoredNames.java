@@ -28,6 +28,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Lineage;
 import hearsay.journal.event.Lineages;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.Move;
 import hearsay.journal.event.NodeLineage;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationRequest;
@@ -119,7 +120,7 @@ public final class StoredNames {
         "node increments decrements reason operation");
     subtype(JournalEvent.FrameSent.class, "FrameSent", "frame link message bytes note");
     subtype(JournalEvent.FrameUnsent.class, "FrameUnsent", "link kind reason");
-    subtype(JournalEvent.FrameHeld.class, "FrameHeld", "frame link kind dueNanos");
+    subtype(JournalEvent.FrameHeld.class, "FrameHeld", "frame link kind dueNanos name");
     subtype(
         JournalEvent.FrameDelivered.class,
         "FrameDelivered",
@@ -225,6 +226,17 @@ public final class StoredNames {
     members(RuleFaults.Refusal.class, "history reason");
   }
 
+  // Manual delivery
+  static {
+    subtype(JournalEvent.DeliveryChanged.class, "DeliveryChanged", "isManual");
+    subtype(JournalEvent.Moved.class, "Moved", "move");
+    subtype(Move.Update.class, "Update", "node operation timeMillis message to");
+    subtype(Move.Send.class, "Send", "node message to");
+    subtype(Move.Deliver.class, "Deliver", "message to");
+    subtype(Move.Drop.class, "Drop", "message to");
+    subtype(Move.Duplicate.class, "Duplicate", "message to");
+  }
+
   // The base snapshot
   static {
     members(
@@ -245,10 +257,10 @@ public final class StoredNames {
     members(Latency.class, "count lastNanos minNanos maxNanos sumNanos");
     members(
         InFlightMessage.class,
-        "frame link message position sentAtNanos dueNanos isForeign lineage heardOf");
+        "frame link message position sentAtNanos dueNanos isForeign lineage heardOf name");
     members(
         Environment.class,
-        "isLogged isAmnesiac discovery begunWith tuned departed ruleName ruleFaults");
+        "isLogged isAmnesiac discovery begunWith tuned departed ruleName ruleFaults manualSince");
     members(DiscoverySnapshot.class, "url isEmbedded isRunning note contacts listed");
     members(DiscoverySnapshot.Contact.class, "errand isOk detail atNanos isRegistered");
     members(Environment.Departed.class, "address name position");

@@ -31,6 +31,9 @@ final class StoredRules {
   /// Returns the oldest format version that can hold the journal, so that older releases can read
   /// it if possible.
   static int version(Journal journal) {
+    if (journal.base().isManual() || !journal.base().waiting().isEmpty()) {
+      return SessionHeader.VERSION;
+    }
     int version = version(journal.base().rule());
     for (var flight : journal.base().flights().values()) {
       version = Math.max(version, version(flight.message()));
@@ -50,6 +53,8 @@ final class StoredRules {
     return switch (event) {
       case JournalEvent.ClusterStarted started -> version(started.rule());
       case JournalEvent.FrameSent sent -> version(sent.message());
+      case JournalEvent.DeliveryChanged _, JournalEvent.Moved _ -> SessionHeader.VERSION;
+      case JournalEvent.FrameHeld held when held.name() != null -> SessionHeader.VERSION;
       case JournalEvent.ClusterEvent _,
           JournalEvent.NodeEvent _,
           JournalEvent.OperationEvent _,
@@ -69,7 +74,7 @@ final class StoredRules {
 
   private static int version(Rule rule) {
     if (rule.isCustom()) {
-      return SessionHeader.VERSION;
+      return SessionHeader.CUSTOM_VERSION;
     }
     return rule.type().isCounter() ? SessionHeader.COUNTER_VERSION : SessionHeader.CART_VERSION;
   }

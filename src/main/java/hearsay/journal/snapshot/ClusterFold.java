@@ -146,6 +146,9 @@ final class ClusterFold {
       case JournalEvent.Forked event -> forked(event);
       case JournalEvent.ConsistencyChanged _, JournalEvent.RequestEvent _ -> trackRequests();
       case JournalEvent.AmnesiaChanged event -> environment.amnesiaChanged(event.isOn());
+      case JournalEvent.DeliveryChanged event ->
+          environment.setManualSince(event.isManual() ? position + 1 : null);
+      case JournalEvent.Moved _ -> {}
       case JournalEvent.DiscoveryStarted event -> environment.discoveryStarted(event);
       case JournalEvent.DiscoveryStopped _ -> environment.discoveryStopped();
       case JournalEvent.DiscoveryContacted event ->
@@ -333,11 +336,12 @@ final class ClusterFold {
             due,
             nodes.isUnobserved(event.link().to()) || event.isOutcomeUnknown(),
             lineage,
-            operations.causalPast(from, rule)));
+            operations.causalPast(from, rule),
+            null));
   }
 
   private void frameHeld(JournalEvent.FrameHeld event) {
-    if (flights.held(event.frame(), event.dueNanos())) {
+    if (flights.held(event)) {
       links.duplicated(event.link());
     }
   }

@@ -397,31 +397,24 @@ public record ClusterSnapshot(
     };
   }
 
+  public boolean isManual() {
+    return environment.manualSince() != null;
+  }
+
+  /// Returns the messages that wait for the user, in the order in which they were sent. In
+  /// automatic mode, these are the ones that the user has held.
+  public List<InFlightMessage> waiting() {
+    return flights.values().stream()
+        .filter(InFlightMessage::waits)
+        .sorted(
+            Comparator.comparingLong(InFlightMessage::position)
+                .thenComparingInt(it -> it.frame().copy()))
+        .toList();
+  }
+
   /// Returns N: the number of local nodes, including crashed ones.
   public int replicaCount() {
     return (int) nodes.values().stream().filter(node -> !node.isExternal()).count();
-  }
-
-  public boolean hasMajority(Group side) {
-    return side.members().size() > replicaCount() / 2;
-  }
-
-  /// Whether at least one member of `side` can reach W replicas.
-  public boolean canConfirmWrites(Group side) {
-    int required = consistency().writeQuorum(replicaCount());
-    return side.members().size() >= required
-        && (required <= 1
-            || answeringLinks(side.members())
-                .collect(Collectors.groupingBy(Link::from, Collectors.counting()))
-                .values()
-                .stream()
-                .anyMatch(neighbours -> neighbours + 1 >= required));
-  }
-
-  /// Counts the replicas that can answer a node's request, including the node itself. Requests are
-  /// not relayed, so only direct neighbours can answer.
-  public int reachableReplicas(String node) {
-    return isRunning(node) ? 1 + (int) answeringLinks(Set.of(node)).count() : 0;
   }
 
   /// Returns the running nodes that can reach fewer than `quorum` replicas, in [NodeNames#ORDER].

@@ -17,6 +17,8 @@ import org.pcollections.PVector;
 /// @param departed external nodes that have left, oldest first, or null if there are none
 /// @param ruleName the name of a custom rule, and null for a built-in one
 /// @param ruleFaults null until a custom rule first fails
+/// @param manualSince the journal position at which manual delivery began, or null while delivery
+///   is automatic
 public record Environment(
     boolean isLogged,
     boolean isAmnesiac,
@@ -25,7 +27,8 @@ public record Environment(
     @Nullable GossipSettings customGossip,
     @Nullable PVector<Departed> departed,
     @Nullable String ruleName,
-    @Nullable RuleFaults ruleFaults) {
+    @Nullable RuleFaults ruleFaults,
+    @Nullable Long manualSince) {
   public static final Environment NONE = new Environment(false, false, null, null);
 
   public Environment(
@@ -33,7 +36,7 @@ public record Environment(
       boolean isAmnesiac,
       @Nullable DiscoverySnapshot discovery,
       @Nullable InjectedBug initialBug) {
-    this(isLogged, isAmnesiac, discovery, initialBug, null, null, null, null);
+    this(isLogged, isAmnesiac, discovery, initialBug, null, null, null, null, null);
   }
 
   static Environment of(JournalEvent.ClusterStarted start) {
@@ -45,6 +48,7 @@ public record Environment(
         start.customGossip(),
         null,
         start.ruleName(),
+        null,
         null);
   }
 

@@ -141,14 +141,23 @@ final class EnvironmentFold {
             environment.customGossip(),
             departed,
             environment.ruleName(),
-            environment.ruleFaults());
+            environment.ruleFaults(),
+            environment.manualSince());
   }
 
   private RuleFaults faults() {
     return Objects.requireNonNullElse(environment.ruleFaults(), RuleFaults.NONE);
   }
 
+  void setManualSince(@Nullable Long position) {
+    update(environment.ruleFaults(), position);
+  }
+
   private void update(RuleFaults faults) {
+    update(faults, environment.manualSince());
+  }
+
+  private void update(@Nullable RuleFaults faults, @Nullable Long manualSince) {
     environment =
         new Environment(
             environment.isLogged(),
@@ -158,6 +167,7 @@ final class EnvironmentFold {
             environment.customGossip(),
             environment.departed(),
             environment.ruleName(),
-            faults);
+            faults,
+            manualSince);
   }
 }

@@ -1,6 +1,7 @@
 package hearsay.journal.snapshot;
 
 import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.JournalEvent;
 import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PMap;
@@ -36,15 +37,16 @@ final class InFlightFold {
   }
 
   /// Sets a frame's delivery time. Returns true if the frame is a duplicate not previously tracked.
-  boolean held(FrameKey frame, long dueNanos) {
+  boolean held(JournalEvent.FrameHeld event) {
+    var frame = event.frame();
     var flight = flights.get(frame);
     if (flight != null) {
-      flights.put(frame, flight.dueAt(dueNanos));
+      flights.put(frame, flight.held(event));
       return false;
     }
     var original = flights.get(frame.original());
     if (original != null) {
-      flights.put(frame, original.copy(frame, dueNanos));
+      flights.put(frame, original.held(event));
     }
     return original != null;
   }
@@ -79,7 +81,7 @@ final class InFlightFold {
     var stale = new ArrayList<FrameKey>();
     for (var flight : all.values()) {
       long linger = flight.isExternal() ? EXTERNAL_EXPIRY_NANOS : EXPIRY_NANOS;
-      if (nowNanos - flight.dueNanos() > linger) {
+      if (!flight.waits() && nowNanos - flight.dueNanos() > linger) {
         stale.add(flight.frame());
       }
     }

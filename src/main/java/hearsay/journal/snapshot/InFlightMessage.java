@@ -2,9 +2,11 @@ package hearsay.journal.snapshot;
 
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Lineage;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.OperationSet;
+import org.jspecify.annotations.Nullable;
 
 /// A message in flight. Timestamps are in cluster time.
 ///
@@ -13,6 +15,8 @@ import hearsay.journal.event.OperationSet;
 /// @param isExternal whether the receiver is external, so that no delivery will be reported
 /// @param lineage the operations that the message's state includes (versioned counter only)
 /// @param causalPast the operations in the sender's causal past (versioned counter only)
+/// @param name the name, such as `m1`, of a message that waits for the user, and otherwise null.
+///   All receivers and duplicates of one send share it. `dueNanos` is then when it began to wait.
 public record InFlightMessage(
     FrameKey frame,
     Link link,
@@ -22,17 +26,27 @@ public record InFlightMessage(
     long dueNanos,
     boolean isExternal,
     Lineage lineage,
-    OperationSet causalPast) {
+    OperationSet causalPast,
+    @Nullable String name) {
 
-  InFlightMessage dueAt(long nanos) {
-    return new InFlightMessage(
-        frame, link, message, position, sentAtNanos, nanos, isExternal, lineage, causalPast);
+  /// Whether the message stays on its link until the user delivers or drops it.
+  public boolean waits() {
+    return name != null;
   }
 
-  /// Returns a copy of this message that represents an injected duplicate.
-  InFlightMessage copy(FrameKey key, long nanos) {
+  /// Returns this message, or a duplicate of it, as the event describes it.
+  InFlightMessage held(JournalEvent.FrameHeld event) {
     return new InFlightMessage(
-        key, link, message, position, sentAtNanos, nanos, isExternal, lineage, causalPast);
+        event.frame(),
+        link,
+        message,
+        position,
+        sentAtNanos,
+        event.dueNanos(),
+        isExternal,
+        lineage,
+        causalPast,
+        event.name());
   }
 
   boolean hasUpdatesFor(NodeSnapshot node) {

@@ -67,6 +67,9 @@ final class EventFields {
     for (var component : event.getClass().getRecordComponents()) {
       var rule = context.snapshot().rule();
       if (isShown(component, isNoted, rule.type().isCounter())
+          && !(event instanceof JournalEvent.FrameHeld held
+              && held.name() == null
+              && storedName(component).equals("name"))
           && (rule.isCustom() || !storedName(component).equals("ruleName"))) {
         rows.add(Row.labelled(name(component), value(context, component, event)));
       }

@@ -26,6 +26,7 @@ import hearsay.journal.event.EventKinds;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.Move;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.StoredText;
 import java.util.List;
@@ -283,6 +284,10 @@ class EventWordsTest {
             new JournalEvent.Forked(12, 3, OperationLedger.EMPTY),
             ANALYSIS.text("cluster.forked", "12")),
         arguments(new JournalEvent.Paused(), ANALYSIS.text("paused")),
+        arguments(new JournalEvent.DeliveryChanged(true), ANALYSIS.text("delivery.manual")),
+        arguments(
+            new JournalEvent.Moved(new Move.Deliver("m1", "n3")),
+            ANALYSIS.text("move.deliver", "m1", "n3")),
         arguments(new JournalEvent.Resumed(), ANALYSIS.text("resumed")),
         arguments(new JournalEvent.PaceChanged(0, 1), ANALYSIS.text("pace.real")),
         arguments(new JournalEvent.PaceChanged(1_200_000_000L, 1), ANALYSIS.text("pace", "1.2 s")),

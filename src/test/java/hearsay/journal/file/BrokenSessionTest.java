@@ -177,8 +177,8 @@ class BrokenSessionTest {
             "\"session\"", "\"lesson\"", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
             "\"version\":6",
-            "\"version\":9,\"x\":[{}]",
-            RECORDING.text("line", "1", RECORDING.text("newer", "9", "8"))),
+            "\"version\":10,\"x\":[{}]",
+            RECORDING.text("line", "1", RECORDING.text("newer", "10", "9"))),
         Arguments.of(
             "\"version\":6,", "", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(

@@ -6,6 +6,7 @@ import hearsay.engine.protocol.Frame;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -199,6 +200,18 @@ final class FaultyLink {
     return Optional.ofNullable(held.get(id));
   }
 
+  synchronized List<HeldFrame> held() {
+    return List.copyOf(held.values());
+  }
+
+  synchronized boolean take(HeldFrame entry) {
+    if (!held.remove(entry.id(), entry)) {
+      return false;
+    }
+    release(entry);
+    return true;
+  }
+
   synchronized boolean drop(HeldFrame entry) {
     if (!held.remove(entry.id(), entry)) {
       return false;
@@ -225,11 +238,15 @@ final class FaultyLink {
   }
 
   private void lose(HeldFrame entry, LossReason reason) {
+    release(entry);
+    frames.lost(entry.id(), peer, reason);
+  }
+
+  private void release(HeldFrame entry) {
     if (entry.timer != null) {
       entry.timer.cancel();
     }
     frames.release(entry.frame());
-    frames.lost(entry.id(), peer, reason);
   }
 
   synchronized void loseAll(LossReason reason) {

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Transport decorator that injects network faults. Each incoming frame is delayed by the base
 /// latency plus the link's latency and jitter. A seeded random generator decides whether the frame
@@ -40,7 +41,8 @@ public final class FaultyTransport implements Transport {
   private final Object faultsLock = new Object();
 
   private final Set<PeerAddress> severedIncoming = new HashSet<>();
-  private final Set<PeerAddress> severedOutgoing = new HashSet<>();
+  private final Set<PeerAddress> severedOutgoing = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable Interceptor interceptor;
 
   /// Wraps a transport. Each link's random seed is derived from the addresses of its two nodes.
   public FaultyTransport(
@@ -86,6 +88,32 @@ public final class FaultyTransport implements Transport {
     }
   }
 
+  /// Sets the interceptor of later messages, or removes it.
+  public void intercept(@Nullable Interceptor next) {
+    interceptor = next;
+  }
+
+  /// Passes a frame that was taken off its link to the node, even while the clock is paused.
+  public void deliver(FrameId id, Frame frame) {
+    frames.receiver().frameReceived(id, frame);
+  }
+
+  /// Makes the next message to a restarted peer open a new connection without a backoff.
+  public void reconnect(PeerAddress peer) {
+    synchronized (faultsLock) {
+      if (!severedOutgoing.contains(peer)) {
+        inner.disconnect(peer);
+        inner.block(peer, Direction.OUTGOING);
+        inner.unblock(peer, Direction.OUTGOING);
+      }
+    }
+  }
+
+  /// Returns the delayed frames, each link's in the order of their arrival.
+  public List<HeldFrame> held() {
+    return links.values().stream().flatMap(link -> link.held().stream()).toList();
+  }
+
   public Optional<HeldFrame> held(FrameId id) {
     return links.values().stream().flatMap(link -> link.held(id).stream()).findAny();
   }
@@ -127,7 +155,12 @@ public final class FaultyTransport implements Transport {
 
   @Override
   public void send(PeerAddress to, Message message) {
-    inner.send(to, message);
+    var manual = interceptor;
+    if (manual == null || severedOutgoing.contains(to) || manual.onSend(address(), to, message)) {
+      inner.send(to, message);
+    } else {
+      observer.unsent(to, message, LossReason.UNREACHABLE);
+    }
   }
 
   @Override
@@ -216,6 +249,10 @@ public final class FaultyTransport implements Transport {
 
     @Override
     public void frameReceived(FrameId id, Frame frame) {
+      var manual = interceptor;
+      if (manual != null && manual.takes(address(), id, frame)) {
+        return;
+      }
       var from = frame.sender();
       link(from)
           .ifPresentOrElse(

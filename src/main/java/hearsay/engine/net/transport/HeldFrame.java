@@ -50,11 +50,18 @@ public final class HeldFrame {
     return link.copy(this);
   }
 
+  /// Takes the frame off its link, so that the caller must deliver it or report it as lost. Returns
+  /// false if the frame is no longer in flight.
+  public boolean take() {
+    return link.take(this);
+  }
+
   long dueNanos() {
     return dueNanos;
   }
 
-  AtomicInteger copies() {
+  /// Returns the counter that numbers this frame's duplicates.
+  public AtomicInteger copies() {
     return copies;
   }
 

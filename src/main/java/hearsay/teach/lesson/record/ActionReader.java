@@ -71,6 +71,8 @@ final class ActionReader {
           JournalEvent.Forked _,
           JournalEvent.PaceChanged _,
           JournalEvent.BytesRejected _,
+          JournalEvent.DeliveryChanged _,
+          JournalEvent.Moved _,
           JournalEvent.Warned _ -> {}
     }
   }

@@ -268,7 +268,7 @@ final class ClaimChecker {
   private static List<String> below(int quorum, ClusterSnapshot now) {
     return now.running().stream()
         .map(NodeSnapshot::name)
-        .filter(node -> now.reachableReplicas(node) < quorum)
+        .filter(now.withoutQuorum(quorum)::contains)
         .toList();
   }
 }

@@ -1,0 +1,310 @@
+package hearsay.cluster;
+
+import hearsay.base.text.Detail;
+import hearsay.cluster.link.LinkControl;
+import hearsay.cluster.member.Member;
+import hearsay.cluster.member.Members;
+import hearsay.cluster.observe.WaitingMessages;
+import hearsay.cluster.observe.WaitingMessages.Waiting;
+import hearsay.cluster.settings.CommandLock;
+import hearsay.cluster.settings.CommandRefusal;
+import hearsay.engine.crdt.Operation;
+import hearsay.engine.net.transport.FrameId;
+import hearsay.engine.net.transport.HeldFrame;
+import hearsay.engine.net.transport.LossReason;
+import hearsay.engine.node.Event;
+import hearsay.engine.runtime.Outcome;
+import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
+import hearsay.journal.event.Move;
+import hearsay.journal.event.NodeNames;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
+/// The commands with which the user is the network. During manual delivery, nodes send nothing of
+/// their own accord. The messages of an update, a read or [#send] cross the real sockets and then
+/// wait under a name, as `ClusterSnapshot.waiting()` lists them.
+///
+/// - A message keeps waiting if its sender or its receiver crashes or restarts, but it cannot be
+///   delivered while the receiver is down. A message for a node that is already down is not sent.
+/// - Cutting a link, or removing it or one of its nodes, loses its messages. A link's other faults
+///   do not apply.
+/// - A node that joins gets nothing until a neighbour sends it something.
+/// - Messages from external nodes are dropped.
+///
+/// Thread-safe. Each command blocks until its effects are in the journal, even while the cluster is
+/// paused, and so waits for a custom rule. A command that is not possible throws an
+/// [IllegalArgumentException] with a message for the user.
+public final class ManualDelivery {
+  /// The most messages that may wait, counting each receiver and each duplicate. Only the messages
+  /// that a delivery causes can exceed it.
+  public static final int MAX_WAITING = 256;
+
+  /// The longest wait for a node or a socket. It exceeds the time limit of a custom rule.
+  private static final long LIMIT_NANOS = 15_000_000_000L;
+
+  private static final long POLL_NANOS = 50_000;
+
+  private final Cluster cluster;
+  private final CommandLock commands;
+  private final Members members;
+  private final LinkControl links;
+  private final OperationDispatcher operations;
+  private final NodeClocks clocks;
+  private final WaitingMessages messages;
+
+  ManualDelivery(
+      Cluster cluster,
+      CommandLock commands,
+      Members members,
+      LinkControl links,
+      OperationDispatcher operations,
+      NodeClocks clocks) {
+    this.cluster = cluster;
+    this.commands = commands;
+    this.members = members;
+    this.links = links;
+    this.operations = operations;
+    this.clocks = clocks;
+    this.messages = members.waitingMessages();
+  }
+
+  /// Whether delivery is manual. It does not block.
+  public boolean isOn() {
+    return members.isManual();
+  }
+
+  /// Turns manual delivery on, which first delivers the messages in flight, or off, which delivers
+  /// the waiting messages and restarts gossip. It allows at most 12 nodes.
+  public synchronized void setOn(boolean isManual) {
+    var toggle = new DeliverySwitch(members, links, cluster.journal());
+    if (isManual != isOn()) {
+      commands.run(isManual ? toggle::toManual : toggle::toAutomatic);
+    }
+  }
+
+  /// Makes a node send its whole state to all its neighbours, and returns the message's name.
+  public String send(String node) {
+    return send(node, neighbours(node));
+  }
+
+  /// Makes a node send its whole state to some of its neighbours, and returns the message's name.
+  public synchronized String send(String node, Collection<String> to) {
+    var move = new Move.Send(node, messages.nextName(), List.copyOf(to));
+    play(move);
+    return move.message();
+  }
+
+  /// Makes a message that is in flight in automatic mode wait. Returns false if it has arrived, is
+  /// lost or is already waiting.
+  public synchronized boolean hold(FrameKey frame) {
+    requireRoom(1);
+    return takeMoving(
+        frame,
+        (held, receiver) ->
+            messages.hold(held, new Link(members.nameOf(held.frame().sender()), receiver.name())));
+  }
+
+  /// Delivers a waiting or moving message now. Returns false if it has arrived or is lost.
+  public synchronized boolean deliver(FrameKey frame) {
+    return onWaiting(frame, Move.Deliver::new)
+        || takeMoving(
+            frame,
+            (held, receiver) -> {
+              receiver.transport().deliver(held.id(), held.frame());
+              receiver.runner().awaitHandled(LIMIT_NANOS);
+            });
+  }
+
+  /// Drops a waiting or moving message. Returns false if it has arrived or is lost.
+  public synchronized boolean drop(FrameKey frame) {
+    return onWaiting(frame, Move.Drop::new) || cluster.steps().dropFrame(frame);
+  }
+
+  /// Duplicates a waiting or moving message. Returns false if it has arrived or is lost.
+  public synchronized boolean duplicate(FrameKey frame) {
+    return onWaiting(frame, Move.Duplicate::new) || cluster.steps().duplicateFrame(frame);
+  }
+
+  /// Makes a move by the names of its nodes and messages, which suits any cluster with the same
+  /// history of moves. Returns the reason if the node refuses an update.
+  public synchronized Optional<Detail> play(Move.Stored move) {
+    if (!isOn()) {
+      throw CommandRefusal.because("refused.manual.off");
+    }
+    switch (move) {
+      case Move.Update update -> {
+        return switch (update(update)) {
+          case Outcome.Acknowledged _ -> Optional.empty();
+          case Outcome.Refused(_, var reason) -> Optional.of(reason);
+          case Outcome.Unknown(var reason) -> Optional.of(reason);
+        };
+      }
+      case Move.Send(var node, var name, var to) -> {
+        requireLinks(node, to);
+        requireRunning(node);
+        requireRoom(to.size());
+        cluster.journal().append(new JournalEvent.Moved(move));
+        share(node, name, to, true);
+      }
+      case Move.OnMessage it ->
+          act(
+              it,
+              messages
+                  .find(
+                      copy -> copy.name().equals(it.message()) && copy.link().to().equals(it.to()))
+                  .orElseThrow(
+                      () ->
+                          CommandRefusal.because("refused.manual.absent", it.message(), it.to())));
+    }
+    return Optional.empty();
+  }
+
+  /// Applies an update at the correct time `clockMillis`, and pushes it to every neighbour. The
+  /// requests of a quorum write take the place of the push.
+  synchronized Outcome operate(String node, Operation operation, long clockMillis) {
+    long timeMillis = clockMillis + clocks.offsetMillis(node);
+    return update(
+        cluster.consistency().waitsForWrites()
+            ? new Move.Update(node, operation, timeMillis, null, List.of())
+            : new Move.Update(node, operation, timeMillis, messages.nextName(), neighbours(node)));
+  }
+
+  /// Starts a read, and returns once its requests are waiting.
+  synchronized <T> T read(String node, Supplier<T> start) {
+    requireRoom(cluster.consistency().readQuorum(members.size()) > 1 ? neighbours(node).size() : 0);
+    messages.beginMove(null);
+    var request = start.get();
+    settle(members.get(node));
+    return request;
+  }
+
+  private Outcome update(Move.Update move) {
+    var node = move.node();
+    requireLinks(node, move.to());
+    operations.target(node, move.operation());
+    int sends = cluster.consistency().waitsForWrites() ? neighbours(node).size() : 0;
+    if (!hasRoom(sends + move.to().size())) {
+      return operations.refuse(node, move.operation(), Detail.of("manual.full", MAX_WAITING));
+    }
+    if (members.get(node).isRunning()) {
+      cluster.journal().append(new JournalEvent.Moved(move));
+    }
+    messages.beginMove(null);
+    var outcome = operations.operateAt(node, move.operation(), move.timeMillis()).join();
+    settle(members.get(node));
+    var name = move.message();
+    if (name != null && outcome instanceof Outcome.Acknowledged) {
+      share(node, name, move.to(), false);
+    }
+    return outcome;
+  }
+
+  private void share(String node, String name, List<String> to, boolean isWhole) {
+    messages.beginMove(name);
+    var sender = members.get(node);
+    sender.offer(new Event.Share(to.stream().map(cluster::address).toList(), isWhole));
+    settle(sender);
+  }
+
+  private boolean onWaiting(FrameKey frame, BiFunction<String, String, Move.OnMessage> move) {
+    var found = messages.find(it -> it.key().equals(frame));
+    found.ifPresent(it -> act(move.apply(it.name(), it.link().to()), it));
+    return found.isPresent();
+  }
+
+  private void act(Move.OnMessage move, Waiting copy) {
+    var receiver = members.get(move.to());
+    commands.run(
+        () -> {
+          switch (move) {
+            case Move.Deliver _ -> {
+              requireRunning(move.to());
+              begin(move);
+              if (messages.take(copy)) {
+                receiver.transport().deliver(copy.id(), copy.frame());
+              }
+            }
+            case Move.Drop _ -> {
+              begin(move);
+              messages.lose(copy, LossReason.DROPPED);
+            }
+            case Move.Duplicate _ -> {
+              requireRoom(1);
+              begin(move);
+              messages.duplicate(copy);
+            }
+          }
+        });
+    settle(receiver);
+  }
+
+  private void begin(Move.OnMessage move) {
+    messages.beginMove(null);
+    if (isOn()) {
+      cluster.journal().append(new JournalEvent.Moved(move));
+    }
+  }
+
+  private boolean takeMoving(FrameKey frame, BiConsumer<HeldFrame, Member> action) {
+    var id = new FrameId(frame.connection(), frame.ordinal(), frame.copy());
+    for (var member : members.all()) {
+      var taken = member.transport().held(id).filter(HeldFrame::take);
+      if (taken.isPresent()) {
+        action.accept(taken.get(), member);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// Waits until the node has finished its work, and what it has sent is waiting.
+  private void settle(Member member) {
+    var runner = member.runner();
+    runner.awaitHandled(LIMIT_NANOS);
+    long endNanos = System.nanoTime() + LIMIT_NANOS;
+    while (isOn() && runner.isRunning() && !runner.isIdle() && System.nanoTime() - endNanos < 0) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    try {
+      messages.awaitArrivals(LIMIT_NANOS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private List<String> neighbours(String node) {
+    return NodeNames.sorted(
+        links.topology().stream().filter(it -> it.from().equals(node)).map(Link::to).toList());
+  }
+
+  private void requireLinks(String node, List<String> receivers) {
+    for (var to : receivers) {
+      if (!links.topology().contains(new Link(node, to))) {
+        throw CommandRefusal.noLink(new Link(node, to));
+      }
+    }
+  }
+
+  private void requireRunning(String node) {
+    if (!members.get(node).isRunning()) {
+      throw CommandRefusal.because("refused.manual.down", node);
+    }
+  }
+
+  private boolean hasRoom(int more) {
+    return more == 0 || messages.size() + more <= MAX_WAITING;
+  }
+
+  private void requireRoom(int more) {
+    if (!hasRoom(more)) {
+      throw CommandRefusal.because("refused.manual.full", MAX_WAITING);
+    }
+  }
+}
