@@ -60,7 +60,7 @@
     <!-- The formatter needs the selected JDK, so it runs in its own process. -->
     <format.command>@src/build/format.options -cp %classpath src/build/Format.java target/formatted/${google-java-format.version}</format.command>
     <format.mode>CHECK</format.mode>
-    <format.phase>verify</format.phase>
+    <format.skip>true</format.skip>
 
     <!-- A profile can add a directory of test sources, and run tool.command on the test class path. -->
     <profile.sources>src/test/java</profile.sources>
@@ -132,7 +132,7 @@
             <configuration><source>source(project.getBasedir() + "/src/build/require-jdk.bsh");</source></configuration>
           </execution>
           <execution>
-            <!-- Sets javafx.executable, lint.* and the other properties that this file uses but does not define. -->
+            <!-- Sets javafx.executable and the other properties that this file uses but does not define. -->
             <id>configure</id><phase>initialize</phase><goals><goal>bsh-property</goal></goals>
             <configuration><source>source(project.getBasedir() + "/src/build/configure.bsh");</source></configuration>
           </execution>
@@ -164,47 +164,8 @@
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-Xms1g</arg>
-            <!-- Required by Error Prone. -->
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-            <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-          </annotationProcessorPaths>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-Xlint:all</arg>
-                <arg>${lint.warnings}</arg>
-                <arg>${lint.plugin}</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- No NullAway, because tests pass null on purpose. -->
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>${errorprone.checks} -XepDisableAllWarnings -Xep:NullAway:OFF -XepExcludedPaths:.*/(${errorprone.unchecked}|generated-test-sources/.*)</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -214,8 +175,6 @@
                directives limit the optimising JIT to hot code; their notice would corrupt Surefire's channel. -->
           <forkCount>3</forkCount>
           <runOrder>alphabetical</runOrder>
-          <!-- Print only failures and totals. The details are in target/surefire-reports. -->
-          <statelessTestsetInfoReporter><disable>true</disable></statelessTestsetInfoReporter>
           <argLine>@{argLine} -XX:+UseSerialGC -Duser.language=en -Duser.country= -Dglass.platform=${fx.test.platform} -Dprism.order=sw -Djava.awt.headless=true
             -Dtestfx.robot.move_max_count=20 -Dtestfx.robot.write_sleep=0 -Dpicocli.ansi=false
             -XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=src/test/compiler-directives.txt
@@ -244,17 +203,7 @@
         </dependencies>
         <executions>
           <execution>
-            <!-- Does the work of the format check in the background, while the compiler runs. -->
-            <id>prepare-format-check</id><phase>process-sources</phase><goals><goal>exec</goal></goals>
-            <configuration>
-              <skip>${format.skip}</skip>
-              <includePluginDependencies>true</includePluginDependencies>
-              <async>true</async>
-              <commandlineArgs>${format.command} PREPARE</commandlineArgs>
-            </configuration>
-          </execution>
-          <execution>
-            <id>format</id><phase>${format.phase}</phase><goals><goal>exec</goal></goals>
+            <id>format</id><phase>initialize</phase><goals><goal>exec</goal></goals>
             <configuration>
               <skip>${format.skip}</skip>
               <includePluginDependencies>true</includePluginDependencies>
@@ -331,20 +280,69 @@
       <id>format</id>
       <properties>
         <format.mode>REPLACE</format.mode>
-        <format.phase>initialize</format.phase>
         <format.skip>false</format.skip>
       </properties>
       <build><defaultGoal>initialize</defaultGoal></build>
     </profile>
 
     <profile>
-      <!-- mvn -Pquick test -Dtest=NameTest: builds in target/quick without linting src/main. -->
-      <id>quick</id>
+      <!-- mvn -Plint: checks the format, and compiles into target/lint with Error Prone and NullAway. -->
+      <id>lint</id>
       <properties>
-        <hearsay.target>${project.basedir}/target/quick</hearsay.target>
-        <lint.skip>true</lint.skip>
-        <format.skip>true</format.skip>
+        <hearsay.target>${project.basedir}/target/lint</hearsay.target>
+        <format.skip>false</format.skip>
       </properties>
+      <build>
+        <defaultGoal>test-compile</defaultGoal>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <!-- Required by Error Prone. -->
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xlint:all</arg>
+                    <arg>-Werror</arg>
+                    <arg>${errorprone.main}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- No NullAway, because tests pass null on purpose. -->
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${errorprone.checks} -XepDisableAllWarnings -Xep:NullAway:OFF -XepExcludedPaths:.*/(${errorprone.unchecked}|generated-test-sources/.*)</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <profile>
@@ -355,7 +353,6 @@
         <tool.command>hearsay.bench.BenchCommand ${bench}</tool.command>
         <tool.skip>false</tool.skip>
         <skipTests>true</skipTests>
-        <format.skip>true</format.skip>
       </properties>
     </profile>
 
@@ -367,7 +364,6 @@
         <tool.command>hearsay.fuzz.Fuzzing ${fuzz}</tool.command>
         <tool.skip>false</tool.skip>
         <skipTests>true</skipTests>
-        <format.skip>true</format.skip>
       </properties>
       <build>
         <plugins>
@@ -390,7 +386,6 @@
       <id>interleavings</id>
       <properties>
         <profile.sources>src/interleavings/java</profile.sources>
-        <format.skip>true</format.skip>
       </properties>
       <dependencies>
         <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><version>3.7</version><scope>test</scope></dependency>
@@ -418,7 +413,6 @@
         <tool.command>org.openjdk.jmh.Main ${micro}</tool.command>
         <tool.skip>false</tool.skip>
         <skipTests>true</skipTests>
-        <format.skip>true</format.skip>
         <profile.sources>src/micro/java</profile.sources>
         <jmh.version>1.37</jmh.version>
       </properties>
@@ -452,7 +446,6 @@
         <tool.command>hearsay.rivals.Contest ${rivals}</tool.command>
         <tool.skip>false</tool.skip>
         <skipTests>true</skipTests>
-        <format.skip>true</format.skip>
         <profile.sources>src/rivals/java</profile.sources>
       </properties>
       <dependencies>
@@ -471,7 +464,6 @@
         <pekko.home>${project.build.directory}/engines/pekko</pekko.home>
         <!-- Filtered into java.path. -->
         <java>${javafx.executable}</java>
-        <format.skip>true</format.skip>
       </properties>
       <dependencies>
         <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-distributed-data_2.13</artifactId><version>${pekko.version}</version><scope>test</scope></dependency>
@@ -580,7 +572,10 @@
     <profile>
       <!-- mvn -Pdist package: builds the application with its own Java runtime in target/dist. -->
       <id>dist</id>
-      <properties><picocli.jar>${project.build.directory}/modules/picocli-${picocli.version}.jar</picocli.jar></properties>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <picocli.jar>${project.build.directory}/modules/picocli-${picocli.version}.jar</picocli.jar>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -654,7 +649,7 @@
                 <!-- Loading picocli's old class files would take a fifth of a node's start-up time. -->
                 <id>newer-classes</id><phase>prepare-package</phase><goals><goal>exec</goal></goals>
                 <configuration>
-                  <commandlineArgs>-cp "${picocli.jar}" src/main/launcher/NewerClasses.java "${picocli.jar}" "${project.build.directory}/newer-modules/picocli.jar"</commandlineArgs>
+                  <commandlineArgs>-XX:TieredStopAtLevel=1 -cp "${picocli.jar}" src/main/launcher/NewerClasses.java "${picocli.jar}" "${project.build.directory}/newer-modules/picocli.jar"</commandlineArgs>
                 </configuration>
               </execution>
               <execution>
@@ -669,6 +664,12 @@
                   <skip>${linux.skip}</skip>
                   <executable>sh</executable>
                   <commandlineArgs>src/build/finish-linux-image "${project.build.directory}" "${javafx.executable}" ${hearsay.windowClass}</commandlineArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>how-to-run</id><phase>package</phase><goals><goal>exec</goal></goals>
+                <configuration>
+                  <commandlineArgs>-cp %classpath src/build/HowToRun.java ${jpackage.platform} "${project.build.directory}/dist"</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

@@ -34,7 +34,7 @@ jobs:
           distribution: temurin
           java-version: '25'
           cache: maven
-      - run: mvn -B -ntp -Pdist -DskipTests package
+      - run: mvn -B -ntp -Pdist package
       - run: src/deploy/release/pack ${{ matrix.platform }}
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:

@@ -26,4 +26,5 @@ jobs:
           distribution: temurin
           java-version: '25'
           cache: maven
+      - run: mvn -B -Plint
       - run: mvn -B verify

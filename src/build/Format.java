@@ -18,8 +18,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record Format(Path cache, Mode mode) {
   enum Mode {
-    /// Only fills the cache, on one thread, while the compiler uses another.
-    PREPARE,
     CHECK,
     REPLACE
   }
@@ -29,10 +27,6 @@ record Format(Path cache, Mode mode) {
     List<Path> sources;
     try (var files = Files.walk(Path.of("src"))) {
       sources = files.filter(file -> file.toString().endsWith(".java")).sorted().toList();
-    }
-    if (format.mode == Mode.PREPARE) {
-      sources.forEach(format::process);
-      return;
     }
     var problems = sources.parallelStream().flatMap(file -> format.process(file).stream()).toList();
     problems.forEach(System.err::println);
