@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +69,7 @@ class EncryptedClusterTest {
   }
 
   @Test
+  @Tag("long")
   void aGuestComesWithACertificate() throws Exception {
     var identity = new TestAuthority(directory).identity("lab7");
     try (var cluster = Cluster.start(settings(Rule.VERSIONED, identity))) {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,7 @@ class ForkOfAnyMomentTest {
     "PN, EARLY_ACK",
     "PN, AMNESIA"
   })
+  @Tag("long")
   void aForkBeginsAsItsMomentWas(Rule rule, InjectedBug mistake) throws IOException {
     for (var seed = 0; seed < FORKS; seed++) {
       var then = paused(seed, new Schedule.Constraints(2, 5, rule, mistake));

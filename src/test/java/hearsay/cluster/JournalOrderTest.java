@@ -24,11 +24,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The journal is a linear extension of happened-before: what a frame carries was told by its
 /// sender before the frame set out, and the frame set out before its receiver tells of it.
+@Tag("long")
 class JournalOrderTest {
   private static final int NODES = 4;
   private static final int CLICKS = 150;

@@ -12,13 +12,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The snapshot at any position is the one that a fresh fold gives, whoever asked for what before.
+@Tag("long")
 class FoldingIsExactTest {
   private static final int STEPS = 5_000;
   private static final int QUESTIONS = 25;
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,21", "PN,22", "PN,23", "VERSIONED,24", "VERSIONED,25", "VERSIONED,26"})
-  @Tag("long")
   void whileTheJournalGrowsAndForgets(Rule rule, long seed) {
     var entries = RandomStory.withStrangersAndForks(rule, seed, STEPS).entries();
     var fresh = new FreshFold(entries);

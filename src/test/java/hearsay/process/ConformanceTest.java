@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Our own node is held to what others are.
+@Tag("long")
 class ConformanceTest {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
@@ -35,7 +36,6 @@ class ConformanceTest {
   }
 
   @Test
-  @Tag("long")
   void ourOwnNodePassesAllHundredCases() throws Exception {
     var examination = examine(Rule.PN);
 
@@ -46,7 +46,6 @@ class ConformanceTest {
   }
 
   @Test
-  @Tag("long")
   void underThePart0RuleToo() throws Exception {
     var examination = examine(Rule.VERSIONED);
 
@@ -71,7 +70,6 @@ class ConformanceTest {
   }
 
   @Test
-  @Tag("long")
   void overTlsItTakesACertificateOfTheSameAuthority() throws Exception {
     var members = new TestAuthority(directory);
     var member = TlsProcessesTest.options(members.files("a"));

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// The example nodes, each where its language is installed.
+@Tag("long")
 class ForeignNodeTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Duration PATIENCE = Duration.ofSeconds(15);
@@ -70,14 +71,12 @@ class ForeignNodeTest {
   }
 
   @Test
-  @Tag("long")
   void itsFullerSisterJoinsUnderThePnRule() throws Exception {
     joins("pn", "%d, received from ");
   }
 
   @ParameterizedTest
   @EnumSource
-  @Tag("long")
   void eachExamplePassesTheSuite(Language language) throws Exception {
     assumeTrue(
         isDone(command(language, language.version)),

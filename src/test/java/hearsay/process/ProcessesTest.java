@@ -31,6 +31,7 @@ class ProcessesTest {
   }
 
   @Test
+  @Tag("long")
   void aNodeThatIsKilledIsMissedByNobodyAndComesBackWithAllItPromised() throws Exception {
     var discovery = children.discovery("--ttl", TTL).discovery();
     var n1 = node("n1", discovery.toString());
@@ -88,6 +89,7 @@ class ProcessesTest {
   }
 
   @Test
+  @Tag("long")
   void whatIsInUseByAnotherProcessIsOneLineAndExitCodeOne() throws Exception {
     var n1 = children.node("n1", "--data-dir", directory.toString());
     n1.api();

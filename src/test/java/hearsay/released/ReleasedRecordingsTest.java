@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ class ReleasedRecordingsTest {
 
   @ParameterizedTest
   @MethodSource("recordings")
+  @Tag("long")
   void everyEventSurvivesOpeningAndSaving(Path file, @TempDir Path scratch) throws Exception {
     var counts = Samples.json(file.resolveSibling("events-expected.json"));
     var copy = scratch.resolve("copy.hearsay");

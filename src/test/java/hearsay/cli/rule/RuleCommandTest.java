@@ -11,6 +11,7 @@ import hearsay.journal.file.SessionFile;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ class RuleCommandTest {
   }
 
   @Test
+  @Tag("long")
   void reportsAreReadable() {
     assertThat(run("rule", "play", "lww", "n1+milk n1>n2 n1-milk n2+eggs n2>n1 n3>n1")).isZero();
     for (var rule : new String[] {"lww", "siblings", "versioned"}) {
@@ -85,6 +87,7 @@ class RuleCommandTest {
   }
 
   @Test
+  @Tag("long")
   void lawsOnlyLeavesOutMeaning() {
     var file = directory.resolve("none.hearsay");
 

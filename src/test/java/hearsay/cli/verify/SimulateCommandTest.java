@@ -19,6 +19,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -197,6 +198,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("long")
   void aBrokenLawNamesItsSeedShrinksAndBecomesASession() throws IOException, SessionException {
     var file = directory.resolve("broken.hearsay");
 

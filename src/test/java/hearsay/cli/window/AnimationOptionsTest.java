@@ -14,9 +14,11 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class AnimationOptionsTest {
   @Test
   void onlyAnimationsWarnThatAtDoesNotApply(@TempDir Path directory) throws IOException {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ class ExportCommandTest {
     "svg, lesson.svg",
     "html, lesson.html"
   })
+  @Tag("long")
   void aConversionLiesBesideTheSession(String format, String name) {
     var exitCode = run("export", session.toString(), "--as", format);
 

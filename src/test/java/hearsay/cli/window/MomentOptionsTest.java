@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -69,6 +70,7 @@ class MomentOptionsTest {
         "'#160' | '#12' | ''",
         "'#0' | '' | - nothing yet"
       })
+  @Tag("long")
   void aCopiedLinkOpensWhatWasShown(String at, String selection, String note)
       throws IOException, SessionException {
     try (var shown = open(new Moment(PointInTime.parse(at), selection, note))) {

@@ -192,6 +192,7 @@ class ForeignNodeJoinsTest {
   }
 
   @Test
+  @Tag("long")
   void aNodeThatRestartsFindsTheLinkAsItWasLeft() throws IOException, InterruptedException {
     join();
     cluster.steps().sever(Set.of(to("n1")), "Deaf");

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -100,6 +101,7 @@ class PartitionsTest {
   }
 
   @Test
+  @Tag("long")
   void halvesOfASparseCrowdLeaveNobodyAloneButThoseOfAStarDo() {
     var crowd = IntStream.rangeClosed(1, 1_000).mapToObj(i -> "n" + i).collect(Collectors.toList());
     var star = Topology.STAR.links(crowd, 1);

@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -242,6 +243,7 @@ class LoggedClusterTest {
   }
 
   @Test
+  @Tag("long")
   void logsTakeAHundredNodesNoTimeToClose() throws IOException {
     start(100, Rule.PN);
     List.copyOf(cluster.nodes()).forEach(name -> click(name, 1));

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,6 +87,7 @@ class ProcessClusterTest {
   }
 
   @Test
+  @Tag("long")
   void nodeThatIsKilledByOthersIsToldOf() throws IOException {
     var name = cluster.addNode();
     awaitAgreement();

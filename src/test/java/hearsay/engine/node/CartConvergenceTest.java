@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /// Random runs in virtual time, with loss, duplication, reordering, cuts, restarts and wrong
 /// clocks.
+@Tag("long")
 class CartConvergenceTest {
   private static final int SEEDS = 25;
   private static final int ACTIONS = 60;

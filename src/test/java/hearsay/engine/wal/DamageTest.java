@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +81,7 @@ class DamageTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0x01, 0x02, 0x04, 0x08, 0x10, 0x20, 0x40, 0x80, 0x55, 0xff})
+  @Tag("long")
   void flippedAnywhereItGivesAPrefixOfTheHistoryOrRefuses(int bits) {
     for (int at = 0; at < whole.length; at++) {
       var flipped = whole.clone();

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -185,6 +186,7 @@ public class TextFormatTest {
       value = TextFormat.class,
       mode = EnumSource.Mode.EXCLUDE,
       names = {"DOT", "GRAPHML"})
+  @Tag("long")
   void progressGoesUpToOne(TextFormat format) throws IOException {
     var journal = journal(RandomStory.of(Rule.PN, 6, 5_000));
     var told = new ArrayList<Double>();

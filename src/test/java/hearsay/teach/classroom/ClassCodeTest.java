@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClassCodeTest {
@@ -46,6 +47,7 @@ class ClassCodeTest {
   }
 
   @Test
+  @Tag("long")
   void oneWrongLetterOrTwoInEachOthersPlaceAreNoticed() {
     for (var i = 0; i < 200; i++) {
       var text = any(i % 2 == 0).text().replace("-", "");

@@ -56,6 +56,7 @@ class ClassroomTest {
   }
 
   @Test
+  @Tag("long")
   void whoHasTheCodeGetsACertificateForHisAddressAndANameOfHisOwn() throws Exception {
     var classroom = classroom(3);
 

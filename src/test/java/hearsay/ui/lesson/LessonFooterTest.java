@@ -17,11 +17,13 @@ import java.util.Collections;
 import java.util.List;
 import javafx.geometry.Bounds;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("long")
 class LessonFooterTest {
   private static final PageVisit UNANSWERED = new PageVisit(0, 0, false, null, null);
 

@@ -13,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 ///
 /// Left out is what differs from run to run: how news travels, and what a node says just then.
 /// After a change that is meant, `-Dwrite=yes` writes them anew; read the difference.
+@Tag("long")
 class HeardLessonsTest {
   private static final Path FOLDER = Path.of("src/test/resources/hearsay/ui/model/heard");
   private static final int AT_ONCE = 6;

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Questions of a lesson that are answered by pointing at the cluster itself.
+@Tag("long")
 class AnswerInPictureTest {
   private static final String LESSON =
       SmallLesson.of(
@@ -94,7 +95,6 @@ class AnswerInPictureTest {
   }
 
   @Test
-  @Tag("long")
   void nodesAreChosenByAClickEachOrByALoopAroundThem() {
     lab.click(lab.middle(LINK));
     next(1);

@@ -23,6 +23,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.shape.Shape;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The toolkit styles, lays out and draws, in this order. What is made while it lays out is drawn
 /// once without its style, a shape in black, unless its maker sees to that. Whoever waits for the
 /// window to settle never sees it, so here each picture is looked at just before it is drawn.
+@Tag("long")
 class FirstPictureTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 

@@ -19,11 +19,13 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.PickResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.testfx.robot.Motion;
 
 /// The mouse in the picture itself: on links, across them, on + and on cards.
+@Tag("long")
 class GestureTest {
   private static final Link LINK = new Link("n1", "n2");
   private static final Link NEXT = new Link("n2", "n3");

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("long")
 class GraphShareTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 

@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// What a screen reader is told of whatever the keyboard reaches.
+@Tag("long")
 class HeardWindowTest {
   @RegisterExtension
   final LabOnScreen lab =
       new LabOnScreen(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPERT);
 
   @Test
-  @Tag("long")
   void whateverTakesTheFocusSaysWhatItIsAndHowItIsCalled() {
     lab.fillScreen();
     lab.run(

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// A lesson in the real window.
+@Tag("long")
 class LessonOnScreenTest {
   private static final String CHOICE =
       """
@@ -144,7 +145,6 @@ class LessonOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void whereHandsAreCountedLettersAreCommandsAndNoNumberLooksLargerThanAnother() {
     goToTheFirstQuestion();
     lab.click("#classVote");
@@ -168,7 +168,6 @@ class LessonOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void theSecondHalfOfADoubleClickCancelsNoVote() {
     goToTheFirstQuestion();
     lab.click("#classVote");
@@ -238,7 +237,6 @@ class LessonOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void whatALessonSaysChangesItsLanguageAtOnce() {
     lab.robot().type(KeyCode.F2);
     lab.until(() -> lab.isShown("#lesson-one-click"));
@@ -295,7 +293,6 @@ class LessonOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void aRemoteThatInsistsGetsPastASecondRoundInWhichNobodyVotes() {
     goToTheFirstQuestion();
     lab.click("#classVote");

@@ -10,10 +10,12 @@ import hearsay.ui.model.settings.DetailLevel;
 import javafx.scene.control.Spinner;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// What is measured is what stands beside it.
+@Tag("long")
 class MeasureOnScreenTest {
   @RegisterExtension
   private final LabOnScreen lab = new LabOnScreen(ClusterSettings.of(3), DetailLevel.EXPERT);

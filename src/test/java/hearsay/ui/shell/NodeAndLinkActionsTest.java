@@ -8,9 +8,11 @@ import hearsay.journal.event.Link;
 import hearsay.ui.model.selection.SelectionState.Highlight;
 import hearsay.ui.shell.action.ActionSearch;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("long")
 class NodeAndLinkActionsTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// From a wrong answer to the world in which it is right, and back, by the mouse.
+@Tag("long")
 class OtherWorldOnScreenTest {
   private static final String LESSON =
       SmallLesson.of(
@@ -80,7 +81,6 @@ class OtherWorldOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void theOtherWorldOfAPageThatWasLeftLiesBesideTheClusterOfThen() throws IOException {
     var more = "  - {say: {en: More.}, do: [add 4 at n2], until: settled}\nclaims:";
     var file = Files.writeString(directory.resolve("on.yaml"), LESSON.replace("claims:", more));
@@ -102,7 +102,6 @@ class OtherWorldOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void onAProjectorTheOtherWorldHasRoomForItsVerdictAndForWhy() throws IOException {
     var file = Files.writeString(directory.resolve("apart.yaml"), LESSON);
     lab.run(() -> lab.viewModel().appearance().projectorProperty().set(true));

@@ -8,10 +8,12 @@ import hearsay.journal.event.Topology;
 import hearsay.ui.graph.legend.GraphSymbol;
 import hearsay.ui.model.settings.DetailLevel;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// What lies over the graph: the menu of partitions and the sheet.
+@Tag("long")
 class OverlaysOnScreenTest {
   @RegisterExtension
   private final LabOnScreen lab =

@@ -20,10 +20,12 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.PickResult;
 import javafx.stage.Window;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Sends the window the event sequences that JavaFX produces on macOS and Windows.
+@Tag("long")
 class PlatformInputTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 

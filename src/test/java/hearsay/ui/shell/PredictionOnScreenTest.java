@@ -22,11 +22,13 @@ import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What the window shows and what the keys do while a lesson waits for an answer.
+@Tag("long")
 class PredictionOnScreenTest {
   private static final String NUMBER =
       SmallLesson.of(

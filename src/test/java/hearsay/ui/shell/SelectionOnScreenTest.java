@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// What is clicked in the graph is told by the inspector, and looks in the past as it did.
+@Tag("long")
 class SelectionOnScreenTest {
   private static final long SLOW_HOP_NANOS = 2_000_000_000L;
   private static final Link LINK = new Link("n1", "n2");
@@ -65,7 +66,6 @@ class SelectionOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void aClickOnALinkAsksAndTheScissorsBesideItCut() {
     lab.until(() -> lab.isShown("#inspectorPane"));
     lab.untilSnapshot(now -> now.flights().isEmpty());
@@ -86,7 +86,6 @@ class SelectionOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void scissorsMakeWayForNewsThatComesBy() {
     lab.until(() -> lab.isShown("#inspectorPane"));
     lab.untilSnapshot(now -> now.flights().isEmpty());
@@ -182,7 +181,6 @@ class SelectionOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void aDotThatTeachesNothingLeavesAClickInALectureToTheLinkBelowIt() {
     lab.run(() -> lab.viewModel().appearance().levelProperty().set(DetailLevel.LECTURE));
     // Nobody has counted, so nobody has news.

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The picture seen from near: what the eye sees is what the mouse gets.
+@Tag("long")
 class SightOnScreenTest {
   private static final Link LINK = new Link("n1", "n2");
 
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 
   @Test
-  @Tag("long")
   void nearThePointerALinkIsCutAndANodeCountsWhereTheyAreSeen() {
     lab.until(() -> lab.sockets(LINK) > 0);
     var before = lab.middle(LINK);

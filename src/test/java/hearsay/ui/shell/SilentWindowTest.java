@@ -14,10 +14,12 @@ import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The window must not cause the warnings that JavaFX prints on standard error.
+@Tag("long")
 class SilentWindowTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 

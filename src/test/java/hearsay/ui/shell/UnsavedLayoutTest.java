@@ -6,11 +6,13 @@ import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.SettingsFile;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What the window changes by itself does not reach the settings file.
+@Tag("long")
 class UnsavedLayoutTest {
   @TempDir private Path directory;
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();

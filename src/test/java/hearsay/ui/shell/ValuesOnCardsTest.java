@@ -11,11 +11,13 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The value is what a card is there for: no digit of it may be missing.
+@Tag("long")
 class ValuesOnCardsTest {
   /// Of each length the widest.
   private static final long[] VALUES = {

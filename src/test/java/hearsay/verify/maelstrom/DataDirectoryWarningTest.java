@@ -8,9 +8,11 @@ import hearsay.cli.support.SelfLauncher;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class DataDirectoryWarningTest {
   private static final Texts TEXTS = Texts.of(MaelstromStorage.class);
   private static final String INIT =

@@ -35,6 +35,7 @@ class MaelstromProcessTest {
   @TempDir private Path directory;
 
   @Test
+  @Tag("long")
   void saysOnlyMessagesAndEndsWithItsInput() throws Exception {
     var process = SelfLauncher.with(List.of("maelstrom")).redirectError(Redirect.DISCARD).start();
     try (var in = process.outputWriter(StandardCharsets.UTF_8)) {

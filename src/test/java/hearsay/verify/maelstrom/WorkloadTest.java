@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Maelstrom's workloads in virtual time, under its faults and some that it lacks.
 /// `-Dhearsay.maelstrom.seeds=1000` for a long run.
+@Tag("long")
 class WorkloadTest {
   private static final int SEEDS = Integer.getInteger("hearsay.maelstrom.seeds", 10);
 
@@ -24,7 +25,6 @@ class WorkloadTest {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("long")
   void allNodesEndAtWhatWasAcknowledged(Fault fault) {
     for (var seed = 1; seed <= SEEDS; seed++) {
       var logs = fault == Fault.KILL ? directory.resolve("seed" + seed) : null;

@@ -9,8 +9,10 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class FailedCallSearchTest {
   /// A rule with one state, whose sixth update on a node fails. Only a random story gets that far.
   private static final class FailsLate implements Subject<Integer> {

@@ -20,6 +20,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -129,6 +130,7 @@ class StorySearchTest {
   }
 
   @Test
+  @Tag("long")
   void shrinksAFailureThatIsTooLongForTheExhaustiveSearch() {
     var pn = new CounterRules.Pn();
     var limit = BigInteger.valueOf(50);
@@ -150,6 +152,7 @@ class StorySearchTest {
 
   @ParameterizedTest
   @CsvSource({"LWW, true", "SIBLINGS, true", "OR_SET, false"})
+  @Tag("long")
   void builtInCartsObeyTheLawsAndTheOrSetAlsoItsMeaning(Rule rule, boolean isLawsOnly) {
     var result = StorySearch.run(Subject.of(rule), isLawsOnly ? Property.LAWS : Property.ALL);
 

@@ -6,11 +6,13 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Hindsight;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The picture foretells: a dot in ink will change its receiver, a verdict stands until somebody
 /// acts, what is lost stays lost. `-Dpictures=5000` tries so many runs under each rule.
+@Tag("long")
 class PictureTest {
   private static final int RUNS = Integer.getInteger("pictures", 16);
 

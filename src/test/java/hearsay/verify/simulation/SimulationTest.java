@@ -45,6 +45,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("long")
   void aSeedGivesTheSameRunAgainToTheLastByte() {
     for (long seed = 0; seed < 20; seed++) {
       var once = Simulation.record(Schedule.generate(seed)).entries();

@@ -9,10 +9,12 @@ import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.runtime.ClientCall;
 import hearsay.engine.runtime.QuorumOutcome;
 import hearsay.journal.event.Topology;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Every node writes without a pause, and a log write takes up to `diskMillis` of virtual time.
+@Tag("long")
 class SlowDiskReadTest {
   private static final long HOP_NANOS = 200_000;
 

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,6 +96,7 @@ class LessonFileTest {
   }
 
   @Test
+  @Tag("long")
   void whateverIsDoneToALessonItsReaderAnswers() throws IOException {
     long seed = System.nanoTime();
     var random = new Random(seed);

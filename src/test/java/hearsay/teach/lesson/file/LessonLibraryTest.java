@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LessonLibraryTest {
@@ -24,6 +25,7 @@ class LessonLibraryTest {
   }
 
   @Test
+  @Tag("long")
   void everyLessonIsWithoutMistakeInEachOfItsVariantsAndSpeaksEveryLanguage() throws IOException {
     assertThat(library.ids()).isNotEmpty();
     for (var id : library.ids()) {

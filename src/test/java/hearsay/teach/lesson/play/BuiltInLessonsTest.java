@@ -132,6 +132,7 @@ class BuiltInLessonsTest {
 
   @ParameterizedTest
   @MethodSource("lessons")
+  @Tag("long")
   void everyOptionIsRightInSomeWorld(String id) throws Exception {
     var played = PLAYED.get(id);
     for (var page = 0; page < played.lesson().pages().size(); page++) {

@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("long")
 class CartPictureTest {
   @ParameterizedTest
   @CsvSource({"LWW, 0:03.000", "SIBLINGS, 'milk, eggs'", "OR_SET, n2·1"})

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import javafx.geometry.Point3D;
 import javafx.scene.paint.Color;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FilmTest {
   @ParameterizedTest
   @EnumSource
+  @Tag("long")
   void changesThatAreMillisecondsApartEachHaveTheirPictures(View view) throws IOException {
     var story = Story.of(Rule.PN).happens(new JournalEvent.PaceChanged(0, 1)).start("n1");
     var journal = story.click("n1", 1).crash("n1").start("n1").spread(1);

@@ -7,6 +7,7 @@ import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.verify.simulation.scale.MassFailure;
 import hearsay.verify.simulation.scale.ScalePoint;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ScaleLabTest {
@@ -30,6 +31,7 @@ class ScaleLabTest {
   }
 
   @Test
+  @Tag("long")
   void massFailuresComeInOrderAndLeaveThePointsAlone() {
     lab.start(10);
     await().atMost(LIMIT).until(this::isIdle);

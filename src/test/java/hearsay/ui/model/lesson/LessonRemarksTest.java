@@ -10,6 +10,7 @@ import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.LessonDriver;
 import hearsay.ui.model.SmallLesson;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,7 @@ class LessonRemarksTest {
 
   @ParameterizedTest
   @CsvSource({"n4, -1, 0", "n2, 1, 1", "n1, 1, 1"})
+  @Tag("long")
   void wrongClickGetsFeedback(String node, int amount, int mistake) throws IOException {
     try (var driver = new LessonDriver(TIMEOUT)) {
       driver.skipTo(1);

@@ -21,10 +21,12 @@ import javafx.scene.input.InputMethodTextRun;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Keys that are not where an English keyboard has them, or not what somebody wants.
+@Tag("long")
 class KeyChangeTest {
   private static final Pattern NAMED = Pattern.compile("\\{[a-z_]+}");
 

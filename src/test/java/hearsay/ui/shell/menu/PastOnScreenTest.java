@@ -43,6 +43,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The way into the past, by mouse and keyboard.
+@Tag("long")
 class PastOnScreenTest {
   @TempDir private Path directory;
 
@@ -85,7 +86,6 @@ class PastOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void lookingBackMovesNeitherCardsNorButtonsAndCoversNoWords() {
     clickAndSpread();
     lab.run(() -> lab.viewModel().selection().showCausality(30));
@@ -100,7 +100,6 @@ class PastOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void aChartHasEachMomentRightBelowWhereTheScrubberHasIt() {
     clickAndSpread();
     lab.viewModel().cluster().time().pause();
@@ -130,7 +129,6 @@ class PastOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void whoListensIsToldOfTheWayIntoThePastAndBack() {
     var heard = new CopyOnWriteArrayList<String>();
     clickAndSpread();
@@ -151,7 +149,6 @@ class PastOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void aKeyThatIsHeldShowsTheOtherOfNowAndThen() {
     clickAndSpread();
     lab.run(() -> lab.viewModel().timeline().seek(30));
@@ -184,7 +181,6 @@ class PastOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void aNameForAMomentIsTypedAndItsLettersAreNoCommands() {
     clickAndSpread();
     lab.robot().type(KeyCode.B);
@@ -212,7 +208,6 @@ class PastOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void whoScrolledUpInTheEventsStaysThereWhileMoreHappens() {
     clickAndSpread();
     lab.click("#tab-events");
@@ -236,7 +231,6 @@ class PastOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void lettersOfASearchAreNoCommandsAndEscapeLeavesIt() {
     lab.click("#tab-events");
     lab.click("#eventSearch");
@@ -268,7 +262,6 @@ class PastOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void theVerdictOfThePastLiesWithinItsFrame() {
     clickAndSpread();
     lab.robot().type(KeyCode.PAGE_UP);
@@ -334,7 +327,6 @@ class PastOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void aMomentFarIntoALongRecordingIsFoundInTheEvents() {
     var story = Story.of(Rule.PN, "n1");
     IntStream.range(0, 10_000)

@@ -8,10 +8,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.css.PseudoClass;
 import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The window as the user's system wants it.
+@Tag("long")
 class SystemLooksOnScreenTest {
   @RegisterExtension final LabOnScreen lab = new LabOnScreen();
 

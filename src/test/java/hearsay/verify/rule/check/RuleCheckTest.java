@@ -120,6 +120,7 @@ class RuleCheckTest {
 
   @ParameterizedTest(name = "{index}: {0} breaks {1}")
   @MethodSource("wrongRules")
+  @Tag("long")
   void commonMistakeGetsAShortestStory(String story, Property property, String source)
       throws Exception {
     var broken = (Broken) check(source);

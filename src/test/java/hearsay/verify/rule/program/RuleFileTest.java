@@ -11,6 +11,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -58,6 +59,7 @@ class RuleFileTest {
           import no_such_module     ; EXCEPTION ; 2 ; ModuleNotFoundError
           exit()                    ; EXIT      ; 2 ; exit
           """)
+  @Tag("long")
   void loadFailureNamesItsCause(String code, Kind kind, int line, String cause) throws IOException {
     var file = Programs.write(folder, "# The first line\n" + code);
 

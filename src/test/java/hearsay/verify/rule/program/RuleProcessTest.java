@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -38,6 +39,7 @@ class RuleProcessTest {
   @TempDir Path folder;
 
   @Test
+  @Tag("long")
   void endlessLoopIsBlamedOnItsLineAndItsCall() throws IOException {
     var file =
         Programs.write(folder, "def apply(state, op):\n  while op.amount == 2: pass\n  return 5");

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -42,6 +43,7 @@ class RuleProtocolTest {
   }
 
   @Test
+  @Tag("long")
   void javaExampleIsAPnCounterThatReportsItsErrors() throws IOException {
     var trap = "if (op.amount() == 13) throw new IllegalStateException(\"a \\\"b\\\"\"); ";
     var marker = "var totals =";

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CrowdTest {
@@ -33,6 +34,7 @@ class CrowdTest {
   }
 
   @Test
+  @Tag("long")
   void theSameSeedGivesTheSameFiguresWhoeverWorksFirst() {
     int nodes = Shard.MAX_NODES + 1_000;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ class ScaleSweepTest {
   }
 
   @Test
+  @Tag("long")
   void theFirstRumourFloodsAndTheNextTakesATree() {
     var point = count(NODES, NODES).getFirst();
 
@@ -32,6 +34,7 @@ class ScaleSweepTest {
   }
 
   @Test
+  @Tag("long")
   void theSameSeedGivesTheSameFigures() {
     assertThat(count(10, 100)).isEqualTo(count(10, 100)).hasSize(3);
   }
