@@ -2,12 +2,15 @@ package hearsay.teach.lesson.grade;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
+import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.grade.Grade.Criterion;
 import hearsay.teach.lesson.grade.Grade.Status;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
 
-/// Flags failures that an earlier version of a built-in lesson could explain. Submissions do not
+/// Flags failures that an earlier version of a built-in lesson could explain. Only saved answers
 /// state which version the student took.
 final class RevisedLessons {
   private static final Texts TEXTS = Texts.of(RevisedLessons.class);
@@ -18,7 +21,18 @@ final class RevisedLessons {
   /// In the earlier version, n2 did not add 1 on page 3.
   private static final String DECREMENTS = "decrements";
 
+  /// The hash of an earlier version, with that of a revision that has the same pages and answers.
+  /// In `wrong-clock`, only the wording and the size of the clock errors differ.
+  private static final Map<String, String> SAME_ANSWERS = Map.of("27ac28f0", "41d70bae");
+
   private RevisedLessons() {}
+
+  /// Whether answers that were saved with this [LessonHash] can be graded with the lesson.
+  static boolean fits(String savedHash, Lesson lesson) {
+    var saved = savedHash.toLowerCase(Locale.ROOT);
+    var current = LessonHash.of(lesson);
+    return current.equals(saved) || current.equals(SAME_ANSWERS.get(saved));
+  }
 
   static List<Criterion> reviewAnswers(String lessonId, List<Criterion> marks) {
     return switch (lessonId) {

@@ -20,7 +20,7 @@ final class SavedMarks {
   /// Returns one result for each question and each hands-on task.
   static List<Criterion> of(SavedAnswers saved, Lesson lesson, RunReport model) {
     var marks = new ArrayList<Criterion>();
-    var isSameLesson = saved.hash().equalsIgnoreCase(LessonHash.of(lesson));
+    var isSameLesson = RevisedLessons.fits(saved.hash(), lesson);
     for (int page = 1; page <= lesson.pages().size(); page++) {
       var task = lesson.pages().get(page - 1).task();
       var work = saved.pages().get(page);
