@@ -5,9 +5,9 @@ import hearsay.cli.option.OutputExtension;
 import hearsay.cli.support.Display;
 import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionFile;
-import hearsay.verify.rule.LiveStory;
 import hearsay.verify.rule.Story;
 import hearsay.verify.rule.StoryException;
+import hearsay.verify.rule.StoryStepper;
 import hearsay.verify.rule.program.RuleProgram;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -85,10 +85,10 @@ final class OutputOptions {
   private static Session record(NamedRule rule, Story story)
       throws IOException, StoryException, InterruptedException {
     return switch (rule) {
-      case NamedRule.BuiltIn it -> LiveStory.record(it.rule(), story, RECORDED_HOP_NANOS);
+      case NamedRule.BuiltIn it -> StoryStepper.record(it.rule(), story, RECORDED_HOP_NANOS);
       case NamedRule.Custom it -> {
         try (var program = RuleProgram.start(it.source())) {
-          yield LiveStory.record(program.live(), story, RECORDED_HOP_NANOS);
+          yield StoryStepper.record(program.live(), story, RECORDED_HOP_NANOS);
         }
       }
     };

@@ -17,6 +17,7 @@ import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.analysis.FaultText;
+import hearsay.journal.analysis.MoveText;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Consistency;
@@ -25,6 +26,7 @@ import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.Move;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.Requests;
@@ -134,6 +136,7 @@ final class EventFields {
               : CART.get("updates", tally.increments());
       case Long millis when name.equals("offsetMillis") -> NodeCommands.clockName(millis);
       case OperationLedger ledger -> text(context, name, PnOperations.sum(ledger.acknowledged()));
+      case Move move -> MoveText.of(move);
       case Operation operation -> CartNames.operation(operation);
       case Update update ->
           CART.get(

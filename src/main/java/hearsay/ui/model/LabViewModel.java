@@ -138,7 +138,7 @@ public final class LabViewModel implements AutoCloseable {
     var savedRule = settings.start().cluster().rule();
     choice =
         new ClusterChoice(running, twin, twin.launcher(), gate, captions, notices, pace, savedRule);
-    storyPlayer = new StoryPlayer(running, pace, links, captions);
+    storyPlayer = new StoryPlayer(running, pace, captions);
     gate.setOnChange(storyPlayer::interrupt);
     rules = new RuleFiles(running, choice, storyPlayer, captions, notices);
     setup = new ReadOnlyObjectWrapper<>(ShownSetup.of(choice));

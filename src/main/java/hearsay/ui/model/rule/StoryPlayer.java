@@ -5,16 +5,15 @@ import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
-import hearsay.ui.model.command.LinkCommands;
 import hearsay.ui.model.command.PaceControl;
 import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.format.PaceScale;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.pulse.ShownMoment;
-import hearsay.verify.rule.LiveStory;
 import hearsay.verify.rule.Story;
 import hearsay.verify.rule.StoryException;
+import hearsay.verify.rule.StoryStepper;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -25,9 +24,14 @@ import org.jspecify.annotations.Nullable;
 public final class StoryPlayer implements AutoCloseable {
   private static final Texts TEXTS = Texts.of(StoryPlayer.class);
 
+  /// The pause before and after each step, in message delays.
+  private static final int PAUSE_HOPS = 2;
+
+  private static final long POLL_MILLIS = 2;
+
   private final RunningCluster running;
   private final PaceControl pace;
-  private final LinkCommands links;
+
   private final Captions captions;
 
   /// The story of the running cluster, until the user changes or replaces that cluster.
@@ -35,9 +39,8 @@ public final class StoryPlayer implements AutoCloseable {
 
   private String shownCaption = "";
 
-  public StoryPlayer(
-      RunningCluster running, PaceControl pace, LinkCommands links, Captions captions) {
-    this.links = links;
+  public StoryPlayer(RunningCluster running, PaceControl pace, Captions captions) {
+
     this.running = running;
     this.pace = pace;
     this.captions = captions;
@@ -86,10 +89,16 @@ public final class StoryPlayer implements AutoCloseable {
       shownCaption = next.toString();
       if (next.equals(TEXTS.phrase("story.end"))) {
         // A broken law often gives a wrong value only once the nodes have merged.
-        captions.offer(next, new Caption.Run(TEXTS.phrase("story.heal"), links::healAll));
+        captions.offer(next, new Caption.Run(TEXTS.phrase("story.resume"), this::release));
       } else {
         captions.showText(next);
       }
+    }
+  }
+
+  private void release() {
+    for (var engine : running.engines()) {
+      Thread.startVirtualThread(() -> engine.asCluster().manual().setOn(false));
     }
   }
 
@@ -146,21 +155,33 @@ public final class StoryPlayer implements AutoCloseable {
       try {
         // The slider's command may still be queued, and the first step must already be slow.
         cluster.time().setHopNanos(hopNanos);
-        new LiveStory(cluster, story, () -> isCancelled)
-            .play(
-                position ->
-                    captions.accept(
-                        TEXTS.phrase(
-                            "story.step",
-                            position,
-                            steps.size(),
-                            steps.get(position - 1).toString())));
+        cluster.manual().setOn(true);
+        var player = new StoryStepper(cluster, story);
+        while (player.hasNext()) {
+          var step = steps.get(player.played());
+          captions.accept(
+              TEXTS.phrase("story.step", player.played() + 1, steps.size(), step.toString()));
+          pause(cluster);
+          player.next();
+          pause(cluster);
+        }
         captions.accept(TEXTS.phrase("story.end"));
       } catch (CancellationException e) {
         // Nobody reads the captions of a cancelled story.
       } catch (StoryException | RuntimeException e) {
         captions.accept(TEXTS.phrase("story.stopped", String.valueOf(e.getMessage())));
       }
+    }
+
+    /// Waits in cluster time, so that pausing or slowing the cluster does the same to the story.
+    private void pause(Cluster cluster) throws InterruptedException {
+      long endNanos = cluster.nowNanos() + PAUSE_HOPS * cluster.clock().hopClusterNanos();
+      do {
+        Thread.sleep(POLL_MILLIS);
+        if (isCancelled) {
+          throw new CancellationException();
+        }
+      } while (cluster.nowNanos() < endNanos);
     }
   }
 }

@@ -1,0 +1,212 @@
+package hearsay.verify.rule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import hearsay.cluster.Cluster;
+import hearsay.cluster.Clusters;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.CustomCounterState;
+import hearsay.engine.crdt.Item;
+import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.Rule;
+import hearsay.engine.rule.TestRules;
+import hearsay.journal.analysis.ManualRun;
+import hearsay.journal.event.Consistency;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Move;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class StoryStepperTest {
+  private static Value shown(ClusterSnapshot snapshot, int node) {
+    return switch (snapshot.node(Step.nodeName(node)).orElseThrow().state()) {
+      case CartState cart -> new Value.Items(cart.items());
+      case CounterState counter -> new Value.Total(counter.value());
+    };
+  }
+
+  private static Cluster start(Rule rule, Story story) throws Exception {
+    return Cluster.start(StoryStepper.settings(Clusters.settings(1).withRule(rule), story));
+  }
+
+  private static Story storyOf(Cluster cluster) throws StoryException {
+    return RunStory.of(ManualRun.of(cluster.journal()).orElseThrow());
+  }
+
+  /// Plays a story on real sockets, and compares every node with the pure model after every step.
+  private static void playAndCompare(Cluster cluster, Story story) throws Exception {
+    var player = new StoryStepper(cluster, story);
+    Situation<?> pure = Situation.start(Subject.of(cluster.settings().rule()), story.nodes());
+    while (player.hasNext()) {
+      pure = pure.then(player.next());
+      for (int node = 1; node <= story.nodes(); node++) {
+        assertThat(shown(cluster.journal().latest(), node))
+            .as("n%d after step %d of %s", node, player.played(), story)
+            .isEqualTo(pure.shown(node));
+      }
+    }
+    assertThat(cluster.journal().latest().flights()).isEmpty();
+    assertThat(Clusters.events(cluster, JournalEvent.LinkFaultsChanged.class)).isEmpty();
+    assertThat(Clusters.events(cluster, JournalEvent.FrameLost.class)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PN, n1+1>m1 m1>n2 n2-1>m2 m2>n3, 1 0 -1",
+    "PN, n1+1 n1>n2 n2-1 n2>n3, 1 0 0",
+    "PN, n1+1>m1 n1+10>m2 m2>n3 m1>n3 m1>n3, 11 0 11",
+    "PN, n1+1>m1 n1:restart n1+10 m1>n3 n1>n3, 10 0 11",
+    "PN, n1+1>m1 n1>n3 n3:restart m1>n3 n3:restart n1>n3, 1 0 1",
+    "OR_SET, n1+milk>m1 n1-milk n1>n3 m1>n3 m1>n2, [] [milk] []",
+    "LWW, n1+milk@9 n1>n2 n2+eggs@4 n2>n3, [milk] [milk] [milk]",
+    "LWW, n1+milk@-5 n1>n2 n1:restart n1+eggs@-5 n1>n2 n2>n3, [eggs] [eggs] [eggs]"
+  })
+  void storyGivesItsValuesAndIsReadBackFromTheJournal(Rule rule, String text, String values)
+      throws Exception {
+    var story = StoryParser.parse(text);
+    try (var cluster = start(rule, story)) {
+      playAndCompare(cluster, story);
+
+      assertThat(
+              IntStream.rangeClosed(1, 3)
+                  .mapToObj(node -> shown(cluster.journal().latest(), node))
+                  .map(
+                      value ->
+                          switch (value) {
+                            case Value.Items items -> items.keywords().toString();
+                            case Value.Total(var total) -> total.toString();
+                          })
+                  .collect(Collectors.joining(" ")))
+          .isEqualTo(values);
+      assertThat(storyOf(cluster)).isEqualTo(story);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("hearsay.verify.rule.ClassroomStories#all")
+  void recordingOfAClassroomStoryEndsWithItsCart(Rule rule, String text, Set<Item> cart)
+      throws Exception {
+    var story = StoryParser.parse(text);
+
+    var session = StoryStepper.record(rule, story, 0);
+
+    var end = session.journal().snapshotAt(session.bookmarks().getLast().position());
+    assertThat(session.bookmarks()).hasSameSizeAs(story.steps());
+    assertThat(List.of(shown(end, 1), shown(end, 2))).containsOnly(new Value.Items(cart));
+  }
+
+  @ParameterizedTest
+  @FieldSource("hearsay.engine.crdt.Rule#BUILT_IN")
+  void randomStoryGivesTheSameStatesOnRealNodesAndInTheModel(Rule rule) throws Exception {
+    for (long seed = 1; seed <= 4; seed++) {
+      var story = randomStory(rule, seed);
+      try (var cluster = start(rule, story)) {
+        playAndCompare(cluster, story);
+
+        var copied = StoryParser.parse(storyOf(cluster).toString());
+        var pure = Situation.play(Subject.of(rule), copied);
+        for (int node = 1; node <= story.nodes(); node++) {
+          assertThat(pure.shown(node))
+              .as("seed %d: %s", seed, copied)
+              .isEqualTo(shown(cluster.journal().latest(), node));
+        }
+      }
+    }
+  }
+
+  private static Story randomStory(Rule rule, long seed) throws StoryException {
+    var random = new Random(seed);
+    Situation<?> now = Situation.start(Subject.of(rule), 4);
+    while (now.story().steps().size() < 30) {
+      int node = 1 + random.nextInt(4);
+      int unused = now.story().unusedMessage();
+      var step =
+          switch (random.nextInt(10)) {
+            case 0, 1, 2, 3 ->
+                new Step.Apply(
+                    node,
+                    randomOperation(rule, random),
+                    random.nextBoolean()
+                        ? OptionalLong.of(random.nextInt(-2, 4))
+                        : OptionalLong.empty(),
+                    random.nextBoolean() ? OptionalInt.of(unused) : OptionalInt.empty());
+            case 4 -> new Step.Send(node, unused);
+            case 5 -> new Step.Merge(1 + (node + random.nextInt(3)) % 4, node);
+            case 6 -> new Step.Restart(node);
+            default -> new Step.Deliver(1 + random.nextInt(unused), node);
+          };
+      now = now.allows(step) ? now.then(step) : now;
+    }
+    return now.story();
+  }
+
+  private static Operation randomOperation(Rule rule, Random random) {
+    if (rule.type().isCounter()) {
+      return Operation.of(List.of(1, 1, 10, -1, -2).get(random.nextInt(5)));
+    }
+    var item = List.of(Item.MILK, Item.EGGS, Item.BREAD).get(random.nextInt(3));
+    return random.nextBoolean() ? new Operation.Add(item) : new Operation.Remove(item);
+  }
+
+  @Test
+  void customRulePlaysNamedMessagesAndRestarts() throws Exception {
+    var story = StoryParser.parse("n1+1>m1 n1:restart n1+10 m1>n2 n1>n2");
+
+    var end = StoryStepper.record(TestRules.counter(), story, 0).journal().latest();
+
+    assertThat(((CustomCounterState) end.node("n2").orElseThrow().state()).value()).isEqualTo(11);
+  }
+
+  @Test
+  void storyStopsAtAStepThatTheUserHasMadeImpossible() throws Exception {
+    var story = StoryParser.parse("n1+1>m1 m1>n2");
+    try (var cluster = start(Rule.PN, story)) {
+      var player = new StoryStepper(cluster, story);
+      player.next();
+      cluster.manual().play(new Move.Drop("m1", "n2"));
+
+      assertThatThrownBy(player::next)
+          .isInstanceOf(StoryException.class)
+          .hasMessageContaining("m1>n2");
+      assertThat(storyOf(cluster)).hasToString("n1+1>m1");
+    }
+  }
+
+  private static void assertInexpressible(Cluster cluster, String key, Object... arguments) {
+    assertThatThrownBy(() -> storyOf(cluster))
+        .hasMessage(new StoryException(key, arguments).getMessage());
+  }
+
+  @Test
+  void runThatTheNotationCannotExpressGivesTheReason() throws Exception {
+    ClusterSettings settings = Clusters.settings(2).withLog(true).withManual(true);
+    try (var cluster = Cluster.start(settings)) {
+      cluster.crash("n1");
+      assertInexpressible(cluster, "run.crashed", "n1");
+      cluster.restart("n1");
+      assertInexpressible(cluster, "run.restart");
+    }
+    try (var cluster = Cluster.start(settings.withLog(false))) {
+      cluster.setConsistency(Consistency.MAJORITY);
+      cluster.operate("n1", 1).join();
+      assertInexpressible(cluster, "run.quorums");
+      cluster.manual().setOn(false);
+      cluster.manual().setOn(true);
+      assertInexpressible(cluster, "run.earlier");
+    }
+  }
+}
