@@ -63,6 +63,14 @@ public final class SvgScene {
         var from = to - arc.getLength() / 360;
         svg.wedge(centre.getX(), centre.getY(), arc.getRadiusX(), from, to, Argb.of(arc.getFill()));
       }
+      case SVGPath path -> {
+        var scale = path.getLocalToSceneTransform();
+        svg.path(path.getContent())
+            .transform(at.getX(), at.getY(), scale.getMxx(), scale.getMyy())
+            .paint("fill", Argb.of(path.getFill()))
+            .stroke(path.getStrokeWidth(), Argb.of(path.getStroke()), path.getStrokeDashArray())
+            .end();
+      }
       case Shape shape -> shape(shape, at.getX(), at.getY());
       case Region region -> {
         region(region, at.getX(), at.getY());

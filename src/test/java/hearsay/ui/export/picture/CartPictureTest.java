@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 class CartPictureTest {
   @ParameterizedTest
-  @CsvSource({"LWW, 0:03.000", "SIBLINGS, 'milk, eggs'", "OR_SET, n2·1"})
+  @CsvSource({"LWW, 0:03", "SIBLINGS, 'milk, eggs'", "OR_SET, n2·1"})
   void svgDrawsTheItemsAndWhatTheRuleDecidesBy(Rule rule, String basis, @TempDir Path directory)
       throws IOException {
     var journal = new CartWorld(rule, 3).play("n1+milk n1>n2 n1-milk n2+eggs n2>n1").journal();
@@ -31,6 +31,7 @@ class CartPictureTest {
 
     assertThat(Files.readString(file))
         .contains(">bread</text>")
+        .containsIgnoringCase("#e8b98a") // the brown egg
         .containsPattern(">[^<]*" + basis + "[^<]*</text>");
   }
 }
