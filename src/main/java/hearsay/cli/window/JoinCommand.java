@@ -77,8 +77,8 @@ public final class JoinCommand implements Callable<Integer> {
 
   private static LabOptions options(ClassroomClient seat) {
     var place = new ListenConfig(seat.host().getHostAddress(), seat.identity(), seat.name());
-    return new LabOptions(
-        null, null, null, null, seat.discovery(), null, place, null, false, null, null);
+    var network = new LabOptions.Network(seat.discovery(), null, place);
+    return LabOptions.of(LabOptions.Setup.SAVED, network, LabOptions.Source.BUILT_IN);
   }
 
   private static int inTerminal(ClassroomClient seat, PrintWriter out) throws IOException {

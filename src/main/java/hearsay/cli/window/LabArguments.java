@@ -288,23 +288,17 @@ public final class LabArguments {
       ListenConfig listen,
       @Nullable Integer port,
       @Nullable EngineHome home) {
-    var options =
-        new LabOptions(
+    var setup =
+        new LabOptions.Setup(
             nodes == null && home != null ? Integer.valueOf(EXTERNAL_NODES) : nodes,
             isKiosk ? Rule.PN : rule,
             topology,
             seed == null ? null : StudentSeed.of(seed),
-            discovery,
-            port,
-            listen,
-            level,
-            isFresh,
-            moment.of(spec, session),
-            opening.lesson(),
             bug,
-            consistency,
-            home,
-            opening.look());
+            consistency);
+    var network = new LabOptions.Network(discovery, port, listen);
+    var source = new LabOptions.Source(moment.of(spec, session), opening.lesson(), home, null);
+    var options = new LabOptions(setup, network, source, opening.look(), level, isFresh);
     var command = spec.commandLine();
     return new LabLauncher(options, command.getOut(), command.getErr());
   }

@@ -52,15 +52,16 @@ public record LabLauncher(LabOptions options, PrintWriter out, PrintWriter err) 
   }
 
   private boolean isTourSuitable() {
-    return options.session() == null && options.ownRule() == null;
+    return options.source().session() == null && options.source().ownRule() == null;
   }
 
   private int withoutDisplay() throws IOException {
-    if (options.ownRule() != null) {
-      throw new IOException(CommandTexts.get("display.rule", options.ownRule().rule().name()));
+    if (options.source().ownRule() != null) {
+      throw new IOException(
+          CommandTexts.get("display.rule", options.source().ownRule().rule().name()));
     }
-    if (options.session() != null) {
-      throw new IOException(CommandTexts.get("display.session", options.session().file()));
+    if (options.source().session() != null) {
+      throw new IOException(CommandTexts.get("display.session", options.source().session().file()));
     }
     warnNoDisplay();
     return TourCommand.play(out, TOUR_DIRECTORY, null, tourNodes(), Rule.COUNTERS);
@@ -79,8 +80,8 @@ public record LabLauncher(LabOptions options, PrintWriter out, PrintWriter err) 
   }
 
   private int tourNodes() {
-    return options.nodes() == null
+    return options.setup().nodes() == null
         ? TOUR_NODES
-        : Math.clamp(options.nodes(), Tour.MIN_NODES, Tour.MAX_NODES);
+        : Math.clamp(options.setup().nodes(), Tour.MIN_NODES, Tour.MAX_NODES);
   }
 }

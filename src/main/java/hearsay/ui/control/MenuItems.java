@@ -4,7 +4,6 @@ import hearsay.ui.model.settings.KeyChoice;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
@@ -16,12 +15,6 @@ public final class MenuItems {
 
   public static MenuItem item(String text, Runnable action) {
     return withAction(new MenuItem(KeyChoice.expandKeys(text)), action);
-  }
-
-  public static MenuItem checkItem(String text, boolean isOn, Runnable action) {
-    var item = new CheckMenuItem(KeyChoice.expandKeys(text));
-    item.setSelected(isOn);
-    return withAction(item, action);
   }
 
   public static MenuItem choice(String text, boolean isChosen, Runnable action) {

@@ -1,29 +1,24 @@
 package hearsay.ui.model;
 
+import hearsay.ui.model.lesson.OpenQuestion;
+import hearsay.ui.model.selection.SelectionState;
+import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
+import hearsay.ui.model.settings.PaneChoice;
 
 /// Opens a window's inspector for a selection in either its own or the compared cluster.
-record InspectorOpener(LabViewModel lab) {
-  void install() {
-    lab.selection().setInspector(this::open);
-    lab.twin()
-        .shownProperty()
-        .subscribe(
-            other -> {
-              if (other != null) {
-                other.selection().setInspector(this::open);
-              }
-            });
+record InspectorOpener(PaneChoice panes, Appearance appearance, OpenQuestion question) {
+  void serve(SelectionState selection) {
+    selection.setInspector(this::open);
   }
 
   private void open(boolean replacesTab) {
-    var panes = lab.panes();
     var isOpen = panes.allowed().get() && panes.rightVisible().get();
-    if (lab.question().isSetupHidden() || (isOpen && !replacesTab)) {
+    if (question.isSetupHidden() || (isOpen && !replacesTab)) {
       return;
     }
     if (!panes.allowed().get()) {
-      lab.appearance().levelProperty().set(DetailLevel.EXPLORE);
+      appearance.levelProperty().set(DetailLevel.EXPLORE);
     }
     panes.showRightTab(0);
   }

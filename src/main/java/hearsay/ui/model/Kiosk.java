@@ -3,11 +3,14 @@ package hearsay.ui.model;
 import hearsay.base.text.Texts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
+import hearsay.ui.model.command.LinkCommands;
+import hearsay.ui.model.command.OperationCommands;
+import hearsay.ui.model.command.PartitionOffers;
 import hearsay.ui.model.message.Caption;
+import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.pulse.ShownMoment;
-import hearsay.ui.model.settings.DetailLevel;
-import hearsay.ui.model.settings.LabSettings;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -25,8 +28,12 @@ public final class Kiosk {
   private record DemoStep(
       String captionKey, Runnable action, int seconds, Predicate<ClusterSnapshot> condition) {}
 
-  private final LabViewModel lab;
-  private final LabSettings.Nodes nodes;
+  private final OperationCommands operations;
+  private final LinkCommands links;
+  private final PartitionOffers partitions;
+  private final Captions captions;
+  private final BooleanSupplier isBusy;
+  private final BooleanSupplier startFresh;
   private final List<DemoStep> steps;
   private final ReadOnlyBooleanWrapper unattended = new ReadOnlyBooleanWrapper();
   private boolean needsFreshCluster;
@@ -35,23 +42,31 @@ public final class Kiosk {
   private long stepStartNanos;
   private int stepIndex;
 
-  /// Starts the demo, which then advances on every frame.
-  public Kiosk(LabViewModel lab) {
-    this.lab = lab;
-    lab.start().stopSaving(); // visitors must not change the owner's settings
-    nodes = lab.start().current(LabSettings.DEFAULT.start().size()).cluster();
+  /// Starts the demo, which [#onFrame] advances.
+  ///
+  /// @param startFresh starts a fresh cluster, and returns false if it must be tried again later
+  Kiosk(
+      OperationCommands operations,
+      LinkCommands links,
+      PartitionOffers partitions,
+      Captions captions,
+      BooleanSupplier isBusy,
+      BooleanSupplier startFresh) {
+    this.operations = operations;
+    this.links = links;
+    this.partitions = partitions;
+    this.captions = captions;
+    this.isBusy = isBusy;
+    this.startFresh = startFresh;
     steps =
         List.of(
             new DemoStep("kiosk.count", () -> increment(0), 6, Kiosk::agrees),
             new DemoStep("kiosk.agree", () -> {}, 6, Kiosk::agrees),
             new DemoStep("kiosk.cut", this::cut, 7, now -> now.groups().size() > 1),
             new DemoStep("kiosk.apart", this::incrementBothSides, 9, now -> !agrees(now)),
-            new DemoStep("kiosk.heal", lab.links()::healAll, 6, Kiosk::agrees),
+            new DemoStep("kiosk.heal", links::healAll, 6, Kiosk::agrees),
             new DemoStep("kiosk.together", () -> {}, 8, Kiosk::agrees),
             new DemoStep("kiosk.touch", () -> {}, 20, now -> true));
-    // At this level a touch cuts a link, as the greeting promises.
-    lab.appearance().levelProperty().set(DetailLevel.LECTURE);
-    lab.pulses().add(this::onFrame);
     startDemo();
   }
 
@@ -72,12 +87,10 @@ public final class Kiosk {
     stepIndex = -1;
   }
 
-  private void onFrame(ShownMoment showing) {
+  void onFrame(ShownMoment showing) {
     nowNanos = showing.wallNanos();
     if (needsFreshCluster) {
-      lab.positions().clear();
-      lab.verdict().whyShownProperty().set(false);
-      needsFreshCluster = !lab.choice().start(nodes);
+      needsFreshCluster = !startFresh.getAsBoolean();
     } else if (unattended.get()) {
       play(showing.snapshot());
     } else if (nowNanos - lastInputNanos >= IDLE_TIMEOUT_NANOS) {
@@ -91,15 +104,15 @@ public final class Kiosk {
   /// Shows a greeting until the visitor first increments the counter. The greeting replaces any
   /// offer to restore an earlier run.
   private void greet(ClusterSnapshot now) {
-    var caption = lab.captions().currentProperty().get();
+    var caption = captions.currentProperty().get();
     var isUntouched = now.operations().increments().signum() == 0;
     if ((isUntouched && !caption.isShown()) || caption.action() instanceof Caption.RestoreRun) {
-      lab.captions().showText(TEXTS.phrase("kiosk.greeting"));
+      captions.showText(TEXTS.phrase("kiosk.greeting"));
     }
   }
 
   private void play(ClusterSnapshot now) {
-    if (stepIndex < 0 && lab.isBusy()) {
+    if (stepIndex < 0 && isBusy.getAsBoolean()) {
       return; // a fresh cluster is starting
     }
     if (stepIndex < 0
@@ -110,23 +123,24 @@ public final class Kiosk {
       steps.get(stepIndex).action().run();
     }
     var words = TEXTS.get(steps.get(stepIndex).captionKey());
-    if (!lab.captions().currentProperty().get().text().equals(words)) {
-      lab.captions().showText(words);
+    if (!captions.currentProperty().get().text().equals(words)) {
+      captions.showText(words);
     }
   }
 
   private void increment(int fromLeft) {
-    lab.operations().operate(lab.partitions().leftToRight().get(fromLeft), 1);
+    operations.operate(partitions.leftToRight().get(fromLeft), 1);
   }
 
   private void cut() {
-    lab.links().apply(lab.partitions().halves().cut());
+    links.apply(partitions.halves().cut());
   }
 
   private void incrementBothSides() {
     increment(0);
-    increment(nodes.count() - 1);
-    increment(nodes.count() - 2);
+    var count = partitions.leftToRight().size();
+    increment(count - 1);
+    increment(count - 2);
   }
 
   private static boolean agrees(ClusterSnapshot now) {

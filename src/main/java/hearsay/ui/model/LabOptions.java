@@ -17,6 +17,8 @@ import hearsay.teach.lesson.Lesson;
 import hearsay.ui.model.format.Moment;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.rule.LoadedRule;
+import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.WindowPreset;
@@ -26,68 +28,90 @@ import org.jspecify.annotations.Nullable;
 
 /// Command-line options of the window. Null options take their values from [LabSettings.Start].
 ///
-/// @param nodes the number of nodes, from 1 to [ClusterSettings#MAX_NODES]
-/// @param seed the seed for the topology, the faults and the nodes' random choices
-/// @param discovery an external discovery server to join; null to run an embedded one
-/// @param discoveryPort the embedded server's port. Null picks any free port, so that other
-///   programs do not join by accident.
-/// @param listenConfig the nodes' host and TLS identity; null for unencrypted loopback
 /// @param isFresh whether to ignore the saved settings
-/// @param session a recording to open instead of starting a cluster
-/// @param engine a third-party engine; null for the built-in one
-/// @param ownRule a user's rule, which takes the place of `rule`. The window becomes its owner.
 public record LabOptions(
-    @Nullable Integer nodes,
-    @Nullable Rule rule,
-    @Nullable Topology topology,
-    @Nullable Long seed,
-    @Nullable URI discovery,
-    @Nullable Integer discoveryPort,
-    @Nullable ListenConfig listenConfig,
-    @Nullable DetailLevel level,
-    boolean isFresh,
-    @Nullable FirstSession session,
-    @Nullable FirstLesson lesson,
-    InjectedBug bug,
-    Consistency consistency,
-    @Nullable ClusterFactory engine,
+    Setup setup,
+    Network network,
+    Source source,
     Look look,
-    @Nullable LoadedRule ownRule) {
-  public static final LabOptions NONE =
-      new LabOptions(null, null, null, null, null, null, null, null, false, null, null);
+    @Nullable DetailLevel level,
+    boolean isFresh) {
+  public static final LabOptions NONE = of(Setup.SAVED, Network.LOCAL, Source.BUILT_IN);
 
   public static final LabOptions FRESH =
-      new LabOptions(null, null, null, null, null, null, null, null, true, null, null);
+      new LabOptions(Setup.SAVED, Network.LOCAL, Source.BUILT_IN, Look.SAVED, null, true);
+
+  /// The first cluster.
+  ///
+  /// @param nodes the number of nodes, from 1 to [ClusterSettings#MAX_NODES]
+  /// @param seed the seed for the topology, the faults and the nodes' random choices
+  public record Setup(
+      @Nullable Integer nodes,
+      @Nullable Rule rule,
+      @Nullable Topology topology,
+      @Nullable Long seed,
+      InjectedBug bug,
+      Consistency consistency) {
+    public static final Setup SAVED = of(null, null, null, null);
+
+    public Setup {
+      require(
+          nodes == null || (nodes >= 1 && nodes <= ClusterSettings.MAX_NODES),
+          "a cluster must have 1 to 1000 nodes");
+    }
+
+    public static Setup of(
+        @Nullable Integer nodes,
+        @Nullable Rule rule,
+        @Nullable Topology topology,
+        @Nullable Long seed) {
+      return new Setup(nodes, rule, topology, seed, InjectedBug.NONE, Consistency.EVENTUAL);
+    }
+  }
+
+  /// How nodes are reached.
+  ///
+  /// @param discovery an external discovery server to join; null to run an embedded one
+  /// @param discoveryPort the embedded server's port. Null picks any free port, so that other
+  ///   programs do not join by accident.
+  /// @param listenConfig the nodes' host and TLS identity
+  public record Network(
+      @Nullable URI discovery, @Nullable Integer discoveryPort, ListenConfig listenConfig) {
+    public static final Network LOCAL = new Network(null, null, ListenConfig.LOOPBACK);
+  }
+
+  /// What the window opens or runs.
+  ///
+  /// @param session a recording to open instead of starting a cluster
+  /// @param engine a third-party engine; null for the built-in one
+  /// @param ownRule a user's rule, which takes the place of the setup's. The window becomes its
+  ///   owner.
+  public record Source(
+      @Nullable FirstSession session,
+      @Nullable FirstLesson lesson,
+      @Nullable ClusterFactory engine,
+      @Nullable LoadedRule ownRule) {
+    public static final Source BUILT_IN = new Source(null, null, null, null);
+  }
+
+  /// Options that leave the window's appearance as it was saved.
+  public static LabOptions of(Setup setup, Network network, Source source) {
+    return new LabOptions(setup, network, source, Look.SAVED, null, false);
+  }
 
   public static LabOptions of(Path session, Moment moment) {
-    var shown = new FirstSession(session, moment);
-    return new LabOptions(null, null, null, null, null, null, null, null, false, shown, null);
+    var shown = new Source(new FirstSession(session, moment), null, null, null);
+    return of(Setup.SAVED, Network.LOCAL, shown);
   }
 
   /// Options that start a full mesh of `nodes` nodes under `rule`, whatever the saved setup is.
   public static LabOptions of(@Nullable Rule rule, int nodes) {
-    return new LabOptions(
-        nodes, rule, Topology.MESH, null, null, null, null, null, false, null, null);
+    return of(Setup.of(nodes, rule, Topology.MESH, null), Network.LOCAL, Source.BUILT_IN);
   }
 
   public LabOptions withOwnRule(LoadedRule loaded) {
-    return new LabOptions(
-        nodes,
-        rule,
-        topology,
-        seed,
-        discovery,
-        discoveryPort,
-        listenConfig,
-        level,
-        isFresh,
-        session,
-        lesson,
-        bug,
-        consistency,
-        engine,
-        look,
-        loaded);
+    var own = new Source(source.session, source.lesson, source.engine, loaded);
+    return new LabOptions(setup, network, own, look, level, isFresh);
   }
 
   private static final long DEFAULT_SEED = 1;
@@ -103,15 +127,14 @@ public record LabOptions(
       return preset == null ? remembered : preset.override(remembered);
     }
 
-    /// Applies these appearance options to the window, for the current launch only.
-    public void applyTo(LabViewModel lab, LabSettings remembered) {
-      lab.start().chosenProperty().set(remembered.start());
-      lab.appearance().keysShownProperty().set(areKeysShown);
+    /// Applies these options for the current launch only.
+    public void applyTo(Appearance appearance) {
+      appearance.keysShownProperty().set(areKeysShown);
       if (preset != null) {
-        lab.appearance().hiddenProperty().set(preset.hidden());
+        appearance.hiddenProperty().set(preset.hidden());
       }
       if (isProjector) {
-        lab.appearance().projectorProperty().set(true);
+        appearance.projectorProperty().set(true);
       }
     }
   }
@@ -130,93 +153,26 @@ public record LabOptions(
     }
   }
 
-  public LabOptions(
-      @Nullable Integer nodes,
-      @Nullable Rule rule,
-      @Nullable Topology topology,
-      @Nullable Long seed,
-      @Nullable URI discovery,
-      @Nullable Integer discoveryPort,
-      @Nullable ListenConfig listenConfig,
-      @Nullable DetailLevel level,
-      boolean isFresh,
-      @Nullable FirstSession session,
-      @Nullable FirstLesson lesson) {
-    this(
-        nodes,
-        rule,
-        topology,
-        seed,
-        discovery,
-        discoveryPort,
-        listenConfig,
-        level,
-        isFresh,
-        session,
-        lesson,
-        InjectedBug.NONE,
-        Consistency.EVENTUAL,
-        null,
-        Look.SAVED);
-  }
-
-  public LabOptions(
-      @Nullable Integer nodes,
-      @Nullable Rule rule,
-      @Nullable Topology topology,
-      @Nullable Long seed,
-      @Nullable URI discovery,
-      @Nullable Integer discoveryPort,
-      @Nullable ListenConfig listenConfig,
-      @Nullable DetailLevel level,
-      boolean isFresh,
-      @Nullable FirstSession session,
-      @Nullable FirstLesson lesson,
-      InjectedBug bug,
-      Consistency consistency,
-      @Nullable ClusterFactory engine,
-      Look look) {
-    this(
-        nodes,
-        rule,
-        topology,
-        seed,
-        discovery,
-        discoveryPort,
-        listenConfig,
-        level,
-        isFresh,
-        session,
-        lesson,
-        bug,
-        consistency,
-        engine,
-        look,
-        null);
-  }
-
-  public LabOptions {
-    require(
-        nodes == null || (nodes >= 1 && nodes <= ClusterSettings.MAX_NODES),
-        "a cluster must have 1 to 1000 nodes");
-  }
-
   /// Applies `--seed` to lessons and recordings, and starts the first lesson if there is one.
-  public void beginLesson(LabViewModel lab) {
-    if (seed != null) {
-      lab.lessons().useSeed(seed);
+  public void beginLesson(Lessons lessons, Sessions sessions) {
+    if (setup.seed != null) {
+      lessons.useSeed(setup.seed);
     }
-    if (lesson != null) {
-      lab.sessions().labelWith(lesson.typedSeed());
-      lab.lessons().handIn().assign(lesson.lesson(), lesson.seed(), lesson.typedSeed());
-      lesson.begin(lab.lessons());
+    if (source.lesson != null) {
+      sessions.labelWith(source.lesson.typedSeed());
+      lessons
+          .handIn()
+          .assign(source.lesson.lesson(), source.lesson.seed(), source.lesson.typedSeed());
+      source.lesson.begin(lessons);
     }
   }
 
   /// Returns the settings of the first cluster. Values not given on the command line come from
   /// `wanted`. With an external discovery server, the default is one node with a PN-counter.
   public ClusterSettings cluster(LabSettings.Start wanted) {
-    return ownRule == null ? builtInCluster(wanted) : ownCluster(wanted.cluster(), ownRule.rule());
+    return source.ownRule == null
+        ? builtInCluster(wanted)
+        : ownCluster(wanted.cluster(), source.ownRule.rule());
   }
 
   private ClusterSettings ownCluster(LabSettings.Nodes usual, CustomRule code) {
@@ -224,54 +180,58 @@ public record LabOptions(
     var fits =
         usual.rule().type().isCounter() == type.isCounter() && usual.count() <= type.maxNodes();
     return new ClusterSettings(
-            nodes != null ? nodes : fits ? usual.count() : type.defaultNodes(),
+            setup.nodes != null ? setup.nodes : fits ? usual.count() : type.defaultNodes(),
             Rule.PN,
-            topology != null ? topology : usual.topology(),
+            setup.topology != null ? setup.topology : usual.topology(),
             usual.hopNanos(),
-            seed == null ? DEFAULT_SEED : seed)
-        .withListenConfig(listenConfig == null ? ListenConfig.LOOPBACK : listenConfig)
+            setup.seed == null ? DEFAULT_SEED : setup.seed)
+        .withListenConfig(network.listenConfig)
         .withRule(code);
   }
 
   private ClusterSettings builtInCluster(LabSettings.Start wanted) {
     var usual =
-        lesson != null
-            ? LabSettings.Nodes.of(lesson.lesson().setup())
-            : discovery == null ? wanted.cluster() : LabSettings.DEFAULT.start().cluster();
+        source.lesson != null
+            ? LabSettings.Nodes.of(source.lesson.lesson().setup())
+            : network.discovery == null ? wanted.cluster() : LabSettings.DEFAULT.start().cluster();
     var defaults =
-        usual.withRule(rule != null ? rule : suits(usual.rule().type()) ? usual.rule() : Rule.PN);
+        usual.withRule(
+            setup.rule != null ? setup.rule : suits(usual.rule().type()) ? usual.rule() : Rule.PN);
     var settings =
         new ClusterSettings(
-            nodes != null ? nodes : discovery == null ? defaults.count() : 1,
+            setup.nodes != null ? setup.nodes : network.discovery == null ? defaults.count() : 1,
             defaults.rule(),
-            topology != null
-                ? topology
-                : nodes == null ? defaults.topology() : defaults.topology().grownTo(nodes),
+            setup.topology != null
+                ? setup.topology
+                : setup.nodes == null
+                    ? defaults.topology()
+                    : defaults.topology().grownTo(setup.nodes),
             defaults.hopNanos(),
-            seed == null ? DEFAULT_SEED : seed,
+            setup.seed == null ? DEFAULT_SEED : setup.seed,
             defaults.isLogged(),
             server(defaults.rule().type()),
-            listenConfig == null ? ListenConfig.LOOPBACK : listenConfig,
+            network.listenConfig,
             GossipSettings.DEFAULT,
             InjectedBug.NONE);
-    return (bug == InjectedBug.NONE ? settings : settings.withBug(bug))
-        .withConsistency(consistency);
+    return (setup.bug == InjectedBug.NONE ? settings : settings.withBug(setup.bug))
+        .withConsistency(setup.consistency);
   }
 
   /// Whether a saved data type supports these options. If it does not, the PN-counter runs instead.
   private boolean suits(DataType type) {
-    var needsCounter = bug != InjectedBug.NONE || engine != null || discoveryPort != null;
+    var needsCounter =
+        setup.bug != InjectedBug.NONE || source.engine != null || network.discoveryPort != null;
     return (type.isCounter() || !needsCounter)
-        && (type.supportsQuorums() || consistency.isEventual())
-        && (nodes == null || nodes <= type.maxNodes());
+        && (type.supportsQuorums() || setup.consistency.isEventual())
+        && (setup.nodes == null || setup.nodes <= type.maxNodes());
   }
 
   private DiscoveryChoice server(DataType type) {
     if (!type.supportsExternalNodes()) {
       return new DiscoveryChoice.None();
     }
-    return discovery == null
-        ? new DiscoveryChoice.Embedded(discoveryPort == null ? 0 : discoveryPort)
-        : new DiscoveryChoice.External(discovery);
+    return network.discovery == null
+        ? new DiscoveryChoice.Embedded(network.discoveryPort == null ? 0 : network.discoveryPort)
+        : new DiscoveryChoice.External(network.discovery);
   }
 }

@@ -52,6 +52,7 @@ import hearsay.ui.model.setup.DiscoveryControl;
 import hearsay.ui.model.setup.EngineChoice;
 import hearsay.ui.model.setup.ShownSetup;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -151,20 +152,56 @@ public final class LabViewModel implements AutoCloseable {
     externalReports = new ExternalReports(captions);
     snapshot = new ReadOnlyObjectWrapper<>(running.latest());
     partitions = new PartitionOffers(snapshot::get, running.settings().seed());
-    start = new StartChoice(this, settings.start());
     captionActions = new CaptionActions(links, nodes, discovery, sessions, positions, timeline);
     trials = new Trials(gate, captions);
     notes = new TeacherNotes(settings.notes());
     lessons =
         new Lessons(
             running, choice, new LessonComparison(timeline, sessions, twin), captions, notices);
+    var current = new CurrentSetup(appearance, choice, pace);
+    var presets = new Presets(current, panes, lessons, captions, notices);
+    pulses.add(_ -> presets.onFrame());
+    start = new StartChoice(settings.start(), current, presets, captions, this::resetWindow);
     areLessonsKnown = settings.areLessonsKnown();
     Bindings.bindContentBidirectional(lessons.completed(), activity.completedLessons());
     var lesson = lessons.viewProperty();
     lesson.subscribe(this::followLesson);
     lesson.subscribe((before, now) -> announcer.follow(before, now, Lessons.language()));
     rules.statusProperty().subscribe((before, now) -> announcer.follow(before, now));
-    new InspectorOpener(this).install();
+    var inspector = new InspectorOpener(panes, appearance, question);
+    inspector.serve(selection);
+    twin.shownProperty()
+        .map(LabViewModel::selection)
+        .subscribe(
+            other -> {
+              if (other != null) {
+                inspector.serve(other);
+              }
+            });
+  }
+
+  private void resetWindow() {
+    discovery.resetShown();
+    appearance.reset();
+    panes.reset();
+    positions.clear();
+  }
+
+  /// Enters kiosk mode with the current setup.
+  public Kiosk startKiosk() {
+    start.stopSaving(); // visitors must not change the owner's settings
+    // At this level a touch cuts a link, as the greeting promises.
+    appearance.levelProperty().set(DetailLevel.LECTURE);
+    var cluster = new CurrentSetup(appearance, choice, pace).nodes();
+    BooleanSupplier startFresh =
+        () -> {
+          positions.clear();
+          verdict.whyShownProperty().set(false);
+          return choice.start(cluster);
+        };
+    var kiosk = new Kiosk(operations, links, partitions, captions, this::isBusy, startFresh);
+    pulses.add(kiosk::onFrame);
+    return kiosk;
   }
 
   private void followLesson(Lessons.View view) {
@@ -328,6 +365,10 @@ public final class LabViewModel implements AutoCloseable {
     return new MomentLinks(timeline, selection, sessions, captions, notices);
   }
 
+  public RunCommands run() {
+    return new RunCommands(gate, choice, lessons, rules, sessions, this::isBusy);
+  }
+
   public SideBySide sideBySide() {
     return new SideBySide(timeline, twin, panes, choice, sessions);
   }
@@ -487,7 +528,7 @@ public final class LabViewModel implements AutoCloseable {
     selection.clusterChanged(isResumed);
     choice.clusterChanged();
     pace.clusterChanged(running.settings().hopNanos());
-    twin.clusterChanged(this);
+    twin.clusterChanged(captions, operations, storyPlayer::interrupt);
     storyPlayer.close();
     rules.clusterChanged();
     externalReports.clusterChanged();

@@ -7,9 +7,13 @@ import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.file.Problem;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.message.Caption;
+import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
+import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.model.settings.PaneChoice;
 import hearsay.ui.model.settings.WindowPreset;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.task.BackgroundWork;
@@ -27,14 +31,30 @@ import java.util.stream.Stream;
 public final class Presets {
   private static final Texts TEXTS = Texts.of(Presets.class);
 
-  private final LabViewModel lab;
+  private final CurrentSetup current;
+  private final Appearance appearance;
+  private final ClusterChoice choice;
+  private final PaneChoice panes;
+  private final Lessons lessons;
+  private final Captions captions;
+  private final Notices notices;
   private final BackgroundWork files = new BackgroundWork();
   private final List<Path> known = new ArrayList<>();
   private Path directory = Path.of("");
 
-  Presets(LabViewModel lab) {
-    this.lab = lab;
-    lab.pulses().add(showing -> files.onFrame());
+  Presets(
+      CurrentSetup current, PaneChoice panes, Lessons lessons, Captions captions, Notices notices) {
+    this.current = current;
+    appearance = current.appearance();
+    choice = current.choice();
+    this.panes = panes;
+    this.lessons = lessons;
+    this.captions = captions;
+    this.notices = notices;
+  }
+
+  void onFrame() {
+    files.onFrame();
   }
 
   /// Sets the preset directory, which need not exist. Must be called before the preset menu opens.
@@ -83,32 +103,30 @@ public final class Presets {
   /// Saves the window's setup as a preset. The current lesson is included only if it is built in.
   public void save(Path wanted) {
     var file = Sessions.withExtension(wanted, WindowPreset.EXTENSION);
-    var now = lab.start().current(LabSettings.DEFAULT.start().size());
-    var panes = lab.panes().toSettings();
-    var hidden = lab.appearance().hiddenProperty().get();
+    var now = current.start(LabSettings.DEFAULT.start().size());
+    var layout = panes.toSettings();
+    var hidden = appearance.hiddenProperty().get();
     var lesson =
-        lab.lessons().viewProperty().get() instanceof Lessons.View.Playing(var playing, _)
+        lessons.viewProperty().get() instanceof Lessons.View.Playing(var playing, _)
             ? playing.id()
             : "";
-    var ruleFile = lab.choice().fileName();
+    var ruleFile = choice.fileName();
     files.add(
         TEXTS.get("preset.saving"),
         progress -> {
           var isBuiltIn = LessonLibrary.open().ids().contains(lesson);
-          new WindowPreset(now, panes, hidden, isBuiltIn ? lesson : "").write(file);
+          new WindowPreset(now, layout, hidden, isBuiltIn ? lesson : "").write(file);
           return () -> {
             if (!known.contains(file)) {
               known.add(file);
             }
-            lab.captions()
-                .offer(TEXTS.phrase("preset.saved", name(file)), new Caption.ShowFile(file));
+            captions.offer(TEXTS.phrase("preset.saved", name(file)), new Caption.ShowFile(file));
             if (!ruleFile.isEmpty()) {
               var standIn = ClusterChoice.name(now.cluster().rule());
-              lab.notices()
-                  .add(
-                      Notice.info(
-                          TEXTS.phrase("preset.custom", name(file), standIn, ruleFile),
-                          TEXTS.phrase("preset.custom.why")));
+              notices.add(
+                  Notice.info(
+                      TEXTS.phrase("preset.custom", name(file), standIn, ruleFile),
+                      TEXTS.phrase("preset.custom.why")));
             }
           };
         },
@@ -145,21 +163,18 @@ public final class Presets {
 
   private void show(WindowPreset preset, Optional<Lesson> lesson, String name) {
     var start = preset.start();
-    var isSame =
-        lab.choice().fileName().isEmpty()
-            && lab.start().current(start.size()).cluster().equals(start.cluster());
-    lab.appearance().show(preset);
-    lab.panes().temporarily(() -> lab.panes().load(preset.panes()));
-    lab.captions().showText(TEXTS.phrase("preset.shown", name));
+    var isSame = choice.fileName().isEmpty() && current.nodes().equals(start.cluster());
+    appearance.show(preset);
+    panes.temporarily(() -> panes.load(preset.panes()));
+    captions.showText(TEXTS.phrase("preset.shown", name));
     if (lesson.isPresent()) {
-      lab.choice().askToEndRun(() -> lab.lessons().start(lesson.get()));
+      choice.askToEndRun(() -> lessons.start(lesson.get()));
     } else if (!isSame) {
-      lab.choice().askToEndRun(() -> lab.choice().start(start.cluster()));
+      choice.askToEndRun(() -> choice.start(start.cluster()));
     }
   }
 
   private void failed(Throwable failure) {
-    lab.notices()
-        .add(Notice.warning(PendingCommand.reason(failure), TEXTS.phrase("preset.as_before")));
+    notices.add(Notice.warning(PendingCommand.reason(failure), TEXTS.phrase("preset.as_before")));
   }
 }

@@ -12,9 +12,11 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.history.Playback;
 import hearsay.ui.model.history.Timeline;
+import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.Appearance;
@@ -161,7 +163,9 @@ public final class Twin implements Comparison, AutoCloseable {
 
   /// Pairs a new main cluster with its comparison cluster. Ends the comparison if no comparison
   /// cluster was started.
-  void clusterChanged(LabViewModel first) {
+  ///
+  /// @param onChange runs when the user changes the comparison cluster
+  void clusterChanged(Captions captions, OperationCommands operations, Runnable onChange) {
     var started = launcher.takeStarted();
     if (started == null) {
       end();
@@ -173,10 +177,10 @@ public final class Twin implements Comparison, AutoCloseable {
     var paired = new RunningCluster(beside);
     var own = running.cluster();
     var model = new LabViewModel(paired, LabSettings.DEFAULT);
-    running.pair(paired, first.captions());
+    running.pair(paired, captions);
     paired.pair(running, model.captions());
-    model.gate().setOnChange(first.storyPlayer()::interrupt);
-    model.operations().shareArmedWith(first.operations());
+    model.gate().setOnChange(onChange);
+    model.operations().shareArmedWith(operations);
     show(
         paired,
         model,

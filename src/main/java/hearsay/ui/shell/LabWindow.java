@@ -7,7 +7,6 @@ import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.graph.GraphView;
-import hearsay.ui.model.Kiosk;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.setup.DiscoveryControl;
@@ -136,7 +135,7 @@ public final class LabWindow {
   }
 
   private void onCloseRequest(WindowEvent request) {
-    if (!viewModel.start().mayQuit(() -> Platform.runLater(stage::close))) {
+    if (!viewModel.run().mayQuit(() -> Platform.runLater(stage::close))) {
       request.consume();
       // Uncover the confirmation prompt.
       panels.unblank();
@@ -166,7 +165,7 @@ public final class LabWindow {
   /// showing.
   public void enterKioskMode() {
     KioskGuard.install(
-        stage, viewModel.appearance(), viewModel.lessons(), () -> new Kiosk(viewModel), panels);
+        stage, viewModel.appearance(), viewModel.lessons(), viewModel::startKiosk, panels);
   }
 
   /// Opens the files that the user double-clicks in the macOS Finder.

@@ -30,7 +30,8 @@ record StartedLab(
     var saved = loaded.settings();
     var shown = options.look().override(options.isFresh() ? saved.withDefaultLayout() : saved);
     var viewModel = viewModel(options, shown);
-    options.look().applyTo(viewModel, saved);
+    viewModel.start().chosenProperty().set(saved.start());
+    options.look().applyTo(viewModel.appearance());
     viewModel.panes().remember(saved.panes());
     viewModel.appearance().rememberScale(saved.looks().scale());
     viewModel.start().presets().setDirectory(file.presets());
@@ -55,18 +56,18 @@ record StartedLab(
   /// model starts a live cluster and shows a notice.
   static LabViewModel viewModel(LabOptions options, LabSettings settings) throws IOException {
     var usual = options.cluster(settings.start());
-    var session = options.session();
-    if (options.engine() != null) {
+    var session = options.source().session();
+    if (options.source().engine() != null) {
       var starting = new LabViewModel(usual, settings);
-      starting.engine().begin(options.engine(), usual);
+      starting.engine().begin(options.source().engine(), usual);
       return starting;
     }
     if (session == null) {
       var started = new LabViewModel(Cluster.start(usual), settings);
-      if (options.ownRule() != null) {
-        started.rules().adopt(options.ownRule());
+      if (options.source().ownRule() != null) {
+        started.rules().adopt(options.source().ownRule());
       }
-      options.beginLesson(started);
+      options.beginLesson(started.lessons(), started.sessions());
       return started;
     }
     try {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.cli.RootCommand;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cluster.settings.DiscoveryChoice;
+import hearsay.cluster.settings.ListenConfig;
 import hearsay.engine.crdt.Rule;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.settings.LabSettings;
@@ -109,7 +110,10 @@ class CartOptionsTest {
         new LabSettings.Start(first.level(), null, false, first.size(), cluster, first.sight());
 
     var settings =
-        new LabOptions(nodes, rule, null, null, null, port, null, null, false, null, null)
+        LabOptions.of(
+                LabOptions.Setup.of(nodes, rule, null, null),
+                new LabOptions.Network(null, port, ListenConfig.LOOPBACK),
+                LabOptions.Source.BUILT_IN)
             .cluster(start);
 
     assertThat(settings.rule()).isEqualTo(expectedRule);

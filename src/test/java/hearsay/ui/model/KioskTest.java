@@ -19,7 +19,7 @@ class KioskTest {
     try (var lab = new PulsedLab()) {
       var level = lab.model().appearance().levelProperty();
       level.set(DetailLevel.EXPLORE);
-      var kiosk = new Kiosk(lab.model());
+      var kiosk = lab.model().startKiosk();
       assertThat(level.get()).as("where a touch cuts").isEqualTo(DetailLevel.LECTURE);
       var said = new LinkedHashSet<String>();
       lab.until(

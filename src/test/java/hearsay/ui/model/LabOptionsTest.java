@@ -38,7 +38,11 @@ class LabOptionsTest {
             LabSettings.DEFAULT.start().size(),
             new LabSettings.Nodes(60, Rule.VERSIONED, Topology.RING, 0, true),
             GraphViewport.ALL);
-    var visit = new LabOptions(null, null, null, null, SERVER, null, null, null, false, null, null);
+    var visit =
+        LabOptions.of(
+            LabOptions.Setup.SAVED,
+            new LabOptions.Network(SERVER, null, ListenConfig.LOOPBACK),
+            LabOptions.Source.BUILT_IN);
 
     assertThat(LabOptions.NONE.cluster(wanted).rule()).isEqualTo(Rule.VERSIONED);
     assertThat(LabOptions.NONE.cluster(wanted).nodes()).isEqualTo(60);
@@ -49,7 +53,10 @@ class LabOptionsTest {
   @Test
   void whoWantsStrangersNamesAPort() {
     var cluster =
-        new LabOptions(null, null, null, null, null, 8000, null, null, false, null, null)
+        LabOptions.of(
+                LabOptions.Setup.SAVED,
+                new LabOptions.Network(null, 8000, ListenConfig.LOOPBACK),
+                LabOptions.Source.BUILT_IN)
             .cluster(LabSettings.DEFAULT.start());
 
     assertThat(cluster.discovery()).isEqualTo(new DiscoveryChoice.Embedded(8000));
@@ -58,7 +65,10 @@ class LabOptionsTest {
   @Test
   void oneNodeIsEnoughToWatchTheNodesOfOthers() {
     var cluster =
-        new LabOptions(null, null, null, null, SERVER, null, null, null, false, null, null)
+        LabOptions.of(
+                LabOptions.Setup.SAVED,
+                new LabOptions.Network(SERVER, null, ListenConfig.LOOPBACK),
+                LabOptions.Source.BUILT_IN)
             .cluster(LabSettings.DEFAULT.start());
 
     assertThat(cluster.nodes()).isEqualTo(1);
@@ -68,18 +78,10 @@ class LabOptionsTest {
   @Test
   void nodesListenWhereTheyAreTold() {
     var cluster =
-        new LabOptions(
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                new ListenConfig("10.0.0.7", null),
-                null,
-                false,
-                null,
-                null)
+        LabOptions.of(
+                LabOptions.Setup.SAVED,
+                new LabOptions.Network(null, null, new ListenConfig("10.0.0.7", null)),
+                LabOptions.Source.BUILT_IN)
             .cluster(LabSettings.DEFAULT.start());
 
     assertThat(cluster.listenConfig().host()).isEqualTo("10.0.0.7");
@@ -88,7 +90,10 @@ class LabOptionsTest {
   @Test
   void whoAsksForNodesGetsThem() {
     var cluster =
-        new LabOptions(3, null, null, null, SERVER, null, null, null, false, null, null)
+        LabOptions.of(
+                LabOptions.Setup.of(3, null, null, null),
+                new LabOptions.Network(SERVER, null, ListenConfig.LOOPBACK),
+                LabOptions.Source.BUILT_IN)
             .cluster(LabSettings.DEFAULT.start());
 
     assertThat(cluster.nodes()).isEqualTo(3);

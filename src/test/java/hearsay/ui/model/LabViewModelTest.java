@@ -53,7 +53,10 @@ class LabViewModelTest {
   }
 
   private static Topology started(int nodes, Topology asked) {
-    return new LabOptions(nodes, null, asked, null, null, null, null, null, false, null, null)
+    return LabOptions.of(
+            LabOptions.Setup.of(nodes, null, asked, null),
+            LabOptions.Network.LOCAL,
+            LabOptions.Source.BUILT_IN)
         .cluster(LabSettings.DEFAULT.start())
         .topology();
   }

@@ -28,7 +28,7 @@ class LessonExitTest {
             "hide, then start over",
             user -> {
               user.lessons.toggle();
-              user.model.start().startOver();
+              user.model.run().startOver();
             }),
         named(
             "close while restarting",

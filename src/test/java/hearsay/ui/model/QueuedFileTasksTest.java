@@ -14,7 +14,7 @@ class QueuedFileTasksTest {
   @Test
   void presetRequestsRunInOrder(@TempDir Path directory) throws IOException {
     try (var lab = new PulsedLab()) {
-      var presets = new Presets(lab.model());
+      var presets = lab.model().start().presets();
       var first = directory.resolve("first" + WindowPreset.EXTENSION);
       var second = directory.resolve("second" + WindowPreset.EXTENSION);
       var level = lab.model().appearance().levelProperty();

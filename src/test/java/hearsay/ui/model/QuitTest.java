@@ -97,7 +97,7 @@ class QuitTest {
   }
 
   private boolean mayQuit() {
-    return lab.model().start().mayQuit(quits::incrementAndGet);
+    return lab.model().run().mayQuit(quits::incrementAndGet);
   }
 
   private void finish() {

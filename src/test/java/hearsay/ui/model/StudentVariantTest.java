@@ -21,8 +21,11 @@ class StudentVariantTest {
     var lesson = library.find("one-click", seed).orElseThrow().lesson().orElseThrow();
     var first = new LabOptions.FirstLesson(lesson, null, seed, "Işık");
     try (var lab = new PulsedLab(ClusterSettings.of(lesson.setup().nodes()))) {
-      new LabOptions(null, null, null, seed, null, null, null, null, false, null, first)
-          .beginLesson(lab.model());
+      LabOptions.of(
+              LabOptions.Setup.of(null, null, null, seed),
+              LabOptions.Network.LOCAL,
+              new LabOptions.Source(null, first, null, null))
+          .beginLesson(lab.model().lessons(), lab.model().sessions());
       var saved = new ArrayList<Path>();
       var view = lab.model().lessons().viewProperty();
 

@@ -141,7 +141,7 @@ class CrowdOnScreenTest {
     select("n5");
     lab.until(() -> lab.isShown("#tag-n5"));
 
-    lab.run(() -> lab.viewModel().start().startOver());
+    lab.run(() -> lab.viewModel().run().startOver());
     lab.until(() -> !lab.isShown("#tag-n77"));
   }
 

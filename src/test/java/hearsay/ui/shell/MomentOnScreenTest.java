@@ -42,7 +42,10 @@ class MomentOnScreenTest {
     var moment = new Moment(PointInTime.parse("#40"), "n2", "the update is lost here");
     var session = new LabOptions.FirstSession(file, moment);
     return StartedLab.viewModel(
-        new LabOptions(null, null, null, null, null, null, null, null, false, session, null),
+        LabOptions.of(
+            LabOptions.Setup.SAVED,
+            LabOptions.Network.LOCAL,
+            new LabOptions.Source(session, null, null, null)),
         LabSettings.DEFAULT);
   }
 

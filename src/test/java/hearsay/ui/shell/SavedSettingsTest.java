@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import hearsay.base.text.Language;
-import hearsay.engine.node.InjectedBug;
-import hearsay.journal.event.Consistency;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.settings.DetailLevel;
@@ -91,21 +89,12 @@ class SavedSettingsTest {
     assertOnlyProgressIsSaved(
         open(
             new LabOptions(
-                3,
-                null,
-                null,
-                7L,
-                null,
-                null,
-                null,
+                LabOptions.Setup.of(3, null, null, 7L),
+                LabOptions.Network.LOCAL,
+                LabOptions.Source.BUILT_IN,
+                look,
                 level,
-                false,
-                null,
-                null,
-                InjectedBug.NONE,
-                Consistency.EVENTUAL,
-                null,
-                look)));
+                false)));
   }
 
   @Test

@@ -19,7 +19,11 @@ class StartedLabTest {
   void aRecordingThatCantBeReadOpensTheUsualLabWhichSaysWhy() throws IOException {
     var broken = Files.writeString(directory.resolve("lesson.hearsay"), "garbage");
     var session = new LabOptions.FirstSession(broken, Moment.ANY);
-    var options = new LabOptions(2, null, null, null, null, null, null, null, false, session, null);
+    var options =
+        LabOptions.of(
+            LabOptions.Setup.of(2, null, null, null),
+            LabOptions.Network.LOCAL,
+            new LabOptions.Source(session, null, null, null));
 
     try (var lab = StartedLab.viewModel(options, LabSettings.DEFAULT)) {
       assertThat(lab.timeline().isLive()).isTrue();

@@ -40,11 +40,6 @@ public record ShownSetup(
     return bug == InjectedBug.NONE ? ClusterChoice.name(rule, fileName) : InjectedBugText.name(bug);
   }
 
-  /// The display name of the topology, or a dash if it is not a standard one.
-  public String topologyName() {
-    return knownTopology().map(ClusterChoice::name).orElse("–");
-  }
-
   Optional<Topology> knownTopology() {
     return Arrays.stream(Topology.values())
         .filter(known -> known.text().equals(topology))

@@ -73,7 +73,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
         comparison(),
         counterOnly(Action.of("view.scale", scale::open)),
         SEPARATOR,
-        Action.of("name.startOver", lab.start()::startOver)
+        Action.of("name.startOver", lab.run()::startOver)
             .enabledIf(() -> lab.gate().progressProperty().get().isEmpty()));
   }
 

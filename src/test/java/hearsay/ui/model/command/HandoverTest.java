@@ -111,7 +111,7 @@ class HandoverTest {
     model.lessons().next();
     played.until(Phase.TURN);
 
-    model.start().startOver();
+    model.run().startOver();
     lab.pulse();
     assertThat(model.gate().confirmation().questionProperty().get())
         .startsWith(LAB.text("lesson.again"));

@@ -86,7 +86,7 @@ class RuleFilesTest {
     save(HUNDREDS);
     awaitStory("n1+1");
     assertThat(status().running()).isEqualTo(Running.OLDER_VERSION);
-    model.start().startOver();
+    model.run().startOver();
     lab.pulse();
     assertThat(incrementN1()).isEqualTo(1);
 
@@ -227,7 +227,7 @@ class RuleFilesTest {
     model.operations().operate("n1", -1);
     lab.until(() -> status().running() == Running.STOPPED);
 
-    model.start().startOver();
+    model.run().startOver();
     lab.pulse();
 
     assertThat(incrementN1()).isEqualTo(1);

@@ -180,7 +180,7 @@ class SessionsTest {
   void runsWithNotesOutlastLaterRunsAndAreAskedAboutAtTheEnd() {
     var sessions = lab.model().sessions();
     var names = lab.model().timeline().bookmarkModel();
-    assertThat(lab.model().start().mayQuit(() -> {})).isTrue();
+    assertThat(lab.model().run().mayQuit(() -> {})).isTrue();
     for (var note : List.of("first", "second")) {
       names.put(1, note);
       startOver();
@@ -193,8 +193,8 @@ class SessionsTest {
         .map(RecentRuns.Item::text)
         .map(words -> words.replaceFirst(LAB.text("session.earlier", "\\d.*") + " · ", ""))
         .containsExactly("“second”", "“first”");
-    assertThat(lab.model().start().mayQuit(() -> {})).isFalse();
-    assertThat(lab.model().start().mayQuit(() -> {})).as("by a double click").isFalse();
+    assertThat(lab.model().run().mayQuit(() -> {})).isFalse();
+    assertThat(lab.model().run().mayQuit(() -> {})).as("by a double click").isFalse();
   }
 
   @Test
@@ -202,13 +202,13 @@ class SessionsTest {
     var question = lab.model().gate().confirmation().questionProperty();
     var names = lab.model().timeline().bookmarkModel();
     names.beginEdit(1);
-    assertThat(lab.model().start().mayQuit(() -> {})).as("while it is written").isFalse();
+    assertThat(lab.model().run().mayQuit(() -> {})).as("while it is written").isFalse();
     names.finishEdit("one");
 
     lab.model().sessions().save(directory.resolve("noted"), file -> {});
 
     lab.until(() -> question.get().isEmpty());
-    assertThat(lab.model().start().mayQuit(() -> {})).isTrue();
+    assertThat(lab.model().run().mayQuit(() -> {})).isTrue();
   }
 
   @Test

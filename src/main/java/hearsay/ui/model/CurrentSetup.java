@@ -1,0 +1,31 @@
+package hearsay.ui.model;
+
+import hearsay.ui.model.command.PaceControl;
+import hearsay.ui.model.settings.Appearance;
+import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.model.setup.ClusterChoice;
+
+/// Reads the window's current setup in the form that settings and presets store.
+record CurrentSetup(Appearance appearance, ClusterChoice choice, PaceControl pace) {
+  LabSettings.Start start(LabSettings.WindowSize size) {
+    return new LabSettings.Start(
+        appearance.levelProperty().get(),
+        appearance.chosenDark(),
+        appearance.projectorProperty().get(),
+        size,
+        nodes(),
+        appearance.viewportProperty().get());
+  }
+
+  /// No file may start a user's rule, so the latest built-in rule takes its place.
+  LabSettings.Nodes nodes() {
+    var shape = choice.shape();
+    var setup = choice.builtIn();
+    return new LabSettings.Nodes(
+        Math.clamp(shape.nodesProperty().get(), 1, shape.maxNodes()),
+        setup.rule(),
+        shape.topologyProperty().get(),
+        pace.hopNanos(),
+        setup.isLogged());
+  }
+}

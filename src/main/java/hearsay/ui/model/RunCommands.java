@@ -1,0 +1,59 @@
+package hearsay.ui.model;
+
+import hearsay.base.text.Texts;
+import hearsay.cluster.Engine;
+import hearsay.ui.model.command.CommandGate;
+import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.rule.RuleFiles;
+import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.setup.ClusterChoice;
+import java.util.function.BooleanSupplier;
+
+/// The commands that end the current run: starting over and quitting. Application thread only.
+///
+/// @param isBusy whether a command is still running
+public record RunCommands(
+    CommandGate gate,
+    ClusterChoice choice,
+    Lessons lessons,
+    RuleFiles rules,
+    Sessions sessions,
+    BooleanSupplier isBusy) {
+  private static final Texts TEXTS = Texts.of(RunCommands.class);
+
+  /// Starts a fresh cluster. During a lesson, asks whether to restart the lesson instead.
+  public void startOver() {
+    if (lessons.isPlaying()) {
+      gate.confirmation()
+          .ask(TEXTS.phrase("lesson.again"), TEXTS.phrase("lesson.again.yes"), lessons::restart);
+    } else if (lessons.isHidden()) {
+      lessons.close();
+      if (!isBusy.getAsBoolean()) { // otherwise the previous setup is starting already
+        choice.startOver();
+      }
+    } else if (rules.isStopped()) {
+      rules.restart();
+    } else {
+      choice.startOver();
+    }
+  }
+
+  /// Returns whether the window may close immediately. If the result is false, `quit` runs once
+  /// pending files are written and the user has agreed to lose any unsaved bookmarks.
+  public boolean mayQuit(Runnable quit) {
+    if (sessions.deferQuit(() -> tryAgain(quit))) {
+      return false;
+    }
+    if (!sessions.hasUnsavedBookmarks(gate.find().map(Engine::journal))) {
+      return true;
+    }
+    gate.confirmation().ask(TEXTS.phrase("quit"), TEXTS.phrase("quit.yes"), quit);
+    return false;
+  }
+
+  private void tryAgain(Runnable quit) {
+    if (mayQuit(quit)) {
+      quit.run();
+    }
+  }
+}
