@@ -23,6 +23,11 @@ public record TextSize(double smallest, double preferred, double largest) {
         : NAME_FRACTION * smallest;
   }
 
+  /// Whether the text is as large as a projector's, which zooming can also achieve.
+  public boolean isForProjector() {
+    return smallest >= PROJECTOR.smallest;
+  }
+
   public static TextSize of(Appearance appearance) {
     return of(
         appearance.levelProperty().get(),

@@ -31,6 +31,7 @@ final class GraphNotes extends HBox {
   private final HighlightLegend highlightLegend = new HighlightLegend();
   private final SeenSymbols seen = new SeenSymbols();
   private boolean isTreeShown;
+  private boolean isProjector;
 
   GraphNotes() {
     getStyleClass().add("graph-notes");
@@ -42,10 +43,26 @@ final class GraphNotes extends HBox {
   }
 
   /// Returns the area left for cards. The strip is reserved even while it is empty, so that the
-  /// cards do not move when the first symbol appears.
-  static Box reserveSpace(Box area, TextSize text) {
+  /// cards do not move when the first symbol appears. A projector has no legend, so there the strip
+  /// takes room only for a note.
+  Box reserveSpace(Box area, TextSize text, boolean isProjector) {
+    this.isProjector = isProjector;
+    chooseContent();
+    setVisible(hasContent());
+    if (!isVisible()) {
+      return area;
+    }
     var height = Math.max(1, area.height() - Math.ceil(HEIGHT_EMS * text.smallest()));
     return new Box(area.x(), area.y(), area.width(), height);
+  }
+
+  /// Whether the strip has gained or lost its content since its space was reserved.
+  boolean isSpaceStale() {
+    return isVisible() != hasContent();
+  }
+
+  private boolean hasContent() {
+    return !isProjector || isTreeShown || highlightLegend.isVisible();
   }
 
   /// Fills the part of `free` that lies below `cards` and to the left of the navigation `tools`.
@@ -87,6 +104,6 @@ final class GraphNotes extends HBox {
 
   private void chooseContent() {
     Visibility.set(linkCount, isTreeShown && !highlightLegend.isVisible());
-    Visibility.set(legend, !highlightLegend.isVisible());
+    Visibility.set(legend, !isProjector && !highlightLegend.isVisible());
   }
 }

@@ -202,6 +202,7 @@ public final class GraphView extends Region {
             || wasLive != showing.isLive()
             || before.isPaused() != next.isPaused()
             || places.areMoving()
+            || notes.isSpaceStale()
             || LayoutChanges.differImplicitly(before, next)
             || fresh.stream().anyMatch(entry -> LayoutChanges.affectsLayout(entry.event()))
             || outputScale() != paintedScale;
@@ -269,9 +270,9 @@ public final class GraphView extends Region {
     var all = new Box(0, 0, Math.max(1, getWidth()), Math.max(1, getHeight()));
     var free = server.reserveSpace(all, snapshot, textSize());
     var count = snapshot.nodes().size();
-    var area =
-        ViewportPane.reserveSpace(
-            free, GraphNotes.reserveSpace(free, textSize()), count, textSize().smallest());
+    var aboveNotes =
+        notes.reserveSpace(free, textSize(), model.appearance().projectorProperty().get());
+    var area = ViewportPane.reserveSpace(free, aboveNotes, count, textSize().smallest());
     camera.fit(area, count);
     var isMotionReduced = model.appearance().reducedMotionProperty().get();
     plan = places.at(now, textSize());

@@ -29,6 +29,8 @@ class MemoryTest {
 
   @Test
   void aLogIsAskedForBecauseCountersGoToZero() {
+    lab.model().operations().operate("n1", 1);
+    lab.until(() -> !lab.now().operations().acknowledged().isEmpty());
     lab.model().choice().askForLog(true);
 
     assertThat(question()).isEqualTo(LAB.text("choice.log", 1));

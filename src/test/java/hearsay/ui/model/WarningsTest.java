@@ -62,6 +62,8 @@ class WarningsTest {
   @Test
   void aWrongRuleThatEndsTheLogSaysSo() throws IOException {
     try (var lab = new PulsedLab(ClusterSettings.of(1).withLog(true))) {
+      lab.model().operations().operate("n1", 1);
+      lab.until(() -> !lab.now().operations().acknowledged().isEmpty());
       lab.model().choice().askFor(InjectedBug.CLOCK);
       assertThat(question(lab)).containsPattern(LAB.pattern("choice.break.log", ANY, 0));
       lab.model().choice().askFor(InjectedBug.EARLY_ACK);

@@ -40,9 +40,11 @@ class CartCommandsOnScreenTest {
   }
 
   @Test
-  void counterFeaturesAreDisabledWithTheReason() {
+  void counterFeaturesAreHidden() {
     assertThat(find(SHELL.text("item.add")))
         .noneMatch(it -> it.title().contains(SHELL.text("item.add")));
+
+    assertThat(find(SHELL.text("name.log"))).anyMatch(result -> isUnder(result, "name.log"));
 
     choose(Rule.SIBLINGS);
 
@@ -54,18 +56,14 @@ class CartCommandsOnScreenTest {
             "rule.inject",
             "rule.show",
             "view.scale",
-            "twin.others",
             "command.architecture")) {
-      var text = SHELL.text("counter.only", SHELL.text(key));
-      assertThat(find(text))
-          .filteredOn(result -> result.title().contains(text))
-          .as(key)
-          .isNotEmpty()
-          .noneMatch(result -> lab.onFx(result.action()::isEnabled));
+      assertThat(find(SHELL.text(key))).as(key).noneMatch(result -> isUnder(result, key));
     }
-    lab.until(() -> lab.node("#consistency").isDisabled());
-    assertThat(lab.onFx(lab.node("#consistency")::getAccessibleHelp))
-        .isEqualTo(SHELL.text("tip.consistency.counter"));
+    lab.until(() -> !lab.isShown("#consistency"));
+  }
+
+  static boolean isUnder(ActionSearch.Result result, String key) {
+    return List.of(result.title().split(" › ")).contains(SHELL.text(key));
   }
 
   @Test
@@ -89,8 +87,7 @@ class CartCommandsOnScreenTest {
   }
 
   private void confirm(Rule rule) {
-    lab.until(() -> !lab.viewModel().gate().confirmation().questionProperty().get().isEmpty());
-    lab.run(lab.viewModel().gate().confirmation()::confirm);
+    lab.confirmIfAsked();
     lab.untilSnapshot(now -> now.rule().equals(rule) && now.running().size() == 3);
   }
 

@@ -32,7 +32,7 @@ class EngineOnScreenTest {
           twin.setOtherEngines(List.of(new OtherEngine("Tiny 1", engine)));
           lab.viewModel().choice().askFor(twin.variants().getLast());
         });
-    lab.click("#restart");
+    lab.confirmIfAsked();
     lab.until(() -> lab.isShown("#twin"));
 
     lab.until(() -> lab.node("#pause").isDisabled() && lab.node("#step").isDisabled());

@@ -72,8 +72,7 @@ class ExploreTest {
     expert();
 
     lab.choose("#rule", SHELL.text("rule.inject"), BUGS.text("sums.name"));
-    lab.until(() -> lab.isShown("#restart"));
-    lab.click("#restart");
+    lab.confirmIfAsked();
 
     lab.untilSnapshot(now -> now.environment().bug() == InjectedBug.SUMS);
     lab.until(() -> lab.isShown("#mistake"));
@@ -137,8 +136,7 @@ class ExploreTest {
 
   private void keepLogs() {
     lab.choose("#menu-cluster", SHELL.text("name.log"), SHELL.text("log.with"));
-    lab.until(() -> lab.text("#questionText").startsWith(LAB.text("choice.log", 1)));
-    lab.click("#restart");
+    lab.confirmIfAsked();
     lab.untilSnapshot(now -> now.environment().isLogged() && now.nodes().size() == 5);
     lab.until(() -> lab.viewModel().setupProperty().get().isLogged());
   }

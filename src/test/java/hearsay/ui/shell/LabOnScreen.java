@@ -157,6 +157,20 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
     letGo();
   }
 
+  /// Confirms the pending prompt. An empty cluster is replaced without one.
+  public void confirmIfAsked() {
+    WaitForAsyncUtils.waitForFxEvents();
+    if (!onFx(viewModel().gate().confirmation().questionProperty()::get).isEmpty()) {
+      click("#restart");
+    }
+  }
+
+  /// Gives the cluster something to lose, so that replacing it needs a confirmation.
+  public void increment() {
+    run(() -> viewModel().operations().operate("n1", 1));
+    untilSnapshot(now -> !now.operations().acknowledged().isEmpty());
+  }
+
   /// Opens a menu of the bar and clicks the items with these texts, in order.
   void choose(String menuId, String... texts) {
     until(() -> isShown(menuId) && !node(menuId).isDisabled());

@@ -108,6 +108,7 @@ class LanguageOnScreenTest {
       see(panel, () -> press("#" + panel));
       lab.run(() -> press("#" + panel));
     }
+    lab.increment();
     see("a question", () -> model.choice().askFor(TwinVariant.of(Rule.VERSIONED)));
     lab.run(model.gate().confirmation()::dismiss);
     lab.run(model.lessons()::choose);

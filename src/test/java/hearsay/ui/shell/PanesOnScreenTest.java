@@ -54,6 +54,7 @@ class PanesOnScreenTest {
 
     lab.robot().type(KeyCode.F);
     lab.until(() -> !lab.isShown("#graph"));
+    lab.increment();
     lab.run(() -> lab.viewModel().choice().askFor(Rule.VERSIONED));
     lab.until(() -> lab.isShown("#graph"));
   }

@@ -258,7 +258,7 @@ class PresenterTest {
     makeSmallest();
     lab.click("#projector");
     lab.run(() -> choice.askFor(TwinVariant.of(Rule.VERSIONED)));
-    lab.click("#restart");
+    lab.confirmIfAsked();
     lab.until(() -> lab.isShown("#twin"));
 
     lab.run(() -> choice.askForFork(lab.viewModel().snapshotProperty().get(), "0:01"));

@@ -39,12 +39,9 @@ class RuleFileOnScreenTest {
                 () -> List.of(lab.text("#rule"), lab.text("#ruleVerdict"), lab.stage().getTitle())))
         .allMatch(text -> text.startsWith("my_rule.py"));
     for (var key : List.of("node.read", "name.consistency", "name.log", "rule.inject")) {
-      var text = SHELL.text("custom.refused", SHELL.text(key));
-      assertThat(lab.onFx(() -> new ActionSearch(lab.window().actions()).find(text)))
-          .filteredOn(result -> result.title().contains(text))
+      assertThat(lab.onFx(() -> new ActionSearch(lab.window().actions()).find(SHELL.text(key))))
           .as(key)
-          .isNotEmpty()
-          .noneMatch(result -> lab.onFx(result.action()::isEnabled));
+          .noneMatch(result -> CartCommandsOnScreenTest.isUnder(result, key));
     }
 
     Files.writeString(file, RULE.replace("100", "200"));

@@ -48,7 +48,7 @@ class TwinOnScreenTest {
   @BeforeEach
   void startBesidePart0() {
     lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(Rule.VERSIONED)));
-    lab.click("#restart");
+    lab.confirmIfAsked();
     lab.until(() -> lab.isShown("#twin"));
   }
 
@@ -132,6 +132,7 @@ class TwinOnScreenTest {
   @Test
   @Tag("long")
   void arrowsStayAmongTheAnswersToAQuestion() {
+    lab.increment();
     lab.run(() -> lab.viewModel().choice().askForLog(true));
     lab.until(() -> "keep".equals(lab.stage().getScene().getFocusOwner().getId()));
 
@@ -284,7 +285,7 @@ class TwinOnScreenTest {
                     .filter(its -> twin.label(its).equals(LAB.text("topology.ring")))
                     .findAny());
     lab.run(() -> lab.viewModel().choice().askFor(ring.orElseThrow()));
-    lab.click("#restart");
+    lab.confirmIfAsked();
     lab.until(
         () -> lab.isShown("#twin") && lab.text("#twinThere").equals(LAB.text("topology.ring")));
 
@@ -301,7 +302,7 @@ class TwinOnScreenTest {
   void aFrameThatIsDroppedHereIsDroppedThere() {
     lab.run(() -> lab.viewModel().twin().end());
     lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(InjectedBug.SUMS)));
-    lab.click("#restart");
+    lab.confirmIfAsked();
     lab.until(() -> lab.isShown("#twin"));
     var link = new Link("n1", "n2");
     var clusters = lab.onFx(() -> List.of(lab.viewModel().cluster(), twin().cluster()));

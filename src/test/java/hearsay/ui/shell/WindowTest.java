@@ -128,6 +128,7 @@ class WindowTest {
 
   @Test
   void partZeroLosesOneOfTwoConcurrentIncrementsAndTheVerdictNamesIt() {
+    lab.increment();
     lab.run(
         () -> {
           lab.viewModel().choice().askFor(Rule.VERSIONED);

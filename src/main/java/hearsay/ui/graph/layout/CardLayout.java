@@ -35,7 +35,8 @@ public final class CardLayout {
 
   static final int FEW = 6;
 
-  /// The fraction of the graph area that cards may cover if their font exceeds the preferred size.
+  /// The fraction of the graph area that cards may cover if their font exceeds the preferred size,
+  /// except on a projector.
   private static final double MAX_GROWN_COVERAGE = 0.27;
 
   private static final double MAX_SMALL_COVERAGE = 0.40;
@@ -57,6 +58,12 @@ public final class CardLayout {
 
   /// The same for a message with a cart, in em. Among more than three carts, badges move aside.
   private static final double CART_MESSAGE_EMS = 7;
+
+  /// Below this fraction of the smallest font, a cart's legibility outweighs room for messages.
+  private static final double BARELY_LEGIBLE = 0.8;
+
+  /// The length, in em, that links between barely legible carts keep.
+  private static final double MIN_CART_LINK_EMS = 2;
 
   private CardLayout() {}
 
@@ -88,7 +95,7 @@ public final class CardLayout {
     var sizes = sizes(names.size(), area.width() * area.height(), text, type).toList();
     var isSmallMesh = names.size() <= FEW && (shape.equals("mesh") || shape.equals("random"));
     return sizes.stream()
-        .skip(isSmallMesh ? sizesHidingLinks(sizes, area, names, type) : 0)
+        .skip(isSmallMesh ? sizesHidingLinks(sizes, area, names, text, type) : 0)
         .map(metrics -> place(area, names, shape, positions, metrics))
         .flatMap(Optional::stream)
         .findFirst()
@@ -99,24 +106,22 @@ public final class CardLayout {
   /// possible, each link has room for a message. The check ignores where the user has dragged
   /// cards, so dragging never resizes them.
   private static int sizesHidingLinks(
-      List<CardMetrics> sizes, Box area, List<String> names, DataType type) {
-
+      List<CardMetrics> sizes, Box area, List<String> names, TextSize text, DataType type) {
     return sizes.stream()
         .filter(metrics -> metrics.size() == CardSize.FULL)
         .flatMap(metrics -> place(area, names, "mesh", Map.of(), metrics).stream())
         .filter(
             plan -> Clearance.haveLineOfSight(List.copyOf(plan.boxes().values()), LINK_CLEARANCE))
-        .max(Comparator.comparingDouble(plan -> messageRoom(plan, type)))
+        .max(Comparator.comparingDouble(plan -> messageRoom(plan, text, type)))
         .map(plan -> sizes.indexOf(plan.metrics()))
         .orElse(0);
   }
 
   /// How much of a message fits on the shortest link, from 0 to 1.
-  private static double messageRoom(CardPlan plan, DataType type) {
-    var needed =
-        type.isCounter() || plan.boxes().size() > 3
-            ? MESSAGE_ROOM
-            : CART_MESSAGE_EMS * plan.metrics().em();
+  private static double messageRoom(CardPlan plan, TextSize text, DataType type) {
+    var em = plan.metrics().em();
+    var cartEms = em < BARELY_LEGIBLE * text.smallest() ? MIN_CART_LINK_EMS : CART_MESSAGE_EMS;
+    var needed = type.isCounter() || plan.boxes().size() > 3 ? MESSAGE_ROOM : cartEms * em;
     return Math.min(1, Clearance.shortestLink(List.copyOf(plan.boxes().values())) / needed);
   }
 
@@ -141,7 +146,9 @@ public final class CardLayout {
   }
 
   private static Stream<CardMetrics> counterCards(TextSize text, int count) {
-    var full = steps(text.largest(), text.smallest(), 0.96).mapToObj(CardMetrics::full);
+    // Finer steps leave less of a projector unused.
+    var step = text.isForProjector() && count <= FEW ? 0.99 : 0.96;
+    var full = steps(text.largest(), text.smallest(), step).mapToObj(CardMetrics::full);
     var tight = Stream.of(CardMetrics.tight(text.smallest()));
     // A full card shows its entries, which is worth a smaller font.
     var smallestDense =
@@ -208,7 +215,8 @@ public final class CardLayout {
         if (metrics.fit() != CardFit.ROOMY && count <= FEW) {
           yield MAX_FEW_COVERAGE;
         }
-        yield metrics.em() > text.preferred() ? MAX_GROWN_COVERAGE : MAX_FULL_COVERAGE;
+        var isGrown = metrics.em() > text.preferred() && !text.isForProjector();
+        yield isGrown ? MAX_GROWN_COVERAGE : MAX_FULL_COVERAGE;
       }
       case SMALL -> MAX_SMALL_COVERAGE;
       case DOT -> 1;

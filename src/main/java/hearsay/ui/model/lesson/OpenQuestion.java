@@ -20,6 +20,7 @@ public final class OpenQuestion {
   private final ReadOnlyBooleanWrapper statusHidden = new ReadOnlyBooleanWrapper();
   private Optional<Lesson> playing = Optional.empty();
   private int optionCount;
+  private int upcomingChoices;
 
   public OpenQuestion() {}
 
@@ -62,6 +63,11 @@ public final class OpenQuestion {
     return optionCount;
   }
 
+  /// The number of choices that are about to appear; 0 if there are none.
+  public int upcomingChoices() {
+    return upcomingChoices;
+  }
+
   /// Returns the placeholder text that replaces information that would reveal the answer.
   public static Phrase message(String key) {
     return TEXTS.phrase(key);
@@ -70,6 +76,7 @@ public final class OpenQuestion {
   public void follow(View view) {
     var page = new ShownPage(view);
     optionCount = page.question().map(question -> question.options().size()).orElse(0);
+    upcomingChoices = page.upcomingChoices();
     setupHidden.set(
         switch (view) {
           case View.Starting(var lesson) -> lesson.kind() == Lesson.Kind.HUNT;

@@ -32,6 +32,18 @@ public record ShownPage(View view) {
         && lesson.pages().get(progress.visits().size() - 1).task() instanceof Question;
   }
 
+  /// The number of choices of a question whose page is still being set up; otherwise 0.
+  int upcomingChoices() {
+    var task =
+        switch (view) {
+          case View.Starting(var lesson) -> lesson.pages().getFirst().task();
+          case View.Playing(var lesson, var progress) when progress.phase() == Phase.ENTERING ->
+              lesson.pages().get(progress.visits().size() - 1).task();
+          case View.Playing _, View.Closed _, View.Choice _ -> null;
+        };
+    return task instanceof Question question ? question.options().size() : 0;
+  }
+
   /// Whether the furthest page hides the status for the sake of a later question.
   boolean hidesStatus() {
     return view instanceof View.Playing(var lesson, var progress)

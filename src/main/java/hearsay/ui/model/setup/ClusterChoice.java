@@ -35,7 +35,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /// The cluster's rule, gossip settings and durability. Changes that reset the nodes' states require
-/// confirmation. Application thread only.
+/// confirmation, unless the cluster is empty. Application thread only.
 public final class ClusterChoice {
   private static final Texts TEXTS = Texts.of(ClusterChoice.class);
   private static final Texts COMMANDS = Texts.of(CommandGate.class, "commands");
@@ -166,7 +166,7 @@ public final class ClusterChoice {
   /// Asks whether to start over with a comparison cluster beside the main cluster.
   public void askFor(TwinVariant variant) {
     var key = rule.get().type().isCounter() ? "choice.beside" : "choice.beside.cart";
-    ask(
+    askToReset(
         () -> TEXTS.get(key, variant.text(running.settings())),
         () -> TEXTS.get("choice.both"),
         () -> {
@@ -190,11 +190,38 @@ public final class ClusterChoice {
   private void ask(RuleSetup wanted, Supplier<String> text) {
     if (wanted.equals(current())) {
       dismissConfirmation();
-    } else {
-      Supplier<String> asked =
-          launcher.endsWith(settings(wanted)) ? () -> TEXTS.get("choice.alone", text.get()) : text;
-      ask(asked, () -> TEXTS.get("choice.over"), () -> startOver(wanted));
+      return;
     }
+    var isInjection = wanted.bug() != InjectedBug.NONE && wanted.bug() != bug.get();
+    Supplier<String> yesText = () -> TEXTS.get(isInjection ? "choice.inject" : "choice.switch");
+    if (launcher.endsWith(settings(wanted))) {
+      ask(
+          withClocks(() -> TEXTS.get("choice.alone", text.get())),
+          yesText,
+          () -> startOver(wanted));
+    } else {
+      askToReset(text, yesText, () -> startOver(wanted));
+    }
+  }
+
+  /// Runs a command that starts a fresh cluster. Asks first, unless the running one is empty.
+  void askToReset(Supplier<String> text, Supplier<String> yesText, Runnable reset) {
+    if (running.isBusy() || !isEmpty()) {
+      ask(withClocks(text), yesText, reset);
+    } else if (isReplaceable()) {
+      reset.run();
+    }
+  }
+
+  /// Whether a fresh cluster would lose nothing that the user has done.
+  private boolean isEmpty() {
+    return gate.snapshots().stream().allMatch(RunContents::isEmpty);
+  }
+
+  private Supplier<String> withClocks(Supplier<String> text) {
+    return gate.snapshots().stream().anyMatch(RunContents::hasWrongClock)
+        ? () -> TEXTS.get("choice.clocks", text.get())
+        : text;
   }
 
   public void ask(Supplier<String> text, Supplier<String> yesText, Runnable whenYes) {
@@ -203,11 +230,10 @@ public final class ClusterChoice {
     }
   }
 
-  /// Runs a command that replaces the cluster as a side effect. Asks first if the run has updates
-  /// or cut links.
+  /// Runs a command that replaces the cluster as a side effect. Asks first, unless the cluster is
+  /// empty.
   public void askToEndRun(Runnable replace) {
-    var now = running.latest();
-    if (now.operations().acknowledged().isEmpty() && now.cutLinks().isEmpty()) {
+    if (isEmpty()) {
       replace.run();
     } else {
       gate.confirmation()

@@ -93,9 +93,9 @@ public final class EngineChoice {
 
   private void askFor(Supplier<String> text, Map<String, String> chosen) {
     var starter = running.cluster().withOptions(chosen);
-    choice.ask(
+    choice.askToReset(
         () -> TEXTS.get("engine.tune", text.get()),
-        () -> TEXTS.get("choice.over"),
+        () -> TEXTS.get("choice.switch"),
         () ->
             choice.reportStart(
                 running.replace(starter, choice.settings(choice.current()), notices::failedToStart),

@@ -3,6 +3,7 @@ package hearsay.ui.shell.action;
 import hearsay.base.text.Texts;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -34,6 +35,12 @@ public record ActionGroup(
 
   public ActionGroup withText(Supplier<String> newText) {
     return new ActionGroup(id, newText, entries, enabled, isDynamic);
+  }
+
+  /// Returns this group without those of its own entries that `applies` rejects at the time.
+  public ActionGroup keeping(Predicate<MenuEntry> applies) {
+    return new ActionGroup(
+        id, text, () -> entries.get().stream().filter(applies).toList(), enabled, isDynamic);
   }
 
   public ActionGroup enabledIf(BooleanSupplier condition) {

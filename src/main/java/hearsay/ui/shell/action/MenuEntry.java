@@ -4,5 +4,13 @@ package hearsay.ui.shell.action;
 public sealed interface MenuEntry permits Action, ActionGroup, MenuEntry.Separator {
   MenuEntry SEPARATOR = new Separator();
 
-  record Separator() implements MenuEntry {}
+  /// The key of the entry's text; empty if it has none.
+  String id();
+
+  record Separator() implements MenuEntry {
+    @Override
+    public String id() {
+      return "";
+    }
+  }
 }

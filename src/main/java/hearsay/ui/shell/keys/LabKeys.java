@@ -257,6 +257,9 @@ public final class LabKeys {
         && FocusGuard.isWithin(answer, scene.lookup("#question"))) {
       return Optional.of(answer::fire);
     }
+    if (isLetterOf(code, viewModel.question().upcomingChoices())) {
+      return Optional.of(() -> {}); // an early answer must not run the letter's command
+    }
     var option = option(event, code);
     if (option > 0) {
       return Optional.of(() -> answer(scene, option));
@@ -281,13 +284,15 @@ public final class LabKeys {
 
   /// Returns the number of the lesson answer that this letter chooses (A is 1), or 0 if none.
   private int option(KeyEvent event, KeyCode code) {
-    if (Modifiers.isShortcut(event)
-        || !code.isLetterKey()
-        || !viewModel.lessons().answer().isAskedFor(Form.CHOICE)) {
-      return 0;
-    }
-    var number = code.getCode() - KeyCode.A.getCode() + 1;
-    return number <= viewModel.question().optionCount() ? number : 0;
+    var isChoice =
+        !Modifiers.isShortcut(event)
+            && viewModel.lessons().answer().isAskedFor(Form.CHOICE)
+            && isLetterOf(code, viewModel.question().optionCount());
+    return isChoice ? code.getCode() - KeyCode.A.getCode() + 1 : 0;
+  }
+
+  private static boolean isLetterOf(KeyCode code, int choices) {
+    return code.isLetterKey() && code.getCode() - KeyCode.A.getCode() < choices;
   }
 
   /// Updates the node numbered `digit`. If a lesson question asks for a node, that node is chosen

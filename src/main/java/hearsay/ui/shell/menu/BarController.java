@@ -16,6 +16,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.Observable;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
@@ -31,7 +33,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/// The controller of the menu bar and the toolbar, which are the same at every detail level.
+/// The controller of the menu bar and the toolbar, which are the same at every detail level. In
+/// projector mode, the menu bar is folded away behind a toolbar button.
 public final class BarController {
   private static final Texts TEXTS = Texts.of(BarController.class);
   private static final PseudoClass PAUSED = PseudoClass.getPseudoClass("paused");
@@ -48,6 +51,8 @@ public final class BarController {
   private final ActionList actions;
   private final ClusterMenus cluster;
   private final Map<ButtonBase, Action> buttons = new HashMap<>();
+
+  private final BooleanProperty areMenusWanted = new SimpleBooleanProperty();
 
   /// Whether Shift was held down when the Step button was clicked.
   private boolean isMessageStep;
@@ -77,6 +82,7 @@ public final class BarController {
   @FXML private StackPane consistencyBox;
   @FXML private MenuButton consistency;
   @FXML private ToggleButton lessons;
+  @FXML private ToggleButton showMenus;
 
   public BarController(LabViewModel lab, ActionList actions, ClusterMenus cluster) {
     this.lab = lab;
@@ -106,10 +112,13 @@ public final class BarController {
     bind(theme, actions.get("view.dark"));
     bind(help, actions.get("help.title"));
     LocalizedBindings.bind(commandsKey.textProperty(), actions.get("palette")::shortcutText);
+    bind(showMenus, Action.toggle("menus.show", areMenusWanted));
     bindRule();
     bindConsistency();
     var appearance = lab.appearance();
     appearance.hiddenProperty().subscribe(this::hide);
+    Stream.of(appearance.projectorProperty(), areMenusWanted, mistake.visibleProperty())
+        .forEach(input -> input.subscribe(this::foldMenus));
     Stream.of(
             header.widthProperty(),
             appearance.projectorProperty(),
@@ -117,6 +126,8 @@ public final class BarController {
             appearance.hiddenProperty(),
             rule.textProperty(),
             consistency.textProperty(),
+            consistencyBox.managedProperty(),
+            menus.managedProperty(),
             mistake.managedProperty())
         .forEach(input -> input.addListener((property, before, now) -> fitText()));
     LocalizedBindings.onLanguageChange(header, this::fitText);
@@ -146,8 +157,9 @@ public final class BarController {
       return true;
     }
     header.applyCss();
-    var reserve =
-        Math.max(0, DROP_DOWNS_EM * pixels - rule.prefWidth(-1) - consistency.prefWidth(-1));
+    var dropDowns =
+        rule.prefWidth(-1) + (consistencyBox.isManaged() ? consistency.prefWidth(-1) : 0);
+    var reserve = Math.max(0, DROP_DOWNS_EM * pixels - dropDowns);
     return Math.max(header.prefWidth(-1), bar.prefWidth(-1) + reserve) <= header.getWidth();
   }
 
@@ -211,15 +223,10 @@ public final class BarController {
     setup.subscribe((_, _) -> update.run());
     LocalizedBindings.onLanguageChange(consistency, update);
     LocalizedBindings.bindAccessibleText(consistency);
-    Supplier<String> tip =
-        () ->
-            TEXTS.get(
-                cluster.isBuiltInCounter()
-                    ? "tip.consistency"
-                    : cluster.isCustom() ? "tip.consistency.custom" : "tip.consistency.counter");
+    Supplier<String> tip = () -> TEXTS.get("tip.consistency");
     // The tooltip belongs to the parent, because a disabled control gets no mouse events.
-    Tooltips.install(consistencyBox, tip, setup);
-    LocalizedBindings.bind(consistency.accessibleHelpProperty(), tip, setup);
+    Tooltips.install(consistencyBox, tip);
+    LocalizedBindings.bind(consistency.accessibleHelpProperty(), tip);
     consistency.setOnShowing(
         event -> consistency.getItems().setAll(ActionMenus.items(cluster.consistencyLevels())));
   }
@@ -233,6 +240,7 @@ public final class BarController {
           }
         });
     consistency.setDisable(!cluster.canChooseConsistency());
+    Visibility.set(consistencyBox, cluster.isBuiltInCounter());
     rule.setDisable(!cluster.canChooseRule());
     Visibility.set(mistake, cluster.showsBug());
   }
@@ -240,7 +248,6 @@ public final class BarController {
   /// Hides the controls that a preset or kiosk mode names.
   private void hide(Set<String> hidden) {
     Stream.of(
-            menus,
             startOver,
             projector,
             theme,
@@ -258,6 +265,16 @@ public final class BarController {
     Visibility.set(paceBox, !hidden.contains("pace"));
     Visibility.set(addNode, !hidden.contains("nodes"));
     menuBar.getMenus().getFirst().setVisible(!hidden.contains("file"));
-    menuBar.setUseSystemMenuBar(menus.isVisible());
+    menuBar.setUseSystemMenuBar(!hidden.contains("menus"));
+    foldMenus();
+  }
+
+  /// The menus are never folded while their row warns of an injected bug.
+  private void foldMenus() {
+    var appearance = lab.appearance();
+    var isAllowed = !appearance.hiddenProperty().get().contains("menus");
+    var canFold = appearance.projectorProperty().get() && !mistake.isVisible();
+    Visibility.set(showMenus, isAllowed && canFold);
+    Visibility.set(menus, isAllowed && (!canFold || areMenusWanted.get()));
   }
 }

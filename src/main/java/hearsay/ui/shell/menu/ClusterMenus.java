@@ -22,10 +22,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.stage.Stage;
 
@@ -36,19 +36,24 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
   private static final List<Integer> NODE_COUNTS =
       List.of(1, 2, 3, 5, 8, 10, 12, 20, 30, 60, 100, 150, 300);
 
+  /// The entries that need a built-in counter.
+  private static final Set<String> COUNTER_ONLY =
+      Set.of("node.read", "name.consistency", "name.log", "view.scale", "command.architecture");
+
   ActionGroup menu() {
     var updates = new UpdateActions(lab, this);
     var others = otherEntries();
     return ActionGroup.varying(
-        "menu.cluster", () -> Stream.concat(updates.entries().stream(), others.stream()).toList());
+            "menu.cluster",
+            () -> Stream.concat(updates.entries().stream(), others.stream()).toList())
+        .keeping(this::applies);
   }
 
   private List<MenuEntry> otherEntries() {
     var shape = lab.choice().shape();
     return List.of(
-        counterOnly(
-            perNode("node.read", NodeSnapshot::isRunning, lab.nodes()::read)
-                .enabledIf(() -> can(Capability.QUORUMS) && isUnlocked(Control.PLUS_MINUS))),
+        perNode("node.read", NodeSnapshot::isRunning, lab.nodes()::read)
+            .enabledIf(() -> can(Capability.QUORUMS) && isUnlocked(Control.PLUS_MINUS)),
         perNode("node.trace", node -> true, this::traceLatest).enabledIf(() -> true),
         SEPARATOR,
         Action.of("nodes.more", shape::addOne).enabledIf(allows(Control.NODES)),
@@ -62,16 +67,14 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
             .enabledIf(allows(Control.CRASH)),
         SEPARATOR,
         ActionGroup.dynamic("name.rule", this::rules).enabledIf(this::canChooseRule),
-        counterOnly(
-            ActionGroup.dynamic("name.consistency", this::consistencyLevels)
-                .enabledIf(this::canChooseConsistency)),
-        counterOnly(
-            ActionGroup.dynamic("name.log", this::storage).enabledIf(allows(Control.EVERYTHING))),
+        ActionGroup.dynamic("name.consistency", this::consistencyLevels)
+            .enabledIf(this::canChooseConsistency),
+        ActionGroup.dynamic("name.log", this::storage).enabledIf(allows(Control.EVERYTHING)),
         Action.of("mistake.mend", this::removeBug)
             .enabledIf(allows(Control.EVERYTHING))
             .enabledIf(this::showsBug),
         comparison(),
-        counterOnly(Action.of("view.scale", scale::open)),
+        Action.of("view.scale", scale::open),
         SEPARATOR,
         Action.of("name.startOver", lab.run()::startOver)
             .enabledIf(() -> lab.gate().progressProperty().get().isEmpty()));
@@ -86,26 +89,9 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     return Rule.COUNTERS.contains(lab.setupProperty().get().rule());
   }
 
-  boolean isCustom() {
-    return lab.setupProperty().get().rule().isCustom();
-  }
-
-  /// Disables an action unless a built-in counter is shown, and then adds the reason to its text.
-  Action counterOnly(Action action) {
-    return action.withText(withReason(action.text())).enabledIf(this::isBuiltInCounter);
-  }
-
-  private ActionGroup counterOnly(ActionGroup group) {
-    return group
-        .withText(withReason(group.text()))
-        .enabledIf(() -> isBuiltInCounter() && group.enabled().getAsBoolean());
-  }
-
-  private Supplier<String> withReason(Supplier<String> text) {
-    return () ->
-        isBuiltInCounter()
-            ? text.get()
-            : TEXTS.get(isCustom() ? "custom.refused" : "counter.only", text.get());
+  /// Whether an entry applies to the displayed data type. Menus omit the others.
+  boolean applies(MenuEntry entry) {
+    return isBuiltInCounter() || !COUNTER_ONLY.contains(entry.id());
   }
 
   boolean isLive() {
@@ -198,9 +184,6 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     if (isSetupHidden()) {
       return List.of();
     }
-    var choice = lab.choice();
-    var bug = choice.bugProperty().get();
-    var bugs = List.copyOf(EnumSet.complementOf(EnumSet.of(InjectedBug.NONE)));
     var entries = new ArrayList<MenuEntry>();
     Rule.COUNTERS.forEach(rule -> entries.add(rule(rule)));
     entries.add(SEPARATOR);
@@ -208,22 +191,29 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     entries.add(SEPARATOR);
     entries.addAll(ruleFileEntries());
     entries.add(openRule());
-    entries.add(SEPARATOR);
-    entries.add(
-        counterOnly(
-            ActionGroup.dynamic(
-                "rule.inject",
-                () -> Action.choices(bugs, bug, InjectedBugText::name, choice::askFor))));
-    var demonstration = lab.demonstration();
-    entries.add(
-        switch (type()) {
-          case PN ->
-              Action.of("rule.show", () -> demonstration.show(bug))
-                  .enabledIf(() -> bug != InjectedBug.NONE);
-          case VERSIONED -> Action.of("rule.show", demonstration::showVersioned);
-          case CART, CUSTOM_COUNTER -> counterOnly(Action.of("rule.show", () -> {}));
-        });
+    entries.addAll(bugEntries());
     return entries;
+  }
+
+  private List<MenuEntry> bugEntries() {
+    var choice = lab.choice();
+    var bug = choice.bugProperty().get();
+    var bugs = List.copyOf(EnumSet.complementOf(EnumSet.of(InjectedBug.NONE)));
+    var inject =
+        ActionGroup.dynamic(
+            "rule.inject", () -> Action.choices(bugs, bug, InjectedBugText::name, choice::askFor));
+    var demonstration = lab.demonstration();
+    return switch (type()) {
+      case PN ->
+          List.of(
+              SEPARATOR,
+              inject,
+              Action.of("rule.show", () -> demonstration.show(bug))
+                  .enabledIf(() -> bug != InjectedBug.NONE));
+      case VERSIONED ->
+          List.of(SEPARATOR, inject, Action.of("rule.show", demonstration::showVersioned));
+      case CART, CUSTOM_COUNTER -> List.of();
+    };
   }
 
   private List<MenuEntry> ruleFileEntries() {
@@ -290,13 +280,9 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     if (isSetupHidden()) {
       return List.of();
     }
-    var offers =
-        twin.variants().stream()
-            .map(variant -> Action.named(twin.label(variant), () -> lab.choice().askFor(variant)))
-            .map(action -> action.enabledIf(allows(Control.EVERYTHING)));
-    return isBuiltInCounter()
-        ? offers.toList()
-        : Stream.concat(offers, Stream.of(counterOnly(Action.of("twin.others", () -> {}))))
-            .toList();
+    return twin.variants().stream()
+        .map(variant -> Action.named(twin.label(variant), () -> lab.choice().askFor(variant)))
+        .map(action -> action.enabledIf(allows(Control.EVERYTHING)))
+        .toList();
   }
 }

@@ -24,7 +24,7 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 
-/// Assembles the [ActionList] of the main window, and defines the Edit, Lessons and Help menus.
+/// Assembles the [ActionList] of the main window, and defines the Edit, Course and Help menus.
 public final class MainMenu {
   private static final Texts TEXTS = Texts.of(MainMenu.class);
 
@@ -52,10 +52,11 @@ public final class MainMenu {
                 cluster.menu(),
                 new NetworkMenu(lab, cluster, panes, overlays, stage).menu(),
                 view.menu(
-                    panes,
-                    files.pinAction(),
-                    cluster.counterOnly(panes.architecture()),
-                    lab.selection().treeShownProperty()),
+                        panes,
+                        files.pinAction(),
+                        panes.architecture(),
+                        lab.selection().treeShownProperty())
+                    .keeping(cluster::applies),
                 lessons(),
                 help(overlays)));
     graph.setBackgroundMenu(this::backgroundItems);

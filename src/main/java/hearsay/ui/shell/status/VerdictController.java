@@ -50,7 +50,7 @@ public final class VerdictController {
     }
   }
 
-  /// The room that the totals need to be legible, in ems.
+  /// The room that the totals need to be legible, in ems of their own font.
   private static final int MIN_TOTALS_EM = 7;
 
   private final LabViewModel viewModel;
@@ -124,20 +124,26 @@ public final class VerdictController {
     var em = viewModel.appearance().textSize();
     var level = viewModel.appearance().levelProperty();
     var compared = viewModel.verdict().comparedProperty();
+    var projector = viewModel.appearance().projectorProperty();
+    var isCounter = viewModel.setupProperty().map(setup -> setup.rule().type().isCounter());
     Runnable fit =
         () -> {
           var width = Width.of(pill.getWidth() / em.get());
           selectPseudoClass(pill, Width.values(), width);
-          Visibility.set(
-              cost, width == Width.WIDE && level.get() != DetailLevel.LECTURE && !compared.get());
+          // The explanation needs the room on a projector, and a cart's is long.
+          var isForReader =
+              level.get() != DetailLevel.LECTURE && !projector.get() && !compared.get();
+          Visibility.set(cost, width == Width.WIDE && isForReader && isCounter.getValue());
         };
-    Stream.<Observable>of(pill.widthProperty(), em, level, compared)
+    Stream.<Observable>of(pill.widthProperty(), em, level, compared, projector, isCounter)
         .forEach(cause -> cause.subscribe(fit));
     totals
         .visibleProperty()
         .bind(
             Bindings.createBooleanBinding(
-                () -> totals.getWidth() >= MIN_TOTALS_EM * em.get(), totals.widthProperty(), em));
+                () -> totals.getWidth() >= MIN_TOTALS_EM * totals.getFont().getSize(),
+                totals.widthProperty(),
+                totals.fontProperty()));
   }
 
   /// Gives a headline a smaller font if it would not fit in the normal one. An invisible copy is

@@ -385,6 +385,8 @@ class TimelineTest {
   @Test
   void aQuestionIsAnsweredWithNoByWhoGoesOnOrClosesWhatItIsAbout() {
     var question = lab.model().gate().confirmation().questionProperty();
+    lab.model().operations().operate("n1", 1);
+    lab.until(() -> !lab.now().operations().acknowledged().isEmpty());
     lab.model().choice().askFor(Rule.VERSIONED);
     assertThat(question.get()).isNotEmpty();
 
