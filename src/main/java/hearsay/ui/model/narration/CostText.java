@@ -7,12 +7,12 @@ import hearsay.journal.analysis.Spread;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
 
-/// The cost of spreading the latest update (hops, time, messages, bytes), in long and short form.
-public record CostText(String text, String brief) {
+/// The cost of spreading the latest update (hops, time, messages, bytes).
+public record CostText(String text) {
   private static final Texts TEXTS = Texts.of(CostText.class);
   private static final int BYTES_PER_KB = 1_000;
 
-  static final CostText NONE = new CostText("", "");
+  static final CostText NONE = new CostText("");
 
   /// Describes the cost of an update, excluding time in which the cluster was paused. Returns
   /// [#NONE] unless `updates` holds exactly one update and that update has reached all running
@@ -48,15 +48,7 @@ public record CostText(String text, String brief) {
                 ? cost.bytes() + " B"
                 : decimal((double) cost.bytes() / BYTES_PER_KB) + " KB",
             Math.round(100.0 * cost.redundant() / cost.frames()));
-    return new CostText(
-        cost.lost() == 0 ? text : TEXTS.get("cost.lost", text, cost.lost()),
-        TEXTS.get("cost.brief", time, cost.frames()));
-  }
-
-  /// Whether two clusters' costs can be compared. A cost covers only the spread of an update and
-  /// omits its confirmation, so the consistency levels must be equal.
-  public static boolean areComparable(ClusterSnapshot one, ClusterSnapshot other) {
-    return one.consistency().equals(other.consistency());
+    return new CostText(cost.lost() == 0 ? text : TEXTS.get("cost.lost", text, cost.lost()));
   }
 
   private static boolean isOver(Spread.Cost cost) {
