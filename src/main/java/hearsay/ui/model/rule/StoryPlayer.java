@@ -97,8 +97,14 @@ public final class StoryPlayer implements AutoCloseable {
   }
 
   private void release() {
-    for (var engine : running.engines()) {
-      Thread.startVirtualThread(() -> engine.asCluster().manual().setOn(false));
+    var engines = running.engines();
+    try (var thread = new SerialExecutor("hearsay-story")) {
+      var _ =
+          thread.submit(
+              () -> {
+                engines.forEach(engine -> engine.asCluster().manual().setOn(false));
+                return engines;
+              });
     }
   }
 
