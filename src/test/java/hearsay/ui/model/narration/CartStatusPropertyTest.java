@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Plays random cart stories with late messages, wrong clocks, partitions and crashes through the
@@ -35,10 +36,13 @@ class CartStatusPropertyTest {
 
   @Test
   void everyClaimHoldsAndIsTheSameWhenRewound() {
-    for (int seed = 0; seed < RUNS; seed++) {
-      var rule = Rule.CARTS.get(seed % Rule.CARTS.size());
-      check(new RandomStory(rule, new Random(seed)).play(), seed);
-    }
+    checkSeeds(6);
+  }
+
+  @Test
+  @Tag("long")
+  void everyKindOfClaimHoldsInManyRuns() {
+    checkSeeds(RUNS);
 
     assertThat(seen)
         .contains(CartReason.class.getPermittedSubclasses())
@@ -50,6 +54,13 @@ class CartStatusPropertyTest {
             CartClaim.Expected.class,
             ClusterClaim.Narrated.class,
             ClusterClaim.Restarted.class);
+  }
+
+  private void checkSeeds(int runs) {
+    for (int seed = 0; seed < runs; seed++) {
+      var rule = Rule.CARTS.get(seed % Rule.CARTS.size());
+      check(new RandomStory(rule, new Random(seed)).play(), seed);
+    }
   }
 
   private void check(Journal journal, int seed) {

@@ -24,18 +24,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Plays the message bar's random stories, and checks that the cards, the count of nodes that are
 /// up to date and the diagram say only what each node really did.
 class CartViewsPropertyTest {
   private static final int RUNS = Integer.getInteger("schedules", 60);
+  private static final int FEW_RUNS = 6;
 
   private final Set<String> seen = new HashSet<>();
 
   @Test
+  @Tag("long")
+  void everyViewIsRightInManyRuns() {
+    checkDiscarded(RUNS);
+    checkUpToDate(RUNS);
+    checkArrows(RUNS);
+
+    assertThat(seen).contains("discarded", "all", "some", "history only");
+  }
+
+  @Test
   void cardSaysThatItsNodeDiscardedOnlyAWriteThatItMade() {
-    for (int seed = 0; seed < RUNS; seed++) {
+    checkDiscarded(FEW_RUNS);
+  }
+
+  private void checkDiscarded(int runs) {
+    for (int seed = 0; seed < runs; seed++) {
       var journal = story(Rule.LWW, seed);
       var written = new HashMap<String, List<Long>>();
       var now = ClusterSnapshot.EMPTY;
@@ -47,7 +63,6 @@ class CartViewsPropertyTest {
         checkCards(now, written, seed);
       }
     }
-    assertThat(seen).contains("discarded");
   }
 
   private void checkCards(ClusterSnapshot now, Map<String, List<Long>> written, int seed) {
@@ -70,7 +85,11 @@ class CartViewsPropertyTest {
 
   @Test
   void nodesCountAsUpToDateOnlyIfMergingAllStatesWouldNotChangeThem() {
-    for (int seed = 0; seed < RUNS; seed++) {
+    checkUpToDate(FEW_RUNS);
+  }
+
+  private void checkUpToDate(int runs) {
+    for (int seed = 0; seed < runs; seed++) {
       var rule = Rule.CARTS.get(seed % Rule.CARTS.size());
       var journal = story(rule, seed);
       var now = ClusterSnapshot.EMPTY;
@@ -87,12 +106,15 @@ class CartViewsPropertyTest {
         }
       }
     }
-    assertThat(seen).contains("all", "some");
   }
 
   @Test
   void arrowChangesItsReceiverOnlyIfTheRuleDid() {
-    for (int seed = 0; seed < RUNS; seed++) {
+    checkArrows(FEW_RUNS);
+  }
+
+  private void checkArrows(int runs) {
+    for (int seed = 0; seed < runs; seed++) {
       var journal = story(Rule.CARTS.get(seed % Rule.CARTS.size()), seed);
       var index = DiagramReader.readAll(journal, Long.MAX_VALUE);
       var arrows = new ArrayList<Arrow>();
@@ -111,7 +133,6 @@ class CartViewsPropertyTest {
         }
       }
     }
-    assertThat(seen).contains("history only");
   }
 
   private static Journal story(Rule rule, int seed) {

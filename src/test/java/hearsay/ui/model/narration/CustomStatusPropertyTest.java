@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Plays random stories with late messages, partitions and crashes on right and wrong custom rules
@@ -39,7 +40,15 @@ class CustomStatusPropertyTest {
 
   @Test
   void aRightRuleIsNeverBlamed() {
-    checkAll(List.of(TestRules.counter(), TestRules.cart()));
+    checkAll(rightRules(), 1);
+
+    assertThat(seen).doesNotContain(CustomClaim.Defect.class.getPermittedSubclasses());
+  }
+
+  @Test
+  @Tag("long")
+  void aRightRuleIsNeverBlamedInManyRuns() {
+    checkAll(rightRules(), RUNS);
 
     assertThat(seen)
         .doesNotContain(CustomClaim.Defect.class.getPermittedSubclasses())
@@ -53,20 +62,33 @@ class CustomStatusPropertyTest {
 
   @Test
   void everyDefectOfAWrongRuleIsTheHeadlineForAsLongAsItHolds() {
-    checkAll(
-        List.of(
-            CustomStatusTest.maximum(),
-            CustomStatusTest.failing(),
-            CustomStatusTest.tallying(),
-            TestRules.oneNumber(BigInteger::add),
-            TestRules.oneNumber((_, other) -> other),
-            TestRules.unionCart()));
+    checkAll(wrongRules(), 1);
+  }
+
+  @Test
+  @Tag("long")
+  void everyKindOfDefectIsTheHeadlineInManyRuns() {
+    checkAll(wrongRules(), RUNS);
 
     assertThat(seen).contains(CustomClaim.Defect.class.getPermittedSubclasses());
   }
 
-  private void checkAll(List<CustomRule> rules) {
-    for (int seed = 0; seed < RUNS * rules.size(); seed++) {
+  private static List<CustomRule> rightRules() {
+    return List.of(TestRules.counter(), TestRules.cart());
+  }
+
+  private static List<CustomRule> wrongRules() {
+    return List.of(
+        CustomStatusTest.maximum(),
+        CustomStatusTest.failing(),
+        CustomStatusTest.tallying(),
+        TestRules.oneNumber(BigInteger::add),
+        TestRules.oneNumber((_, other) -> other),
+        TestRules.unionCart());
+  }
+
+  private void checkAll(List<CustomRule> rules, int runsEach) {
+    for (int seed = 0; seed < runsEach * rules.size(); seed++) {
       check(new RandomStory(rules.get(seed % rules.size()), new Random(seed)).play(), seed);
     }
   }

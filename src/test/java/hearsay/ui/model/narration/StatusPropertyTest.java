@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Plays simulated runs with quorums, crashes and partitions through the status bar.
@@ -27,11 +28,13 @@ class StatusPropertyTest {
 
   @Test
   void everyClaimHoldsAndNoTwoContradictEachOther() {
-    for (int seed = 0; seed < RUNS; seed++) {
-      var hasQuorums = seed % 3 != 0;
-      var constraints = new Schedule.Constraints(3, 6, Rule.PN, InjectedBug.NONE, hasQuorums);
-      play(Simulation.record(Schedule.generate(seed, constraints)).entries(), seed);
-    }
+    playSeeds(2);
+  }
+
+  @Test
+  @Tag("long")
+  void everyKindOfClaimHoldsInManyRuns() {
+    playSeeds(RUNS);
 
     assertThat(seen)
         .contains(
@@ -47,6 +50,14 @@ class StatusPropertyTest {
             CounterClaim.Merged.class,
             ClusterClaim.Narrated.class,
             ClusterClaim.Restarted.class);
+  }
+
+  private void playSeeds(int runs) {
+    for (int seed = 0; seed < runs; seed++) {
+      var hasQuorums = seed % 3 != 0;
+      var constraints = new Schedule.Constraints(3, 6, Rule.PN, InjectedBug.NONE, hasQuorums);
+      play(Simulation.record(Schedule.generate(seed, constraints)).entries(), seed);
+    }
   }
 
   private void play(List<JournalEntry> entries, int seed) {
