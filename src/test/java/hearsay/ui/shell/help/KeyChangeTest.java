@@ -56,6 +56,7 @@ class KeyChangeTest {
 
     lab.robot().type(KeyCode.P, KeyCode.K);
     lab.until(() -> lab.viewModel().appearance().projectorProperty().get());
+    lab.click("#showMenus");
     lab.click("#help");
     lab.click("#reset");
     lab.until(() -> lab.text("#key-PROJECTOR").equals("P"));
