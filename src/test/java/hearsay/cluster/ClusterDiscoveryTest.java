@@ -285,7 +285,8 @@ class ClusterDiscoveryTest {
 
   @Test
   void whoListensOnLoopbackAndRegistersOnAnotherMachineIsWarned() throws IOException {
-    start(1, new DiscoveryChoice.External(URI.create("http://192.0.2.1:8000")));
+    // Hearsay takes this spelling for another host, yet no packet leaves the machine.
+    start(1, new DiscoveryChoice.External(URI.create("http://[::ffff:127.0.0.1]:9")));
 
     eventually()
         .untilAsserted(

@@ -126,7 +126,8 @@ class DiscoveryInTheLabTest {
 
   @Test
   void whatConcernsNoNodeIsToldCalmlyAboveTheVerdict() throws IOException {
-    var elsewhere = URI.create("http://192.0.2.1:8000");
+    // Hearsay takes this spelling for another host, yet no packet leaves the machine.
+    var elsewhere = URI.create("http://[::ffff:127.0.0.1]:9");
     lab = new PulsedLab(settings(new DiscoveryChoice.External(elsewhere)));
 
     lab.until(
