@@ -13,11 +13,13 @@ import hearsay.ui.shell.action.ActionSearch;
 import java.util.List;
 import java.util.Set;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("long")
 class CartCommandsOnScreenTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 

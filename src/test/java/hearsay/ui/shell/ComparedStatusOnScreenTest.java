@@ -12,10 +12,12 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The headings and message bars of two clusters side by side.
+@Tag("long")
 class ComparedStatusOnScreenTest {
   @RegisterExtension
   private final LabOnScreen lab =

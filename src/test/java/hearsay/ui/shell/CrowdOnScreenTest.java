@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// So many nodes that most are only painted: for mouse and keyboard each is a card all the same.
+@Tag("long")
 class CrowdOnScreenTest {
   private static final int NODES = 120;
 
@@ -49,7 +50,6 @@ class CrowdOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void allAreArmedByOneKeyStayPaintedAndCountTogether() {
     lab.robot().push(KeyCode.CONTROL, KeyCode.A);
     lab.until(() -> lab.viewModel().operations().armed().size() == NODES);
@@ -61,7 +61,6 @@ class CrowdOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void anOpenCardIsClosedByEscapeAndByAClickThatCutsNoLink() {
     lab.click(lab.center("n1"));
     lab.until(() -> lab.isShown("#plus-n1"));
@@ -146,7 +145,6 @@ class CrowdOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void whyShowsWhereTheOneStandsThatHasNotHeard() {
     lab.run(() -> lab.viewModel().links().isolate("n42"));
     lab.untilSnapshot(now -> now.groups().size() == 2);
@@ -159,7 +157,6 @@ class CrowdOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void theTreeOfAClickIsDrawnThoughNothingElseChangesThePicture() {
     // Or the nodes would take their places along it, for which all is drawn anew.
     lab.run(() -> lab.viewModel().positions().put("n1", new double[] {0.5, 0.5}));
@@ -196,7 +193,6 @@ class CrowdOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void theHalvesAreThoseThatAreSeenWhenTheyAreChosenAndNotWhenTheMenuOpened() {
     var leftmost = lab.onFx(() -> lab.viewModel().partitions().leftToRight().subList(0, 2));
     lab.click("#partition");
@@ -211,7 +207,6 @@ class CrowdOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void enterAfterAWholeNameTakesThatNodeAndNotTheNextThatBeginsSo() {
     lab.run(() -> ((GraphView) lab.node("#graph")).search());
     lab.until(() -> lab.isShown("#nodeSearch"));

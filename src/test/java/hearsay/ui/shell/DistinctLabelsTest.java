@@ -15,11 +15,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// No two visible buttons have one label and different effects, in any language. A button on a card
 /// or in one half of a comparison may have a namesake in another, since its place names its target.
+@Tag("long")
 class DistinctLabelsTest {
   /// Pairs of IDs whose buttons run the same command.
   private static final Set<Set<String>> SAME_EFFECT = Set.of(Set.of("leavePast", "livePill"));

@@ -11,11 +11,13 @@ import hearsay.ui.model.setup.TwinVariant.OtherEngine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// An engine that others wrote, beside ours.
+@Tag("long")
 class EngineOnScreenTest {
   @RegisterExtension
   private final LabOnScreen lab =

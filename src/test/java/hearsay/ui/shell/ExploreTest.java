@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The switches of those who explore: the log, amnesia, the architecture, with the mouse.
+@Tag("long")
 class ExploreTest {
 
   @RegisterExtension
@@ -51,7 +52,6 @@ class ExploreTest {
   }
 
   @Test
-  @Tag("long")
   void anExpertSwitchesAmnesiaOnAndTheBarWarnsUntilItIsMended() {
     expert();
     assertThat(lab.isShown("#mistake")).isFalse();
@@ -83,7 +83,6 @@ class ExploreTest {
   }
 
   @Test
-  @Tag("long")
   void whereALogIsKeptAmnesiaSaysWhyItCantBe() {
     keepLogs();
     expert();
@@ -96,7 +95,6 @@ class ExploreTest {
   }
 
   @Test
-  @Tag("long")
   void aWarningIsNeverFoldedAway() {
     lab.run(() -> lab.viewModel().amnesia().toggle());
 
@@ -117,7 +115,6 @@ class ExploreTest {
   }
 
   @Test
-  @Tag("long")
   void theArchitectureIsShownAndItsServerStoppedAndStartedByClicks() {
     lab.choose("#menu-view", SHELL.text("command.architecture"));
     lab.until(() -> lab.isShown("#discovery-server"));

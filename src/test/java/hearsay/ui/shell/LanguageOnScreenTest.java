@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// What the window says once another language is chosen while it is open.
+@Tag("long")
 class LanguageOnScreenTest {
   /// Names that are the same in all languages.
   private static final String[] NAMES = {"Hearsay", "n1", "n2", "n3", "n4", "n5", "ms"};
@@ -63,7 +64,6 @@ class LanguageOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void theBarFollowsEachChangeOfLanguageNotOnlyTheFirst() {
     for (var language : List.of("de", "tr", "en", "de", "en")) {
       var before = lab.onFx(() -> lab.text("#healAll"));
@@ -76,7 +76,6 @@ class LanguageOnScreenTest {
 
   @ParameterizedTest
   @CsvSource({"en-XA, 800, 600, 1", "en-XA, 1920, 1080, 2", "de, 800, 600, 1", "tr, 800, 600, 1"})
-  @Tag("long")
   void longerWordsAreWholeInEveryViewOfASmallWindowAndWithTextTwiceAsLarge(
       String language, int width, int height, double scale) {
     var model = lab.viewModel();

@@ -24,11 +24,13 @@ import java.util.List;
 import java.util.Map;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Somebody else's link to a moment, and one's own.
+@Tag("long")
 class MomentOnScreenTest {
   @TempDir private static Path directory;
 

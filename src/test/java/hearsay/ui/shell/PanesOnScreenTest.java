@@ -15,10 +15,12 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import javafx.stage.WindowEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The panes around the graph, by mouse and keyboard.
+@Tag("long")
 class PanesOnScreenTest {
 
   @RegisterExtension

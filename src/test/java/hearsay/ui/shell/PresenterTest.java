@@ -24,6 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// In front of a class: a remote, a projector, and a machine that is switched off at the end.
+@Tag("long")
 class PresenterTest {
   @TempDir private Path directory;
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
@@ -120,7 +121,6 @@ class PresenterTest {
   }
 
   @Test
-  @Tag("long")
   void theSheetFitsTheSmallestWindowAndAMenuKeepsItsKeysFromIt() {
     makeSmallest();
     lab.robot().clickOn("#menu-file");
@@ -135,7 +135,6 @@ class PresenterTest {
   }
 
   @Test
-  @Tag("long")
   void aKeyTriedOnTheSheetOfKeysActsInSight() {
     lab.click("#help");
     lab.until(() -> lab.isShown("#content"));
@@ -216,7 +215,6 @@ class PresenterTest {
   }
 
   @Test
-  @Tag("long")
   void theSmallestWindowHasTheProjectorOnItsBarAndThenStillAMinusOnEachCard() {
     makeSmallest();
 
@@ -231,7 +229,6 @@ class PresenterTest {
   }
 
   @Test
-  @Tag("long")
   void theCrossOfASmallCardRestartsItsNode() {
     crashOnASmallCard();
 
@@ -241,7 +238,6 @@ class PresenterTest {
   }
 
   @Test
-  @Tag("long")
   void arrowsLeadFromACardThatWasClickedToASmallOneThatIsDown() {
     crashOnASmallCard();
 
@@ -252,7 +248,6 @@ class PresenterTest {
   }
 
   @Test
-  @Tag("long")
   void aQuestionIsReadToItsEndInHalfOfTheSmallestWindow() {
     var choice = lab.viewModel().choice();
     makeSmallest();

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two real clusters side by side, under the same hand.
+@Tag("long")
 class TwinOnScreenTest {
   @RegisterExtension
   private final LabOnScreen lab =
@@ -88,7 +89,6 @@ class TwinOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void bothGraphsHaveTheSameRoomThoughOneVerdictTakesMore() {
     lab.run(() -> lab.stage().setWidth(1_281));
     lab.run(() -> twin().verdict().whyShownProperty().set(true));
@@ -105,7 +105,6 @@ class TwinOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void aLongVerdictMovesNoCard() {
     var graph = lab.onFx(() -> lab.stage().getScene().lookup("#twin .graph"));
     lab.run(() -> twin().pace().togglePause());
@@ -130,7 +129,6 @@ class TwinOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void arrowsStayAmongTheAnswersToAQuestion() {
     lab.increment();
     lab.run(() -> lab.viewModel().choice().askForLog(true));
@@ -142,7 +140,6 @@ class TwinOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void theTotalsMakeWayForTheHeadlineWhereThereIsLittleRoom() {
     lab.run(() -> lab.stage().setWidth(1_400));
     lab.until(() -> lab.isShown("#totals"));
@@ -172,7 +169,6 @@ class TwinOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void theInspectorTellsOfTheSideOnWhichSomethingWasSelectedLast() {
     lab.run(() -> lab.viewModel().selection().selectedNodeProperty().set("n1"));
 
@@ -194,7 +190,6 @@ class TwinOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void bothGossipOtherwiseAndKeepWhatTheyHold() {
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
     lab.until(() -> say(there(), 1));
@@ -210,7 +205,6 @@ class TwinOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void whatIsClickedAndCutOnEitherSideWhileBothRestartIsDoneOnBoth() {
     var before = twin();
 
@@ -231,7 +225,6 @@ class TwinOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void theSignOfAPauseCoversNoHeading() {
     lab.run(
         () -> {
@@ -244,7 +237,6 @@ class TwinOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void healAllIsThereForWhatIsCutInTheOtherAlone() {
     twin().cluster().steps().sever(Set.of(new Link("n1", "n2")), "Cut");
 
@@ -255,7 +247,6 @@ class TwinOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void faultsAreOfTheSideOnWhichALinkIsSelectedAndMakeWayWhereTwoHaveNoRoom() {
     lab.fillScreen();
     lab.run(
@@ -274,7 +265,6 @@ class TwinOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void theHeadingFollowsWhenTheFirstIsRewired() {
     lab.run(() -> lab.viewModel().twin().end());
     var twin = lab.viewModel().twin();
@@ -298,7 +288,6 @@ class TwinOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void aFrameThatIsDroppedHereIsDroppedThere() {
     lab.run(() -> lab.viewModel().twin().end());
     lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(InjectedBug.SUMS)));
@@ -331,7 +320,6 @@ class TwinOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void aMomentTakesItsPlaceOnlyIfSomebodySaysSo() {
     var before = twin();
 
@@ -344,7 +332,6 @@ class TwinOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void whoSavesIsToldThatItIsOneSide(@TempDir Path directory) {
     var said = new CompletableFuture<String>();
     var captions = lab.viewModel().captions().currentProperty();
@@ -361,7 +348,6 @@ class TwinOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void aRumourThatIsTracedThereIsToldOfInTheInspector() {
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
     lab.until(() -> say(there(), 1));
@@ -379,7 +365,6 @@ class TwinOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void whoForksIsToldThatBothEnd() {
     var choice = lab.viewModel().choice();
 

@@ -19,11 +19,13 @@ import javafx.event.Event;
 import javafx.event.EventType;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.testfx.util.WaitForAsyncUtils;
 
 /// The real window over real sockets, by mouse and keyboard, on the headless platform.
+@Tag("long")
 class WindowTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 
