@@ -69,6 +69,9 @@ public final class LabArguments {
   @Option(names = "--topology", paramLabel = "T")
   private @Nullable Topology topology;
 
+  @Option(names = "--manual")
+  private boolean isManual;
+
   @Option(names = "--seed", paramLabel = "S")
   private @Nullable String seed;
 
@@ -151,6 +154,7 @@ public final class LabArguments {
       throw Usage.error(spec, "rule.misplaced", session);
     }
     var opening = opening(spec);
+    checkManual(spec, opening);
     if (ruleFile != null || program.command() != null) {
       return openRule(spec, opening);
     }
@@ -270,6 +274,19 @@ public final class LabArguments {
     return options;
   }
 
+  private void checkManual(CommandSpec spec, Opening opening) {
+    var hasOwnScenario =
+        opening.lesson() != null
+            || session != null
+            || engine.isChosen()
+            || seats != null
+            || isKiosk;
+    if (isManual
+        && (hasOwnScenario || (nodes != null && nodes > ClusterSettings.MAX_MANUAL_NODES))) {
+      throw Usage.error(spec, "manual.only", ClusterSettings.MAX_MANUAL_NODES);
+    }
+  }
+
   private void checkConsistency(CommandSpec spec) {
     var isUnsupported = !isPnCounter() || bug.affectsReplication();
     if (!consistency.isEventual()
@@ -295,7 +312,8 @@ public final class LabArguments {
             topology,
             seed == null ? null : StudentSeed.of(seed),
             bug,
-            consistency);
+            consistency,
+            isManual);
     var network = new LabOptions.Network(discovery, port, listen);
     var source = new LabOptions.Source(moment.of(spec, session), opening.lesson(), home, null);
     var options = new LabOptions(setup, network, source, opening.look(), level, isFresh);

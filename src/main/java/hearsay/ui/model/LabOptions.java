@@ -51,7 +51,8 @@ public record LabOptions(
       @Nullable Topology topology,
       @Nullable Long seed,
       InjectedBug bug,
-      Consistency consistency) {
+      Consistency consistency,
+      boolean isManual) {
     public static final Setup SAVED = of(null, null, null, null);
 
     public Setup {
@@ -65,7 +66,7 @@ public record LabOptions(
         @Nullable Rule rule,
         @Nullable Topology topology,
         @Nullable Long seed) {
-      return new Setup(nodes, rule, topology, seed, InjectedBug.NONE, Consistency.EVENTUAL);
+      return new Setup(nodes, rule, topology, seed, InjectedBug.NONE, Consistency.EVENTUAL, false);
     }
   }
 
@@ -170,9 +171,15 @@ public record LabOptions(
   /// Returns the settings of the first cluster. Values not given on the command line come from
   /// `wanted`. With an external discovery server, the default is one node with a PN-counter.
   public ClusterSettings cluster(LabSettings.Start wanted) {
-    return source.ownRule == null
-        ? builtInCluster(wanted)
-        : ownCluster(wanted.cluster(), source.ownRule.rule());
+    var settings =
+        source.ownRule == null
+            ? builtInCluster(wanted)
+            : ownCluster(wanted.cluster(), source.ownRule.rule());
+    return setup.isManual
+        ? settings
+            .withNodes(Math.min(settings.nodes(), ClusterSettings.MAX_MANUAL_NODES))
+            .withManual(true)
+        : settings;
   }
 
   private ClusterSettings ownCluster(LabSettings.Nodes usual, CustomRule code) {

@@ -51,6 +51,7 @@ import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.setup.DiscoveryControl;
 import hearsay.ui.model.setup.EngineChoice;
 import hearsay.ui.model.setup.ShownSetup;
+import hearsay.ui.model.steps.DeliveryMode;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import javafx.beans.binding.Bindings;
@@ -92,6 +93,7 @@ public final class LabViewModel implements AutoCloseable {
   private final Demonstration demonstration;
   private final StartChoice start;
   private final Trials trials;
+  private final DeliveryMode delivery;
   private final StoryPlayer storyPlayer;
   private final RuleFiles rules;
   private final Lessons lessons;
@@ -139,6 +141,7 @@ public final class LabViewModel implements AutoCloseable {
     var savedRule = settings.start().cluster().rule();
     choice =
         new ClusterChoice(running, twin, twin.launcher(), gate, captions, notices, pace, savedRule);
+    delivery = new DeliveryMode(running, gate, captions);
     storyPlayer = new StoryPlayer(running, pace, captions);
     gate.setOnChange(storyPlayer::interrupt);
     rules = new RuleFiles(running, choice, storyPlayer, captions, notices);
@@ -310,6 +313,10 @@ public final class LabViewModel implements AutoCloseable {
 
   public RuleFiles rules() {
     return rules;
+  }
+
+  public DeliveryMode delivery() {
+    return delivery;
   }
 
   public StoryPlayer storyPlayer() {

@@ -343,7 +343,14 @@ public final class ClusterChoice {
 
   private void startOver(RuleSetup wanted) {
     dismissConfirmation();
-    reportStart(launcher.replace(settings(wanted), notices::failedToStart), "");
+    reportStart(launcher.replace(keepingMode(settings(wanted)), notices::failedToStart), "");
+  }
+
+  /// Adds manual delivery if the running cluster has it, at a size that allows it.
+  private ClusterSettings keepingMode(ClusterSettings next) {
+    return running.latest().isManual()
+        ? next.withNodes(Math.min(next.nodes(), ClusterSettings.MAX_MANUAL_NODES)).withManual(true)
+        : next;
   }
 
   /// Starts a cluster with the default settings, keeping the current discovery server.
@@ -378,7 +385,8 @@ public final class ClusterChoice {
     Consumer<String> report = notices::failedToStart;
     return isReplaceable()
         && reportStart(
-            launcher.replace(settings(code, nodes, topology), report.andThen(_ -> failed.run())),
+            launcher.replace(
+                keepingMode(settings(code, nodes, topology)), report.andThen(_ -> failed.run())),
             "");
   }
 

@@ -74,6 +74,8 @@ public final class BarController {
   @FXML private HBox paceBox;
   @FXML private Slider pace;
   @FXML private Label paceText;
+  @FXML private StackPane manualBox;
+  @FXML private ToggleButton manual;
   @FXML private Button partition;
   @FXML private Button healAll;
   @FXML private Button concurrent;
@@ -99,6 +101,7 @@ public final class BarController {
       menuBar.getMenus().add(menu);
     }
     bindTime();
+    bindManual();
     bind(rewind, actions.get("history.rewind").withText(() -> TEXTS.get("name.rewind")));
     bind(partition, actions.get("partition.choose").withText(() -> TEXTS.get("name.partition")));
     bind(healAll, actions.get("name.healAll"));
@@ -200,6 +203,16 @@ public final class BarController {
     LocalizedBindings.bind(pace.accessibleTextProperty(), () -> TEXTS.get("name.pace"));
   }
 
+  private void bindManual() {
+    bind(manual, actions.get("delivery.manual").withText(() -> TEXTS.get("name.manual")));
+    // A disabled control gets no mouse events, so its parent gives the reason.
+    Tooltips.install(
+        manualBox,
+        () -> manual.isDisable() ? lab.delivery().refusal() : TEXTS.get("tip.manual"),
+        manual.disableProperty(),
+        manualBox.hoverProperty());
+  }
+
   private void bindRule() {
     var setup = lab.setupProperty();
     var isHidden = lab.question().setupHiddenProperty();
@@ -263,6 +276,7 @@ public final class BarController {
         .forEach(control -> Visibility.set(control, !hidden.contains(control.getId())));
     Visibility.set(rewind, step.isVisible());
     Visibility.set(paceBox, !hidden.contains("pace"));
+    Visibility.set(manualBox, paceBox.isVisible());
     Visibility.set(addNode, !hidden.contains("nodes"));
     menuBar.getMenus().getFirst().setVisible(!hidden.contains("file"));
     menuBar.setUseSystemMenuBar(!hidden.contains("menus"));

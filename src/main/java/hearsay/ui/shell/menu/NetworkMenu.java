@@ -61,6 +61,9 @@ record NetworkMenu(
                     Action.choices(
                         DELAYS_NANOS, pace.hopNanos(), PaceScale::text, pace::setHopNanos))
             .enabledIf(controlsTime),
+        Action.of("delivery.manual", lab.delivery()::toggle)
+            .checkedIf(() -> lab.snapshotProperty().get().isManual())
+            .enabledIf(() -> lab.delivery().refusal().isEmpty()),
         Action.of(KeyCommand.ROUND, () -> lab.nodes().runRound(selectedNode()))
             .enabledIf(
                 () -> cluster.can(Capability.GOSSIP) && cluster.isUnlocked(Control.EVERYTHING)),

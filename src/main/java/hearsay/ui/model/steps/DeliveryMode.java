@@ -1,0 +1,62 @@
+package hearsay.ui.model.steps;
+
+import static hearsay.cluster.settings.ClusterSettings.MAX_MANUAL_NODES;
+
+import hearsay.base.text.Texts;
+import hearsay.teach.lesson.Page.Control;
+import hearsay.ui.model.command.CommandGate;
+import hearsay.ui.model.command.RunningCluster;
+import hearsay.ui.model.message.Captions;
+
+/// The switch between automatic and manual delivery, which also applies to a comparison cluster.
+/// Application thread only.
+public final class DeliveryMode {
+  private static final Texts TEXTS = Texts.of(DeliveryMode.class);
+
+  private final RunningCluster running;
+  private final CommandGate gate;
+  private final Captions captions;
+
+  public DeliveryMode(RunningCluster running, CommandGate gate, Captions captions) {
+    this.running = running;
+    this.gate = gate.requiring(Control.EVERYTHING);
+    this.captions = captions;
+  }
+
+  /// Whether the running cluster's delivery is manual.
+  public boolean isManual() {
+    return running.latest().isManual();
+  }
+
+  /// Returns why the switch cannot be used, or an empty text if it can.
+  public String refusal() {
+    if (!gate.obstacleProperty().get().isEmpty()) {
+      return gate.obstacleProperty().get();
+    }
+    if (!running.abilities().isBuiltIn()
+        || running.engines().stream().anyMatch(it -> !it.capabilities().isBuiltIn())) {
+      return TEXTS.get("mode.engine");
+    }
+    return running.latest().replicaCount() > MAX_MANUAL_NODES && !isManual()
+        ? TEXTS.get("mode.nodes", MAX_MANUAL_NODES)
+        : gate.refusal();
+  }
+
+  public void toggle() {
+    setManual(!isManual());
+  }
+
+  public void setManual(boolean isManual) {
+    if (!refusal().isEmpty()) {
+      captions.showText(refusal());
+      return;
+    }
+    gate.command(
+        TEXTS.get("mode.switching"),
+        engine -> {
+          engine.asCluster().manual().setOn(isManual);
+          return engine;
+        },
+        _ -> captions.withdrawOutdated());
+  }
+}

@@ -1,0 +1,66 @@
+package hearsay.ui.model.steps;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.base.text.Texts;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Rule;
+import hearsay.engine.node.InjectedBug;
+import hearsay.journal.event.Consistency;
+import hearsay.ui.model.LabOptions;
+import hearsay.ui.model.PulsedLab;
+import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.model.setup.TwinVariant;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class DeliveryModeTest {
+  @Test
+  void modeSurvivesStartingOverAnotherRuleAndAComparison() throws IOException {
+    try (var lab = new PulsedLab()) {
+      var model = lab.model();
+      assertThat(lab.now().isManual()).isFalse();
+      model.delivery().toggle();
+      lab.pulse();
+
+      model.run().startOver();
+      lab.pulse();
+      assertThat(lab.now().isManual()).isTrue();
+      model.choice().askFor(Rule.VERSIONED);
+      lab.pulse();
+      model.choice().askFor(TwinVariant.of(Rule.PN));
+      lab.pulse();
+      assertThat(lab.now().rule()).isEqualTo(Rule.VERSIONED);
+      assertThat(lab.now().isManual()).isTrue();
+      assertThat(model.twin().snapshot().orElseThrow().isManual()).isTrue();
+
+      model.delivery().toggle();
+      lab.until(() -> !model.twin().snapshot().orElseThrow().isManual());
+      model.run().startOver();
+      lab.pulse();
+      assertThat(lab.now().isManual()).isFalse();
+    }
+  }
+
+  @Test
+  void thirteenNodesAreRefusedWithTheReason() throws IOException {
+    try (var lab = new PulsedLab(ClusterSettings.of(13))) {
+      lab.model().delivery().toggle();
+      lab.pulse();
+
+      assertThat(lab.now().isManual()).isFalse();
+      assertThat(lab.caption().text())
+          .isEqualTo(Texts.of(DeliveryMode.class).get("mode.nodes", 12));
+    }
+  }
+
+  @Test
+  void optionStartsWithManualDelivery() {
+    var setup =
+        new LabOptions.Setup(null, null, null, null, InjectedBug.NONE, Consistency.EVENTUAL, true);
+    var options = LabOptions.of(setup, LabOptions.Network.LOCAL, LabOptions.Source.BUILT_IN);
+
+    assertThat(options.cluster(LabSettings.DEFAULT.start()).isManual()).isTrue();
+    assertThat(LabOptions.NONE.cluster(LabSettings.DEFAULT.start()).isManual()).isFalse();
+  }
+}
