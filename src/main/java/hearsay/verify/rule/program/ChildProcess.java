@@ -141,7 +141,7 @@ final class ChildProcess implements AutoCloseable {
     }
   }
 
-  private Duration processorTime() {
+  Duration processorTime() {
     return Stream.concat(Stream.of(process.toHandle()), process.descendants())
         .flatMap(handle -> handle.info().totalCpuDuration().stream())
         .reduce(Duration.ZERO, Duration::plus);

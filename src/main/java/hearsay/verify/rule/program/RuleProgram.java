@@ -121,6 +121,11 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
     return death == null && child.isAlive();
   }
 
+  /// Returns the processor time that the program's running processes have used. Does not block.
+  public Duration processorTime() {
+    return child.processorTime();
+  }
+
   /// Returns the call during which the program died.
   public Optional<Call<ProgramState>> fatalCall() {
     return Optional.ofNullable(fatalCall);
