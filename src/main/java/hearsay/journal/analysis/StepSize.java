@@ -13,11 +13,14 @@ public enum StepSize {
   /// of each read or quorum write.
   OPERATION,
   /// Stops at each change to a node's state or lifecycle.
-  STATE;
+  STATE,
+  /// Stops after each of the [VisibleSteps].
+  VISIBLE;
 
+  /// Whether a step can end with this event. For [#VISIBLE], its neighbours decide.
   public boolean stopsAt(JournalEvent event) {
     return switch (this) {
-      case ENTRY -> true;
+      case ENTRY, VISIBLE -> true;
       case MESSAGE ->
           event instanceof JournalEvent.FrameSent
               || event instanceof JournalEvent.FrameUnsent
@@ -42,6 +45,9 @@ public enum StepSize {
   /// Returns the journal position one step forward, or the journal's end if no step remains.
   public long after(Journal journal, long position) {
     long end = journal.end();
+    if (this == VISIBLE) {
+      return VisibleSteps.after(journal, position).orElse(end);
+    }
     return JournalPages.forward(journal, position, end)
         .filter(entry -> stopsAt(entry.event()))
         .findFirst()
@@ -51,6 +57,9 @@ public enum StepSize {
 
   /// Returns the journal position one step back, or the journal's start if no step remains.
   public long before(Journal journal, long position) {
+    if (this == VISIBLE) {
+      return VisibleSteps.before(journal, position);
+    }
     return JournalPages.backward(journal, position - 1)
         .filter(entry -> stopsAt(entry.event()))
         .findFirst()

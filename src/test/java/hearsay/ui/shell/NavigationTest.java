@@ -108,14 +108,14 @@ class NavigationTest {
   }
 
   @Test
-  void historyOpensFromTheLectureLevelAndDisablesClusterCommands() {
+  void historyStaysAtTheLectureLevelAndDisablesClusterCommands() {
     lab.click("#concurrent");
     lab.until(() -> lab.values().stream().allMatch(value -> value == 2));
 
     lab.robot().type(KeyCode.HOME);
 
     lab.until(() -> lab.node("#addNode").isDisabled());
-    assertThat(lab.viewModel().appearance().levelProperty().get()).isEqualTo(DetailLevel.EXPLORE);
+    assertThat(lab.viewModel().appearance().levelProperty().get()).isEqualTo(DetailLevel.LECTURE);
     lab.run(
         () ->
             assertThat(new ActionSearch(lab.window().actions()).find(SHELL.text("log.with")))

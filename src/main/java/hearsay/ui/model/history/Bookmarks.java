@@ -6,6 +6,7 @@ import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyLongProperty;
 import javafx.beans.property.ReadOnlyLongWrapper;
@@ -62,9 +63,12 @@ public final class Bookmarks {
   }
 
   /// Chooses the bookmark to show for a journal position. `position` is -1 in the live view.
-  void onFrame(long position, boolean isPlaying, long realNanos) {
-    var here =
+  ///
+  /// @param silent the bookmarks that leave the message bar to its own explanation
+  void onFrame(long position, boolean isPlaying, long realNanos, List<Bookmark> silent) {
+    var reached =
         isPlaying ? upTo(position).filter(mark -> mark.position() > lastPosition) : at(position);
+    var here = reached.filter(mark -> !silent.contains(mark));
     lastPosition = position;
     if (here.isPresent() || !isPlaying || realNanos - shownSinceNanos > DISPLAY_NANOS) {
       shown.set(here.orElse(null));

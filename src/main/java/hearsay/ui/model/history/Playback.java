@@ -61,7 +61,7 @@ public final class Playback {
     var first = journal.read(journal.begin(), MAX_ENTRIES_PER_PULSE);
     return first.stream()
         .takeWhile(entry -> entry.wallMillis() - first.getFirst().wallMillis() < START_MILLIS)
-        .takeWhile(entry -> !(entry.event() instanceof JournalEvent.OperationClicked))
+        .takeWhile(entry -> !RecordedStory.isAction(entry))
         .filter(entry -> isStartupEvent(entry.event()))
         .mapToLong(entry -> entry.position() + 1)
         .max()
@@ -69,7 +69,9 @@ public final class Playback {
   }
 
   private static boolean isStartupEvent(JournalEvent event) {
-    return event instanceof JournalEvent.NodeStarted || event instanceof JournalEvent.LinkEvent;
+    return event instanceof JournalEvent.NodeStarted
+        || event instanceof JournalEvent.LinkEvent
+        || event instanceof JournalEvent.DeliveryChanged;
   }
 
   void seek(Journal journal, long position) {

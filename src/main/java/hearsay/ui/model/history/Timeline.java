@@ -6,6 +6,7 @@ import hearsay.cluster.Engine;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.analysis.StepSize;
+import hearsay.journal.analysis.VisibleSteps;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -46,7 +47,7 @@ public final class Timeline {
   private final ReadOnlyLongWrapper position = new ReadOnlyLongWrapper();
   private final ReadOnlyLongWrapper begin = new ReadOnlyLongWrapper();
   private final ReadOnlyLongWrapper end = new ReadOnlyLongWrapper();
-  private final ObjectProperty<StepSize> stepSize = new SimpleObjectProperty<>(StepSize.MESSAGE);
+  private final ObjectProperty<StepSize> stepSize = new SimpleObjectProperty<>(StepSize.VISIBLE);
   private final DoubleProperty speed = new SimpleDoubleProperty(1);
   private final Bookmarks bookmarkModel;
 
@@ -55,6 +56,7 @@ public final class Timeline {
 
   private final Playback playback = new Playback();
   private @Nullable Journal recording;
+  private @Nullable RecordedStory story;
   private ClusterSnapshot shown = ClusterSnapshot.EMPTY;
   private boolean isJumping;
 
@@ -93,6 +95,11 @@ public final class Timeline {
 
   public boolean isRecording() {
     return recording != null;
+  }
+
+  /// Whether the open recording is that of a story.
+  public boolean isStory() {
+    return story != null;
   }
 
   public ReadOnlyBooleanProperty playingProperty() {
@@ -181,14 +188,34 @@ public final class Timeline {
     return times().positionAt(wallMillis);
   }
 
+  /// Steps forward. The running cluster's last visible step leads back to the live view, because a
+  /// presentation remote has no other key for that.
   public void stepForward(StepSize wanted) {
-    seek(wanted.after(journal(), position.get()));
+    var isVisible = wanted == StepSize.VISIBLE;
+    var to =
+        isVisible && story != null
+            ? story.after(position.get())
+            : wanted.after(journal(), position.get());
+    if (isVisible && recording == null && VisibleSteps.after(journal(), to).isEmpty()) {
+      backToLive();
+    } else {
+      seek(to);
+    }
   }
 
   /// Steps back, but not beyond the cluster's start, because the graph is empty before that point.
   public void stepBack(StepSize wanted) {
-    var to = wanted.before(journal(), position.get());
-    seek(to > journal().begin() ? to : Math.min(position.get(), Playback.start(journal())));
+    var isVisible = wanted == StepSize.VISIBLE;
+    var to =
+        isVisible && story != null
+            ? story.before(position.get())
+            : wanted.before(journal(), position.get());
+    var isBeforeStart = to <= (isVisible ? start() : journal().begin());
+    seek(isBeforeStart ? Math.min(position.get(), start()) : to);
+  }
+
+  private long start() {
+    return story != null ? story.start() : Playback.start(journal());
   }
 
   public void stepForward() {
@@ -252,7 +279,7 @@ public final class Timeline {
   }
 
   public void toStart() {
-    seek(Playback.start(journal()));
+    seek(start());
   }
 
   public void toBookmark(boolean isNext) {
@@ -264,7 +291,7 @@ public final class Timeline {
   }
 
   public boolean isStoppedAtStart() {
-    return recording != null && !playing.get() && position.get() <= Playback.start(recording);
+    return recording != null && !playing.get() && position.get() <= start();
   }
 
   /// Switches between the live view and the past state that the user last viewed, provided that the
@@ -287,7 +314,8 @@ public final class Timeline {
     }
     recording = recorded;
     bookmarkModel.setAll(marks);
-    if (marks.stream().anyMatch(mark -> mark.position() == recorded.end())) {
+    story = RecordedStory.of(recorded, marks).orElse(null);
+    if (story == null && marks.stream().anyMatch(mark -> mark.position() == recorded.end())) {
       backToLive(); // a bookmark at the end is meant to be seen first
     } else {
       toStart();
@@ -297,6 +325,7 @@ public final class Timeline {
   public void closeRecording() {
     if (recording != null) {
       recording = null;
+      story = null;
       bookmarkModel.setAll(ownBookmarks);
     }
     showNow();
@@ -335,7 +364,11 @@ public final class Timeline {
     isJumping = false;
     lastRealNanos = realNanos;
     position.set(shown.position());
-    bookmarkModel.onFrame(live.get() ? -1 : position.get(), playing.get(), realNanos);
+    bookmarkModel.onFrame(
+        live.get() ? -1 : position.get(),
+        playing.get(),
+        realNanos,
+        story == null ? List.of() : story.steps());
     return showing;
   }
 
@@ -359,10 +392,7 @@ public final class Timeline {
     if (!playing.get()) {
       playback.hold(journal());
     }
-    var fresh =
-        playing.get()
-            ? playback.advance(journal(), (double) elapsedNanos, speed.get())
-            : List.<JournalEntry>of();
+    var fresh = playing.get() ? advance((double) elapsedNanos) : List.<JournalEntry>of();
     playing.set(playing.get() && !playback.isAtEnd(journal()));
     return new ShownMoment(
         shown,
@@ -372,6 +402,13 @@ public final class Timeline {
         false,
         playback.clusterNanos(),
         playback.wallNanos());
+  }
+
+  /// A story is recorded without pauses, so it would be over at once in real time.
+  private List<JournalEntry> advance(double elapsedNanos) {
+    return story != null && speed.get() != Playback.ONE_BY_ONE
+        ? playback.advance(journal(), elapsedNanos * speed.get(), Playback.ONE_BY_ONE)
+        : playback.advance(journal(), elapsedNanos, speed.get());
   }
 
   /// Stops playback because journal compaction has discarded the displayed position.

@@ -37,7 +37,7 @@ public final class Demonstration {
   /// The playback speed to restore when the recording closes; null if unchanged.
   private @Nullable Double savedSpeed;
 
-  private StepSize savedStep = StepSize.MESSAGE;
+  private StepSize savedStep = StepSize.VISIBLE;
 
   private boolean isUnplayed;
 

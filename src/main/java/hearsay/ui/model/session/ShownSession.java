@@ -105,9 +105,10 @@ public final class ShownSession {
     recording.set(title);
   }
 
-  /// Switches to the Explore detail level if the current level is Lecture, which has no timeline.
+  /// Switches to the Explore detail level if the current level is Lecture, which has no timeline. A
+  /// story stays there, because the timeline would give away its ending.
   void ensureTimelineVisible() {
-    if (appearance.levelProperty().get() == DetailLevel.LECTURE) {
+    if (appearance.levelProperty().get() == DetailLevel.LECTURE && !timeline.isStory()) {
       appearance.levelProperty().set(DetailLevel.EXPLORE);
     }
   }

@@ -47,23 +47,33 @@ record PaneActions(LabViewModel lab, Stage stage) {
         Action.of("history.rewind", this::rewind),
         Action.of(KeyCommand.BACK, this::stepBack),
         Action.of(KeyCommand.FORWARD, this::stepForward),
-        Action.of(KeyCommand.START, withPanes(timeline::toStart)),
+        Action.of(KeyCommand.START, inHistory(timeline::toStart)),
         Action.of(KeyCommand.LIVE, timeline::backToLive).enabledIf(() -> !timeline.isLive()),
         Action.of(KeyCommand.FLIP, timeline::toggleLive).enabledIf(this::hasPanes),
         SEPARATOR,
-        Action.of("bookmark.previous", withPanes(() -> timeline.toBookmark(false)))
+        Action.of("bookmark.previous", inHistory(() -> timeline.toBookmark(false)))
             .withKeys(Shortcut.control(KeyCode.PAGE_UP)),
-        Action.of("bookmark.next", withPanes(() -> timeline.toBookmark(true)))
+        Action.of("bookmark.next", inHistory(() -> timeline.toBookmark(true)))
             .withKeys(Shortcut.control(KeyCode.PAGE_DOWN)),
         pin);
   }
 
-  /// Shows the state before the latest update, and the timeline for moving on from there.
+  /// Shows the state before the latest update, and the timeline if the level has one.
   void rewind() {
-    if (openPanes()) {
+    if (hasPanes()) {
       lab.panes().bottomProperty().set(true);
-      lab.timeline().rewind();
     }
+    inHistory(lab.timeline()::rewind).run();
+  }
+
+  /// Keeps the detail level, because the panes show the future. History is closed while a lesson
+  /// hides the setup, and [#openPanes] then tells the user so.
+  private Runnable inHistory(Runnable handler) {
+    return () -> {
+      if (!lab.question().setupHiddenProperty().get() || openPanes()) {
+        handler.run();
+      }
+    };
   }
 
   Action architecture() {
@@ -160,10 +170,10 @@ record PaneActions(LabViewModel lab, Stage stage) {
   private void stepBack() {
     if (lab.lessons().isPlaying()) {
       lab.lessons().back();
-    } else if (!hasPanes() && lab.pace().pausedProperty().get()) {
+    } else if (!hasPanes() && lab.timeline().isLive() && lab.pace().pausedProperty().get()) {
       lab.pace().togglePause();
-    } else if (openPanes()) {
-      lab.timeline().stepBack();
+    } else {
+      inHistory(lab.timeline()::stepBack).run();
     }
   }
 }

@@ -1,0 +1,104 @@
+package hearsay.journal.analysis;
+
+import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Move;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/// Divides a journal into the steps that an audience would notice: updates, results of requests,
+/// changes of state and faults. Events of one kind that happen together are one step, and so is a
+/// manual move with all its effects.
+public final class VisibleSteps {
+  /// Events of one kind that follow each other within this time happen together.
+  private static final long TOGETHER_MILLIS = 100;
+
+  private static final int FIRST_SEARCH_ENTRIES = 1_024;
+
+  private record Step(JournalEntry first, JournalEntry last) {
+    long end() {
+      return last.position() + 1;
+    }
+  }
+
+  private VisibleSteps() {}
+
+  /// Returns the position after the next step, or empty if there is none.
+  public static OptionalLong after(Journal journal, long position) {
+    return steps(journal, position, journal.end(), 1).stream().mapToLong(Step::end).findFirst();
+  }
+
+  /// Returns the position that takes back the latest step: the end of the step before it, or else
+  /// the journal's start.
+  public static long before(Journal journal, long position) {
+    for (long entries = FIRST_SEARCH_ENTRIES; ; entries *= 4) {
+      long from = position - entries;
+      var steps = steps(journal, from, position, Integer.MAX_VALUE);
+      if (steps.size() > 1) {
+        return steps.get(steps.size() - 2).end();
+      } else if (from <= journal.begin()) {
+        return journal.begin();
+      }
+    }
+  }
+
+  private static List<Step> steps(Journal journal, long from, long to, int limit) {
+    var steps = new ArrayList<Step>();
+    var isManual = journal.snapshotAt(Math.clamp(from, journal.begin(), journal.end())).isManual();
+    for (var entries = JournalPages.forward(journal, from, to).iterator(); entries.hasNext(); ) {
+      var entry = entries.next();
+      var event = entry.event();
+      var isVisible = isSetting(event) || (isManual ? isMove(event) : isChange(event));
+      if (!steps.isEmpty()
+          && (isVisible
+              ? areTogether(steps.getLast(), entry)
+              : isManual && isEffect(event, steps.getLast().first().event()))) {
+        steps.add(new Step(steps.removeLast().first(), entry));
+      } else if (isVisible && steps.size() == limit) {
+        break;
+      } else if (isVisible) {
+        steps.add(new Step(entry, entry));
+      }
+      isManual = event instanceof JournalEvent.DeliveryChanged(var isOn) ? isOn : isManual;
+    }
+    return steps;
+  }
+
+  private static boolean areTogether(Step step, JournalEntry next) {
+    return !isMove(next.event())
+        && step.first().event().getClass() == next.event().getClass()
+        && next.wallMillis() - step.last().wallMillis() < TOGETHER_MILLIS;
+  }
+
+  /// Whether the event changes the nodes, the links or the way in which they work.
+  static boolean isSetting(JournalEvent event) {
+    return RecentEvents.changesNetwork(event)
+        || event instanceof JournalEvent.NodeRemoved
+        || event instanceof JournalEvent.ClockChanged
+        || event instanceof JournalEvent.ConsistencyChanged
+        || event instanceof JournalEvent.DeliveryChanged;
+  }
+
+  /// Whether the event begins an update, a read or a move on a message during manual delivery.
+  static boolean isMove(JournalEvent event) {
+    return event instanceof JournalEvent.Moved
+        || (event instanceof JournalEvent.RequestStarted(var request) && request.isRead());
+  }
+
+  private static boolean isChange(JournalEvent event) {
+    return StepSize.STATE.stopsAt(event)
+        || StepSize.OPERATION.stopsAt(event)
+        || (event instanceof JournalEvent.FrameHeld held && held.name() != null);
+  }
+
+  /// A cut can lose its messages before it is journalled, so only a drop causes a loss among moves.
+  private static boolean isEffect(JournalEvent event, JournalEvent cause) {
+    return event instanceof JournalEvent.FrameLost
+        ? !isMove(cause) || cause instanceof JournalEvent.Moved(Move.Drop _)
+        : event instanceof JournalEvent.FrameEvent
+            || event instanceof JournalEvent.OperationEvent
+            || event instanceof JournalEvent.NodeEvent;
+  }
+}
