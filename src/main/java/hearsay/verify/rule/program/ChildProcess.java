@@ -74,8 +74,8 @@ final class ChildProcess implements AutoCloseable {
     }
   }
 
-  /// Waits for the next line. While the process computes, only its processor time counts towards
-  /// the limit, so a busy machine does not use the limit up.
+  /// Waits for the next line. The limit is on processor time, so a busy machine does not use it up.
+  /// A process that uses none may wait twice as long.
   Output next(Duration limit) throws InterruptedException {
     var spent = Duration.ZERO;
     var afterExit = Duration.ZERO;
@@ -95,7 +95,8 @@ final class ChildProcess implements AutoCloseable {
       }
       var before = used;
       used = processorTime();
-      spent = spent.plus(before != null && used.compareTo(before) > 0 ? used.minus(before) : TICK);
+      boolean hasComputed = before != null && used.compareTo(before) > 0;
+      spent = spent.plus(hasComputed ? used.minus(before) : TICK.dividedBy(2));
     }
     return NoLine.SILENT;
   }
@@ -141,6 +142,7 @@ final class ChildProcess implements AutoCloseable {
     }
   }
 
+  /// Returns the processor time of the process and its descendants, as far as they are alive.
   Duration processorTime() {
     return Stream.concat(Stream.of(process.toHandle()), process.descendants())
         .flatMap(handle -> handle.info().totalCpuDuration().stream())

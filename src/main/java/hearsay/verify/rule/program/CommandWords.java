@@ -12,6 +12,11 @@ import java.util.List;
 final class CommandWords {
   private CommandWords() {}
 
+  /// Returns a word for [ProcessBuilder], which does not escape quotation marks on Windows.
+  static String escaped(String word) {
+    return OperatingSystem.WINDOWS.isCurrent() ? word.replaceAll("(\\\\*)\"", "$1$1\\\\\"") : word;
+  }
+
   static List<String> split(String command) {
     boolean hasEscapes = !OperatingSystem.WINDOWS.isCurrent();
     var words = new ArrayList<String>();

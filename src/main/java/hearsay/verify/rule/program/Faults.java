@@ -5,8 +5,8 @@ import hearsay.base.text.Printable;
 import hearsay.engine.rule.RuleFault;
 import hearsay.engine.rule.RuleFault.Kind;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// The wording of a program's failures. Text from the program is shortened and made printable.
 ///
@@ -18,6 +18,9 @@ record Faults(String name, boolean isLoading) {
       Pattern.compile("File \"<rule>\", line (\\d{1,9}) in (\\S+)");
 
   private static final Pattern COMPLAINT = Pattern.compile("(?i)error|exception");
+
+  /// The exit code after `SIGPROF`, the signal that a process has used up its processor time.
+  private static final int OUT_OF_TIME = 128 + 27;
 
   private record Problem(Kind kind, Detail detail) {}
 
@@ -41,11 +44,20 @@ record Faults(String name, boolean isLoading) {
   /// Python runner's codes. Without them it is the program's own sentence.
   RuleFault reported(String error, Reply reply) {
     var arguments = reply.texts("arguments");
-    var line = reply.integer("line");
-    return at(
-        line == null || line.bitLength() > 31 ? 0 : line.intValue(),
-        Objects.requireNonNullElse(reply.text("function"), ""),
-        arguments == null ? exception(error) : problem(error, arguments));
+    var problem = arguments == null ? exception(error) : problem(error, arguments);
+    var helper = reply.text("helperFile");
+    if (helper != null) {
+      var place =
+          place(
+              Printable.shortened(helper), line(reply, "helperLine"), reply.text("helperFunction"));
+      problem = new Problem(problem.kind(), Detail.of("rule.at", place, problem.detail()));
+    }
+    return at(line(reply, "line"), reply.text("function"), problem);
+  }
+
+  private static int line(Reply reply, String field) {
+    var line = reply.integer(field);
+    return line == null || line.bitLength() > 31 ? 0 : line.intValue();
   }
 
   /// Returns the fault for a program that ended, given the end of its standard error.
@@ -55,7 +67,7 @@ record Faults(String name, boolean isLoading) {
     var last = Printable.shortened(said.orElse(lines.isEmpty() ? "" : lines.getLast()));
     var exit = exitCode < 0 ? Detail.of("rule.closed") : Detail.of("rule.ended", exitCode);
     var problem =
-        errors.contains("Timeout (")
+        exitCode == OUT_OF_TIME
             ? problem("timeout", List.of())
             : new Problem(Kind.EXIT, last.isEmpty() ? exit : Detail.of("rule.at", exit, last));
     var frame = FRAME.matcher(errors);
@@ -64,13 +76,19 @@ record Faults(String name, boolean isLoading) {
         : at(0, "", problem);
   }
 
-  private RuleFault at(int line, String function, Problem problem) {
-    var place = line > 0 ? Detail.of("rule.line", name, line) : Detail.literal(name);
-    if (line > 0 && !function.isEmpty() && !function.startsWith("<")) {
-      place = Detail.of("rule.function", place, Printable.shortened(function));
-    }
-    var detail = Detail.of("rule.at", place, problem.detail());
+  private RuleFault at(int line, @Nullable String function, Problem problem) {
+    var detail = Detail.of("rule.at", place(name, line, function), problem.detail());
     return new RuleFault(problem.kind(), detail, line, isLoading);
+  }
+
+  private static Detail place(String file, int line, @Nullable String function) {
+    if (line <= 0) {
+      return Detail.literal(file);
+    }
+    var place = Detail.of("rule.line", file, line);
+    return function == null || function.isEmpty() || function.startsWith("<")
+        ? place
+        : Detail.of("rule.function", place, Printable.shortened(function));
   }
 
   private static Problem exception(String message) {
@@ -93,7 +111,6 @@ record Faults(String name, boolean isLoading) {
       case "collection" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.collection", first));
       case "item" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.item", first));
       case "copy" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.copy", first));
-      case "equality" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.equality", first));
       case "nan" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.nan"));
       case "unrepeatable" ->
           new Problem(Kind.UNREPEATABLE, Detail.of("rule.unrepeatable", first, last));

@@ -2,56 +2,53 @@ package hearsay.verify.rule.program;
 
 import hearsay.base.file.AtomicFile;
 import hearsay.base.file.TextFile;
-import hearsay.base.platform.OperatingSystem;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Printable;
 import hearsay.engine.rule.RuleFault;
 import hearsay.engine.rule.RuleFault.Kind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The start of a rule's process, up to the point at which it expects the protocol's first request.
 final class Launcher {
   static final int MAX_FILE_BYTES = 1 << 20;
 
-  private static final List<String> PYTHONS = List.of("python3", "python", "py");
-  private static final String MIN_PYTHON = "3.8";
+  /// Begins the line with which a runner announces its interpreter.
+  private static final String READY = "hearsay-ready ";
+
+  private static final int MAX_LINES_BEFORE_READY = 1_000;
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
+
+  /// A process and, unless it is the user's command, its language and version.
+  record Started(ChildProcess child, @Nullable String interpreter) {}
 
   private Launcher() {}
 
-  /// Returns code that reads the runner from standard input, so that no file is written. It first
-  /// takes the working folder off the module path, where a student's `json.py` would hide the
-  /// standard module.
-  private static String bootstrap(int runnerBytes) {
-    return "import sys;sys.version_info<(3,8) and sys.exit(1);sys.path[0] or sys.path.pop(0);"
-        + ("exec(sys.stdin.buffer.read(" + runnerBytes + "))");
-  }
-
-  static ChildProcess start(RuleSource source, Duration callLimit) throws InterruptedException {
+  static Started start(RuleSource source, Duration callLimit) throws InterruptedException {
     var command = source.command();
     if (command != null) {
-      return startCommand(command, source);
+      return new Started(startCommand(command, source), null);
     }
     var file = Objects.requireNonNull(source.file());
     if (file.toString().endsWith(".java")) {
       throw new RuleFault(Kind.UNREADABLE, Detail.of("rule.java", source.name()), 0, true);
     }
     var settings = Requests.settings(file.toAbsolutePath(), read(file, source.name()), callLimit);
-    var python = source.python();
-    var child =
-        python == null
-            ? findPython(PYTHONS).orElseThrow(Launcher::noPython)
-            : findPython(List.of(python)).orElseThrow(() -> wrongPython(python));
-    child.send(settings);
-    return child;
+    var started = PythonLauncher.start(source.python());
+    started.child().send(settings);
+    return started;
+  }
+
+  static String text(String resource) {
+    return new String(resource(resource), StandardCharsets.UTF_8);
   }
 
   static byte[] resource(String name) {
@@ -62,34 +59,25 @@ final class Launcher {
     }
   }
 
-  /// Starts the runner on the first candidate that can run it. That rules out old versions, and the
-  /// placeholder that Windows has instead of Python.
-  static Optional<ChildProcess> findPython(List<String> candidates) throws InterruptedException {
-    var runner = resource("runner.py");
-    for (var python : candidates) {
-      var builder = new ProcessBuilder(python, "-B", "-c", bootstrap(runner.length));
-      builder.environment().put("PYTHONHASHSEED", "0");
-      builder.environment().keySet().removeAll(List.of("PYTHONINSPECT", "PYTHONWARNINGS"));
-      ChildProcess child;
-      try {
-        child = new ChildProcess(builder);
-      } catch (IOException _) {
-        continue;
-      }
-      boolean isReady = false;
-      try {
-        child.send(runner);
-        isReady = child.next(START_LIMIT).equals(new ChildProcess.Line("ready"));
-      } finally {
-        if (!isReady) {
-          child.close();
+  /// Waits until a runner announces itself, and closes the process if it does not. A wrapper or an
+  /// installer may print other lines first.
+  static Optional<Started> awaitRunner(ChildProcess child) throws InterruptedException {
+    Started started = null;
+    try {
+      for (int i = 0; started == null && i < MAX_LINES_BEFORE_READY; i++) {
+        if (!(child.next(START_LIMIT) instanceof ChildProcess.Line(var text))) {
+          break;
+        }
+        if (text.startsWith(READY)) {
+          started = new Started(child, text.substring(READY.length()));
         }
       }
-      if (isReady) {
-        return Optional.of(child);
+      return Optional.ofNullable(started);
+    } finally {
+      if (started == null) {
+        child.close();
       }
     }
-    return Optional.empty();
   }
 
   private static ChildProcess startCommand(String command, RuleSource source) {
@@ -103,7 +91,8 @@ final class Launcher {
       words.add((file.toString().startsWith("-") ? Path.of(".").resolve(file) : file).toString());
     }
     try {
-      return new ChildProcess(new ProcessBuilder(words));
+      return new ChildProcess(
+          new ProcessBuilder(words.stream().map(CommandWords::escaped).toList()));
     } catch (IOException _) {
       var program = Printable.shortened(words.getFirst());
       throw new RuleFault(Kind.UNREADABLE, Detail.of("rule.command.start", program), 0, true);
@@ -117,21 +106,5 @@ final class Launcher {
       var detail = Detail.of("rule.unreadable", name, AtomicFile.reason(e));
       throw new RuleFault(Kind.UNREADABLE, detail, 0, true);
     }
-  }
-
-  private static RuleFault noPython() {
-    var advice =
-        switch (OperatingSystem.current()) {
-          case LINUX -> Detail.of("rule.python.linux");
-          case MAC -> Detail.of("rule.python.mac");
-          case WINDOWS -> Detail.of("rule.python.windows");
-        };
-    return new RuleFault(
-        Kind.NO_PYTHON, Detail.of("rule.python.none", MIN_PYTHON, advice), 0, true);
-  }
-
-  private static RuleFault wrongPython(String python) {
-    var detail = Detail.of("rule.python.wrong", Printable.shortened(python), MIN_PYTHON);
-    return new RuleFault(Kind.NO_PYTHON, detail, 0, true);
   }
 }

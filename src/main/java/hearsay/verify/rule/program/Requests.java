@@ -8,6 +8,8 @@ import hearsay.verify.rule.Step;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
+import java.util.function.UnaryOperator;
 import tools.jackson.core.io.JsonStringEncoder;
 
 /// The lines that Hearsay sends to a rule's program.
@@ -24,6 +26,13 @@ final class Requests {
     field(line, "file", file.toString());
     field(line, "source", source);
     return line.append("}\n").toString().getBytes(UTF_8);
+  }
+
+  /// Returns the line from which the Python runner loads its modules, in order.
+  static byte[] sources(List<String> names, UnaryOperator<String> source) {
+    var fields = new StringBuilder();
+    names.forEach(name -> field(fields, name, source.apply(name)));
+    return ("{" + fields.substring(1) + "}\n").getBytes(UTF_8);
   }
 
   static byte[] of(Collection<Call<ProgramState>> calls) {

@@ -33,8 +33,8 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
   /// The processor time that one call of a Python rule may take.
   public static final Duration CALL_LIMIT = Duration.ofSeconds(2);
 
-  /// How many times the call limit any program may stay silent. It exceeds the Python runner's
-  /// `WAIT_FACTOR`, so that the runner, which knows the line, reports first.
+  /// How many times the call limit any program may compute without a reply. A runner's own limits
+  /// are lower, so that the runner, which knows the line, reports first.
   private static final int SILENCE_FACTOR = 7;
 
   /// The caches are emptied between batches when they reach this size.
@@ -48,6 +48,7 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
 
   private final RuleSource source;
   private final ChildProcess child;
+  private final @Nullable String interpreter;
   private final Duration silenceLimit;
   private final Meaning meaning;
   private final Faults faults;
@@ -64,9 +65,10 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
   private volatile @Nullable Call<ProgramState> fatalCall;
 
   private RuleProgram(
-      RuleSource source, ChildProcess child, Duration silenceLimit, Meaning meaning) {
+      RuleSource source, Launcher.Started started, Duration silenceLimit, Meaning meaning) {
     this.source = source;
-    this.child = child;
+    child = started.child();
+    interpreter = started.interpreter();
     this.silenceLimit = silenceLimit;
     this.meaning = meaning;
     faults = new Faults(source.name(), false);
@@ -87,10 +89,11 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
     ChildProcess child = null;
     RuleProgram program = null;
     try {
-      child = Launcher.start(source, callLimit);
+      var started = Launcher.start(source, callLimit);
+      child = started.child();
       child.send(Requests.hello());
       var line = nextLine(child, silenceLimit, faults);
-      program = new RuleProgram(source, child, silenceLimit, meaning(line, faults));
+      program = new RuleProgram(source, started, silenceLimit, meaning(line, faults));
       return program;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -109,6 +112,11 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
   /// Returns [Meaning#CART] or [Meaning#COUNTER].
   public Meaning meaning() {
     return meaning;
+  }
+
+  /// Returns what runs a rule file, such as `Python 3.12.1`, or nothing for a command.
+  public Optional<String> interpreter() {
+    return Optional.ofNullable(interpreter);
   }
 
   /// Returns the rule for the nodes of one cluster.

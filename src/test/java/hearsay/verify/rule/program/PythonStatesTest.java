@@ -28,7 +28,7 @@ class PythonStatesTest {
   private static final String RULE =
       """
       from __future__ import annotations
-      import itertools, random, sys, time, uuid
+      import datetime, itertools, random, secrets, sys, time, uuid
       from collections import *
       from dataclasses import dataclass, field
       TYPE = "cart"
@@ -61,7 +61,26 @@ class PythonStatesTest {
       class Tall(int):
           def __repr__(self): return "a" + chr(10) + "  b" + chr(27)
       class Plain:
-          pass
+          def __init__(self, **named): vars(self).update(named)
+      class Slots:
+          __slots__ = "n",
+          def __init__(self, n): self.n = n
+      @dataclass
+      class Bare:
+          def __init__(self, n): self.n = n
+      def ring(n):
+          first = Plain(n=n)
+          first.next = Plain(next=first)
+          return first
+      class Keyed:
+          def __init__(self, key, note): self.key, self.note = key, note
+          def __eq__(self, other): return self.key == other.key
+          def __hash__(self): return 0
+      @dataclass(frozen=True)
+      class Noted:
+          key: int
+          note: int = field(compare=False)
+      GONE = object()
       """;
 
   private static RuleProgram program;
@@ -97,6 +116,15 @@ class PythonStatesTest {
           OrderedDict(x=1, y=2)             ; OrderedDict(x=1.0, y=2)        ; OrderedDict(y=2, x=1)
           Tag('n1', 1)                      ; ('n1', 1)                      ; Tag('n1', 2)
           State({Dot('n1')})                ; State({Dot('n1')}, 7)          ; State({Dot('n2')})
+          {1: Plain(a=1, b=2)}              ; {1: Plain(b=2, a=1)}           ; {1: Plain(a=1, b=3)}
+          {(Slots(1), 2)}                   ; {(Slots(1.0), 2)}              ; {(Slots(2), 2)}
+          Bare(1)                           ; Bare(True)                     ; Bare(2)
+          ring(1)                           ; ring(1.0)                      ; ring(2)
+          Counter(z=1, y=0)                 ; Counter(z=1)                   ; {'z': 1, 'y': 0}
+          [[5]] * 2                         ; [[5], [5]]                     ; [[5]]
+          [datetime.date(1, 2, 3)]          ; [datetime.date(1, 2, 3)]       ; [datetime.date(1, 2, 4)]
+          Plain(p=Unordered(1, 2))          ; Plain(p=Unordered(2, 1))       ; Plain(p=Unordered(1))
+          [frozenset([n]) for n in range(60)] ; [{n} for n in range(60)]     ; [{n} for n in range(61)]
           [Unordered(1, 2)]                 ; [Unordered(2, 1)]              ; [Unordered(1, 3)]
           """)
   void statesAreEqualWhenPythonSaysSo(String one, String equal, String different) {
@@ -123,6 +151,46 @@ class PythonStatesTest {
     assertThat(evaluated("[{0: 1, 8: 1}]")).isNotEqualTo(evaluated("[{8: 1, 0: 1}]"));
   }
 
+  /// A lambda or a marker makes the runner copy by another method.
+  @ParameterizedTest
+  @ValueSource(strings = {"0", "lambda: 0", "GONE"})
+  void sharedPartsStayShared(String extra) {
+    var shared = evaluated("{**dict.fromkeys(['merged', 'twin'], []), 1: %s}".formatted(extra));
+    var separate = evaluated("{'merged': [], 'twin': [], 1: %s}".formatted(extra));
+
+    assertThat(program.merge(shared, evaluated("7")).text()).contains("'twin': [7]");
+    assertThat(program.merge(separate, evaluated("7")).text()).contains("'twin': []");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "random.random()",
+        "random.Random().random()",
+        "{uuid.uuid4()}",
+        "{uuid.uuid1()}",
+        "[secrets.token_hex()]"
+      })
+  void chanceDependsOnlyOnTheUpdate(String expression) {
+    var add = new Operation.Add(Item.MILK);
+    var next = new Update(add, new ActorId(expression, 0), 3, -3);
+    var same = new Update(add, new ActorId(expression, 0), 2, -3);
+
+    assertThat(program.apply(evaluated("7"), same)).isEqualTo(evaluated(expression));
+    assertThat(program.apply(program.empty(), next).key())
+        .isNotEqualTo(evaluated(expression).key());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{Keyed(1, %d)}", "{(Keyed(1, %d),)}", "{Noted(1, %d): 0}"})
+  void equalMembersKeepWhatTheirEqualityOverlooks(String form) {
+    var one = evaluated(form.formatted(1));
+    var other = evaluated(form.formatted(2));
+
+    assertThat(other.isEqualTo(one)).isTrue();
+    assertThat(other).isNotEqualTo(one);
+  }
+
   @Test
   void functionsGetCopies() {
     var state = evaluated("{'merged': []}");
@@ -140,6 +208,9 @@ class PythonStatesTest {
       textBlock =
           """
           {op}                                       ; {Op(kind='add', item='milk', node='{op}', number=2, time=-3)}
+          [Bare(8), Plain(s=Slots(8))]               ; [Bare(n=8), Plain(s=Slots(n=8))]
+          [time.time(), time.time_ns()]              ; [-0.003, -3000000]
+          [str(datetime.datetime.now())]             ; ['1969-12-31 23:59:59.997000']
           Tall(77)                                   ; a b?
           Unordered(9)                               ; Unordered(parts=[9])
           defaultdict(lambda: 0, z=1)                ; defaultdict(<function <lambda>>, {'z': 1})
@@ -179,15 +250,12 @@ class PythonStatesTest {
           "'milk'"               ; RETURN_TYPE  ; 8 ; rule.collection
           "3"                    ; RETURN_TYPE  ; 8 ; rule.collection
           "[('milk', 1)]"        ; RETURN_TYPE  ; 8 ; rule.item
-          {1: [Plain()]}         ; RETURN_TYPE  ; 6 ; rule.equality
           [float('nan')]         ; RETURN_TYPE  ; 6 ; rule.nan
           {1: 2}.keys()          ; RETURN_TYPE  ; 6 ; rule.copy
           op['kind']             ; EXCEPTION    ; 7 ; rule.op
           op.amount              ; EXCEPTION    ; 7 ; rule.op
           op.count               ; EXCEPTION    ; 7 ; rule.op
-          random.random()        ; UNREPEATABLE ; 6 ; rule.unrepeatable
-          int(time.time())       ; UNREPEATABLE ; 6 ; rule.unrepeatable
-          {uuid.uuid4()}         ; UNREPEATABLE ; 6 ; rule.unrepeatable
+          "['milk'][:time.time_ns() // 10 ** 6 % 2]" ; UNREPEATABLE ; 8 ; rule.unrepeatable
           next(calls)            ; UNREPEATABLE ; 6 ; rule.unrepeatable
           [0] * 20000            ; TOO_LARGE    ; 6 ; rule.large
           10 ** 40000            ; TOO_LARGE    ; 6 ; rule.large

@@ -92,9 +92,42 @@ class RuleFileTest {
   void searchSkipsProgramsThatAreNotPython() throws InterruptedException {
     var absent = folder.resolve("absent").toString();
 
-    assertThat(Launcher.findPython(List.of(absent, "false", "echo"))).isEmpty();
-    try (var child = Launcher.findPython(List.of(absent, "false", "python3")).orElseThrow()) {
+    assertThat(PythonLauncher.startFirst(List.of(absent, "false", "echo"), _ -> {})).isEmpty();
+    var started = PythonLauncher.startFirst(List.of(absent, "false", "python3"), _ -> {});
+    try (var child = started.orElseThrow().child()) {
       assertThat(child.isAlive()).isTrue();
+    }
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void wrapperMayPrintBeforePythonStartsAndItsComplaintIsQuoted() throws IOException {
+    var file = Programs.write(folder, "");
+    var wrapper = folder.resolve("wrapper");
+    var source = RuleSource.ofFile(file, wrapper.toString());
+    Files.writeString(wrapper, "#!/bin/sh\nprintf 'Installing\\nDone'; exec python3 \"$@\"");
+    assertThat(wrapper.toFile().setExecutable(true)).isTrue();
+
+    try (var program = RuleProgram.start(source)) {
+      assertThat(program.interpreter().orElseThrow()).matches("Python 3\\.\\d+\\.\\d+");
+    }
+    Files.writeString(wrapper, "#!/bin/sh\necho 'no such version' >&2");
+    assertThat(faultOf(() -> RuleProgram.start(source))).hasMessageContaining("no such version");
+  }
+
+  @Test
+  void helperModulePrintsItsAttributesAndIsNamedInErrors() throws IOException {
+    Files.writeString(
+        folder.resolve("tally.py"),
+        "class Tally:\n  def __init__(self): self.ups = {}\ndef larger(): return maximum()");
+    var code = "from tally import *\nempty = Tally\ndef merge(a, b): return larger()";
+
+    try (var program = Programs.start(Programs.write(folder, code))) {
+      var fault = faultOf(() -> program.merge(program.empty(), program.empty()));
+
+      assertThat(program.empty().text()).isEqualTo("Tally(ups={})");
+      assertThat(fault.getMessage())
+          .containsSubsequence("rule.py", "merge", "tally.py", "3", "larger", "NameError");
     }
   }
 }

@@ -135,17 +135,21 @@ class RuleProcessTest {
   @Test
   @EnabledOnOs(OS.LINUX)
   void killingTheParentEndsEveryProcess() throws Exception {
-    var runner = Files.write(folder.resolve("runner.py"), Launcher.resource("runner.py"));
     var parent =
         new ProcessBuilder(
                 "python3",
                 "-c",
-                "import subprocess, sys; subprocess.run([sys.executable, sys.argv[1]])",
-                runner.toString())
+                "import subprocess, sys; subprocess.run([sys.executable, '-c', sys.argv[1]])",
+                PythonLauncher.bootstrap())
             .start();
     List<String> pids;
     try {
       var requests = parent.getOutputStream();
+      requests.write(PythonLauncher.loader());
+      requests.write(PythonLauncher.modules());
+      requests.flush();
+      assertThat(parent.inputReader().lines().filter(line -> !line.isEmpty()).findFirst())
+          .isPresent();
       requests.write(
           Requests.settings(folder.resolve("rule.py"), SPINNER + "spin()", Programs.GENEROUS));
       requests.write(Requests.hello());
