@@ -122,7 +122,7 @@ class ArchitectureTest {
         Room.of("engine.fault", "base.contract engine.protocol"),
         Room.of("base.text", "base.contract"),
         Room.of("base.concurrent", "base.contract"),
-        Room.of("base.file", "base.contract base.text"),
+        Room.of("base.file", "base.contract base.text base.concurrent"),
         Room.of("base.platform", "base.contract"),
         Room.of("engine.net.tls", "base.contract base.text base.file"),
         Room.of(

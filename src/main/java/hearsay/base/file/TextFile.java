@@ -40,6 +40,16 @@ public record TextFile(String text, List<Long> guessedLines) {
     return text;
   }
 
+  /// Whether a wrongly guessed encoding may have garbled this part of a line.
+  public boolean mayHaveGarbled(String part) {
+    if (!AMBIGUOUS.matcher(part).find()) {
+      return false;
+    }
+    var lines = text.lines().toList();
+    return guessedLines.stream()
+        .anyMatch(number -> lines.get(number.intValue() - 1).contains(part));
+  }
+
   /// Reads a whole file.
   ///
   /// @throws IOException if the file is unreadable, too large or not text. [AtomicFile#reason]

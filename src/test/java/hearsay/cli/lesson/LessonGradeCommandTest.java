@@ -2,6 +2,7 @@ package hearsay.cli.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.file.SubmissionFolder;
 import hearsay.base.text.Texts;
 import hearsay.cli.RootCommand;
 import hearsay.cli.support.CommandTexts;
@@ -82,7 +83,8 @@ class LessonGradeCommandTest {
     assertThat(out.toString()).isEmpty();
     assertThat(err.toString())
         .contains(
-            CommandTexts.withAsciiQuotes(TEXTS.get("missing", missing)),
+            CommandTexts.withAsciiQuotes(
+                Texts.of(SubmissionFolder.class).get("submissions.missing", missing)),
             TEXTS.get("nothing", directory),
             TEXTS.get("skipped", "sums.yaml", TEXTS.get("type")));
   }

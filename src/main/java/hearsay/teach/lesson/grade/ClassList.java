@@ -18,14 +18,17 @@ import java.util.stream.Stream;
 
 /// Groups submitted files by student. Content outranks the path, and the names in a path are
 /// compared but never taken apart. Doubt leads to two rows for one student rather than to one row
-/// for two students.
+/// for two students, so only a recording ever joins a file of answers.
 final class ClassList {
   /// Smaller seeds are too short to be student numbers, and may have been given to a whole class.
   private static final long SMALLEST_PERSONAL_SEED = 1000;
 
   private ClassList() {}
 
-  record Member(String name, List<Submission> files) {
+  /// A row of the table.
+  ///
+  /// @param hasNamesake whether another row has the same name, so that `name` includes the path
+  record Member(String name, boolean hasNamesake, List<Submission> files) {
     /// Returns the seed that `file` states, or else the one that the student's other files state.
     /// Failing that, the student's name and each name in the path are guesses.
     SeedReadings seed(Submission file) {
@@ -40,7 +43,7 @@ final class ClassList {
 
   /// Groups the files by student and returns the students sorted by name.
   static List<Member> of(List<Submission> files) {
-    var students = group(files, ClassList::identity);
+    Collection<List<Submission>> students = files.stream().map(List::of).toList();
     students = pair(students, file -> Optional.of(TypedText.fold(String.join("/", file.names()))));
     students = pair(students, ClassList::personalSeed);
     var hasFolders = files.stream().map(Submission::folder).distinct().count() > 1;
@@ -55,17 +58,11 @@ final class ClassList {
             each -> {
               var own = name.apply(each);
               var isShared = namesakes.getOrDefault(TypedText.fold(own), 0L) > 1;
-              return new Member(isShared ? own + " (" + each.getFirst().path() + ")" : own, each);
+              var shown = isShared ? own + " (" + each.getFirst().path() + ")" : own;
+              return new Member(shown, isShared, each);
             })
         .sorted(Comparator.comparing(Member::name))
         .toList();
-  }
-
-  /// Two files are versions of one submission if they state the same name and seed in one folder.
-  private static Object identity(Submission file) {
-    return file.student().isEmpty()
-        ? file.path()
-        : List.of(TypedText.fold(file.student()), file.seed().likely(), file.folder());
   }
 
   private static Optional<Long> personalSeed(Submission file) {

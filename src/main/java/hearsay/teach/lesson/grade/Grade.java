@@ -2,23 +2,17 @@ package hearsay.teach.lesson.grade;
 
 import static java.util.stream.Collectors.joining;
 
-import hearsay.base.text.CsvLine;
 import hearsay.base.text.Texts;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// One student's row in the marks table.
 public record Grade(String student, List<Criterion> criteria) {
   private static final Texts TEXTS = Texts.of(Grade.class);
-  private static final List<String> COLUMNS =
-      List.of("student", "summary", "all", "failed", "lacking");
 
-  /// The header line for [#csv], including its line terminator.
-  public static final String CSV_HEADER = CsvLine.of(COLUMNS);
+  /// The names of the [#cells].
+  public static final List<String> COLUMNS =
+      List.of("student", "summary", "all", "failed", "lacking");
 
   public Grade {
     criteria = List.copyOf(criteria);
@@ -67,32 +61,7 @@ public record Grade(String student, List<Criterion> criteria) {
     }
   }
 
-  /// Returns this grade as a CSV line, including its line terminator.
-  public String csv() {
-    return CsvLine.of(cells());
-  }
-
-  /// Returns the grades as tab-separated UTF-16, which Excel reads under any regional settings.
-  public static byte[] forExcel(List<Grade> grades) {
-    return Stream.concat(Stream.of(COLUMNS), grades.stream().map(Grade::cells))
-        .map(row -> row.stream().map(Grade::excelCell).collect(joining("\t")))
-        .collect(joining("\r\n", "\uFEFF", "\r\n"))
-        .getBytes(StandardCharsets.UTF_16LE);
-  }
-
-  /// Says why [#forExcel] cannot be saved under this name, unless it has a text extension or none.
-  public static Optional<String> excelNameProblem(Path file) {
-    return String.valueOf(file.getFileName()).matches("(?i).*\\.(?:csv|tsv|txt)|[^.]*")
-        ? Optional.empty()
-        : Optional.of(TEXTS.get("excel.extension", file));
-  }
-
-  /// Quotes a cell. A number is marked as text if Excel would round it or drop its leading zeros.
-  private static String excelCell(String cell) {
-    return (cell.matches("0\\d+|\\d{12,}") ? "\"'" : "\"") + cell.replace("\"", "\"\"") + '"';
-  }
-
-  private List<String> cells() {
+  public List<String> cells() {
     var met = criteria.stream().filter(Criterion::isMet).count();
     var open = criteria.stream().filter(Criterion::needsCheck).count();
     var summary = met + " of " + criteria.size() + (open == 0 ? "" : " " + TEXTS.get("open", open));
@@ -102,9 +71,7 @@ public record Grade(String student, List<Criterion> criteria) {
             .map(each -> each.name() + ": " + each.comment())
             .collect(joining("; "));
     var failed = names(each -> !each.isMet() && !each.needsCheck());
-    return Stream.of(student, summary, names(_ -> true), failed, comment)
-        .map(CsvLine::escapeFormulas)
-        .toList();
+    return List.of(student, summary, names(_ -> true), failed, comment);
   }
 
   private String names(Predicate<Criterion> filter) {

@@ -2,6 +2,7 @@ package hearsay.teach.lesson.grade;
 
 import static java.util.stream.Collectors.joining;
 
+import hearsay.base.file.SubmissionFolder;
 import hearsay.base.text.Texts;
 import hearsay.journal.file.SessionException;
 import hearsay.journal.file.SessionFile;
@@ -55,7 +56,7 @@ public final class Homework implements AutoCloseable {
     var readable = LongStream.range(0, SAMPLED_SEEDS).boxed().flatMap(seed -> find(seed).stream());
     var first = readable.findFirst();
     var lesson = first.isPresent() ? first.get() : variants.of(0);
-    try (var folder = new SubmissionFolder()) {
+    try (var folder = new SubmissionFolder(Submission.wanted())) {
       var files = read(folder.list(source), lesson);
       if (files.isEmpty()) {
         throw new IOException(TEXTS.get("nothing", source));
@@ -89,6 +90,9 @@ public final class Homework implements AutoCloseable {
         warnings.add(TEXTS.get("skipped", item.name(), reason));
       } else {
         files.add(file);
+      }
+      if (file.isNameGuessed()) {
+        warnings.add(TEXTS.get("name.guessed", item.name(), file.student()));
       }
     }
     return files;
@@ -128,9 +132,12 @@ public final class Homework implements AutoCloseable {
         criteria.merge(each.name(), each, Criterion::merge);
       }
     }
-    if (student.files().stream().map(Submission::names).distinct().count() > 1) {
+    if (student.files().size() > 1) {
       var paths = student.files().stream().map(Submission::path).collect(joining(", "));
       warnings.add(TEXTS.get("files.combined", student.name(), paths));
+    }
+    if (student.hasNamesake()) {
+      warnings.add(TEXTS.get("name.shared", student.name()));
     }
     criteria.values().stream()
         .filter(Criterion::needsCheck)

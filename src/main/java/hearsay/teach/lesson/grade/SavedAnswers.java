@@ -28,9 +28,6 @@ import java.util.stream.Stream;
 /// @param pages the student's work by page number, counted from 1
 public record SavedAnswers(
     String student, String lesson, String hash, long seed, Map<Integer, Work> pages) {
-  /// The number of leading bytes that [#isIn] needs.
-  static final int HEAD_BYTES = 4096;
-
   private static final Texts TEXTS = Texts.of(SavedAnswers.class);
   private static final int FORMAT = 1;
   private static final String TITLE = "Hearsay answers, format ";
@@ -141,7 +138,7 @@ public record SavedAnswers(
 
   /// Whether a file that starts with these bytes holds saved answers, in whatever encoding.
   static boolean isIn(byte[] head) {
-    var start = new String(head, 0, Math.min(head.length, HEAD_BYTES), ISO_8859_1);
+    var start = new String(head, ISO_8859_1);
     // An uncompressed zip file shows the text of its entries.
     return !start.startsWith("PK\3\4") && isIn(start.replace("\0", ""));
   }

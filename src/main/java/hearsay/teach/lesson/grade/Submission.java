@@ -1,12 +1,14 @@
 package hearsay.teach.lesson.grade;
 
 import hearsay.base.file.AtomicFile;
+import hearsay.base.file.SubmissionFolder;
 import hearsay.base.file.TextFile;
 import hearsay.base.text.Texts;
 import hearsay.journal.file.SessionException;
 import hearsay.journal.file.SessionFile;
 import hearsay.teach.lesson.Lesson;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -15,8 +17,13 @@ import java.util.Locale;
 ///
 /// @param path the path within the submissions folder, separated by slashes
 /// @param student the author's name, or an empty string if the file states none
-record Submission(String path, String student, SeedReadings seed, Content content) {
+/// @param isNameGuessed whether the name's letters depend on a guess of the file's encoding
+record Submission(
+    String path, String student, boolean isNameGuessed, SeedReadings seed, Content content) {
   private static final Texts TEXTS = Texts.of(Submission.class);
+
+  /// Anything else in a `Lesson:` line was added by an editor, and does not name another lesson.
+  private static final String LESSON_ID = "[\\p{L}\\p{N}_-]+";
 
   sealed interface Content {
     record Saved(SavedAnswers answers) implements Content {}
@@ -33,8 +40,13 @@ record Submission(String path, String student, SeedReadings seed, Content conten
     record Unrelated(String reason) implements Content {}
   }
 
+  static SubmissionFolder.Wanted wanted() {
+    return new SubmissionFolder.Wanted(
+        Submission::isGradable, SavedAnswers::isIn, TEXTS.get("type"));
+  }
+
   /// Whether the name is that of typed answers or a recording. Saved answers can have any name.
-  static boolean isGradable(String name) {
+  private static boolean isGradable(String name) {
     return hasExtension(name, SessionFile.EXTENSION) || hasExtension(name, AnswersFile.EXTENSION);
   }
 
@@ -65,15 +77,17 @@ record Submission(String path, String student, SeedReadings seed, Content conten
                 ? new Content.Unreadable(item.problem())
                 : new Content.Unrelated(item.problem()));
       }
-      if (hasExtension(item.name(), SessionFile.EXTENSION) && !item.holdsSavedAnswers()) {
+      if (hasExtension(item.name(), SessionFile.EXTENSION) && !holdsSavedAnswers(item.content())) {
         var label = StudentSeed.labelOf(SessionFile.read(item.content(), _ -> {}));
         var seed = label.isEmpty() ? SeedReadings.NONE : SeedReadings.exactly(label);
-        return new Submission(item.name(), "", seed, new Content.Recording(item.content()));
+        return new Submission(item.name(), "", false, seed, new Content.Recording(item.content()));
       }
       var file = TextFile.read(item.content(), AnswersFile.MAX_BYTES);
-      return SavedAnswers.isIn(file.text())
-          ? saved(item, SavedAnswers.parse(file.text()), lesson)
-          : typed(item, file, lesson);
+      var format = RichText.formatOf(file.text());
+      if (format.isPresent()) {
+        return anonymous(item, new Content.Unreadable(TEXTS.get("rich_text", format.get())));
+      }
+      return SavedAnswers.isIn(file.text()) ? saved(item, file, lesson) : typed(item, file, lesson);
     } catch (IOException e) {
       return anonymous(item, new Content.Unreadable(AtomicFile.reason(e)));
     } catch (SessionException e) {
@@ -81,12 +95,24 @@ record Submission(String path, String student, SeedReadings seed, Content conten
     }
   }
 
-  private static Submission saved(SubmissionFolder.Item item, SavedAnswers saved, Lesson lesson) {
+  private static boolean holdsSavedAnswers(Path file) throws IOException {
+    try (var in = Files.newInputStream(file)) {
+      return SavedAnswers.isIn(in.readNBytes(SubmissionFolder.HEAD_BYTES));
+    }
+  }
+
+  private static Submission saved(SubmissionFolder.Item item, TextFile file, Lesson lesson)
+      throws IOException {
+    var saved = SavedAnswers.parse(file.text());
     if (!saved.lesson().equalsIgnoreCase(lesson.id())) {
-      return anonymous(item, new Content.Unrelated(TEXTS.get("saved.other", saved.lesson())));
+      return anonymous(
+          item,
+          saved.lesson().matches(LESSON_ID)
+              ? new Content.Unrelated(TEXTS.get("saved.other", saved.lesson()))
+              : new Content.Unreadable(TEXTS.get("saved.damaged", "Lesson")));
     }
     var seed = new SeedReadings(List.of(saved.seed()), List.of(saved.seed()));
-    return new Submission(item.name(), saved.student(), seed, new Content.Saved(saved));
+    return named(item, file, saved.student(), seed, new Content.Saved(saved));
   }
 
   private static Submission typed(SubmissionFolder.Item item, TextFile file, Lesson lesson) {
@@ -95,10 +121,20 @@ record Submission(String path, String student, SeedReadings seed, Content conten
       return anonymous(item, new Content.Unrelated(TEXTS.get("no_answers")));
     }
     var seed = SeedReadings.typed(answers.seeds(), !file.guessedLines().isEmpty());
-    return new Submission(item.name(), answers.student(), seed, new Content.Typed(answers));
+    return named(item, file, answers.student(), seed, new Content.Typed(answers));
+  }
+
+  private static Submission named(
+      SubmissionFolder.Item item,
+      TextFile file,
+      String student,
+      SeedReadings seed,
+      Content content) {
+    var name = TypedText.asWritten(student, file.text());
+    return new Submission(item.name(), name, file.mayHaveGarbled(name), seed, content);
   }
 
   private static Submission anonymous(SubmissionFolder.Item item, Content content) {
-    return new Submission(item.name(), "", SeedReadings.NONE, content);
+    return new Submission(item.name(), "", false, SeedReadings.NONE, content);
   }
 }

@@ -11,6 +11,9 @@ final class TypedText {
   /// normalisation would turn them into ordinary digits.
   private static final Pattern NORMALISED = Pattern.compile("\\P{No}+");
 
+  private static final Pattern FIELD =
+      Pattern.compile("[^:=：]{1,50}+[:=：][*\\h\"'“„]*+(.{1,500}?)[*\\h\"'”“]*+");
+
   private TypedText() {}
 
   /// Replaces full-width forms and typographic spaces, dashes and apostrophes by plain ones.
@@ -24,6 +27,17 @@ final class TypedText {
         .replaceAll("[\\p{Pd}−]", "-")
         .replaceAll("[‘’]", "'")
         .strip();
+  }
+
+  /// Undoes [#plain] for the value of a `Key: value` line in `text`.
+  static String asWritten(String value, String text) {
+    return text.lines()
+        .map(FIELD::matcher)
+        .filter(Matcher::matches)
+        .map(line -> line.group(1))
+        .filter(written -> !value.isEmpty() && plain(written).equals(value))
+        .findFirst()
+        .orElse(value);
   }
 
   /// Applies [#plain], collapses whitespace and lower-cases the text. Turkish `ı` and `İ` become

@@ -5,6 +5,7 @@ import static hearsay.base.text.Wording.GRADE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.base.text.CsvLine;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
@@ -80,7 +81,7 @@ class HomeworkTest {
     Files.writeString(directory.resolve("cleo.txt"), "2: n2");
     Files.writeString(directory.resolve("notes.md"), "1: 5");
 
-    assertThat(mark().stream().map(Grade::csv))
+    assertThat(mark().stream().map(Grade::cells).map(CsvLine::of))
         .containsExactly(
             "anna,2 of 2,page 1; page 2,,\r\n",
             "bob,1 of 2,page 1; page 2,page 1,\"page 1: %s\"\r\n"
@@ -128,18 +129,13 @@ class HomeworkTest {
     var grades = mark();
 
     assertThat(grades).map(Grade::student).containsExactly("CLEO", "anna", "bob");
-    assertThat(grades.getFirst().csv())
+    assertThat(CsvLine.of(grades.getFirst().cells()))
         .isEqualTo(
             "CLEO,1 of 2,page 1; page 2,page 1,page 1: " + GRADE.text("unanswered") + "\r\n");
     assertThat(grades.subList(1, 3))
         .flatMap(Grade::criteria)
         .hasSize(2)
         .allMatch(Grade.Criterion::needsCheck);
-  }
-
-  @Test
-  void nameThatIsAFormulaIsNoneInTheTable() {
-    assertThat(new Grade("=1+1", List.of()).csv()).startsWith("'=1+1,");
   }
 
   @Test

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The sample's author clicked twice on page 3, so page 4 differs from the model solution.
 class SavedAnswersTest {
+  private static final Texts TEXTS = Texts.of(Homework.class);
   private static final Homework HOMEWORK = new Homework(Quiz::lesson);
 
   @TempDir private Path directory;
@@ -126,6 +127,55 @@ class SavedAnswersTest {
         directory.resolve("b.txt"), sample().replace("quiz", "other").replace("correct", "wrong"));
 
     assertThat(rows(directory)).isEqualTo("Jörg Müller=MET MET MET");
+  }
+
+  @Test
+  void namesakesWithOneSeedGetARowEach() throws IOException {
+    Files.writeString(directory.resolve("a.txt"), sample());
+    Files.writeString(
+        directory.resolve("b.txt"),
+        sample().replace("Outcome: 5\nResult: correct", "Outcome: 6\nResult: wrong"));
+
+    assertThat(rows(directory))
+        .isEqualTo("Jörg Müller (a.txt)=MET MET MET;Jörg Müller (b.txt)=WRONG MET MET");
+    assertThat(HOMEWORK.warnings()).contains(TEXTS.get("name.shared", "Jörg Müller (b.txt)"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'{\\rtf1\\ansi ', \\par, rich_text, RTF",
+    "<html><body>, '', rich_text, HTML",
+    "'Hello ', <br />, rich_text, HTML",
+    "'', ;;, saved.damaged, Lesson"
+  })
+  void markupIsNotTakenForAnotherLesson(String start, String lineEnd, String key, String argument)
+      throws IOException {
+    var text = start + sample().replace("\n", lineEnd + "\n");
+
+    assertThat(HOMEWORK.mark(Files.writeString(directory.resolve("a"), text)))
+        .flatMap(Grade::criteria)
+        .containsExactly(Grade.Criterion.byHand("file", "a: " + TEXTS.get(key, argument)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"O’Neill–Lee", "Ali\u200Creza", "李\u3000明", "<br>"})
+  void nameIsShownAsItWasWritten(String name) throws IOException {
+    var saved =
+        Files.writeString(directory.resolve("a.txt"), sample().replace("Jörg Müller", name));
+    var typed =
+        Files.writeString(directory.resolve("b.txt"), "**Name:** " + name + "\nSeed: anna\n2: 5");
+
+    assertThat(rows(saved)).startsWith(name + "=MET");
+    assertThat(rows(typed)).startsWith(name + "=MET");
+  }
+
+  @Test
+  void nameInAnUncertainEncodingIsReported() throws IOException {
+    var text = sample().replace("Jörg Müller", "Işık");
+    HOMEWORK.mark(
+        Files.writeString(directory.resolve("a.txt"), text, Charset.forName("windows-1254")));
+
+    assertThat(HOMEWORK.warnings()).contains(TEXTS.get("name.guessed", "a.txt", "Iþýk"));
   }
 
   @Test

@@ -95,7 +95,8 @@ class SubmissionsTest {
           20240117.txt>2: 7;0042.txt>2: 5 @ 0042=MET;20240117=MET
           ANNA.TXT.txt>2: 7;._anna.txt>x;__MACOSX/b.txt>2: 7 @ ANNA=MET
           anna.txt>2: 7;anna - Kopie.txt>2: 6 @ anna=MET;anna - Kopie=WRONG
-          a.txt>Name: Bo|Seed: 1|2: 7;a (1).txt>Name: Bo|Seed: 1|2: 5 @ Bo=CHECK_BY_HAND
+          a.txt>Name: Bo|Seed: 1|2: 7;a (1).txt>Name: Bo|Seed: 1|2: 5 \
+            @ Bo (a (1).txt)=WRONG;Bo (a.txt)=MET
           _12_5678_answers.txt>Seed: anna|2: 5 @ _12_5678_answers=WRONG
           anna.txt>2: 5;bob.txt>2: 6 @ anna=CHECK_BY_HAND;bob=WRONG
           Bob_1/bob.txt>2: 5;Bob_2/bob.pdf>x @ Bob_1/bob=MET

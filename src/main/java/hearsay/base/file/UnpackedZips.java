@@ -1,0 +1,209 @@
+package hearsay.base.file;
+
+import static hearsay.base.file.SubmissionFolder.ENVIRONMENT_MARKER;
+import static hearsay.base.file.SubmissionFolder.HEAD_BYTES;
+import static java.util.stream.Collectors.toSet;
+
+import hearsay.base.concurrent.ExitAction;
+import hearsay.base.file.SubmissionFolder.Item;
+import hearsay.base.file.SubmissionFolder.Wanted;
+import hearsay.base.text.Texts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+
+/// Zip files in temporary folders. Files keep their places and names, so that a rule finds its
+/// helper modules. A name that is unsafe or taken is replaced on disk only: no entry can leave its
+/// folder, become a link or overwrite another.
+final class UnpackedZips implements AutoCloseable {
+  static final int MAX_ENTRY_BYTES = 50_000_000;
+  static final long MAX_TOTAL_BYTES = 2_000_000_000L;
+
+  private static final Texts TEXTS = Texts.of(UnpackedZips.class);
+
+  /// Matches what is an ordinary file name on every system. Windows reserves the names of devices.
+  private static final Pattern SAFE_NAME =
+      Pattern.compile(
+          "(?i)(?!(?:con|prn|aux|nul|com.|lpt.) *(?:\\.|$))[\\p{L}\\p{M}\\p{N}_ .,()+-]{1,60}(?<![."
+              + " ])");
+
+  private static final Pattern EXTENSION = Pattern.compile("\\.\\w{1,10}\\z");
+
+  private final Wanted wanted;
+  private final List<ExitAction> deletions = new ArrayList<>();
+
+  /// The entries of each unpacked folder, under their own names.
+  private final Map<Path, List<Item>> listings = new HashMap<>();
+
+  private long totalBytes;
+  private int entries;
+
+  UnpackedZips(Wanted wanted) {
+    this.wanted = wanted;
+  }
+
+  static String reason(IOException e) {
+    return e instanceof ZipException ? TEXTS.get("zip.broken") : AtomicFile.reason(e);
+  }
+
+  /// Whether unpacking has stopped because there were too many entries or bytes.
+  boolean isOverLimit() {
+    return entries > SubmissionFolder.MAX_FILES || totalBytes > MAX_TOTAL_BYTES;
+  }
+
+  boolean contains(Path folder) {
+    return listings.containsKey(folder);
+  }
+
+  List<Item> children(Path folder) {
+    return listings.computeIfAbsent(folder, _ -> new ArrayList<>());
+  }
+
+  /// Returns the folder that holds the archive's entries.
+  Path unpack(Path archive) throws IOException {
+    try (var zip = open(archive)) {
+      var root = Files.createTempDirectory("hearsay-submissions");
+      deletions.add(new ExitAction(() -> delete(root)));
+      listings.put(root, new ArrayList<>());
+      var environments =
+          zip.stream()
+              .map(UnpackedZips::nameOf)
+              .filter(name -> name.endsWith("/" + ENVIRONMENT_MARKER))
+              .map(name -> name.substring(0, name.lastIndexOf('/') + 1))
+              .collect(toSet());
+      var folders = new HashMap<>(Map.of("", new Item("", root, "")));
+      for (var all = zip.entries(); all.hasMoreElements() && !isOverLimit(); ) {
+        var entry = all.nextElement();
+        var name = nameOf(entry);
+        var folder = folderOf(name, folders, environments);
+        if (folder.problem().isEmpty() && !name.endsWith("/")) {
+          addFile(folder.content(), name.substring(name.lastIndexOf('/') + 1), zip, entry);
+        }
+      }
+      return root;
+    }
+  }
+
+  /// Windows writes names in its DOS code page. 857 has both the German and the Turkish letters.
+  private static ZipFile open(Path archive) throws IOException {
+    for (var charset : List.of("UTF-8", "IBM857")) {
+      try {
+        return new ZipFile(archive.toFile(), Charset.forName(charset));
+      } catch (ZipException _) {
+        // Try the next encoding.
+      }
+    }
+    return new ZipFile(archive.toFile(), Charset.forName("IBM437"));
+  }
+
+  private static String nameOf(ZipEntry entry) {
+    return entry.getName().replace('\\', '/');
+  }
+
+  /// Creates the folders above an entry, and returns the last one or the first that has a problem.
+  private Item folderOf(String entry, Map<String, Item> folders, Set<String> environments)
+      throws IOException {
+    var folder = Objects.requireNonNull(folders.get(""));
+    var names = entry.split("/", SubmissionFolder.MAX_DEPTH + 2);
+    var path = "";
+    for (int i = 0; i < names.length - 1 && folder.problem().isEmpty(); i++) {
+      path += names[i] + "/";
+      var known = folders.get(path);
+      if (known == null) {
+        var place = Files.createDirectory(freePlace(folder.content(), names[i]));
+        known = new Item(names[i], place, folderProblem(names[i], i, environments.contains(path)));
+        folders.put(path, known);
+        listings.put(place, new ArrayList<>());
+        children(folder.content()).add(known);
+      }
+      folder = known;
+    }
+    return folder;
+  }
+
+  private static String folderProblem(String name, int depth, boolean isEnvironment) {
+    if (depth >= SubmissionFolder.MAX_DEPTH) {
+      return TEXTS.get("submissions.too_deep", SubmissionFolder.MAX_DEPTH);
+    }
+    if (isEnvironment) {
+      return TEXTS.get("submissions.environment");
+    }
+    return SubmissionFolder.isHidden(name) ? TEXTS.get("submissions.hidden") : "";
+  }
+
+  private void addFile(Path folder, String name, ZipFile zip, ZipEntry entry) {
+    var place = freePlace(folder, name);
+    var problem = "";
+    try (var in = zip.getInputStream(entry)) {
+      var head = in.readNBytes(HEAD_BYTES);
+      if (wanted.byContent().test(head)
+          || SubmissionFolder.isZip(name)
+          || wanted.byName().test(name)) {
+        // The size that an entry declares may be false.
+        var rest = in.readNBytes(MAX_ENTRY_BYTES + 1 - head.length);
+        totalBytes += head.length + rest.length;
+        if (head.length + rest.length > MAX_ENTRY_BYTES) {
+          throw new IOException(TEXTS.get("zip.large", MAX_ENTRY_BYTES));
+        }
+        try (var out = Files.newOutputStream(place, StandardOpenOption.CREATE_NEW)) {
+          out.write(head);
+          out.write(rest);
+        }
+      } else {
+        problem = wanted.otherwise();
+      }
+    } catch (IOException e) {
+      problem = reason(e);
+    }
+    children(folder).add(new Item(name, problem.isEmpty() ? place : numbered(folder, ""), problem));
+  }
+
+  /// Counts an entry, and returns a path for it directly inside `folder` that does not exist yet.
+  private Path freePlace(Path folder, String name) {
+    entries++;
+    try {
+      if (SAFE_NAME.matcher(name).matches() && !Files.exists(folder.resolve(name))) {
+        return folder.resolve(name);
+      }
+    } catch (InvalidPathException _) {
+      // The system's encoding of file names lacks one of the letters.
+    }
+    var extension = EXTENSION.matcher(name);
+    return numbered(folder, extension.find() ? extension.group() : "");
+  }
+
+  /// No safe name has a number sign, so this one is free.
+  private Path numbered(Path folder, String extension) {
+    return folder.resolve("entry#" + entries + extension);
+  }
+
+  private static void delete(Path root) {
+    try (var files = Files.walk(root)) {
+      for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException | UncheckedIOException _) {
+      // A leftover temporary file must not cost the marks.
+    }
+  }
+
+  @Override
+  public void close() {
+    deletions.forEach(ExitAction::close);
+  }
+}
