@@ -16,6 +16,8 @@ public record TextSize(double smallest, double preferred, double largest) {
   /// The minimum font size of node names in a lecture, as a fraction of the minimum for other text.
   private static final double NAME_FRACTION = 0.8;
 
+  private static final double RESTRAINED_GROWTH = 1.4;
+
   /// The minimum font size, in pixels, for the name of a node that is drawn as a disc.
   public double smallestName() {
     return smallest < LECTURE.smallest
@@ -26,6 +28,12 @@ public record TextSize(double smallest, double preferred, double largest) {
   /// Whether the text is as large as a projector's, which zooming can also achieve.
   public boolean isForProjector() {
     return smallest >= PROJECTOR.smallest;
+  }
+
+  /// This range without its largest sizes, so that a few cards leave long links between them.
+  public TextSize restrained() {
+    var most = isForProjector() ? preferred : Math.min(largest, RESTRAINED_GROWTH * preferred);
+    return new TextSize(smallest, preferred, most);
   }
 
   public static TextSize of(Appearance appearance) {

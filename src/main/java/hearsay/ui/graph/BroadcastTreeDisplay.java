@@ -57,8 +57,7 @@ final class BroadcastTreeDisplay {
 
   /// Whether playback is in slow motion. In that case every message is drawn as a dot, and fading
   /// effects that resemble dots are hidden.
-  private boolean isSlowMotion() {
-
+  boolean isSlowMotion() {
     return !timeline.isLive() && timeline.speedProperty().get() == Playback.ONE_BY_ONE;
   }
 

@@ -17,6 +17,7 @@ import hearsay.ui.graph.model.CardMarks;
 import hearsay.ui.graph.model.CardModels;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Highlights;
+import hearsay.ui.graph.waiting.MessageMenu;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.ShownPage;
 import hearsay.ui.model.pulse.ShownMoment;
@@ -37,7 +38,12 @@ final class CardLayer {
 
   /// @param refresh calls [#show] with the current arguments
   CardLayer(
-      LabViewModel model, LinkMenu linkMenu, Camera camera, PixelLayer pixels, Runnable refresh) {
+      LabViewModel model,
+      LinkMenu linkMenu,
+      MessageMenu messageMenu,
+      Camera camera,
+      PixelLayer pixels,
+      Runnable refresh) {
     this.model = model;
     var snapshots = model.snapshotProperty();
     menu =
@@ -49,7 +55,8 @@ final class CardLayer {
             model.discovery().network(),
             model.timeline(),
             model.selection(),
-            linkMenu);
+            linkMenu,
+            messageMenu);
     popover = new CardPopover(this::createCard, model.selection());
     cards =
         new CardPane(

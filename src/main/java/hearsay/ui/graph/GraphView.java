@@ -28,9 +28,14 @@ import hearsay.ui.graph.navigate.GraphFocus;
 import hearsay.ui.graph.navigate.ViewportGestures;
 import hearsay.ui.graph.navigate.ViewportPane;
 import hearsay.ui.graph.style.Styles;
+import hearsay.ui.graph.waiting.MessageMenu;
+import hearsay.ui.graph.waiting.WaitingLayer;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.command.MessageCommands;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,8 +51,9 @@ import javafx.scene.layout.Region;
 /// in flight, node cards and gesture feedback.
 ///
 /// The drawing is derived from the current [ShownMoment], so the same point in history always looks
-/// the same. Selection, highlights, hover, focus, the open popover and dragged positions are
-/// independent of the time being shown. Queued updates and rejections appear only in the live view.
+/// the same, except that a waiting message keeps the place that it was given. Selection,
+/// highlights, hover, focus, the open popover and dragged positions are independent of the time
+/// being shown. Queued updates and rejections appear only in the live view.
 ///
 /// Layout, links and groups are expensive to compute, so they are recomputed only when they may
 /// have changed. JavaFX thread only.
@@ -65,6 +71,7 @@ public final class GraphView extends Region {
   private final PixelLayer pixels = new PixelLayer();
   private final CardLayer nodes;
   private final MessageLayer messages;
+  private final WaitingLayer waiting;
   private final GraphNotes notes = new GraphNotes();
   private final GesturePane gestures = new GesturePane();
   private final ServerView server;
@@ -90,13 +97,23 @@ public final class GraphView extends Region {
     now = new ShownMoment(first, first, List.of(), true, true, first.atNanos(), 0);
     var linkMenu =
         new LinkMenu(snapshots, model.links(), model.gate(), model.engine(), selectionState);
+    var messageCommands = new MessageCommands(model.gate(), model.captions(), model.links());
+    var messageMenu = new MessageMenu(snapshots, messageCommands, selectionState);
+    waiting = new WaitingLayer(messageCommands, messageMenu);
     camera = new Camera(appearance);
     places = new CardPositions(model.positions(), appearance, camera);
-    nodes = new CardLayer(model, linkMenu, camera, pixels, this::refresh);
+    nodes = new CardLayer(model, linkMenu, messageMenu, camera, pixels, this::refresh);
     nodes.cards.trackMouse(this);
     server = new ServerView(model.discovery(), operations, gestures);
     var focus =
-        new GraphFocus(this, nodes.cards, server, () -> plan.boxes(), camera, this::relayout);
+        new GraphFocus(
+            this,
+            nodes.cards,
+            server,
+            waiting.controls(),
+            () -> plan.boxes(),
+            camera,
+            this::relayout);
     viewportPane =
         new ViewportPane(snapshots, selectionState, appearance, camera, focus::focusNode);
     treeDisplay =
@@ -104,13 +121,13 @@ public final class GraphView extends Region {
             model.timeline(), operations, selectionState, model.lessons(), model.question());
     links = new LinkLayer(pixels, treeDisplay, server);
     sides = new SideLayer(hulls, model.question());
-    messages = new MessageLayer(pixels, treeDisplay, server);
+    messages = new MessageLayer(pixels, treeDisplay, server, waiting);
     getStyleClass().add("graph");
     setId("graph");
     GraphDescription.describe(this, snapshots);
     getChildren().addAll(hulls, pixels, gestures.crossed(), hulls.labels(), server, notes);
     getChildren().addAll(nodes.cards, nodes.answers, nodes.tags, messages.labels());
-    getChildren().addAll(viewportPane, gestures, nodes.popover);
+    getChildren().addAll(viewportPane, waiting.controls(), gestures, nodes.popover);
     var viewportGestures = new ViewportGestures(camera, this);
     linkGestures =
         new LinkGestures(
@@ -119,6 +136,7 @@ public final class GraphView extends Region {
             selectionState,
             appearance,
             linkMenu,
+            messageMenu,
             this,
             gestures,
             nodes.answers,
@@ -201,6 +219,7 @@ public final class GraphView extends Region {
         (showing.isJump() && (server.isVisible() || LayoutChanges.differ(before, next)))
             || wasLive != showing.isLive()
             || before.isPaused() != next.isPaused()
+            || before.isManual() != next.isManual()
             || places.areMoving()
             || notes.isSpaceStale()
             || LayoutChanges.differImplicitly(before, next)
@@ -252,6 +271,7 @@ public final class GraphView extends Region {
             nodes.tags,
             messages.labels(),
             viewportPane,
+            waiting.controls(),
             gestures,
             nodes.popover)) {
       pane.resizeRelocate(0, 0, getWidth(), getHeight());
@@ -275,7 +295,7 @@ public final class GraphView extends Region {
     var area = ViewportPane.reserveSpace(free, aboveNotes, count, textSize().smallest());
     camera.fit(area, count);
     var isMotionReduced = model.appearance().reducedMotionProperty().get();
-    plan = places.at(now, textSize());
+    plan = places.at(now, snapshot.isManual() ? textSize().restrained() : textSize());
     viewportPane.show(snapshot, plan, places.whole(), free, palette(), outputScale());
     setClip(camera.clip(new Box(0, 0, getWidth(), getHeight())));
     nodes.cards.setClip(camera.clip(area));
@@ -290,6 +310,9 @@ public final class GraphView extends Region {
     links.plan(snapshot, plan);
     planLinks();
     sides.plan(now, plan, links.frame(), area, textSize().smallest(), viewportPane.taken());
+    var labels = new ArrayList<>(sides.labelBounds());
+    labels.add(viewportPane.taken());
+    waiting.plan(plan, labels, area, textSize().smallest(), model.question().isSetupHidden());
   }
 
   private void planLinks() {
@@ -335,7 +358,13 @@ public final class GraphView extends Region {
   }
 
   private void paintMessages() {
-    var taken = Stream.concat(sides.labelBounds().stream(), server.taken().stream()).toList();
+    var isTimePassing =
+        now.isLive() || (model.timeline().playingProperty().get() && !treeDisplay.isSlowMotion());
+    waiting.show(now, isTimePassing && !model.appearance().reducedMotionProperty().get());
+    var taken =
+        Stream.of(sides.labelBounds(), server.taken(), waiting.boxes())
+            .<Box>flatMap(Collection::stream)
+            .toList();
     messages.paint(now, links.frame(), highlights, taken);
     linkGestures.dotsMoved();
   }

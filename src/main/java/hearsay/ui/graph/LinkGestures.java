@@ -14,12 +14,14 @@ import hearsay.ui.graph.link.LinkLine;
 import hearsay.ui.graph.link.LinkMenu;
 import hearsay.ui.graph.link.LinkTooltips;
 import hearsay.ui.graph.navigate.ViewportGestures;
+import hearsay.ui.graph.waiting.MessageMenu;
 import hearsay.ui.model.command.LinkCommands;
 import hearsay.ui.model.lesson.LessonAnswer;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +30,7 @@ import javafx.scene.Cursor;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
@@ -80,6 +83,7 @@ final class LinkGestures {
   private final SelectionState selectionState;
   private final Appearance appearance;
   private final LinkMenu linkMenu;
+  private final MessageMenu messageMenu;
   private final Node surface;
   private final GesturePane feedback;
   private final AnswerPane answers;
@@ -105,6 +109,7 @@ final class LinkGestures {
       SelectionState selectionState,
       Appearance appearance,
       LinkMenu linkMenu,
+      MessageMenu messageMenu,
       Node surface,
       GesturePane feedback,
       AnswerPane answers,
@@ -115,6 +120,7 @@ final class LinkGestures {
     this.selectionState = selectionState;
     this.appearance = appearance;
     this.linkMenu = linkMenu;
+    this.messageMenu = messageMenu;
     this.surface = surface;
     this.feedback = feedback;
     this.answers = answers;
@@ -352,12 +358,28 @@ final class LinkGestures {
     if (menu != null) {
       menu.hide();
     }
-    var items =
-        LinkHits.at(hitTester.links(), new Point(event.getX(), event.getY()))
+    var mouse = new Point(event.getX(), event.getY());
+    var items = new ArrayList<MenuItem>();
+    hitTester
+        .dotNear(mouse, true)
+        .or(() -> hitTester.dotNear(mouse, false))
+        .ifPresent(dot -> items.addAll(messageMenu.items(dot.frame().key())));
+    var isOnMessage = !items.isEmpty();
+    // A passing message must not take away the menu that the user aimed for.
+    var others =
+        LinkHits.at(hitTester.links(), mouse)
             .map(line -> linkMenu.items(line.pair()))
             .orElseGet(backgroundItems);
+    if (isOnMessage && !others.isEmpty()) {
+      items.add(new SeparatorMenuItem());
+    }
+    items.addAll(others);
     if (!items.isEmpty()) {
       menu = new ContextMenu(items.toArray(MenuItem[]::new));
+      if (isOnMessage) {
+        var resume = messageMenu.freeze();
+        menu.setOnHidden(_ -> resume.run());
+      }
       menu.show(surface, event.getScreenX(), event.getScreenY());
       event.consume();
     }

@@ -18,25 +18,33 @@ import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Highlights;
+import hearsay.ui.graph.waiting.WaitingLayer;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Optional;
 
-/// The animated layer of the graph: messages in flight, their outcomes and their labels. JavaFX
-/// thread only.
+/// The animated layer of the graph: moving and waiting messages, their outcomes and their labels.
+/// JavaFX thread only.
 final class MessageLayer {
   private final PixelLayer pixels;
   private final BroadcastTreeDisplay treeDisplay;
   private final ServerView server;
+  private final WaitingLayer waiting;
   private final MessageLabels labels = new MessageLabels();
   private final MessageEffects effects = new MessageEffects();
   private final MessageHits recent = new MessageHits();
   private CardPlan plan = CardPlan.EMPTY;
+  private Palette palette = Palette.of(false);
   private FlightTable flights = FlightTable.EMPTY;
   private GraphPainter painter = new GraphPainter(Palette.of(false), plan, false);
   private ServerPainter serverPainter = new ServerPainter(Palette.of(false), 10, 16, false);
 
-  MessageLayer(PixelLayer pixels, BroadcastTreeDisplay treeDisplay, ServerView server) {
+  MessageLayer(
+      PixelLayer pixels,
+      BroadcastTreeDisplay treeDisplay,
+      ServerView server,
+      WaitingLayer waiting) {
+    this.waiting = waiting;
     this.pixels = pixels;
     this.treeDisplay = treeDisplay;
     this.server = server;
@@ -57,6 +65,7 @@ final class MessageLayer {
   /// Adapts the painters to a new layout. Call [#updateFlights] afterwards.
   void plan(CardPlan plan, Palette palette, TextSize text, boolean isMotionReduced) {
     this.plan = plan;
+    this.palette = palette;
     painter = new GraphPainter(palette, plan, isMotionReduced);
     serverPainter =
         new ServerPainter(palette, painter.dotRadius(), text.smallest(), isMotionReduced);
@@ -86,6 +95,7 @@ final class MessageLayer {
           server.paintExchanges(surface, serverPainter, wallNanos);
           painter.paint(
               surface, flights, visible, showsActiveLinks, highlights, clusterNanos, wallNanos);
+          waiting.paint(surface, palette, highlights.frame(), wallNanos);
         });
     recent.show(flights, now);
     server.updateCaption(wallNanos);

@@ -220,7 +220,9 @@ final class LinkInspection {
     var due =
         flight.isExternal()
             ? TEXTS.get("flights.unknown")
-            : TEXTS.get("flights.due", context.realSpanText(flight.dueNanos() - context.now()));
+            : flight.waits()
+                ? TEXTS.get("message.waiting", String.valueOf(flight.name()))
+                : TEXTS.get("flights.due", context.realSpanText(flight.dueNanos() - context.now()));
     return new Row.Cells(
         List.of(
             Cell.of(flight.message().kind().toString()),

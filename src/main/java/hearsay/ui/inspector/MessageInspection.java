@@ -204,6 +204,10 @@ record MessageInspection(
     if (flight == null) {
       return TEXTS.get("wire.unknown");
     }
+    var name = flight.name();
+    if (name != null) {
+      return TEXTS.get("wire.waiting", name);
+    }
     return flight.isExternal()
         ? TEXTS.get("wire.foreign")
         : TEXTS.get("wire.due", context.realSpanText(flight.dueNanos() - context.now()));
@@ -225,6 +229,12 @@ record MessageInspection(
   }
 
   private String state() {
+    // A duplicate may still wait after its original has arrived.
+    for (var waiting : context.snapshot().waiting()) {
+      if (waiting.frame().original().equals(sent.frame())) {
+        return TEXTS.get("message.waiting", String.valueOf(waiting.name()));
+      }
+    }
     var end = endOf(story);
     if (end.isPresent()) {
       return TEXTS.get(isLost(end.get()) ? "message.lost" : "message.arrived");

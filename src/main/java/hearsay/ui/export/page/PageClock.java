@@ -85,7 +85,9 @@ final class PageClock {
         && now.flights().values().stream()
             .anyMatch(
                 flight ->
-                    flight.dueNanos() - now.atNanos() < MILLI && now.wouldChangeReceiver(flight));
+                    !flight.waits()
+                        && flight.dueNanos() - now.atNanos() < MILLI
+                        && now.wouldChangeReceiver(flight));
   }
 
   private static long slowed(long nanos) {

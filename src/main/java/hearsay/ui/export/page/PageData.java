@@ -352,5 +352,6 @@ final class PageData {
             pairs.addArray().add(nodeIndex(pair.from())).add(nodeIndex(pair.to())).add(states));
     entries.writeTo(page);
     page.set("frames", frames.list());
+    page.set("waiting", frames.waiting());
   }
 }

@@ -36,6 +36,10 @@ final class PageMessages {
   private record SentMessage(
       int from, int to, int kind, long sent, long end, int outcome, long sentMillis, int row) {}
 
+  /// The `sentMillis` of a message that the graph draws from [#waiting] instead.
+  private static final long WAITED = -1;
+
+  private final Map<FrameKey, ArrayNode> waiting = new LinkedHashMap<>();
   private final ToIntFunction<String> nodeIndex;
   private final PageClock time;
   private final PageEntries entries;
@@ -76,9 +80,25 @@ final class PageMessages {
           messages.putIfAbsent(held.frame(), original);
         }
         end(held.frame(), time.ticks(held.dueNanos()), UNKNOWN);
+        var name = held.name();
+        if (name != null && original != null) {
+          addWaiting(held.frame(), name, held.link(), original.row());
+        }
       }
       case JournalEvent.FrameUnsent _ -> {}
     }
+  }
+
+  private void addWaiting(FrameKey frame, String name, Link link, int row) {
+    var item = JsonNodeFactory.instance.arrayNode().add(name).add(row);
+    item.add(nodeIndex.applyAsInt(link.from())).add(nodeIndex.applyAsInt(link.to()));
+    waiting.put(frame, item.add(time.millis()));
+  }
+
+  /// The messages that waited for the user: name, row, sender, receiver, and the times on the
+  /// page's clock at which the wait began and, if it did, ended with an outcome.
+  ArrayNode waiting() {
+    return JsonNodeFactory.instance.arrayNode().addAll(waiting.values());
   }
 
   private static int outcome(JournalEvent.FrameDelivered delivered) {
@@ -93,6 +113,10 @@ final class PageMessages {
   void sample(ClusterSnapshot shown) {
     var now = time.ticks(shown.atNanos());
     for (var flight : shown.flights().values()) {
+      var name = flight.name();
+      if (name != null && !waiting.containsKey(flight.frame())) { // sent before the export begins
+        addWaiting(flight.frame(), name, flight.link(), entries.row(flight.message()));
+      }
       var isFirstSeen = !toggles.containsKey(flight.frame());
       var its = toggles.computeIfAbsent(flight.frame(), _ -> new ArrayList<>());
       if (MessageShape.isProminent(flight, shown) != (its.size() % 2 == 1)) {
@@ -105,6 +129,10 @@ final class PageMessages {
   }
 
   private void end(FrameKey frame, long ticks, int outcome) {
+    var waited = waiting.get(frame);
+    if (waited != null && outcome != UNKNOWN) {
+      waited.add(time.millis()).add(outcome);
+    }
     messages.computeIfPresent(
         frame,
         (_, flight) ->
@@ -128,13 +156,16 @@ final class PageMessages {
             Comparator.comparingLong(SentMessage::sent));
     for (var entry : messages.entrySet().stream().sorted(bySending).toList()) {
       var flight = entry.getValue();
-      if (!areTooMany || flight.outcome() != REDUNDANT) {
+      // The diagram would draw a message that is still waiting as if it had arrived.
+      var isWaiting = flight.outcome() == UNKNOWN && waiting.containsKey(entry.getKey());
+      if (!isWaiting && (!areTooMany || flight.outcome() != REDUNDANT)) {
         list.add(flight.sent()).add(flight.end() - flight.sent()).add(flight.outcome());
         list.add(flight.from()).add(flight.to()).add(flight.kind());
         var unseen = flight.outcome() == APPLIED ? List.of(flight.sent()) : List.<Long>of();
         var ink = list.addArray();
         toggles.getOrDefault(entry.getKey(), unseen).forEach(at -> ink.add(at - flight.sent()));
-        list.add(flight.sentMillis()).add(flight.row());
+        list.add(waiting.containsKey(entry.getKey()) ? WAITED : flight.sentMillis())
+            .add(flight.row());
       }
     }
     return list;

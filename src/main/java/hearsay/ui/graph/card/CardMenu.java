@@ -12,6 +12,7 @@ import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.graph.link.LinkMenu;
 import hearsay.ui.graph.model.CollapsedNodes;
 import hearsay.ui.graph.model.LastOperation;
+import hearsay.ui.graph.waiting.MessageMenu;
 import hearsay.ui.model.command.LinkCommands;
 import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.history.Timeline;
@@ -44,6 +45,7 @@ public final class CardMenu {
   private final Timeline timeline;
   private final SelectionState selectionState;
   private final LinkMenu linkMenu;
+  private final MessageMenu messageMenu;
 
   public CardMenu(
       ObservableValue<ClusterSnapshot> snapshots,
@@ -53,7 +55,8 @@ public final class CardMenu {
       ClassNetwork network,
       Timeline timeline,
       SelectionState selectionState,
-      LinkMenu linkMenu) {
+      LinkMenu linkMenu,
+      MessageMenu messageMenu) {
     this.snapshots = snapshots;
     this.nodes = nodes;
     this.links = links;
@@ -62,6 +65,7 @@ public final class CardMenu {
     this.timeline = timeline;
     this.selectionState = selectionState;
     this.linkMenu = linkMenu;
+    this.messageMenu = messageMenu;
   }
 
   ContextMenu of(String node) {
@@ -74,8 +78,11 @@ public final class CardMenu {
     var menu = new ContextMenu();
     switch (lifecycle) {
       case RUNNING -> {
+        if (snapshot.isManual()) {
+          menu.getItems().add(messageMenu.send(node));
+        }
         menu.getItems().add(lockable(Control.CRASH, crash(node, menu)));
-        if (engine.can(Capability.GOSSIP)) {
+        if (engine.can(Capability.GOSSIP) && !snapshot.isManual()) {
           menu.getItems()
               .add(
                   lockable(

@@ -173,7 +173,7 @@ public final class BadgePainter {
     surface.arrowhead(at.x(), at.y(), length * dx, length * dy, 0.45 * length, argb);
   }
 
-  static void box(Surface surface, Box box, double radius, double thickness, int argb) {
+  public static void box(Surface surface, Box box, double radius, double thickness, int argb) {
     var at = box.center();
     surface.box(at.x(), at.y(), box.width() / 2, box.height() / 2, radius, thickness, argb);
   }

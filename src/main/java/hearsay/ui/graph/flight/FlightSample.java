@@ -5,7 +5,7 @@ import hearsay.journal.snapshot.InFlightMessage;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The subset of in-flight messages to draw. If there are so many messages that they would hide the
+/// The subset of moving messages to draw. If there are so many messages that they would hide the
 /// nodes, only those on a sample of the links (1/2, 1/4 and so on) are drawn. Links are chosen by
 /// hash, so dots do not flicker and replays look identical.
 ///
@@ -34,7 +34,9 @@ record FlightSample(
     var informative = new ArrayList<InFlightMessage>();
     var redundant = new ArrayList<InFlightMessage>();
     for (var flight : snapshot.flights().values()) {
-      if (flight.dueNanos() - flight.sentAtNanos() >= shortest) {
+      // During manual delivery, a message without a name is about to get one.
+      var moves = !flight.waits() && !snapshot.isManual();
+      if (moves && flight.dueNanos() - flight.sentAtNanos() >= shortest) {
         (MessageShape.isProminent(flight, snapshot) ? informative : redundant).add(flight);
       }
     }

@@ -56,9 +56,11 @@ public record MessageContent(List<Cell> cells, Form form) {
     return form == Form.BAR;
   }
 
+  /// Returns the badge for a message.
+  ///
   /// @param maxCells the number of entries above which a stacked bar is drawn. Unless a whole row
   ///   fits, a cart shows only its items, and a user's own counter only its value.
-  static MessageContent of(Message message, Replicas replicas, int maxCells) {
+  public static MessageContent of(Message message, Replicas replicas, int maxCells) {
     if (message instanceof Message.Quorum quorum) {
       return ofQuorum(quorum, replicas);
     }

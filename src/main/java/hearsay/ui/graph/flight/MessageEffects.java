@@ -146,9 +146,9 @@ public final class MessageEffects {
   private void lost(
       JournalEvent.FrameLost lost, JournalEntry entry, @Nullable InFlightMessage flight) {
     var shape = flight == null ? MessageShape.CONTROL : MessageShape.of(flight.message().kind());
-    // A message lost on sending is marked in the middle of the link, where cuts are drawn.
+    // A message lost on sending or while waiting is marked in the middle of the link.
     var fraction =
-        flight != null && entry.atNanos() > flight.sentAtNanos()
+        flight != null && !flight.waits() && entry.atNanos() > flight.sentAtNanos()
             ? fraction(flight, entry.atNanos())
             : 0.5;
     add(

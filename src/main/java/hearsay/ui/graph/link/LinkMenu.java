@@ -62,6 +62,11 @@ public final class LinkMenu {
         slow.setDisable(!faultGate.refusal().isEmpty());
         items.add(slow);
       }
+      if (isSlowed(link) || isSlowed(link.reversed())) {
+        var restore = item(TEXTS.get("link.restore"), () -> restore(link));
+        restore.setDisable(!faultGate.refusal().isEmpty());
+        items.add(restore);
+      }
     }
     var direction = new Selection.Direction(link);
     items.add(item(TEXTS.get("link.inspect", pair), () -> selection.inspect(direction)));
@@ -98,6 +103,27 @@ public final class LinkMenu {
                 : faults,
         TEXTS.get(
             "link.slowed", NodeNames.undirected(link), FaultText.duration(nanos, now.clockRate())));
+  }
+
+  /// Removes the delays of both directions, and keeps their other faults.
+  private void restore(Link link) {
+    links.applyFaults(
+        (each, faults) ->
+            each.undirected().equals(link.undirected())
+                ? new LinkFaults(
+                    faults.isSevered(),
+                    0,
+                    0,
+                    faults.loss(),
+                    faults.duplication(),
+                    faults.reordering())
+                : faults,
+        TEXTS.get("link.restored", NodeNames.undirected(link)));
+  }
+
+  private boolean isSlowed(Link link) {
+    var found = snapshots.getValue().links().get(link);
+    return found != null && found.faults().latencyNanos() + found.faults().jitterNanos() > 0;
   }
 
   private boolean isSevered(Link link) {

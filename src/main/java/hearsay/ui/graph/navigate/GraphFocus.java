@@ -5,16 +5,21 @@ import hearsay.ui.graph.card.NodeCard;
 import hearsay.ui.graph.discovery.ServerView;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.layout.Camera;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.Pane;
 
-/// Arrow key navigation between the cards and the discovery server.
+/// Arrow key navigation between the cards, the waiting messages and the discovery server.
 public final class GraphFocus {
   private final Node graph;
   private final CardPane cards;
   private final ServerView server;
+  private final Pane messages;
   private final Supplier<Map<String, Box>> places;
   private final Camera camera;
   private final Runnable relayout;
@@ -24,12 +29,14 @@ public final class GraphFocus {
       Node graph,
       CardPane cards,
       ServerView server,
+      Pane messages,
       Supplier<Map<String, Box>> places,
       Camera camera,
       Runnable relayout) {
     this.graph = graph;
     this.cards = cards;
     this.server = server;
+    this.messages = messages;
     this.places = places;
     this.camera = camera;
     this.relayout = relayout;
@@ -48,7 +55,27 @@ public final class GraphFocus {
   }
 
   private void move(KeyEvent event, int dx, int dy) {
-    FocusTraversal.next(server.withServer(places.get()), focused(), dx, dy).ifPresent(this::focus);
+    var boxes = new LinkedHashMap<>(server.withServer(places.get()));
+    var buttons = new HashMap<String, Node>();
+    var from = focused();
+    for (var node : messages.getChildren()) {
+      if (node instanceof Button it) {
+        boxes.put(
+            it.getId(), new Box(it.getLayoutX(), it.getLayoutY(), it.getWidth(), it.getHeight()));
+        buttons.put(it.getId(), it);
+        from = it.isFocused() ? it.getId() : from;
+      }
+    }
+    FocusTraversal.next(boxes, from, dx, dy)
+        .ifPresent(
+            name -> {
+              var button = buttons.get(name);
+              if (button == null) {
+                focus(name);
+              } else {
+                button.requestFocus();
+              }
+            });
     event.consume();
   }
 

@@ -12,13 +12,11 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.pulse.JournalReader;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.Set;
@@ -35,7 +33,6 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
-import org.jspecify.annotations.Nullable;
 
 /// Undoable commands that cut, heal and degrade links. Application thread only.
 public final class LinkCommands {
@@ -207,7 +204,8 @@ public final class LinkCommands {
         TEXTS.get("frame.dropping"),
         cluster ->
             ofFrame(
-                picked.in(cluster).filter(cluster.steps()::dropFrame).isPresent(),
+                picked,
+                picked.in(cluster).filter(cluster.asCluster().manual()::drop).isPresent(),
                 TEXTS.get("frame.dropped", words)));
   }
 
@@ -219,12 +217,16 @@ public final class LinkCommands {
         TEXTS.get("frame.duplicating"),
         cluster ->
             ofFrame(
-                picked.in(cluster).filter(cluster.steps()::duplicateFrame).isPresent(),
+                picked,
+                picked.in(cluster).filter(cluster.asCluster().manual()::duplicate).isPresent(),
                 TEXTS.get("frame.duplicated", words)));
   }
 
-  private static Caption ofFrame(boolean isDone, String caption) {
-    return isDone ? undoable(caption) : Caption.of(TEXTS.phrase("frame.late"));
+  private static Caption ofFrame(TwinnedFrame frame, boolean isDone, String caption) {
+    if (!isDone) {
+      return Caption.of(TEXTS.phrase("frame.late"));
+    }
+    return frame.waits() ? Caption.of(caption) : undoable(caption);
   }
 
   public void healAll() {
@@ -439,33 +441,5 @@ public final class LinkCommands {
 
   private static Set<String> names(Collection<Link> links) {
     return links.stream().map(NodeNames::undirected).collect(Collectors.toUnmodifiableSet());
-  }
-
-  /// A message selected by the user. Message keys differ between clusters, so the corresponding
-  /// message in the comparison cluster is found by link and kind. `flight` is null if the message
-  /// is no longer in flight.
-  private record TwinnedFrame(
-      @Nullable Engine home, FrameKey key, @Nullable InFlightMessage flight) {
-    static TwinnedFrame of(FrameKey key, CommandGate gate) {
-      return new TwinnedFrame(gate.find().orElse(null), key, gate.latest().flights().get(key));
-    }
-
-    /// Returns this message's key in `cluster`. In the comparison cluster, this is the key of the
-    /// oldest message with the same link and kind.
-    Optional<FrameKey> in(Engine cluster) {
-      if (cluster.equals(home)) {
-        return Optional.of(key);
-      }
-      return cluster.journal().latest().flights().values().stream()
-          .filter(this::isLike)
-          .min(Comparator.comparingLong(InFlightMessage::sentAtNanos))
-          .map(InFlightMessage::frame);
-    }
-
-    private boolean isLike(InFlightMessage other) {
-      return flight != null
-          && other.link().equals(flight.link())
-          && other.message().kind() == flight.message().kind();
-    }
   }
 }

@@ -104,8 +104,9 @@ public final class PulseRate {
             && snapshot.flights().values().stream()
                 .anyMatch(
                     flight ->
-                        flight.message().kind().isQuorum()
-                            || snapshot.wouldChangeReceiver(flight)))) {
+                        !flight.waits()
+                            && (flight.message().kind().isQuorum()
+                                || snapshot.wouldChangeReceiver(flight))))) {
       markActive(realNanos);
     }
   }

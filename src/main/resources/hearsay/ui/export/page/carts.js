@@ -10,6 +10,11 @@ function writeWithin(parent, words, style, [x, y], size, room) {
   return text;
 }
 
+// The parts of the window's pictures of milk, eggs and bread, in a square of 24 units.
+const PICTURES = [{ 'M8 1h8v3l3 5v14H5V9l3-5z': 'white', 'M8 1h8v3H8zM5 13h14v6H5z': '#3D8BE0' },
+  { 'M16 2c4 0 7 7 7 11a7 7 0 0 1-14 0c0-4 3-11 7-11z': '#E8B98A', 'M8 5c4 0 7 7 7 11a7 7 0 0 1-14 0c0-4 3-11 7-11z': 'white' },
+  { 'M0 15c0-6 5-9 12-9s12 3 12 9q0 5-4 5H4q-4 0-4-5z': '#D48A35', 'M8 10l-2 4M13 9.5l-2 4.5M18 10l-2 4': 'none' }];
+
 // Every item has a tile of its own, so that it keeps its place on all cards.
 function drawSlots(parent, slots, old, [x, y, width, height], em) {
   const gap = 0.3 * em, room = (width + gap) / slots.length - gap;
@@ -18,7 +23,10 @@ function drawSlots(parent, slots, old, [x, y, width, height], em) {
     const tile = svg('g', parent, { class: `item${isIn ? ' in' : ''}${isChanged ? ' changed' : ''}` });
     svg('rect', tile, { x: left, y, width: room, height, rx: 0.4 * em });
     const size = Math.min(1.25 * em, 0.5 * height), baseline = y + (dots.length ? 0.47 * height : 0.5 * height + 0.35 * size);
-    writeWithin(tile, [name], 'item-name', [left + room / 2, baseline], size, room - gap);
+    const side = isIn ? Math.min(1.1 * size, 0.3 * room) : 0;
+    const picture = svg('g', isIn && tile, { stroke: '#2A2E35', transform: `translate(${left + gap} ${baseline - 0.35 * size - side / 2}) scale(${side / 24})` });
+    for (const [d, fill] of Object.entries(PICTURES[place])) svg('path', picture, { d, fill });
+    writeWithin(tile, [name], 'item-name', [left + (room + side + (isIn ? gap : 0)) / 2, baseline], size, room - side - (isIn ? 2 : 1) * gap);
     const spans = dots.map(([words, colour]) => Object.assign(svg('tspan', null, { fill: `var(--${colour})` }), { textContent: words + ' ' }));
     if (dots.length) writeWithin(tile, spans, 'dots', [left + room / 2, y + 0.87 * height], 0.75 * size, room - gap);
   });

@@ -134,7 +134,7 @@ function showFrames(now, time) {
   for (; at < data.frames.length && data.frames[at] <= now; at += FRAME) {
     const [sent, took, outcome, from, to, kind, ink, left, row] = data.frames.slice(at, at + FRAME);
     const isLost = outcome === 2, stays = isLost ? LOST : 0;
-    if (left > time || took <= 0 && !isLost || now >= sent + took + stays || flying.childElementCount >= SHOWN_FRAMES) continue;
+    if (left < 0 || left > time || took <= 0 && !isLost || now >= sent + took + stays || flying.childElementCount >= SHOWN_FRAMES) continue;
     const part = Math.min(1, (now - sent) / Math.max(1, took)) * (isLost ? 0.6 : 1);
     const isNew = isNews(ink, now - sent), high = (isNew ? 2.1 : 1.5) * em;
     const isIdlePull = linesOf(row) && kind === DIAMOND && !isNew, hasEntries = row >= 0 && data.card !== 'dot' && !isIdlePull;
@@ -152,6 +152,41 @@ function showFrames(now, time) {
   }
   flying.append(...flying.querySelectorAll('.request, .reply'));
   flying.prepend(...flying.querySelectorAll('.old')); // redundant messages never cover the others
+  waiting.forEach(message => showWaiting(message, time));
+}
+
+// A waiting message takes the free place nearest to the middle of its link, and keeps it.
+const TRAVEL = 400, overlap = (a, b) => [0, 1].every(axis => Math.abs(a[axis] - b[axis]) < (a[axis + 2] + b[axis + 2]) / 2 + 0.8 * em);
+const offsets = Array.from({ length: 41 * 41 }, (_, at) => [at % 41 - 20, Math.floor(at / 41) - 20])
+  .sort((a, b) => Math.hypot(a[0], 3 * a[1]) - Math.hypot(b[0], 3 * b[1]));
+const waiting = [];
+for (const [name, row, from, to, since, until = Infinity, outcome] of data.waiting) {
+  const [x1, y1] = edge(data.nodes[from], data.nodes[to]), [x2, y2] = edge(data.nodes[to], data.nodes[from]), angle = Math.atan2(y2 - y1, x2 - x1);
+  const title = `${name} → ${data.nodes[to].name}`, [dx, dy] = [em * Math.cos(angle), em * Math.sin(angle)];
+  const size = linesOf(row) ? linesSize(linesOf(row), 0.95 * em) : row < 0 ? [0, 0] : [messageWidth(row, 2.1 * em), 2.1 * em];
+  const width = Math.max(size[0], CHARACTER * em * (title.length + 1)), height = size[1] + 1.4 * em;
+  const taken = [...data.nodes.filter(node => node.box).map(node => [...middle(node), ...node.box.slice(2)]),
+    ...waiting.filter(other => other.until > since).map(other => other.box)];
+  const places = offsets.map(([along, across]) => [(x1 + x2) / 2 + along * dx - across * dy, (y1 + y2) / 2 + along * dy + across * dx, width, height]);
+  const view = graph.viewBox.baseVal, isInside = ([x, y]) => x - width / 2 > view.x && x + width / 2 < view.x + view.width && y - height / 2 > view.y && y + height / 2 < view.y + view.height;
+  const box = places.find(place => isInside(place) && !taken.some(other => overlap(place, other))) ?? places[0];
+  waiting.push({ title, row, from, to, since, until, isLost: outcome === 2, angle, box });
+}
+
+function showWaiting({ title, row, from, to, since, until, isLost, angle, box: [x, y, width, height] }, time) {
+  const travel = isPlaying ? TRAVEL : 0, isLeaving = time >= until;
+  if (time < since || time >= until + (isLost ? 0 : travel)) return;
+  const [farX, farY] = middle(data.nodes[isLeaving ? to : from]), away = isLeaving ? (time - until) / TRAVEL : Math.max(0, (since + travel - time) / TRAVEL);
+  const group = svg('g', flying, { class: 'waiting', transform: `translate(${x + (farX - x) * away} ${y + (farY - y) * away})`, fill: `var(--${data.nodes[from].colour})` });
+  const reach = Math.min(width / 2 / Math.abs(Math.cos(angle)), height / 2 / Math.abs(Math.sin(angle))), body = height - 1.4 * em;
+  svg('path', group, { d: `M${reach - 2}-10l20 10l-20 10z`, transform: `rotate(${angle * 180 / Math.PI})` });
+  svg('rect', group, { x: -width / 2 - 3, y: -height / 2 - 1, width: width + 6, height: height + 4, rx: 6 });
+  svg('text', group, { class: 'title', y: em - height / 2, 'font-size': em }).append(title);
+  if (row < 0) return;
+  const content = svg('g', group, { transform: `translate(0 ${0.7 * em})` });
+  svg('rect', content, { x: -width / 2, y: -body / 2, width, height: body, rx: 4, fill: 'var(--card)' });
+  if (linesOf(row)) drawLines(content, linesOf(row), body);
+  else drawEntries(content, row, [2 - width / 2, 2 - body / 2, width - 4, body - 4]);
 }
 
 // How long a bookmark's text stays visible, in milliseconds.

@@ -17,7 +17,9 @@ import hearsay.ui.Untranslated;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.graph.link.LinkMenu;
 import hearsay.ui.graph.model.LastOperation;
+import hearsay.ui.graph.waiting.MessageMenu;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.command.MessageCommands;
 import hearsay.ui.model.format.CurrentLanguage;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
@@ -101,7 +103,11 @@ class GraphLanguageTest {
             model.discovery().network(),
             model.timeline(),
             model.selection(),
-            linkMenu);
+            linkMenu,
+            new MessageMenu(
+                model.snapshotProperty(),
+                new MessageCommands(model.gate(), model.captions(), model.links()),
+                model.selection()));
     assertThat(onFx(() -> texts(menu.of("n1").getItems()).toList()))
         .isNotEmpty()
         .allMatch(text -> text.contains("[") || text.matches("n\\d–n\\d"));

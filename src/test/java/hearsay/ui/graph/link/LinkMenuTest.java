@@ -33,6 +33,18 @@ class LinkMenuTest {
     }
   }
 
+  @Test
+  void aSlowedLinkCanBeRestored() throws IOException {
+    try (var lab = new PulsedLab()) {
+      choose(lab, GRAPH.text("link.slow"));
+      lab.until(() -> delayed(lab).size() == 2);
+
+      choose(lab, GRAPH.text("link.restore"));
+
+      lab.until(() -> delayed(lab).isEmpty());
+    }
+  }
+
   @ParameterizedTest
   @EnumSource(DetailLevel.class)
   void inspectOpensTheInspectorInEveryView(DetailLevel level) throws IOException {

@@ -1,0 +1,86 @@
+package hearsay.ui.graph.waiting;
+
+import static hearsay.ui.control.MenuItems.item;
+
+import hearsay.base.text.Texts;
+import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.ui.control.MenuItems;
+import hearsay.ui.model.command.MessageCommands;
+import hearsay.ui.model.selection.Selection;
+import hearsay.ui.model.selection.SelectionState;
+import java.util.ArrayList;
+import java.util.List;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.control.MenuItem;
+
+/// The menu of a moving or waiting message, and the items with which a node sends its state. Items
+/// that a lesson locks are disabled.
+public final class MessageMenu {
+  private static final Texts TEXTS = Texts.of(MessageMenu.class);
+
+  private final ObservableValue<ClusterSnapshot> snapshots;
+  private final MessageCommands commands;
+  private final SelectionState selection;
+
+  public MessageMenu(
+      ObservableValue<ClusterSnapshot> snapshots,
+      MessageCommands commands,
+      SelectionState selection) {
+    this.snapshots = snapshots;
+    this.commands = commands;
+    this.selection = selection;
+  }
+
+  /// Returns the items for a message; empty if it is no longer in flight.
+  public List<MenuItem> items(FrameKey frame) {
+    var message = snapshots.getValue().flights().get(frame);
+    return message == null ? List.of() : items(message);
+  }
+
+  List<MenuItem> items(InFlightMessage message) {
+    var items = new ArrayList<MenuItem>();
+    if (commands.canControl(message)) {
+      if (!message.waits()) {
+        items.add(command("hold", () -> commands.hold(message)));
+      }
+      items.add(
+          command(message.waits() ? "deliver" : "deliver.now", () -> commands.deliver(message)));
+      items.add(command("drop", () -> commands.drop(message)));
+      items.add(command("duplicate", () -> commands.duplicate(message)));
+    }
+    var frame = new Selection.Frame(message.frame(), message.link(), message.position());
+    items.add(item(TEXTS.get("inspect"), () -> selection.inspect(frame)));
+    return items;
+  }
+
+  /// Stops the messages while a menu is open, and returns what lets them move again.
+  public Runnable freeze() {
+    return commands.freeze();
+  }
+
+  /// Returns the submenu that sends a node's whole state to all its neighbours or to one.
+  public MenuItem send(String node) {
+    var neighbours =
+        NodeNames.sorted(
+            snapshots.getValue().links().keySet().stream()
+                .filter(link -> link.from().equals(node) && !NodeNames.isAddress(link.to()))
+                .map(Link::to)
+                .toList());
+    var items = new ArrayList<MenuItem>();
+    items.add(item(TEXTS.get("send.all"), () -> commands.send(node, neighbours)));
+    neighbours.forEach(to -> items.add(item(to, () -> commands.send(node, List.of(to)))));
+    var menu = MenuItems.menu(TEXTS.get("send"), items);
+    menu.setDisable(neighbours.isEmpty() || commands.isLocked());
+    return menu;
+  }
+
+  private MenuItem command(String key, Runnable action) {
+    var item = item(TEXTS.get(key), action);
+    item.setDisable(commands.isLocked());
+    return item;
+  }
+}

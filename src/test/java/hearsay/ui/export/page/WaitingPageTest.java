@@ -1,0 +1,46 @@
+package hearsay.ui.export.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import hearsay.cluster.Cluster;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.journal.event.Move;
+import hearsay.journal.file.Session;
+import hearsay.teach.vote.Phone;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WaitingPageTest {
+  @Test
+  void aMessageStandsOnItsLinkUntilItIsDelivered(@TempDir Path directory, @TempDir Path profile)
+      throws Exception {
+    var browser = Phone.browser();
+    assumeTrue(browser.isPresent(), "no Chromium here");
+    var page = directory.resolve("manual.html");
+    try (var cluster = Cluster.start(ClusterSettings.of(3).withManual(true))) {
+      cluster.operate("n1", 1).join();
+      cluster.manual().play(new Move.Deliver("m1", "n2"));
+      cluster.operate("n2", -1).join();
+      var session = new Session(cluster.journal(), List.of(), Map.of(), 0);
+      PageExport.write(session, "run", 0, Long.MAX_VALUE, page, _ -> {});
+    }
+
+    try (var reader = new Phone(browser.get(), profile, page.toUri())) {
+      reader.awaits("typeof jump", "function");
+      reader.says("jump(data.end)");
+
+      assertThat(
+              reader.says(
+                  "[...flying.querySelectorAll('.title')].map(it => it.textContent).sort().join()"))
+          .isEqualTo("m1 → n3,m2 → n1,m2 → n3");
+      assertThat(reader.says("flying.childElementCount")).isEqualTo("3");
+      assertThat(reader.says("data.frames.length / FRAME"))
+          .as("arrows in the diagram")
+          .isEqualTo("1");
+    }
+  }
+}
