@@ -279,7 +279,13 @@ public final class ManualDelivery {
     }
   }
 
-  private List<String> neighbours(String node) {
+  /// Returns the lowest number above those of all messages so far.
+  public long nextMessageNumber() {
+    return messages.nextNumber();
+  }
+
+  /// Returns the nodes to which `node` has a link, in name order.
+  public List<String> neighbours(String node) {
     return NodeNames.sorted(
         links.topology().stream().filter(it -> it.from().equals(node)).map(Link::to).toList());
   }

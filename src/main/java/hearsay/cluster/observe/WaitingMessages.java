@@ -73,7 +73,12 @@ public final class WaitingMessages implements Interceptor {
 
   /// Returns the first name after those used so far, without using it.
   public synchronized String nextName() {
-    return "m" + (lastNumber + 1);
+    return "m" + nextNumber();
+  }
+
+  /// Returns the number in [#nextName].
+  public synchronized long nextNumber() {
+    return lastNumber + 1;
   }
 
   /// Starts again at m1, or after the messages that are waiting.

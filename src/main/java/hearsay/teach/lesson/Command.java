@@ -10,6 +10,8 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.syntax.SyntaxException;
+import hearsay.verify.rule.Step;
+import hearsay.verify.rule.Story;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,23 @@ public sealed interface Command {
     return new CommandParser(text).parse();
   }
 
+  /// Parses a command, or a line of story steps such as `n1+1>m1 m1>n2` with one command each.
+  static List<Command> parseLine(String text) {
+    return CommandParser.parseLine(text);
+  }
+
+  /// Counts the moves that a user needs for this command during manual delivery. Settings are free.
+  default int moves() {
+    return switch (this) {
+      case StoryStep it -> it.story().moves(it.index());
+      case Operate _, Together _ -> updates().size();
+      case Join(int count) -> count;
+      case Drop _, Duplicate _, Read _, Crash _, Restart _, Leave _ -> 1;
+      case Cut _, Split _, Isolate _, Heal _ -> 1;
+      case Command _ -> 0;
+    };
+  }
+
   /// Returns the updates that this command makes.
   default List<Operate> updates() {
     return switch (this) {
@@ -32,8 +51,58 @@ public sealed interface Command {
           operations.entrySet().stream()
               .map(each -> new Operate(each.getKey(), each.getValue()))
               .toList();
+      case StoryStep it when it.step() instanceof Step.Apply update ->
+          List.of(new Operate(Step.nodeName(update.node()), update.operation()));
       case Command _ -> List.of();
     };
+  }
+
+  /// Turns manual delivery on or off.
+  record SetManual(boolean isOn) implements Command {
+    @Override
+    public String toString() {
+      return "manual " + (isOn ? "on" : "off");
+    }
+  }
+
+  /// The step at `index` of a line of story steps. The rest of the line decides who gets its
+  /// message.
+  record StoryStep(Story story, int index) implements Command {
+    public StoryStep(Step only) {
+      this(new Story(List.of(only)), 0);
+    }
+
+    public Step step() {
+      return story.steps().get(index);
+    }
+
+    /// Returns the nodes that the step names.
+    public List<String> nodes() {
+      return step() instanceof Step.Merge(int from, int node)
+          ? List.of(Step.nodeName(from), Step.nodeName(node))
+          : List.of(Step.nodeName(step().node()));
+    }
+
+    @Override
+    public String toString() {
+      return step().toString();
+    }
+  }
+
+  /// Drops a waiting message: `drop m1 to n2`.
+  record Drop(String message, String to) implements Command {
+    @Override
+    public String toString() {
+      return "drop " + message + " to " + to;
+    }
+  }
+
+  /// Duplicates a waiting message: `duplicate m1 to n2`.
+  record Duplicate(String message, String to) implements Command {
+    @Override
+    public String toString() {
+      return "duplicate " + message + " to " + to;
+    }
   }
 
   /// An update, such as `add 3 at n1`, `subtract 1 at n2` or `remove milk at n3`.

@@ -14,6 +14,8 @@ import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.syntax.SyntaxException;
 import hearsay.teach.lesson.syntax.Token;
 import hearsay.teach.lesson.syntax.TokenStream;
+import hearsay.verify.rule.StoryException;
+import hearsay.verify.rule.StoryParser;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,6 +24,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The parser for one lesson [Command].
@@ -48,6 +52,9 @@ final class CommandParser {
           "amnesia",
           "topology",
           "start",
+          "manual",
+          "drop",
+          "duplicate",
           "pause",
           "play",
           "wait",
@@ -57,12 +64,29 @@ final class CommandParser {
 
   private static final List<String> ITEMS = Stream.of(Item.values()).map(Item::keyword).toList();
 
+  /// A story step starts with a node or a message, and every other command with a verb.
+  private static final Pattern STORY = Pattern.compile("(?i)\\s*(?:[nm]\\d+|[a-l])\\b");
+
   private final String text;
   private final TokenStream line;
 
   CommandParser(String text) {
     this.text = text;
     line = new TokenStream(text);
+  }
+
+  static List<Command> parseLine(String text) {
+    if (!STORY.matcher(text).lookingAt()) {
+      return List.of(Command.parse(text));
+    }
+    try {
+      var story = StoryParser.parseContinuation(text);
+      return IntStream.range(0, story.steps().size())
+          .<Command>mapToObj(index -> new Command.StoryStep(story, index))
+          .toList();
+    } catch (StoryException malformed) {
+      throw new SyntaxException(1, String.valueOf(malformed.getMessage()));
+    }
   }
 
   Command parse() {
@@ -97,6 +121,9 @@ final class CommandParser {
       case "amnesia" -> new Command.Amnesia(line.oneOf(List.of("on", "off")).equals("on"));
       case "topology" -> new Command.Rewire(topology());
       case "start" -> startOver();
+      case "manual" -> new Command.SetManual(line.oneOf(List.of("on", "off")).equals("on"));
+      case "drop" -> new Command.Drop(message(), receiver());
+      case "duplicate" -> new Command.Duplicate(message(), receiver());
       case "pause" -> new Command.Pause();
       case "play" -> new Command.Play();
       case "wait" -> line.takeIf("until") ? new Command.Wait(condition()) : new Command.Wait();
@@ -283,6 +310,18 @@ final class CommandParser {
       }
     } while (line.takeIf(","));
     return links;
+  }
+
+  private String message() {
+    if (!line.peek().text().matches("m[1-9]\\d*")) {
+      throw line.unexpected("a message, such as m1");
+    }
+    return line.take().text();
+  }
+
+  private String receiver() {
+    line.expect("to");
+    return node();
   }
 
   private String node() {

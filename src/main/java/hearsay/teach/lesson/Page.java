@@ -97,6 +97,8 @@ public record Page(
     HEAL,
     CRASH,
     NODES,
+    /// Delivering, dropping and duplicating waiting messages, and sending a state.
+    MESSAGES,
     EVERYTHING
   }
 
@@ -121,6 +123,11 @@ public record Page(
         solution = List.copyOf(solution);
         notEnough = List.copyOf(notEnough);
         mistakes = List.copyOf(mistakes);
+      }
+
+      /// Counts the moves of the solution, as a student would make them in manual delivery.
+      public int solutionMoves() {
+        return solution.stream().mapToInt(Command::moves).sum();
       }
     }
 

@@ -93,9 +93,11 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     if (phase() != Phase.TURN) {
       parts.add(
           visit().isSolutionShown() ? quiet("solved") : verdict(TEXTS.get("turn.done"), true));
+      addMoves(parts, turn);
       return;
     }
     parts.add(label(TEXTS.get("turn"), "lesson-turn"));
+    addMoves(parts, turn);
     turn.hints().stream()
         .limit(visit().hints())
         .forEach(hint -> parts.add(label(lessons.text(hint), "lesson-hint")));
@@ -103,6 +105,15 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
         visit().hints() < turn.hints().size()
             ? link("lessonHint", TEXTS.get("hint"), lessons::hint)
             : link("lessonSolve", TEXTS.get("solve"), lessons::solve));
+  }
+
+  private void addMoves(ObservableList<Node> parts, Task.Turn turn) {
+    if (visit().moves() > 0 && turn.solutionMoves() > 0 && !visit().isSolutionShown()) {
+      var moves =
+          label(TEXTS.get("turn.moves", visit().moves(), turn.solutionMoves()), "lesson-say");
+      moves.setId("lessonMoves");
+      parts.add(moves);
+    }
   }
 
   private void addQuestion(ObservableList<Node> parts, Task.Question question) {

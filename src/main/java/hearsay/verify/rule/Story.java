@@ -45,6 +45,17 @@ public record Story(List<Step> steps) {
     return message;
   }
 
+  /// Counts the moves with which a user makes the step at `index`. Sending and delivering are two,
+  /// and so are crashing and restarting. A repeated delivery needs a duplicate.
+  public int moves(int index) {
+    var step = steps.get(index);
+    return switch (step) {
+      case Step.Apply _, Step.Send _ -> 1;
+      case Step.Deliver _ -> steps.subList(0, index).contains(step) ? 2 : 1;
+      case Step.Merge _, Step.Restart _ -> 2;
+    };
+  }
+
   /// Returns why a step cannot come next under any rule: it reuses a message's name, or delivers a
   /// message that has not been sent, or delivers one to its sender.
   Optional<Refusal> refusal(Step next) {

@@ -72,6 +72,17 @@ public final class StoryParser {
   ///
   /// @throws StoryException naming the first step that is wrong
   public static Story parse(String text) throws StoryException {
+    return parse(text, false);
+  }
+
+  /// Reads steps that continue a run, and so may deliver messages that they do not send.
+  ///
+  /// @throws StoryException naming the first step that is wrong
+  public static Story parseContinuation(String text) throws StoryException {
+    return parse(text, true);
+  }
+
+  private static Story parse(String text, boolean isContinuation) throws StoryException {
     if (text.length() > MAX_CHARS) {
       throw new StoryException("story.long", MAX_STEPS, MAX_CHARS);
     }
@@ -87,7 +98,9 @@ public final class StoryParser {
     for (int i = 0; i < words.length; i++) {
       var step = new StoryParser(words[i], i + 1).step();
       var refusal = story.refusal(step);
-      if (refusal.isPresent()) {
+      boolean wasSentBefore =
+          isContinuation && step instanceof Step.Deliver it && story.sender(it.message()).isEmpty();
+      if (refusal.isPresent() && !wasSentBefore) {
         throw refusal.get().at(i + 1, Printable.shortened(words[i]));
       }
       story = story.then(step);

@@ -16,6 +16,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Move;
 import hearsay.journal.event.Topology;
 import hearsay.journal.file.Session;
+import hearsay.journal.snapshot.NodeSnapshot;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,12 +31,25 @@ public final class StoryStepper {
   private final Cluster cluster;
   private final Story story;
   private int played;
+  private boolean isContinuation;
 
   /// Creates a player for a cluster that was started with [#settings] and has not been used.
   public StoryStepper(Cluster cluster, Story story) {
     require(cluster.manual().isOn(), "a story needs manual delivery");
     this.cluster = cluster;
     this.story = story;
+  }
+
+  /// Plays the step at `index` of a story that continues a run, in which the earlier steps have
+  /// been played. The run may go on afterwards, so a message that the story does not deliver waits
+  /// for every neighbour. If no step has a time, updates take theirs from the nodes' clocks.
+  ///
+  /// @throws StoryException if the step is not possible
+  public static void continueWith(Cluster cluster, Story story, int index) throws StoryException {
+    var player = new StoryStepper(cluster, story);
+    player.isContinuation = true;
+    player.played = index;
+    player.next();
   }
 
   /// Returns `base` with manual delivery on a full mesh of the story's nodes. Quorums, logs and
@@ -131,11 +145,11 @@ public final class StoryStepper {
     return switch (step) {
       case Step.Apply it -> {
         var name = it.sent().isPresent() ? Step.messageName(it.sent().getAsInt()) : null;
-        var to = name == null ? List.<String>of() : laterReceivers(it.sent().getAsInt());
-        yield List.of(new Move.Update(node, it.operation(), it.timeMillisAt(played), name, to));
+        var to = name == null ? List.<String>of() : receivers(node, it.sent().getAsInt());
+        yield List.of(new Move.Update(node, it.operation(), timeMillis(it), name, to));
       }
       case Step.Send(_, int message) ->
-          List.of(new Move.Send(node, Step.messageName(message), laterReceivers(message)));
+          List.of(new Move.Send(node, Step.messageName(message), receivers(node, message)));
       case Step.Deliver(int message, _) -> {
         var name = Step.messageName(message);
         yield laterReceivers(message).contains(node)
@@ -151,6 +165,21 @@ public final class StoryStepper {
     };
   }
 
+  private long timeMillis(Step.Apply update) {
+    if (!isContinuation
+        || story.steps().stream()
+            .anyMatch(step -> step instanceof Step.Apply it && it.timeMillis().isPresent())) {
+      return update.timeMillisAt(played);
+    }
+    var node = cluster.journal().latest().node(Step.nodeName(update.node()));
+    return cluster.nextClockMillis() + node.map(NodeSnapshot::clockOffsetMillis).orElse(0L);
+  }
+
+  private List<String> receivers(String sender, int message) {
+    var named = laterReceivers(message);
+    return isContinuation && named.isEmpty() ? cluster.manual().neighbours(sender) : named;
+  }
+
   private List<String> laterReceivers(int message) {
     return story.steps().stream()
         .skip(played)
@@ -160,11 +189,10 @@ public final class StoryStepper {
         .toList();
   }
 
-  /// The message of `n1>n2` gets a number above those of the story's own messages.
+  /// The message of `n1>n2` gets a number above those of the story's and the run's messages.
   private String mergeName() {
     int highest = story.steps().stream().mapToInt(step -> step.sent().orElse(0)).max().orElse(0);
-    long merges = story.steps().stream().limit(played).filter(Step.Merge.class::isInstance).count();
-    return Step.messageName(highest + (int) merges);
+    return Step.messageName((int) Math.max(highest + 1, cluster.manual().nextMessageNumber()));
   }
 
   /// A versioned counter refuses an older state as part of its rule, which is no failure.

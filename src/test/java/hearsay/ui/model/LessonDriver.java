@@ -76,7 +76,7 @@ public final class LessonDriver implements AutoCloseable {
   }
 
   public boolean holds(Expression condition) {
-    return condition.holds(new Snapshots(lessons.cluster(), Map.of()));
+    return condition.holds(new Snapshots(lessons.cluster(), Map.of(), model.cluster().journal()));
   }
 
   /// Skips steps until the one with this index waits for the user.

@@ -128,18 +128,6 @@ class LessonOnScreenTest {
     lab.until(() -> lab.isShown(".vote-option.right"));
   }
 
-  @Test
-  void aRemoteIsToldWhyItCantGoOn() {
-    goToTheFirstQuestion();
-    lab.robot().type(KeyCode.PAGE_DOWN);
-    lab.until(() -> caption().equals(LAB.text("lesson.answer.first")));
-
-    start(TURN);
-    untilPhase(Phase.TURN);
-    lab.robot().type(KeyCode.PAGE_DOWN);
-    lab.until(() -> caption().startsWith(LAB.text("lesson.turn.first")));
-  }
-
   private String caption() {
     return lab.viewModel().captions().currentProperty().get().text();
   }

@@ -16,6 +16,8 @@ import hearsay.journal.snapshot.ExpectedCart;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// The built-in functions of lesson expressions. The messages that explain each function's result
@@ -70,7 +72,11 @@ enum ClusterFunction {
   HAS("has(n1, milk)", TRUTH, CartQueries::has),
   SIBLINGS("siblings(n1)", COUNT, CartQueries::siblings),
   SEEN("seen(n1, n2)", COUNT, CartQueries::seen),
-  CLOCK("clock(n1)", COUNT, CartQueries::clockSeconds);
+  CLOCK("clock(n1)", COUNT, CartQueries::clockSeconds),
+  VANISHED("vanished", TRUTH, (all, _) -> AnomalyQueries.hasVanishedItem(all)),
+  REVIVED("revived", TRUTH, (all, _) -> AnomalyQueries.hasRevivedItem(all)),
+  PREMATURE("premature", AnomalyQueries::showsEffectBeforeCause),
+  REGRESSED("regressed", AnomalyQueries::hasReadNewThenOld);
 
   private static final Pattern EXAMPLE = Pattern.compile("n[12]|milk|eggs");
 
@@ -78,7 +84,9 @@ enum ClusterFunction {
   private final Value.Type type;
 
   @SuppressWarnings("ImmutableEnumChecker") // all implementations are stateless
-  private final Query answer;
+  private final BiFunction<Snapshots, List<String>, Value> answer;
+
+  private final boolean needsHistory;
 
   interface Query {
     /// Evaluates the function on the names of nodes and the keywords of items.
@@ -88,7 +96,20 @@ enum ClusterFunction {
   ClusterFunction(String usage, Value.Type type, Query answer) {
     this.usage = usage;
     this.type = type;
-    this.answer = answer;
+    this.answer = (snapshots, arguments) -> answer.of(snapshots.now(), arguments);
+    needsHistory = false;
+  }
+
+  /// Creates a condition on the run's history.
+  ClusterFunction(String usage, Predicate<Snapshots> condition) {
+    this.usage = usage;
+    type = TRUTH;
+    answer = (snapshots, _) -> new Value.Bool(condition.test(snapshots));
+    needsHistory = true;
+  }
+
+  boolean needsHistory() {
+    return needsHistory;
   }
 
   String usage() {
@@ -139,9 +160,11 @@ enum ClusterFunction {
           UNKNOWN_AT,
           ANSWERED,
           STALE,
+          PREMATURE,
+          REGRESSED,
           FAILED ->
           dataType.isCounter();
-      case CART_OF, EXPECTED, ITEMS, EMPTY, HAS, SIBLINGS, SEEN ->
+      case CART_OF, EXPECTED, ITEMS, EMPTY, HAS, SIBLINGS, SEEN, VANISHED, REVIVED ->
           switch (dataType) {
             case CART -> true;
             case PN, VERSIONED, CUSTOM_COUNTER -> false;
@@ -191,8 +214,8 @@ enum ClusterFunction {
     return EnumSet.of(VALUE, VERSION, SAME, HEARS, CART_OF, HAS, SIBLINGS, SEEN).contains(this);
   }
 
-  Value evaluate(ClusterSnapshot cluster, List<String> nodes) {
-    return answer.of(cluster, nodes);
+  Value evaluate(Snapshots snapshots, List<String> nodes) {
+    return answer.apply(snapshots, nodes);
   }
 
   private static Value link(List<String> ends) {

@@ -249,8 +249,12 @@ final class ClusterQueries {
             .collect(Collectors.toSet()));
   }
 
-  /// Whether no request is waiting and no replica's state will change unless the user acts.
+  /// Whether no request is waiting and no replica's state will change unless the user acts. During
+  /// manual delivery, nothing changes without the user, so a request may be waiting.
   static boolean isSettled(ClusterSnapshot cluster) {
+    if (cluster.isManual()) {
+      return true;
+    }
     return cluster.requests().waiting().isEmpty()
         && cluster.flights().values().stream()
             .noneMatch(flight -> cluster.canArrive(flight) && cluster.wouldChangeReceiver(flight))

@@ -18,7 +18,7 @@ record Evaluator(Snapshots snapshots, String every) {
     return switch (term) {
       case Term.Constant(var value) -> value;
       case Term.Every _ -> new Value.Node(every);
-      case Term.Call(var function, var nodes) -> function.evaluate(cluster(), names(nodes));
+      case Term.Call(var function, var nodes) -> function.evaluate(snapshots, names(nodes));
       case Term.Arithmetic(var sign, var left, var right) ->
           new Value.Count(calculated(sign, number(left), number(right)));
       case Term.Comparison(var relation, var left, var right) ->

@@ -46,6 +46,9 @@ public interface Expression {
   /// Returns the names of the expression's functions that have no meaning for a data type.
   List<String> functionsNotFor(DataType dataType);
 
+  /// Returns the names of the expression's functions that depend on the run's history.
+  List<String> functionsOfHistory();
+
   default boolean holds(Snapshots snapshots) {
     return evaluate(snapshots) instanceof Value.Bool(boolean isTrue) && isTrue;
   }

@@ -72,6 +72,14 @@ record OptionsExpression(boolean isOrder, List<Expression> options) implements E
   }
 
   @Override
+  public List<String> functionsOfHistory() {
+    return options.stream()
+        .flatMap(option -> option.functionsOfHistory().stream())
+        .distinct()
+        .toList();
+  }
+
+  @Override
   public String explainUnmet(Snapshots snapshots, String language, boolean isDetailed) {
     return "";
   }

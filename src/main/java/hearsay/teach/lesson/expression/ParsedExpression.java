@@ -4,6 +4,7 @@ import hearsay.engine.crdt.DataType;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,9 +40,18 @@ record ParsedExpression(String text, Term term) implements Expression {
 
   @Override
   public List<String> functionsNotFor(DataType dataType) {
+    return functions(function -> !function.appliesTo(dataType));
+  }
+
+  @Override
+  public List<String> functionsOfHistory() {
+    return functions(ClusterFunction::needsHistory);
+  }
+
+  private List<String> functions(Predicate<ClusterFunction> isWanted) {
     return found(
             part ->
-                part instanceof Term.Call(var function, _) && !function.appliesTo(dataType)
+                part instanceof Term.Call(var function, _) && isWanted.test(function)
                     ? Stream.of(function.keyword())
                     : Stream.empty())
         .stream()

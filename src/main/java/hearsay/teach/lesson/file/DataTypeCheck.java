@@ -76,7 +76,7 @@ record DataTypeCheck(Lesson lesson, ParseContext context) {
 
   private boolean isSupported(Command command) {
     return switch (command) {
-      case Command.Operate _, Command.Together _ ->
+      case Command.Operate _, Command.Together _, Command.StoryStep _ ->
           command.updates().stream().allMatch(update -> type().accepts(update.operation()));
       case Command.SetClock _ -> type().hasClocks();
       case Command.StartExternalNode _ -> type().supportsExternalNodes();
@@ -92,6 +92,9 @@ record DataTypeCheck(Lesson lesson, ParseContext context) {
           Command.Leave _,
           Command.Rewire _,
           Command.StartOver _,
+          Command.SetManual _,
+          Command.Drop _,
+          Command.Duplicate _,
           Command.Pause _,
           Command.Play _,
           Command.Wait _,

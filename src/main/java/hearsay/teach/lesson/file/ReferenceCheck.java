@@ -1,6 +1,7 @@
 package hearsay.teach.lesson.file;
 
 import hearsay.base.text.NearestWord;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
@@ -13,6 +14,7 @@ import hearsay.teach.lesson.Page.Control;
 import hearsay.teach.lesson.Page.Task;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.play.LessonPlayer;
+import hearsay.verify.rule.Step;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -35,6 +37,7 @@ final class ReferenceCheck {
 
   private Topology topology;
   private Rule rule;
+  private boolean isManual;
 
   ReferenceCheck(Lesson lesson, ParseContext context) {
     this.lesson = lesson;
@@ -55,6 +58,9 @@ final class ReferenceCheck {
     condition.nodes().forEach(node -> checkNode(condition, node));
     if (!condition.snapshotNames().isEmpty()) {
       context.failAt(condition, "a harm depends only on the moment shown: remove 'at'");
+    }
+    for (var name : condition.functionsOfHistory()) {
+      context.failAt(condition, "a harm depends only on the moment shown: remove '" + name + "'");
     }
   }
 
@@ -92,6 +98,11 @@ final class ReferenceCheck {
 
   private void checkExpression(Object part, Expression expression) {
     expression.nodes().forEach(node -> checkNode(part, node));
+    if (!expression.snapshotNames().isEmpty()) {
+      for (var name : expression.functionsOfHistory()) {
+        context.failAt(part, "'" + name + "' cannot be combined with 'at': use two conditions");
+      }
+    }
     for (var moment : new TreeSet<>(expression.snapshotNames())) {
       if (!snapshotNames.contains(moment)) {
         var hint = NearestWord.hint(moment, snapshotNames);
@@ -127,7 +138,27 @@ final class ReferenceCheck {
       case Command.Cut(var links) -> checkLinks(command, links);
       case Command.Heal(var links) -> checkLinks(command, links);
       case Command.Lose(_, var links) -> checkLinks(command, links);
+      case Command.SetManual(boolean isOn) -> setManual(command, isOn);
+      case Command.StoryStep step -> checkMove(command, step.nodes());
+      case Command.Drop(_, var to) -> checkMove(command, List.of(to));
+      case Command.Duplicate(_, var to) -> checkMove(command, List.of(to));
       case Command.Amnesia _, Command.StartExternalNode _, Command.Pause _, Command.Play _ -> {}
+    }
+  }
+
+  private void setManual(Command command, boolean isOn) {
+    isManual = isOn;
+    try {
+      ClusterSettings.checkManualNodes(isOn ? nodes - removedNodes.size() : 1);
+    } catch (IllegalArgumentException tooMany) {
+      context.failAt(command, String.valueOf(tooMany.getMessage()));
+    }
+  }
+
+  private void checkMove(Command command, List<String> names) {
+    checkNodes(command, names);
+    if (!isManual) {
+      context.failAt(command, "this command needs manual delivery: add 'manual on' before it");
     }
   }
 
@@ -209,6 +240,14 @@ final class ReferenceCheck {
   private static Optional<Control> control(Command command) {
     return switch (command) {
       case Command.Operate _, Command.Together _, Command.Read _ -> Optional.of(Control.PLUS_MINUS);
+      case Command.StoryStep it ->
+          Optional.of(
+              switch (it.step()) {
+                case Step.Apply _ -> Control.PLUS_MINUS;
+                case Step.Send _, Step.Deliver _, Step.Merge _ -> Control.MESSAGES;
+                case Step.Restart _ -> Control.CRASH;
+              });
+      case Command.Drop _, Command.Duplicate _ -> Optional.of(Control.MESSAGES);
       case Command.Cut _ -> Optional.of(Control.CUT);
       case Command.Split _, Command.Isolate _ -> Optional.of(Control.PARTITION);
       case Command.Heal _ -> Optional.of(Control.HEAL);
@@ -217,6 +256,7 @@ final class ReferenceCheck {
       case Command.Lose _,
           Command.SetClock _,
           Command.SetConsistency _,
+          Command.SetManual _,
           Command.Amnesia _,
           Command.Rewire _,
           Command.StartOver _ ->

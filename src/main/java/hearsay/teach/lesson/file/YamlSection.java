@@ -74,6 +74,6 @@ record YamlSection(YamlValue mapping, Map<String, YamlValue> values) {
   }
 
   List<Command> commands(String key) {
-    return list(key).stream().flatMap(value -> value.command().stream()).toList();
+    return list(key).stream().flatMap(value -> value.commands().stream()).toList();
   }
 }

@@ -129,8 +129,10 @@ record YamlValue(Node node, ParseContext context) {
     return expression;
   }
 
-  Optional<Command> command() {
-    return parsed(Command::parse);
+  List<Command> commands() {
+    var commands = parsed(Command::parseLine).orElse(List.of());
+    commands.forEach(command -> context.recordPlace(command, place()));
+    return commands;
   }
 
   private <T> Optional<T> parsed(Function<String, T> parser) {

@@ -128,6 +128,8 @@ final class SessionReplay {
 
     private static boolean canUndoGoal(JournalEvent event) {
       return event instanceof JournalEvent.OperationClicked
+          || event instanceof JournalEvent.Moved
+          || event instanceof JournalEvent.DeliveryChanged
           || event instanceof JournalEvent.RequestStarted
           || event instanceof JournalEvent.RequestEnded
           || event instanceof JournalEvent.LinkFaultsChanged
@@ -140,6 +142,11 @@ final class SessionReplay {
     @Override
     public ClusterSnapshot snapshot() {
       return now;
+    }
+
+    @Override
+    public Journal journal() {
+      return journal;
     }
 
     @Override

@@ -3,11 +3,18 @@ package hearsay.teach.lesson.play;
 import static hearsay.base.contract.Contract.require;
 import static java.util.stream.Collectors.toMap;
 
+import hearsay.base.text.Texts;
+import hearsay.cluster.Cluster;
 import hearsay.cluster.Engine;
 import hearsay.cluster.link.Partitions;
+import hearsay.cluster.settings.CommandRefusal;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.Move;
 import hearsay.journal.event.NodeNames;
 import hearsay.teach.lesson.Command;
+import hearsay.verify.rule.Step;
+import hearsay.verify.rule.StoryException;
+import hearsay.verify.rule.StoryStepper;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Set;
@@ -20,7 +27,7 @@ public final class CommandRunner {
   /// It does not wait for a quorum, whose result appears in the journal later.
   ///
   /// @param command the command to run. The caller must handle `start over`, `wait` and `remember`.
-  /// @throws IllegalArgumentException if a node or link does not exist
+  /// @throws IllegalArgumentException if a node, link or message does not exist
   /// @throws IOException if a port or write-ahead log cannot be opened
   public static void perform(Engine cluster, Command command) throws IOException {
     switch (command) {
@@ -49,10 +56,34 @@ public final class CommandRunner {
       case Command.Leave(var node) -> cluster.removeNode(node);
       case Command.Amnesia(boolean isOn) -> cluster.asCluster().setAmnesia(isOn);
       case Command.Rewire(var topology) -> cluster.asCluster().setTopology(topology);
+      case Command.SetManual(boolean isOn) -> cluster.asCluster().manual().setOn(isOn);
+      case Command.StoryStep step -> play(cluster.asCluster(), step);
+      case Command.Drop(var message, var to) ->
+          cluster.asCluster().manual().play(new Move.Drop(message, to));
+      case Command.Duplicate(var message, var to) ->
+          cluster.asCluster().manual().play(new Move.Duplicate(message, to));
       case Command.Pause _ -> cluster.asCluster().time().pause();
       case Command.Play _ -> cluster.asCluster().time().resume();
       case Command.StartOver _, Command.Wait _, Command.Remember _ ->
           require(false, "the lesson player handles this command");
+    }
+  }
+
+  private static void play(Cluster cluster, Command.StoryStep step) {
+    if (!cluster.manual().isOn()) {
+      throw CommandRefusal.because("refused.manual.off");
+    }
+    var sent = step.step().sent();
+    if (sent.isPresent()) {
+      var name = Step.messageName(sent.getAsInt());
+      if (cluster.journal().latest().waiting().stream().anyMatch(it -> name.equals(it.name()))) {
+        throw new IllegalArgumentException(Texts.of(CommandRunner.class).get("name.taken", name));
+      }
+    }
+    try {
+      StoryStepper.continueWith(cluster, step.story(), step.index());
+    } catch (StoryException refused) {
+      throw new IllegalArgumentException(refused.getMessage(), refused);
     }
   }
 

@@ -47,6 +47,11 @@ public final class HeadlessCluster implements LessonCluster, AutoCloseable {
   }
 
   @Override
+  public Journal journal() {
+    return cluster.journal();
+  }
+
+  @Override
   public void perform(Command command) {
     last =
         commands.submit(

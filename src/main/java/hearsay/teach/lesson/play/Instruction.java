@@ -20,6 +20,9 @@ sealed interface Instruction {
   /// Replaces the cluster with a fresh one in the lesson's initial setup.
   record Reset() implements Instruction {}
 
+  /// Gives a new cluster the delivery mode that the lesson last chose.
+  record RestoreDelivery() implements Instruction {}
+
   /// Marks the end of a [StepRecovery]. The page's goal is not checked during recovery, because an
   /// intermediate state could satisfy the goal by accident.
   record Recovered() implements Instruction {}
@@ -34,6 +37,7 @@ sealed interface Instruction {
             case Command _ -> new Perform(command);
           });
       if (command instanceof Command.StartOver) {
+        instructions.add(new RestoreDelivery());
         instructions.add(new Remember(LessonPlayer.START));
       }
     }

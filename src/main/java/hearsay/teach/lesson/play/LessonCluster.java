@@ -1,14 +1,27 @@
 package hearsay.teach.lesson.play;
 
+import hearsay.journal.Journal;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
+import org.jspecify.annotations.Nullable;
 
 /// The non-blocking interface to the cluster on which a lesson runs.
 public interface LessonCluster {
   /// Returns the latest snapshot. If [#isIdle] is true, the snapshot reflects all submitted
   /// commands.
   ClusterSnapshot snapshot();
+
+  /// Returns the journal behind [#snapshot]. Without one, moves are not counted, and conditions on
+  /// the run's history are false.
+  default @Nullable Journal journal() {
+    return null;
+  }
+
+  /// Returns the time that an audience needs to see one move of manual delivery.
+  default long movePauseNanos() {
+    return 0;
+  }
 
   /// Queues a command. The caller must handle [Command.Remember] and [Command.Wait] itself.
   void perform(Command command);

@@ -59,6 +59,13 @@ public final class LessonPlayer {
   private Attempt attempt = Attempt.NONE;
   private long settledNanos;
   private boolean isSkipping;
+  private final MoveCounter moves = new MoveCounter();
+
+  /// Whether the lesson has turned manual delivery on.
+  private boolean isManual;
+
+  /// How long the script waits before its next move, so that an audience sees the last one.
+  private long movePauseNanos;
 
   private boolean isModelAnswerShown;
 
@@ -69,6 +76,7 @@ public final class LessonPlayer {
     this.cluster = cluster;
     this.pulseNanos = nanos;
     this.snapshots = new Snapshots(cluster.snapshot(), Map.of()).remembering(START);
+    restoreDelivery();
     enter(0);
   }
 
@@ -80,10 +88,14 @@ public final class LessonPlayer {
       waitedNanos += elapsedNanos;
     }
     pulseNanos = nanos;
-    snapshots = snapshots.at(now);
+    movePauseNanos = Math.max(0, movePauseNanos - elapsedNanos);
+    snapshots = snapshots.at(now, cluster.journal());
     runScript();
     if (phase == Phase.ENTERING && isReady(page().ready())) {
       startTask();
+    }
+    if (phase == Phase.TURN && !visits.getLast().isSolutionShown()) {
+      updateVisit(visit -> visit.withMoves(moves.count(snapshots)));
     }
     if (phase == Phase.TURN
         && page().task() instanceof Task.Turn turn
@@ -106,6 +118,7 @@ public final class LessonPlayer {
 
   private void startTask() {
     turnBegin = snapshots.now();
+    moves.restart(snapshots);
     setPhase(
         switch (page().task()) {
           case Task.Read _ -> Phase.READY;
@@ -131,25 +144,54 @@ public final class LessonPlayer {
       if (!cluster.isIdle()) {
         return false;
       }
-      snapshots = snapshots.at(cluster.snapshot());
+      snapshots = snapshots.at(cluster.snapshot(), cluster.journal());
     }
     switch (instruction) {
-      case Instruction.Perform(var command) -> cluster.perform(command);
+      case Instruction.Perform(var command) -> {
+        return tryPerform(command);
+      }
       case Instruction.Await(var condition) -> {
         return condition.holds(snapshots);
       }
       case Instruction.Remember(var name) -> snapshots = snapshots.remembering(name);
-      case Instruction.Reset _ -> cluster.reset(lesson.setup());
+      case Instruction.Reset _ -> {
+        isManual = false;
+        cluster.reset(lesson.setup());
+      }
+      case Instruction.RestoreDelivery _ -> restoreDelivery();
       case Instruction.Recovered _ -> {}
     }
     return true;
+  }
+
+  private boolean tryPerform(Command command) {
+    if (command instanceof Command.SetManual(boolean isOn)) {
+      isManual = isOn;
+    } else if (isManual
+        && command.moves() > 0
+        && !isSkipping
+        && !script.contains(new Instruction.Recovered())) {
+      if (movePauseNanos > 0) {
+        return false;
+      }
+      movePauseNanos = cluster.movePauseNanos();
+      waitedNanos = 0;
+    }
+    cluster.perform(command);
+    return true;
+  }
+
+  private void restoreDelivery() {
+    if (snapshots.now().isManual() != isManual) {
+      cluster.perform(new Command.SetManual(isManual));
+    }
   }
 
   private boolean isReady(Expression ready) {
     if (!script.isEmpty() || !cluster.isIdle()) {
       return false;
     }
-    snapshots = snapshots.at(cluster.snapshot());
+    snapshots = snapshots.at(cluster.snapshot(), cluster.journal());
     return ready.holds(snapshots);
   }
 
@@ -198,6 +240,7 @@ public final class LessonPlayer {
 
   private void enqueue(Collection<Command> commands) {
     script.addAll(Instruction.of(commands));
+    movePauseNanos = 0;
     runScript();
   }
 
@@ -301,9 +344,10 @@ public final class LessonPlayer {
     if (attempt != Attempt.NONE) {
       resume();
     } else {
-      begin(
-          recovery().needsReplay(turnBegin, cluster.snapshot()) ? Attempt.REPLAY : Attempt.REPAIR,
-          turn);
+      // The solution names its messages, and the student's moves have used up those names.
+      boolean needsReplay =
+          visits.getLast().moves() > 0 || recovery().needsReplay(turnBegin, cluster.snapshot());
+      begin(needsReplay ? Attempt.REPLAY : Attempt.REPAIR, turn);
     }
   }
 
@@ -327,6 +371,7 @@ public final class LessonPlayer {
     var now = snapshots.now();
     var isStill =
         cluster.isIdle()
+            && !(script.peek() instanceof Instruction.Perform)
             && (now.isPaused()
                 ? !recovery().isPausedByUser(now)
                 : Expression.SETTLED.holds(snapshots));
@@ -387,6 +432,31 @@ public final class LessonPlayer {
       updateVisit(PageVisit::skipped);
       resume();
       continueSkipping();
+    }
+  }
+
+  /// Takes the next step on a page that is not complete, and stays on that page. An open question
+  /// is revealed and a task is solved, and both count as skipped. A script makes its next move at
+  /// once. A wait is given up only if it is overdue or the solution has failed.
+  public void pass() {
+    if (progress().hasNext()) {
+      return;
+    }
+    if (phase == Phase.ASKING || (phase == Phase.TURN && attempt == Attempt.NONE)) {
+      boolean hasFailed = visits.getLast().isSkipped();
+      updateVisit(PageVisit::skipped);
+      if (!hasFailed) {
+        showSolution();
+      }
+      if (attempt == Attempt.NONE) {
+        skip();
+      }
+    } else if (progress().isOverdue()) {
+      skipStep();
+    } else {
+      resume();
+      movePauseNanos = 0;
+      runScript();
     }
   }
 

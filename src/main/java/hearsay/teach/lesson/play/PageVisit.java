@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param isSolutionShown whether the lesson ran the solution for the student
 /// @param revealedAt the journal position when the lesson began to reveal the answer; 0 until then
 /// @param isSkipped whether the student skipped the page before it was complete
+/// @param moves the number of the student's own moves in a task with manual delivery
 public record PageVisit(
     long leftAt,
     int hints,
@@ -18,12 +19,13 @@ public record PageVisit(
     @Nullable Answer answer,
     @Nullable Outcome outcome,
     long revealedAt,
-    boolean isSkipped) {
+    boolean isSkipped,
+    int moves) {
   static final PageVisit BEGUN = new PageVisit(0, 0, false, null, null);
 
   public PageVisit(
       long leftAt, int hints, boolean isShown, @Nullable Answer answer, @Nullable Outcome outcome) {
-    this(leftAt, hints, isShown, answer, outcome, 0, false);
+    this(leftAt, hints, isShown, answer, outcome, 0, false, 0);
   }
 
   /// A student's submitted prediction and reasoning. Multiple-choice options are numbered from 1.
@@ -34,31 +36,40 @@ public record PageVisit(
   public record Outcome(AnswerKey key, boolean isRight, LocalizedText feedback) {}
 
   PageVisit left(long position) {
-    return new PageVisit(position, hints, isSolutionShown, answer, outcome, revealedAt, isSkipped);
+    return new PageVisit(
+        position, hints, isSolutionShown, answer, outcome, revealedAt, isSkipped, moves);
   }
 
   PageVisit hinted() {
     return new PageVisit(
-        leftAt, hints + 1, isSolutionShown, answer, outcome, revealedAt, isSkipped);
+        leftAt, hints + 1, isSolutionShown, answer, outcome, revealedAt, isSkipped, moves);
   }
 
   PageVisit withSolutionShown() {
-    return new PageVisit(leftAt, hints, true, answer, outcome, revealedAt, isSkipped);
+    return new PageVisit(leftAt, hints, true, answer, outcome, revealedAt, isSkipped, moves);
   }
 
   PageVisit skipped() {
-    return new PageVisit(leftAt, hints, isSolutionShown, answer, outcome, revealedAt, true);
+    return new PageVisit(leftAt, hints, isSolutionShown, answer, outcome, revealedAt, true, moves);
+  }
+
+  PageVisit withMoves(int made) {
+    return new PageVisit(
+        leftAt, hints, isSolutionShown, answer, outcome, revealedAt, isSkipped, made);
   }
 
   PageVisit answered(Answer given) {
-    return new PageVisit(leftAt, hints, isSolutionShown, given, outcome, revealedAt, isSkipped);
+    return new PageVisit(
+        leftAt, hints, isSolutionShown, given, outcome, revealedAt, isSkipped, moves);
   }
 
   PageVisit revealing(long position) {
-    return new PageVisit(leftAt, hints, isSolutionShown, answer, outcome, position, isSkipped);
+    return new PageVisit(
+        leftAt, hints, isSolutionShown, answer, outcome, position, isSkipped, moves);
   }
 
   PageVisit revealed(Outcome came) {
-    return new PageVisit(leftAt, hints, isSolutionShown, answer, came, revealedAt, isSkipped);
+    return new PageVisit(
+        leftAt, hints, isSolutionShown, answer, came, revealedAt, isSkipped, moves);
   }
 }

@@ -21,7 +21,13 @@ public record Progress(
     boolean isOverdue,
     boolean isModelAnswerShown) {
   private static final Set<Control> FAULT_CONTROLS =
-      Set.of(Control.CUT, Control.PARTITION, Control.HEAL, Control.CRASH, Control.NODES);
+      Set.of(
+          Control.CUT,
+          Control.PARTITION,
+          Control.HEAL,
+          Control.CRASH,
+          Control.NODES,
+          Control.MESSAGES);
 
   public Progress {
     visits = List.copyOf(visits);

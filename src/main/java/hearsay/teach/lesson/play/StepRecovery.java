@@ -63,6 +63,7 @@ record StepRecovery(Lesson lesson, int page) {
   List<Instruction> replay() {
     var plan = new ArrayList<Instruction>();
     plan.add(new Instruction.Reset());
+    plan.add(new Instruction.RestoreDelivery());
     plan.add(new Instruction.Remember(LessonPlayer.START));
     for (int index = 0; index <= page; index++) {
       var step = lesson.pages().get(index);

@@ -4,6 +4,7 @@ import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.Command;
 import java.util.ArrayList;
@@ -29,6 +30,14 @@ final class ActionReader {
   /// The batch ID of the last update. Concurrent updates share an ID.
   private long batch = -1;
 
+  private final Set<String> crashed = new HashSet<>();
+  private Set<Link> topologyLinks = Set.of();
+  private boolean isManual;
+
+  /// Whether manual delivery has begun, but no action says so yet. It is added with the next
+  /// action, because it may have begun during start-up.
+  private boolean isManualDue;
+
   private ActionReader() {}
 
   /// Extracts the user's actions from journal entries, which must begin at cluster start-up.
@@ -43,6 +52,7 @@ final class ActionReader {
       case JournalEvent.ClusterEvent event -> accept(entry, event);
       case JournalEvent.NodeEvent event -> accept(entry, event);
       case JournalEvent.LinkEvent event -> accept(entry, event);
+      case JournalEvent.OperationClicked _ when isManual -> {} // it is a move
       case JournalEvent.OperationClicked(var node, var operation, long together) -> {
         var command = new Command.Operate(node, operation);
         if (together != batch
@@ -67,12 +77,19 @@ final class ActionReader {
       case JournalEvent.AmnesiaChanged(boolean isOn) -> add(entry, new Command.Amnesia(isOn));
       case JournalEvent.ConsistencyChanged(var levels) ->
           add(entry, new Command.SetConsistency(levels));
+      case JournalEvent.DeliveryChanged(boolean isOn) -> {
+        if (isManual && !isManualDue) {
+          add(entry, new Command.SetManual(false));
+        }
+        isManual = isOn;
+        isManualDue = isOn;
+      }
+      case JournalEvent.Moved(var move) ->
+          new MoveCommands(this::reachable).of(move).forEach(command -> add(entry, command));
       case JournalEvent.ClusterStarted _,
           JournalEvent.Forked _,
           JournalEvent.PaceChanged _,
           JournalEvent.BytesRejected _,
-          JournalEvent.DeliveryChanged _,
-          JournalEvent.Moved _,
           JournalEvent.Warned _ -> {}
     }
   }
@@ -82,12 +99,16 @@ final class ActionReader {
       case JournalEvent.NodeStarted started -> {
         if (!started.isExternal()) {
           var node = started.node();
+          crashed.remove(node);
           add(entry, nodes.add(node) ? new Command.Join(1) : new Command.Restart(node));
         }
       }
       case JournalEvent.ClockChanged(var node, long millis) ->
           add(entry, new Command.SetClock(node, millis));
-      case JournalEvent.NodeCrashed(var node) -> add(entry, new Command.Crash(node));
+      case JournalEvent.NodeCrashed(var node) -> {
+        crashed.add(node);
+        add(entry, new Command.Crash(node));
+      }
       case JournalEvent.NodeRemoved(var node) -> {
         if (nodes.remove(node)) {
           add(entry, new Command.Leave(node));
@@ -109,6 +130,7 @@ final class ActionReader {
           add(entry, new Command.Rewire(Topology.parse(name)));
         }
         topology = name;
+        topologyLinks = Set.copyOf(links);
         faults.keySet().retainAll(links);
       }
       case JournalEvent.LinkFaultsChanged(var link, var now) -> {
@@ -133,8 +155,21 @@ final class ActionReader {
     }
   }
 
+  private List<String> reachable(String node) {
+    return NodeNames.sorted(
+        topologyLinks.stream()
+            .filter(link -> link.from().equals(node) && !crashed.contains(link.to()))
+            .filter(link -> !faults.getOrDefault(link, LinkFaults.NONE).isSevered())
+            .map(Link::to)
+            .toList());
+  }
+
   private void add(JournalEntry entry, Command command) {
     if (!topology.isEmpty()) {
+      if (isManualDue) {
+        isManualDue = false;
+        add(entry, new Command.SetManual(true));
+      }
       actions.add(
           new RecordedAction(entry.position(), entry.position() + 1, entry.wallMillis(), command));
     }

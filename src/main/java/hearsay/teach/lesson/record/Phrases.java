@@ -64,6 +64,10 @@ final class Phrases {
           Command.Leave _ ->
           "hint.nodes";
       case Command.Amnesia _,
+          Command.SetManual _,
+          Command.StoryStep _,
+          Command.Drop _,
+          Command.Duplicate _,
           Command.Read _,
           Command.SetClock _,
           Command.SetConsistency _,
@@ -90,7 +94,11 @@ final class Phrases {
       case Command.Crash(var node) -> List.of(node);
       case Command.Restart(var node) -> List.of(node);
       case Command.Leave(var node) -> List.of(node);
+      case Command.StoryStep step -> step.nodes();
+      case Command.Drop(_, var to) -> List.of(to);
+      case Command.Duplicate(_, var to) -> List.of(to);
       case Command.Join _,
+          Command.SetManual _,
           Command.SetConsistency _,
           Command.StartExternalNode _,
           Command.Rewire _,

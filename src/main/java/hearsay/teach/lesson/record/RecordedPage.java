@@ -39,7 +39,7 @@ record RecordedPage(
             act.command() instanceof Command.Read
                 || !before.consistency().isEventual()
                 || !before.rule().type().isCounter();
-        if (isTimingRelevant && !commands.isEmpty() && isSettled(before)) {
+        if (isTimingRelevant && !commands.isEmpty() && !before.isManual() && isSettled(before)) {
           commands.add(new Command.Wait());
         }
         commands.add(LinkCommandSimplifier.simplify(act.command(), journal.snapshotAt(act.end())));
@@ -73,12 +73,15 @@ record RecordedPage(
 
   /// Whether the lesson must run this page's commands itself, because a goal would not cover them.
   boolean isDemonstration() {
-    return commands.stream()
-        .anyMatch(
-            it ->
-                it instanceof Command.Read
-                    || it instanceof Command.SetConsistency
-                    || it instanceof Command.SetClock);
+    return after.isManual()
+        || before.isManual()
+        || commands.stream()
+            .anyMatch(
+                it ->
+                    it instanceof Command.Read
+                        || it instanceof Command.SetManual
+                        || it instanceof Command.SetConsistency
+                        || it instanceof Command.SetClock);
   }
 
   boolean isQuestion() {

@@ -72,7 +72,7 @@ public final class Rerun {
   }
 
   /// Prepares a rerun, or throws if the recording lacks the cluster start event or initial nodes,
-  /// or has a custom rule.
+  /// or has a custom rule or manual delivery.
   public static Rerun of(Journal journal) throws IOException {
     var entries = LessonRecorder.entries(journal);
     if (entries.isEmpty() || !(entries.getFirst().event() instanceof ClusterStarted start)) {
@@ -80,6 +80,9 @@ public final class Rerun {
     }
     if (start.rule().isCustom()) {
       throw new IOException(TEXTS.get("again.custom"));
+    }
+    if (entries.stream().anyMatch(entry -> entry.event() instanceof JournalEvent.Moved)) {
+      throw new IOException(TEXTS.get("again.manual"));
     }
     var rerun = new Rerun(start, journal, entries);
     if (rerun.beginning.running().isEmpty()) {

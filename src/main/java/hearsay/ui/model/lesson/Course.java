@@ -26,7 +26,17 @@ public final class Course {
               List.of("last-writer", "wrong-clock", "version-vectors", "removed-item", "or-set")),
           new Unit("gossip", List.of("one-way", "lossy", "late-joiner", "rumour")),
           new Unit("systems", List.of("crash-and-recover", "never-forgets", "own-node")),
-          new Unit("challenges", List.of("corner", "one-bridge", "three-truths", "one-by-one")),
+          new Unit(
+              "challenges",
+              List.of(
+                  "corner",
+                  "one-bridge",
+                  "three-truths",
+                  "one-by-one",
+                  "lose-an-update",
+                  "bring-it-back",
+                  "effect-before-cause",
+                  "back-in-time")),
           new Unit("hunts", List.of("deaf-node", "mute-node", "dead-link", "which-rule")));
 
   /// The lessons of all units, in teaching order.

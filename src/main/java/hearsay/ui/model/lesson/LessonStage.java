@@ -1,7 +1,10 @@
 package hearsay.ui.model.lesson;
 
 import hearsay.base.text.Texts;
+import hearsay.cluster.Engine;
+import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Move;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
@@ -16,6 +19,7 @@ import hearsay.ui.model.setup.ClusterChoice;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The [LessonCluster] that runs a lesson on the window's cluster. Lesson commands bypass
 /// `CommandGate`, so the lesson continues while the user views history. Application thread only.
@@ -55,6 +59,16 @@ final class LessonStage implements LessonCluster {
   @Override
   public ClusterSnapshot snapshot() {
     return running.latest();
+  }
+
+  @Override
+  public @Nullable Journal journal() {
+    return running.find().map(Engine::journal).orElse(null);
+  }
+
+  @Override
+  public long movePauseNanos() {
+    return snapshot().hopNanos();
   }
 
   @Override
@@ -166,7 +180,10 @@ final class LessonStage implements LessonCluster {
       return Set.of(Control.PLUS_MINUS);
     } else if (event instanceof JournalEvent.LinkFaultsChanged) {
       return Set.of(Control.CUT, Control.HEAL, Control.PARTITION);
+    } else if (event instanceof JournalEvent.Moved(var move) && !(move instanceof Move.Update)) {
+      return Set.of(Control.MESSAGES);
     } else if (event instanceof JournalEvent.ConsistencyChanged
+        || event instanceof JournalEvent.DeliveryChanged
         || event instanceof JournalEvent.ClockChanged) {
       return Set.of(Control.EVERYTHING);
     } else if (event instanceof JournalEvent.TopologyChanged) {

@@ -52,8 +52,8 @@ public final class Lessons {
     record Playing(Lesson lesson, Progress progress) implements View {}
   }
 
-  /// How long the Next button is ignored after an answer is revealed. The delay prevents an
-  /// accidental double press from skipping the answer.
+  /// How long [#next] is ignored after a question, a task or an answer appears. The delay prevents
+  /// an accidental double press from skipping it.
   public static final long REVEAL_HOLD_NANOS = 1_000_000_000L;
 
   private final RunningCluster running;
@@ -77,7 +77,9 @@ public final class Lessons {
 
   private long pulseNanos = System.nanoTime();
 
-  private long unansweredNanos;
+  /// The time of the last frame before the current question, task or answer appeared.
+  private long unheldNanos;
+
   private @Nullable Lesson lesson;
 
   public Lessons(
@@ -290,13 +292,13 @@ public final class Lessons {
     var present = player;
     if (present != null) {
       var pagesLeft = present.progress().pagesCompleted();
+      if (!isHeld(present.progress())) {
+        unheldNanos = realNanos;
+      }
       present.pulse(realNanos);
       if (present.progress().pagesCompleted() != pagesLeft) {
         captions.withdraw(TEXTS.get("lesson.skipping"));
         comparison.follow(present.progress());
-      }
-      if (present.progress().phase() != Phase.REVEALED) {
-        unansweredNanos = realNanos;
       }
       show(present);
     }
@@ -335,31 +337,42 @@ public final class Lessons {
         && before.shownPage() == next.progress().shownPage();
   }
 
-  /// Turns the page, submits the draft answer or advances the class vote, whichever is due.
+  /// Takes the next step, as the forward key of a presentation remote does. It turns the page,
+  /// submits the draft answer, advances the class vote, or else passes the open question or task.
   public void next() {
     var question = openQuestion();
     if (question.isEmpty()) {
-      withPlayer(this::leavePage);
+      withPlayer(this::advance);
     } else if (votes.vote(shown()).hasStarted()) {
       advanceVote();
-    } else if (votes.isInUse()
-        && answer.draftProperty().get() == null
-        && VoteOptions.isVotable(question.get())) {
+    } else if (answer.draftProperty().get() != null) {
+      commit();
+    } else if (votes.isInUse() && VoteOptions.isVotable(question.get())) {
       askClass();
     } else {
-      commit();
+      withPlayer(this::advance);
     }
   }
 
-  private void leavePage(LessonPlayer present) {
+  private void advance(LessonPlayer present) {
     var progress = present.progress();
-    if (!progress.isPast() && progress.phase() == Phase.TURN) {
-      captions.showText(TEXTS.phrase("lesson.turn.first"));
-    } else if (progress.isPast()
-        || progress.phase() != Phase.REVEALED
-        || pulseNanos - unansweredNanos >= REVEAL_HOLD_NANOS) {
-      present.next();
+    if (!progress.isPast() && pulseNanos - unheldNanos < REVEAL_HOLD_NANOS && isHeld(progress)) {
+      return;
     }
+    if (progress.hasNext() || progress.phase() == Phase.FINISHED) {
+      present.next();
+    } else {
+      present.pass();
+    }
+  }
+
+  /// Whether the furthest page shows something that a double press must not take away.
+  private static boolean isHeld(Progress progress) {
+    return switch (progress.phase()) {
+      case ASKING, REVEALED -> true;
+      case TURN -> !progress.visits().getLast().isSolutionShown();
+      case ENTERING, READY, REVEALING, FINISHED -> false;
+    };
   }
 
   private void advanceVote() {

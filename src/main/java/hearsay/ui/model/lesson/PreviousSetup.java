@@ -85,6 +85,7 @@ final class PreviousSetup {
   private boolean isHealthy() {
     var now = running.latest();
     return !now.isPaused()
+        && !now.isManual()
         && now.down().isEmpty()
         && now.links().values().stream().allMatch(link -> link.faults().equals(LinkFaults.NONE));
   }
