@@ -2,6 +2,7 @@ package hearsay.bench;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,18 @@ final class BenchCommand implements Callable<Integer> {
               + " target/dist/hearsay/bin/hearsay.")
   private @Nullable Path launcher;
 
+  @Option(
+      names = "--baseline",
+      paramLabel = "FILE",
+      description = "For rule: the launcher of another build, which is timed in the same run.")
+  private @Nullable Path baseline;
+
+  @Option(
+      names = "--rule",
+      paramLabel = "FILE",
+      description = "For rule: a correct rule file to time instead of the usual ones. Repeatable.")
+  private List<Path> rules = List.of();
+
   private BenchCommand() {}
 
   static void main(String[] args) {
@@ -60,7 +73,8 @@ final class BenchCommand implements Callable<Integer> {
     var out = spec.commandLine().getOut();
     try {
       var results =
-          new Bench(isQuick, new Venue(isOnScreen, launcher)).run(only, line -> say(out, line));
+          new Bench(isQuick, new Venue(isOnScreen, launcher, baseline, rules))
+              .run(only, line -> say(out, line));
       if (isJson) {
         out.println(results.toJson());
       }

@@ -3,6 +3,7 @@ package hearsay.bench;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +37,7 @@ record RuleChecking(Venue venue) implements Benchmark {
   /// Breaks the cart whose adds of an item are all alike.
   private static final String STORY = "n1+milk n1-milk n1+milk";
 
-  private record Run(String name, int exitCode, List<String> arguments) {}
+  private record Run(String name, int exitCode, ProcessBuilder command) {}
 
   @Override
   public List<Figure> run(Effort effort) throws IOException, InterruptedException {
@@ -45,21 +46,56 @@ record RuleChecking(Venue venue) implements Benchmark {
       var wrong = folder.path("wrong.py");
       Files.writeString(right, CART.formatted("(op.item, op.node, op.number)"));
       Files.writeString(wrong, CART.formatted("(op.item,)"));
+      if (venue.baseline() != null || !venue.rules().isEmpty()) {
+        return compareFiles(venue.rules().isEmpty() ? List.of(right) : venue.rules(), effort);
+      }
       var figures = new ArrayList<Figure>();
       if (effort.equals(Effort.FULL)) { // a whole search has no small size
         figures.addAll(
             compare(
-                new Run("check a Python OR-Set", 0, List.of("rule", "check", right.toString())),
-                new Run("check or-set", 0, List.of("rule", "check", "or-set")),
+                new Run(
+                    "check a Python OR-Set",
+                    0,
+                    venue.program(List.of("rule", "check", right.toString()))),
+                new Run("check or-set", 0, venue.program(List.of("rule", "check", "or-set"))),
                 effort));
       }
       figures.addAll(
           compare(
-              new Run("check a failure at step 3", 1, List.of("rule", "check", wrong.toString())),
-              new Run("play that story", 0, List.of("rule", "play", wrong.toString(), STORY)),
+              new Run(
+                  "check a failure at step 3",
+                  1,
+                  venue.program(List.of("rule", "check", wrong.toString()))),
+              new Run(
+                  "play that story",
+                  0,
+                  venue.program(List.of("rule", "play", wrong.toString(), STORY))),
               effort));
       return figures;
     }
+  }
+
+  /// Times each file beside the baseline's check of it or, without a baseline, beside the first
+  /// file.
+  private List<Figure> compareFiles(List<Path> files, Effort effort)
+      throws IOException, InterruptedException {
+    var baseline = venue.baseline();
+    var figures = new ArrayList<Figure>();
+    for (var file : files) {
+      if (baseline != null) {
+        var command = new ProcessBuilder(baseline.toString(), "rule", "check", file.toString());
+        figures.addAll(
+            compare(check(file), new Run("baseline on " + file.getFileName(), 0, command), effort));
+      } else if (files.size() == 1 || !file.equals(files.getFirst())) {
+        figures.addAll(compare(check(file), check(files.getFirst()), effort));
+      }
+    }
+    return figures;
+  }
+
+  private Run check(Path file) {
+    var command = venue.program(List.of("rule", "check", file.toString()));
+    return new Run("check " + file.getFileName(), 0, command);
   }
 
   /// The commands take turns, and the ratio is the median of the rounds' ratios.
@@ -86,7 +122,7 @@ record RuleChecking(Venue venue) implements Benchmark {
   }
 
   private long time(Run run) throws IOException, InterruptedException {
-    var command = venue.program(run.arguments());
+    var command = run.command();
     long started = System.nanoTime();
     var process = command.redirectOutput(Redirect.DISCARD).redirectError(Redirect.INHERIT).start();
     try {

@@ -11,9 +11,12 @@ import org.jspecify.annotations.Nullable;
 /// @param isOnScreen whether windows open on the display. Without one the toolkit copies each
 ///   picture pixel by pixel, which takes its time until that is compiled, and hands it to nobody
 /// @param launcher of a packaged program; null for the classes that this process runs on
-record Venue(boolean isOnScreen, @Nullable Path launcher) {
+/// @param baseline the launcher of another build to compare with, or null
+/// @param rules correct rule files to time; if empty, the benchmark writes its own
+record Venue(
+    boolean isOnScreen, @Nullable Path launcher, @Nullable Path baseline, List<Path> rules) {
   /// Needs neither a display nor a package.
-  static final Venue ANYWHERE = new Venue(false, null);
+  static final Venue ANYWHERE = new Venue(false, null, null, List.of());
 
   /// Java's options for a window, which is drawn by software in either case.
   List<String> windowOptions() {

@@ -7,6 +7,7 @@ import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.ProgressLine;
 import hearsay.engine.crdt.Rule;
 import hearsay.verify.rule.Property;
+import hearsay.verify.rule.check.ModelException;
 import hearsay.verify.rule.check.RuleCheck;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +16,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -23,7 +26,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `hearsay rule check`: searches for the shortest story that breaks a property.
+/// `hearsay rule check`: searches for a short story in which a rule goes wrong.
 @Command(name = "check")
 final class CheckCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -34,6 +37,9 @@ final class CheckCommand implements Callable<Integer> {
   @Option(names = "--laws-only")
   private boolean isLawsOnly;
 
+  @Option(names = "--like", paramLabel = "MODEL")
+  private @Nullable String like;
+
   @Option(names = "--time-limit", paramLabel = "DURATION", converter = DurationConverter.class)
   private Duration timeLimit = RuleCheck.TIME_LIMIT;
 
@@ -42,7 +48,27 @@ final class CheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    var check = new RuleCheck(isLawsOnly ? Property.LAWS : Property.ALL, timeLimit);
+    try {
+      return run(new RuleCheck(isLawsOnly ? Property.LAWS : Property.ALL, timeLimit, model()));
+    } catch (ModelException e) {
+      RuleTexts.warn(spec, String.valueOf(e.getMessage()));
+      return ExitCode.USAGE;
+    }
+  }
+
+  /// `--python` and `--command` apply to a model in a file, and are no mistake with a built-in one.
+  private RuleCheck.@Nullable Model model() {
+    if (like == null) {
+      return null;
+    }
+    var named = Rule.parse(like).<NamedRule>map(NamedRule.BuiltIn::new).orElse(null);
+    return switch (named != null ? named : NamedRule.existing(spec, like, program)) {
+      case NamedRule.BuiltIn it -> new RuleCheck.Model.BuiltIn(it.rule());
+      case NamedRule.Custom it -> new RuleCheck.Model.Custom(it.source());
+    };
+  }
+
+  private int run(RuleCheck check) throws IOException, InterruptedException {
     if (words.size() > 1 || words.stream().anyMatch(this::isFolder)) {
       if (output.wantsStory()) {
         throw RuleTexts.usage(spec, "table.single");

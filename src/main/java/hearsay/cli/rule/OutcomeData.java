@@ -4,15 +4,18 @@ import hearsay.base.text.CsvLine;
 import hearsay.cli.support.CommandTexts;
 import hearsay.engine.net.http.Json;
 import hearsay.engine.rule.RuleFault;
+import hearsay.verify.rule.Counterexample;
 import hearsay.verify.rule.Meaning;
 import hearsay.verify.rule.Story;
 import hearsay.verify.rule.check.CheckOutcome;
 import hearsay.verify.rule.check.CheckOutcome.Broken;
+import hearsay.verify.rule.check.CheckOutcome.CheckByHand;
 import hearsay.verify.rule.check.CheckOutcome.Faulted;
 import hearsay.verify.rule.check.CheckOutcome.NotLoaded;
 import hearsay.verify.rule.check.CheckOutcome.Passed;
 import hearsay.verify.rule.check.CheckOutcome.TooSlow;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -31,12 +34,16 @@ final class OutcomeData {
         switch (outcome) {
           case Passed it -> Stream.of(type(it.meaning()), "passed", "");
           case Broken it -> Stream.of(type(it.meaning()), "broken", it.property().keyword());
+          case CheckByHand it ->
+              Stream.of(type(it.meaning()), it.verdict(), it.property().keyword());
           case Faulted it -> Stream.of(type(it.meaning()), "fault", it.fault().kind().keyword());
           case TooSlow it -> Stream.of(type(it.meaning()), "fault", TOO_SLOW);
           case NotLoaded it -> Stream.of("", "not-loaded", it.fault().kind().keyword());
         };
     var story = outcome.story().map(Story::toString).orElse("");
-    var message = CommandTexts.withAsciiQuotes(outcome.summary(name));
+    var message =
+        CommandTexts.withAsciiQuotes(
+            outcome.summary(name) + (outcome instanceof CheckByHand it ? " " + it.hint() : ""));
     return CsvLine.of(
         Stream.of(Stream.of(name), verdict, Stream.of(story, message))
             .flatMap(cells -> cells.map(CsvLine::escapeFormulas))
@@ -49,12 +56,20 @@ final class OutcomeData {
 
   static ObjectNode json(String name, CheckOutcome outcome) {
     var root = Json.object().put("passed", outcome instanceof Passed);
-    root.put("broken", outcome instanceof Broken it ? it.property().keyword() : null);
-    var story = root.putArray("story");
-    outcome.story().ifPresent(it -> it.steps().forEach(step -> story.add(step.toString())));
-    root.put("stories", outcome.stories());
+    var counterexample =
+        switch (outcome) {
+          case Broken it -> Optional.of(it.counterexample());
+          case CheckByHand it -> Optional.of(it.counterexample());
+          case Passed _, Faulted _, TooSlow _, NotLoaded _ -> Optional.<Counterexample>empty();
+        };
+    root.put("broken", counterexample.map(it -> it.property().keyword()).orElse(null));
+    var story = counterexample.map(Counterexample::story).or(outcome::story);
+    putSteps(root, "story", story.orElse(Story.EMPTY));
+    root.put("stories", outcome.stories()).put("verdict", outcome.verdict()).putNull("witness");
     switch (outcome) {
-      case Passed _, Broken _ -> {}
+      case Passed _ -> {}
+      case Broken it -> putSteps(root, "witness", it.witness().story());
+      case CheckByHand it -> root.put("hint", it.hint());
       case Faulted it -> putFault(root, it.fault(), it.call().call());
       case NotLoaded it -> putFault(root, it.fault(), null);
       case TooSlow it ->
@@ -65,6 +80,11 @@ final class OutcomeData {
               .putNull("call");
     }
     return root;
+  }
+
+  private static void putSteps(ObjectNode root, String field, Story story) {
+    var steps = root.putArray(field);
+    story.steps().forEach(step -> steps.add(step.toString()));
   }
 
   private static void putFault(ObjectNode root, RuleFault fault, @Nullable String call) {

@@ -25,7 +25,8 @@ record OutcomeReport(CommandSpec spec, OutputOptions output, NamedRule rule) {
       out.println(Printable.line(outcome.summary(rule.name())));
       outcome.details().forEach(out::println);
       // Nodes do not make the extra merges of a law, so there would be nothing to see.
-      if (!(outcome instanceof CheckOutcome.Faulted it && it.call().isForLaw())) {
+      if (!(outcome instanceof CheckOutcome.CheckByHand
+          || (outcome instanceof CheckOutcome.Faulted it && it.call().isForLaw()))) {
         story
             .map(this::watchCommand)
             .map(line -> RuleTexts.get("check.watch", line))

@@ -4,23 +4,29 @@ import hearsay.base.text.Texts;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A story whose last step breaks a property.
-///
-/// @param isShortest false if it is a shortened story, so that a shorter one may exist
-public record Counterexample(Story story, Violation violation, boolean isShortest)
-    implements Finding {
+/// A story whose last step breaks a property. Unless the property is a law, it is a witness: the
+/// harm can be seen in what the nodes show.
+public record Counterexample(Story story, Violation violation) implements Finding {
   @Override
   public List<String> lines() {
     var lines = new ArrayList<String>();
-    var key = isShortest ? "found.shortest" : "found.shortened";
-    lines.add(Texts.of(Counterexample.class).get(key, story.toString()));
+    var key = isForLaw() ? "found.after" : "found.witness";
+    lines.add(Texts.of(Counterexample.class).get(key, story.toString(), property().keyword()));
     lines.addAll(Violation.Row.aligned(violation.rows()));
     return lines;
   }
 
+  public Property property() {
+    return violation.property();
+  }
+
+  @Override
+  public boolean isForLaw() {
+    return Property.LAWS.contains(property());
+  }
+
   @Override
   public boolean isLike(Finding other) {
-    return other instanceof Counterexample that
-        && that.violation.property() == violation.property();
+    return other instanceof Counterexample that && that.property() == property();
   }
 }

@@ -9,6 +9,9 @@ public sealed interface Finding permits Counterexample, FailedCall {
   /// Returns the story and the states that matter, as lines for a monospaced font.
   List<String> lines();
 
+  /// Whether it takes the extra merges of a law to show the mistake, which nodes do not make.
+  boolean isForLaw();
+
   /// Whether the other story shows the same mistake, so that it may stand in for this one.
   boolean isLike(Finding other);
 }

@@ -3,9 +3,9 @@ package hearsay.verify.rule;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import java.math.BigInteger;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// What users expect of a data type: which updates they can make, and what they should then see.
 public enum Meaning {
@@ -21,7 +21,7 @@ public enum Meaning {
     };
   }
 
-  /// Returns the operations that the search tries.
+  /// Returns the operations of the short stories that are tried exhaustively.
   List<Operation> operations() {
     return isCart()
         ? List.of(
@@ -29,16 +29,7 @@ public enum Meaning {
             new Operation.Add(Item.EGGS),
             new Operation.Remove(Item.MILK),
             new Operation.Remove(Item.EGGS))
-        : List.of(Operation.of(1), Operation.of(-1), Operation.of(10), Operation.of(-10));
-  }
-
-  /// Returns pairs of an operation and its opposite, which cover every item.
-  List<List<Operation>> opposites() {
-    return isCart()
-        ? Stream.of(Item.values())
-            .map(item -> List.<Operation>of(new Operation.Add(item), new Operation.Remove(item)))
-            .toList()
-        : List.of(List.of(Operation.of(10), Operation.of(-10)));
+        : List.of(Operation.of(1), Operation.of(-1));
   }
 
   boolean accepts(Operation operation) {
@@ -65,13 +56,17 @@ public enum Meaning {
       long sum = updates.stream().mapToLong(update -> amount(update.operation())).sum();
       return new Value.Total(BigInteger.valueOf(sum));
     }
+    var cancelled = new EnumMap<Item, UpdateIds>(Item.class);
+    for (var update : updates) {
+      if (update.operation() instanceof Operation.Remove(var item)) {
+        cancelled.merge(item, update.seen(), UpdateIds::union);
+      }
+    }
     var items = new HashSet<Item>();
-    for (var add : updates) {
-      if (add.operation() instanceof Operation.Add(var item)) {
-        var remove = new Operation.Remove(item);
-        if (updates.stream().noneMatch(it -> it.operation().equals(remove) && it.hasSeen(add))) {
-          items.add(item);
-        }
+    for (var update : updates) {
+      if (update.operation() instanceof Operation.Add(var item)
+          && !cancelled.getOrDefault(item, UpdateIds.NONE).contains(update.id())) {
+        items.add(item);
       }
     }
     return new Value.Items(items);

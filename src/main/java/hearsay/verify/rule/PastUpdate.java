@@ -6,8 +6,4 @@ import hearsay.engine.crdt.Operation;
 ///
 /// @param id a small number that no other update of the story has
 /// @param seen the updates that the writer had seen
-record PastUpdate(int id, Operation operation, UpdateIds seen) {
-  boolean hasSeen(PastUpdate other) {
-    return seen.contains(other.id);
-  }
-}
+record PastUpdate(int id, Operation operation, UpdateIds seen) {}

@@ -15,12 +15,15 @@ public enum Property {
   /// merge(before, after) = after, for every update
   GROWS,
   /// A node shows the expected cart, or the sum, of the updates that it has seen.
-  MEANING;
+  MEANING,
+  /// Nodes that have seen the same updates show the same value, which follows from the laws.
+  AGREEMENT;
 
   /// The properties that together make nodes agree, though perhaps on a surprising value.
   public static final List<Property> LAWS = List.of(IDEMPOTENT, COMMUTATIVE, ASSOCIATIVE, GROWS);
 
-  public static final List<Property> ALL = List.of(values());
+  public static final List<Property> ALL =
+      List.of(IDEMPOTENT, COMMUTATIVE, ASSOCIATIVE, GROWS, MEANING);
 
   public String keyword() {
     return name().toLowerCase(Locale.ROOT);

@@ -3,6 +3,7 @@ package hearsay.verify.rule;
 import static hearsay.base.contract.Contract.require;
 
 import hearsay.engine.crdt.Update;
+import hearsay.engine.rule.RuleFault;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// The nodes and the network after some steps of a story. Immutable, so keeping an earlier
 /// situation undoes a step. Nodes are numbered from 1.
@@ -99,12 +99,12 @@ public final class Situation<S> {
     if (refusal.isPresent()) {
       throw refusal.get().at(story.steps().size() + 1, step.toString());
     }
-    var failure = subject.prepare(calls(step));
-    if (failure.isPresent()) {
+    try {
+      return after(step);
+    } catch (RuleFault fault) {
       throw new StoryException(
-          FailedCall.of(subject, story.then(step), failure.get(), false, false));
+          FailedCall.of(subject, story.then(step), call(step).orElseThrow(), fault, false));
     }
-    return after(step);
   }
 
   /// Returns the steps that led here.
@@ -122,7 +122,18 @@ public final class Situation<S> {
 
   /// Returns what the node should show, given the updates that it has seen.
   public Value expected(int node) {
-    var seen = nodes.get(node - 1).seen();
+    return subject.expected(state(node)).orElseGet(() -> meant(nodes.get(node - 1).seen()));
+  }
+
+  boolean haveSeenTheSame(int one, int other) {
+    return nodes.get(one - 1).seen().equals(nodes.get(other - 1).seen());
+  }
+
+  S messageState(int name) {
+    return message(name).state();
+  }
+
+  private Value meant(UpdateIds seen) {
     var updates = new ArrayList<PastUpdate>();
     for (var writer : writers) {
       for (var update : writer.updates()) {
@@ -167,18 +178,18 @@ public final class Situation<S> {
     return story.refusal(step);
   }
 
-  /// Returns the calls that [#after] would make.
-  Stream<Call<S>> calls(Step step) {
+  /// Returns the call that [#after] would make.
+  Optional<Call<S>> call(Step step) {
     var own = state(step.node());
     return switch (step) {
-      case Step.Apply apply -> Stream.of(new Call.Apply<>(own, update(apply)));
-      case Step.Merge(int from, _) -> Stream.of(new Call.Merge<>(own, state(from)));
-      case Step.Deliver(int name, _) -> Stream.of(new Call.Merge<>(own, message(name).state()));
-      case Step.Send _, Step.Restart _ -> Stream.empty();
+      case Step.Apply apply -> Optional.of(new Call.Apply<>(own, update(apply)));
+      case Step.Merge(int from, _) -> Optional.of(new Call.Merge<>(own, state(from)));
+      case Step.Deliver(int name, _) -> Optional.of(new Call.Merge<>(own, message(name).state()));
+      case Step.Send _, Step.Restart _ -> Optional.empty();
     };
   }
 
-  /// Plays a step that this situation allows, and whose calls have been prepared.
+  /// Plays a step that this situation allows.
   Situation<S> after(Step step) {
     var own = nodes.get(step.node() - 1);
     var writer = writers.get(step.node() - 1);

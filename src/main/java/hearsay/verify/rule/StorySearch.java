@@ -1,81 +1,85 @@
 package hearsay.verify.rule;
 
+import hearsay.verify.rule.Laws.Equation;
+import hearsay.verify.rule.Lockstep.Plan;
+import hearsay.verify.rule.Lockstep.Played;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
-import java.util.SplittableRandom;
-import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
-import java.util.function.Function;
-import java.util.random.RandomGenerator;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/// The search for a story that breaks a property, or in which a call fails. It searches stories
-/// rather than states, because most states cannot be reached. Short stories are tried
-/// breadth-first, and longer ones at random. The same rule always gives the same result.
+/// The search for a witness: a story after which a node shows a wrong value. It searches stories
+/// rather than states, because most states cannot be reached. The work is fixed, so the same rule
+/// always gives the same result.
 ///
-/// Stories of equal length advance together, so that a rule in another process gets its calls in
-/// batches, and no call is made for a longer story while a shorter one is unchecked.
+/// Short stories are tried breadth-first, and then come waves of ever longer [Swarm] stories. The
+/// [Laws] are tested along the way until one breaks. That alone is no witness, but it shows where
+/// to look for one.
 public final class StorySearch<S> {
   public static final int NODES = 3;
-  public static final int EXHAUSTIVE_STEPS = 5;
-  public static final int RANDOM_STORIES = 200;
-  public static final int RANDOM_STEPS = 30;
+  public static final int EXHAUSTIVE_STEPS = 4;
+
+  private interface Author {
+    List<Step> story(Meaning meaning, int length, Random random);
+  }
+
+  private record Wave(Author author, int stories, int shortest, int longest) {
+    int work() {
+      return stories * (shortest + longest) / 2;
+    }
+  }
+
+  private static final List<Wave> WAVES =
+      List.of(
+          new Wave(Swarm::story, 150, 8, 24),
+          new Wave(Swarm::story, 120, 25, 70),
+          new Wave(Swarm::story, 24, 100, 200),
+          new Wave(Swarm::longRun, 6, 170, 200));
+
+  /// How many stories go on from a broken law.
+  private static final int SEQUELS = 400;
+
+  public static final int RANDOM_STORIES = WAVES.stream().mapToInt(Wave::stories).sum();
 
   private static final long SEED = 1;
 
   /// Up to this length, a story is also continued if its states are equal to earlier ones but not
-  /// identical. That finds a `dict` in place of a `defaultdict`, but is too costly for long
-  /// stories.
+  /// identical. That finds a `dict` in place of a `defaultdict`.
   private static final int EXACT_STEPS = 3;
 
-  /// The stories that share a batch. A larger batch saves round trips, but delays a failure.
+  /// The short stories that share a batch. A larger one saves round trips, but delays a failure.
   private static final int BATCH_STORIES = 200;
 
+  /// A random story tests each law once in this many steps, because the laws need many calls.
+  private static final int LAW_INTERVAL = 8;
+
   /// Roughly how much of the time the breadth-first search takes, for reporting progress.
-  private static final double EXHAUSTIVE_SHARE = 0.4;
-
-  private record Move<S>(Situation<S> from, Step step) {
-    Story story() {
-      return from.story().then(step);
-    }
-
-    Played<S> play() {
-      return new Played<>(from, step, from.after(step));
-    }
-  }
-
-  private record Played<S>(Situation<S> before, Step step, Situation<S> after) {}
+  private static final double EXHAUSTIVE_SHARE = 0.2;
 
   private final Subject<S> subject;
-  private final DoubleConsumer progress;
-  private final PropertyChecker<S> checker;
+  private final Witnesses<S> witnesses;
+  private final Laws<S> laws;
   private final Situation<S> start;
-  private final List<Step> updates = new ArrayList<>();
-  private final List<Step> merges = new ArrayList<>();
+  private final Random random;
+  private Optional<Counterexample> brokenLaw = Optional.empty();
+  private boolean hasTriedSequels;
   private int stories;
 
-  /// True while every shorter story is known to pass.
-  private boolean isExhaustive = true;
-
-  private StorySearch(Subject<S> subject, List<Property> properties, DoubleConsumer progress) {
+  private StorySearch(Subject<S> subject, List<Property> properties, long seed) {
     this.subject = subject;
-    this.progress = progress;
-    checker = new PropertyChecker<>(subject, properties);
-    start = Situation.start(subject, NODES);
-    for (int node = 1; node <= NODES; node++) {
-      for (var operation : subject.meaning().operations()) {
-        updates.add(new Step.Apply(node, operation));
-      }
-      for (int to = 1; to <= NODES; to++) {
-        if (to != node) {
-          merges.add(new Step.Merge(node, to));
-        }
-      }
-    }
+    random = new Random(seed);
+    witnesses = new Witnesses<>(subject, properties.contains(Property.MEANING));
+    laws = new Laws<>(subject);
+    start = Situation.start(subject, StoryParser.MAX_NODES);
   }
 
   public static SearchResult run(Subject<?> subject, List<Property> properties) {
@@ -83,185 +87,190 @@ public final class StorySearch<S> {
   }
 
   /// Searches, and tells `progress` the estimated share of the work that is done, from 0 to 1.
-  public static <S> SearchResult run(
-      Subject<S> subject, List<Property> properties, DoubleConsumer progress) {
-    var search = new StorySearch<>(subject, properties, progress);
-    var found = search.breadthFirst().or(search::onEveryNode).or(search::atRandom);
-    return new SearchResult(search.stories, found);
+  ///
+  /// @param properties [Property#ALL] or [Property#LAWS]
+  public static SearchResult run(
+      Subject<?> subject, List<Property> properties, DoubleConsumer progress) {
+    return run(subject, properties, progress, SEED);
+  }
+
+  static <S> SearchResult run(
+      Subject<S> subject, List<Property> properties, DoubleConsumer progress, long seed) {
+    var search = new StorySearch<>(subject, properties, seed);
+    var found = search.breadthFirst(progress).or(() -> search.atRandom(progress));
+    var law = found.isEmpty() ? search.brokenLaw : found.flatMap(search::explain);
+    return new SearchResult(search.stories, found, law);
+  }
+
+  /// Plays one story, and returns its first wrong value or failed call.
+  public static <S> Optional<Finding> replay(
+      Subject<S> subject, List<Property> properties, Story story) {
+    return new StorySearch<>(subject, properties, SEED).firstWrongValue(story.steps());
   }
 
   /// Of the stories that lead to the same situation, only the first is continued.
-  private Optional<Finding> breadthFirst() {
+  private Optional<Finding> breadthFirst(DoubleConsumer progress) {
     var reached = new HashSet<Object>();
-    isNew(start, true, reached);
-    var level = List.of(start);
+    var level = List.of(Situation.start(subject, NODES));
     for (int length = 1; length <= EXHAUSTIVE_STEPS; length++) {
-      boolean isLast = length == EXHAUSTIVE_STEPS;
       boolean isExact = length <= EXACT_STEPS;
       var next = new ArrayList<Situation<S>>();
-      var batches =
-          level.stream().flatMap(this::moves).gather(Gatherers.windowFixed(BATCH_STORIES)).toList();
-      for (int i = 0; i < batches.size(); i++) {
+      var plans = level.stream().flatMap(this::everyNextStep);
+      for (var batch : plans.gather(Gatherers.windowFixed(BATCH_STORIES)).toList()) {
+        stories += batch.size();
         var found =
-            advance(
-                batches.get(i),
+            Lockstep.play(
+                subject,
+                batch,
                 played -> {
-                  stories++;
-                  if (!isLast && isNew(played.after(), isExact, reached)) {
-                    next.add(played.after());
-                  }
+                  var novel = played.stream().filter(it -> isNew(it, isExact, reached)).toList();
+                  novel.forEach(it -> next.add(it.after()));
+                  return judge(played, () -> novel.stream().flatMap(it -> allLaws(it, reached)));
                 });
         if (found.isPresent()) {
-          stories++;
           return found;
         }
-        progress.accept(isLast ? EXHAUSTIVE_SHARE * (i + 1) / batches.size() : 0);
       }
       level = next;
+      progress.accept(EXHAUSTIVE_SHARE * length / EXHAUSTIVE_STEPS);
     }
     return Optional.empty();
   }
 
-  private boolean isNew(Situation<S> situation, boolean isExact, Set<Object> reached) {
-    boolean isNewVariant = isExact && reached.add(situation.key(state -> state));
-    return reached.add(situation.key(subject::key)) || isNewVariant;
-  }
-
-  private Stream<Move<S>> moves(Situation<S> situation) {
-    return Stream.concat(updates.stream(), merges.stream())
-        .filter(situation::allows)
-        .map(step -> new Move<>(situation, step));
-  }
-
-  /// Catches a rule that knows only the nodes and items of the other stories.
-  private Optional<Finding> onEveryNode() {
-    isExhaustive = false;
-    for (int node = 2; node <= StoryParser.MAX_NODES; node++) {
-      for (var pair : subject.meaning().opposites()) {
-        stories++;
-        var found =
-            firstFailure(
-                List.of(
-                    new Step.Apply(node, pair.getFirst()),
-                    new Step.Merge(node, 1),
-                    new Step.Apply(node, pair.getLast()),
-                    new Step.Merge(node, 1)));
-        if (found.isPresent()) {
-          return found.map(this::shrink);
+  private Stream<Plan<S>> everyNextStep(Situation<S> situation) {
+    var steps = new ArrayList<Step>();
+    for (int node = 1; node <= NODES; node++) {
+      for (var operation : subject.meaning().operations()) {
+        steps.add(new Step.Apply(node, operation));
+      }
+    }
+    for (int from = 1; from <= NODES; from++) {
+      for (int to = 1; to <= NODES; to++) {
+        if (to != from) {
+          steps.add(new Step.Merge(from, to));
         }
       }
     }
-    return Optional.empty();
+    return steps.stream().filter(situation::allows).map(it -> new Plan<>(situation, List.of(it)));
   }
 
-  private Optional<Finding> atRandom() {
-    stories += RANDOM_STORIES;
-    var random = new SplittableRandom(SEED);
-    var situations = new ArrayList<>(Stream.generate(() -> start).limit(RANDOM_STORIES).toList());
-    for (int length = 1; length <= RANDOM_STEPS; length++) {
-      var moves = situations.stream().map(situation -> randomMove(situation, random)).toList();
-      situations.clear();
-      var found = advance(moves, played -> situations.add(played.after()));
-      if (found.isPresent()) {
-        return found.map(this::shrink);
-      }
-      progress.accept(EXHAUSTIVE_SHARE + (1 - EXHAUSTIVE_SHARE) * length / RANDOM_STEPS);
+  private boolean isNew(Played<S> played, boolean isExact, Set<Object> reached) {
+    boolean isNewVariant = isExact && reached.add(played.after().key(state -> state));
+    return reached.add(played.after().key(subject::key)) || isNewVariant;
+  }
+
+  /// Many situations hold the same set of states, on which the laws are tested only once.
+  private Stream<Equation<S>> allLaws(Played<S> played, Set<Object> reached) {
+    var states = laws.statesOfNodes(played.after());
+    var keys = states.stream().map(laws::key).collect(Collectors.toSet());
+    return laws.equations(played, reached.add(keys) ? states : List.of()).stream();
+  }
+
+  private Optional<Finding> atRandom(DoubleConsumer progress) {
+    double work = WAVES.stream().mapToInt(Wave::work).sum();
+    int done = 0;
+    var found = afterBrokenLaw();
+    for (int i = 0; i < WAVES.size() && found.isEmpty(); i++) {
+      var wave = WAVES.get(i);
+      found = play(wave).or(this::afterBrokenLaw);
+      done += wave.work();
+      progress.accept(1 - (1 - EXHAUSTIVE_SHARE) * (1 - done / work));
     }
-    return Optional.empty();
+    return found.map(this::shrink);
   }
 
-  private Move<S> randomMove(Situation<S> situation, RandomGenerator random) {
-    while (true) { // a merge is always allowed
-      var steps = random.nextBoolean() ? updates : merges;
-      var step = steps.get(random.nextInt(steps.size()));
-      if (situation.allows(step)) {
-        return new Move<>(situation, step);
-      }
+  private Optional<Finding> afterBrokenLaw() {
+    if (brokenLaw.isEmpty() || hasTriedSequels) {
+      return Optional.empty();
     }
+    hasTriedSequels = true;
+    var law = (Counterexample) shrink(brokenLaw.get());
+    brokenLaw = Optional.of(law);
+    Author author = (meaning, length, dice) -> Swarm.sequel(meaning, law.story(), length, dice);
+    return play(new Wave(author, SEQUELS, 10, 30));
   }
 
-  /// Plays and checks the moves in order, up to the first that goes wrong. There are three batches,
-  /// because each needs the results of the one before.
-  private Optional<Finding> advance(List<Move<S>> moves, Consumer<Played<S>> passed) {
-    var failed = prepare(moves, move -> move.from().calls(move.step()), Move::story, false);
-    if (failed.isPresent()) {
-      return failed;
+  private Optional<Finding> play(Wave wave) {
+    stories += wave.stories();
+    var plans = new ArrayList<Plan<S>>();
+    for (int i = 0; i < wave.stories(); i++) {
+      int length = random.nextInt(wave.shortest(), wave.longest());
+      plans.add(new Plan<>(start, wave.author().story(subject.meaning(), length, random)));
     }
-    var played = moves.stream().map(Move::play).toList();
-    return prepareLaws(played, it -> checker.innerMerges(it.before(), it.step(), it.after()))
-        .or(() -> prepareLaws(played, it -> checker.outerMerges(it.after())))
-        .or(() -> check(played, passed));
+    return Lockstep.play(
+        subject, plans, played -> judge(played, () -> played.stream().flatMap(this::someLaws)));
   }
 
-  private Optional<Finding> prepareLaws(
-      List<Played<S>> played, Function<Played<S>, Stream<Call<S>>> calls) {
-    return prepare(played, calls, it -> it.after().story(), true);
-  }
-
-  /// Sends the calls of all the moves as one batch. A failure goes to the first that made the call.
-  private <M> Optional<Finding> prepare(
-      List<M> moves,
-      Function<M, Stream<Call<S>>> calls,
-      Function<M, Story> story,
-      boolean isForLaw) {
-    return subject
-        .prepare(moves.stream().flatMap(calls))
-        .map(
-            failure -> {
-              var culprit =
-                  moves.stream()
-                      .filter(move -> calls.apply(move).anyMatch(failure.call()::equals))
-                      .findFirst()
-                      .orElseThrow();
-              return FailedCall.of(subject, story.apply(culprit), failure, isForLaw, isExhaustive);
-            });
-  }
-
-  private Optional<Finding> check(List<Played<S>> played, Consumer<Played<S>> passed) {
-    for (var it : played) {
-      var violation = checker.check(it.before(), it.step(), it.after());
-      if (violation.isPresent()) {
-        return Optional.of(new Counterexample(it.after().story(), violation.get(), isExhaustive));
-      }
-      passed.accept(it);
+  private Stream<Equation<S>> someLaws(Played<S> played) {
+    if (random.nextInt(LAW_INTERVAL) > 0) {
+      return Stream.empty();
     }
-    return Optional.empty();
+    var all = new ArrayList<>(lawsAround(played));
+    Collections.shuffle(all, random);
+    var tested = EnumSet.noneOf(Property.class);
+    return all.stream().filter(it -> tested.add(it.law())).toList().stream();
   }
 
-  /// Plays the steps that are allowed, up to the first that goes wrong.
-  private Optional<Finding> firstFailure(List<Step> steps) {
-    var empty = Situation.start(subject, Math.max(NODES, new Story(steps).nodes()));
-    var situations = new ArrayList<>(List.of(empty));
-    for (var step : steps) {
-      if (situations.getLast().allows(step)) {
-        var found =
-            advance(
-                List.of(new Move<>(situations.getLast(), step)), it -> situations.add(it.after()));
-        if (found.isPresent()) {
-          return found;
-        }
-      }
+  private List<Equation<S>> lawsAround(Played<S> played) {
+    return laws.equations(played, laws.statesAround(played, 3));
+  }
+
+  /// Returns a witness or a failed call. A broken law is only noted, and the search goes on.
+  private Optional<Finding> judge(List<Played<S>> played, Supplier<Stream<Equation<S>>> equations) {
+    var witness = witnesses.among(played);
+    if (witness.isPresent() || brokenLaw.isPresent()) {
+      return witness;
     }
-    return Optional.empty();
-  }
-
-  /// Leaves out one or two steps at a time, for as long as the same mistake shows. A rule that has
-  /// stopped answering fails in every story, so its story stays as it is.
-  private Finding shrink(Finding found) {
-    var steps = found.story().steps();
-    for (int last = 0; last < steps.size(); last++) {
-      for (int first = last; first >= 0 && subject.isAnswering(); first--) {
-        var fewer = new ArrayList<>(steps);
-        fewer.remove(last);
-        if (first < last) {
-          fewer.remove(first);
-        }
-        var shorter = firstFailure(fewer).filter(found::isLike);
-        if (shorter.isPresent()) {
-          return shrink(shorter.get());
-        }
-      }
+    var found = laws.check(equations.get().toList());
+    if (found.orElse(null) instanceof Counterexample law) {
+      brokenLaw = Optional.of(law);
+      return Optional.empty();
     }
     return found;
+  }
+
+  /// A rule that has stopped answering fails in every story, so its story stays as it is.
+  private Finding shrink(Finding found) {
+    return subject.isAnswering()
+        ? Shrinker.shrink(found, found.isForLaw() ? this::lawBrokenAtEnd : this::firstWrongValue)
+        : found;
+  }
+
+  private Optional<Finding> firstWrongValue(List<Step> steps) {
+    return Lockstep.play(subject, List.of(new Plan<>(start, steps)), witnesses::among);
+  }
+
+  private Optional<Finding> lawBrokenAtEnd(List<Step> steps) {
+    var played = played(steps);
+    return played.isEmpty() ? Optional.empty() : laws.check(lawsAround(played.getLast()));
+  }
+
+  /// Looks among the witness's own states, because a law that broke elsewhere may be harmless. If
+  /// the search has a shorter story for the same law, that one is shown.
+  private Optional<Counterexample> explain(Finding found) {
+    if (found instanceof FailedCall) {
+      return Optional.empty();
+    }
+    var equations = played(found.story().steps()).stream().flatMap(it -> lawsAround(it).stream());
+    return laws.explain(equations.toList())
+        .map(
+            law ->
+                brokenLaw
+                    .filter(it -> it.isLike(law) && !it.violation().difference().isLayout())
+                    .filter(it -> it.story().steps().size() <= law.story().steps().size())
+                    .orElse(law));
+  }
+
+  private List<Played<S>> played(List<Step> steps) {
+    var all = new ArrayList<Played<S>>();
+    var _ =
+        Lockstep.play(
+            subject,
+            List.of(new Plan<>(start, steps)),
+            played -> {
+              all.addAll(played);
+              return Optional.empty();
+            });
+    return all;
   }
 }

@@ -6,12 +6,13 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.rule.CartRules;
 import hearsay.engine.rule.MergeRule;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// A rule on which stories are played. States that are `equals` behave alike in every call. Not
-/// thread-safe, because the rule's results are cached.
+/// thread-safe, because the rule's results are cached. A user's rule throws
+/// [hearsay.engine.rule.RuleFault] from a call that fails.
 public interface Subject<S> extends MergeRule<S, Value> {
   Meaning meaning();
 
@@ -35,9 +36,17 @@ public interface Subject<S> extends MergeRule<S, Value> {
     return Optional.empty();
   }
 
-  /// Announces calls, so that a rule in another process can make them in one batch. Unless a
-  /// failure is returned, these calls will then succeed. Every call must be announced.
-  default Optional<Call.Failure<S>> prepare(Stream<Call<S>> calls) {
+  /// Offers calls that are about to be made, so that a rule in another process can make them in one
+  /// batch. It changes no result.
+  default void prefetch(List<Call<S>> calls) {}
+
+  /// Whether a search must leave out the step that makes this call.
+  default boolean leavesOut(Call<S> call) {
+    return false;
+  }
+
+  /// Returns what a node in this state should show, if a model decides that and not [#meaning].
+  default Optional<Value> expected(S state) {
     return Optional.empty();
   }
 

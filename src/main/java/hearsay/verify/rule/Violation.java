@@ -18,4 +18,8 @@ public record Violation(Property property, List<Row> rows) {
   public Violation {
     rows = List.copyOf(rows);
   }
+
+  public Difference difference() {
+    return Difference.between(rows.get(rows.size() - 2).state(), rows.getLast().state());
+  }
 }

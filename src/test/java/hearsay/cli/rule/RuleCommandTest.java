@@ -80,6 +80,8 @@ class RuleCommandTest {
     assertThat(out.toString())
         .startsWith(
             "{\"passed\":false,\"broken\":\"meaning\",\"story\":[\"n1+milk\",\"n2+eggs\",\"n1>n2\"],");
+    assertThat(json().path("verdict").asString()).isEqualTo("broken");
+    assertThat(json().path("witness")).isEqualTo(json().path("story"));
     assertThat(json().path("stories").asInt()).isPositive();
     assertThat(SessionFile.read(file, _ -> {}).bookmarks())
         .extracting(Bookmark::name)
@@ -95,8 +97,16 @@ class RuleCommandTest {
         .isZero();
 
     assertThat(out.toString()).startsWith("{\"passed\":true,\"broken\":null,\"story\":[],");
+    assertThat(out.toString()).contains("\"verdict\":\"passed\",\"witness\":null");
     assertThat(err.toString()).isNotBlank();
     assertThat(file).doesNotExist();
+  }
+
+  @Test
+  @Tag("long")
+  void builtInRuleCanBeTheModel() {
+    assertThat(run("rule", "check", "lww", "--like", "lww")).isZero();
+    assertThat(run("rule", "check", "or-set", "--like", "lww")).isOne();
   }
 
   @ParameterizedTest
@@ -106,6 +116,8 @@ class RuleCommandTest {
     "rule check crdt, or-set",
     "rule check lww --save run.png, .hearsay",
     "rule check lww --save no/such/run.hearsay, run.hearsay",
+    "rule check lww --like orset, or-set",
+    "rule check lww --like pn, pn",
     "rule play lww, STORY",
     "rule play lww n1+milk n1 n1-milk, '>'",
     "rule play pn n1+1 m1>n2, n1>m1",

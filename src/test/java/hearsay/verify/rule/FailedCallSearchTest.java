@@ -7,8 +7,6 @@ import hearsay.engine.crdt.Update;
 import hearsay.engine.rule.RuleFault;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,18 +24,12 @@ class FailedCallSearchTest {
       this.isFatal = isFatal;
     }
 
-    @Override
-    public Optional<Call.Failure<Integer>> prepare(Stream<Call<Integer>> calls) {
-      var failure =
-          calls
-              .filter(
-                  call ->
-                      isDead
-                          || (call instanceof Call.Apply<Integer> it && it.update().number() == 6))
-              .findFirst()
-              .map(call -> new Call.Failure<>(call, FAULT));
-      isDead |= isFatal && failure.isPresent();
-      return failure;
+    private Integer call(boolean fails) {
+      isDead |= isFatal && fails;
+      if (isDead || fails) {
+        throw FAULT;
+      }
+      return 0;
     }
 
     @Override
@@ -62,12 +54,12 @@ class FailedCallSearchTest {
 
     @Override
     public Integer apply(Integer state, Update update) {
-      return state;
+      return call(update.number() == 6);
     }
 
     @Override
     public Integer merge(Integer own, Integer other) {
-      return own;
+      return call(false);
     }
 
     @Override
@@ -78,7 +70,7 @@ class FailedCallSearchTest {
 
   private static List<Step> failingStory(boolean isFatal) {
     var found = StorySearch.run(new FailsLate(isFatal), Property.LAWS).finding().orElseThrow();
-    assertThat(((FailedCall) found).isShortest()).isFalse();
+    assertThat(found).isInstanceOf(FailedCall.class);
     return found.story().steps();
   }
 
@@ -93,6 +85,6 @@ class FailedCallSearchTest {
 
     assertThat(steps)
         .filteredOn(step -> step instanceof Step.Apply && step.node() == steps.getLast().node())
-        .hasSize(6);
+        .hasSizeGreaterThanOrEqualTo(6);
   }
 }

@@ -6,7 +6,6 @@ import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartView;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
-import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Update;
 import hearsay.engine.rule.MergeRule;
@@ -76,7 +75,7 @@ class StorySearchTest {
     return Subject.ofCart(rule, String::valueOf);
   }
 
-  private static Set<Operation> union(Set<Operation> one, Set<Operation> other) {
+  private static <T> Set<T> union(Set<T> one, Set<T> other) {
     return Stream.of(one, other).flatMap(Collection::stream).collect(Collectors.toSet());
   }
 
@@ -90,39 +89,54 @@ class StorySearchTest {
     return next;
   }
 
+  /// A counter that keeps a set of updates, in which those with the same ID count as one.
+  private static Subject<Set<List<?>>> log(Function<Update, Object> id) {
+    var rule =
+        new Functions<Set<List<?>>, BigInteger>(
+            Set.of(),
+            (state, update) -> union(state, Set.of(List.of(id.apply(update), amount(update)))),
+            StorySearchTest::union,
+            state -> BigInteger.valueOf(state.stream().mapToInt(it -> (int) it.get(1)).sum()));
+    return Subject.ofCounter(rule, Meaning.COUNTER, String::valueOf);
+  }
+
+  private static int amount(Update update) {
+    return ((Operation.OnCounter) update.operation()).signedAmount();
+  }
+
   static Stream<Arguments> wrongRules() {
     return Stream.of(
-        Arguments.of(number(Long::sum), Property.IDEMPOTENT, "n1+1"),
-        Arguments.of(number((_, other) -> other), Property.COMMUTATIVE, "n1+1"),
-        Arguments.of(number((a, b) -> a.equals(b) ? a : a + b + 1), Property.ASSOCIATIVE, "n1+1"),
-        Arguments.of(number(Math::max), Property.GROWS, "n1-1"),
-        Arguments.of(cart(StorySearchTest::withoutTombstones), Property.GROWS, "n1+milk n1-milk"),
+        Arguments.of(number(Long::sum), Property.IDEMPOTENT, "n1+1 n1>n2 n1>n2"),
+        Arguments.of(number((_, other) -> other), Property.COMMUTATIVE, "n1+1 n2>n1"),
+        Arguments.of(
+            number((a, b) -> a.equals(b) ? a : a + b + 1), Property.ASSOCIATIVE, "n1+1 n1>n2"),
+        Arguments.of(number(Math::max), Property.GROWS, "n1-1 n1>n2"),
+        Arguments.of(
+            cart(StorySearchTest::withoutTombstones),
+            Property.GROWS,
+            "n1+milk n1>n2 n1-milk n1>n2"),
         Arguments.of(
             cart((state, operation) -> union(state, Set.of(operation))),
             Property.MEANING,
             "n1+milk n1-milk n1+milk"),
-        Arguments.of(Subject.of(Rule.LWW), Property.MEANING, "n1+milk n2+eggs n1>n2"),
-        Arguments.of(
-            Subject.of(Rule.SIBLINGS), Property.MEANING, "n1+milk n1>n2 n1+eggs n2-milk n1>n2"));
-  }
-
-  private static Counterexample counterexample(Subject<?> subject) {
-    return StorySearch.run(subject, Property.ALL).counterexample().orElseThrow();
+        Arguments.of(Subject.of(Rule.LWW), Property.MEANING, "n1+milk n2+eggs n1>n2"));
   }
 
   @ParameterizedTest
   @MethodSource("wrongRules")
-  void findsAShortestStory(Subject<?> subject, Property property, String story) {
-    var found = counterexample(subject);
+  void findsAWitnessAndTheLawThatExplainsIt(Subject<?> subject, Property property, String story) {
+    var result = StorySearch.run(subject, Property.ALL);
 
-    assertThat(found.violation().property()).isEqualTo(property);
-    assertThat(found.story()).hasToString(story);
-    assertThat(found.isShortest()).isTrue();
+    var witness = (Counterexample) result.finding().orElseThrow();
+    assertThat(witness.story()).hasToString(story);
+    assertThat(result.law().orElse(witness).property()).isEqualTo(property);
   }
 
   @Test
   void showsTheStatesThatDiffer() {
-    assertThat(counterexample(number(Math::max)).violation().rows())
+    var law = StorySearch.run(number(Math::max), Property.ALL).law().orElseThrow();
+
+    assertThat(law.violation().rows())
         .containsExactly(
             new Violation.Row("before", "0"),
             new Violation.Row("after", "-1"),
@@ -130,24 +144,46 @@ class StorySearchTest {
   }
 
   @Test
+  void witnessOfTheLawsAloneIsADisagreement() throws StoryException {
+    var subject = number(Math::max);
+
+    var witness = (Counterexample) StorySearch.run(subject, Property.LAWS).finding().orElseThrow();
+
+    assertThat(witness.property()).isEqualTo(Property.AGREEMENT);
+    assertThat(witness.story()).hasToString("n1-1 n1>n2");
+    var end = Situation.play(subject, witness.story());
+    assertThat(end.shown(1)).isNotEqualTo(end.shown(2));
+  }
+
+  /// Each of these IDs is unique in every short story on three nodes with exact clocks.
+  static Stream<Arguments> idsThatCollideRarely() {
+    return Stream.of(
+        collision("@", 3, Update::timeMillis),
+        collision("restart", 5, it -> List.of(it.replica().name(), it.number())),
+        collision("n1[0-2]", 3, it -> List.of(it.replica().name().charAt(1), idOnNode(it))),
+        collision("n1", 65, it -> List.of(it.replica(), it.number() % 64)));
+  }
+
+  private static Object idOnNode(Update update) {
+    return List.of(update.replica().incarnation(), update.number());
+  }
+
+  private static Arguments collision(String feature, int steps, Function<Update, Object> id) {
+    return Arguments.of(feature, steps, log(id));
+  }
+
+  @ParameterizedTest(name = "{index}: {0}")
+  @MethodSource("idsThatCollideRarely")
   @Tag("long")
-  void shrinksAFailureThatIsTooLongForTheExhaustiveSearch() {
-    var pn = new CounterRules.Pn();
-    var limit = BigInteger.valueOf(50);
-    var capped =
-        new Functions<PnCounter, BigInteger>(
-            pn.empty(), pn::apply, pn::merge, state -> state.value().min(limit));
+  void randomStoryIsShrunkToWhatTheMistakeNeeds(String feature, int steps, Subject<?> subject)
+      throws StoryException {
+    var story = StorySearch.run(subject, Property.ALL).finding().orElseThrow().story();
 
-    var found =
-        StorySearch.run(
-                Subject.ofCounter(capped, Meaning.COUNTER, String::valueOf),
-                List.of(Property.MEANING))
-            .counterexample()
-            .orElseThrow();
-
-    assertThat(found.isShortest()).isFalse();
-    assertThat(found.story().steps()).filteredOn(Step.Apply.class::isInstance).hasSizeBetween(6, 7);
-    assertThat(found.story().steps()).hasSizeLessThanOrEqualTo(10);
+    assertThat(story.toString()).containsPattern(feature);
+    assertThat(story.steps()).hasSizeLessThanOrEqualTo(steps);
+    var end = Situation.play(subject, StoryParser.parse(story.toString()));
+    int node = story.steps().getLast().node();
+    assertThat(end.shown(node)).isNotEqualTo(end.expected(node));
   }
 
   @ParameterizedTest
@@ -156,7 +192,8 @@ class StorySearchTest {
   void builtInCartsObeyTheLawsAndTheOrSetAlsoItsMeaning(Rule rule, boolean isLawsOnly) {
     var result = StorySearch.run(Subject.of(rule), isLawsOnly ? Property.LAWS : Property.ALL);
 
-    assertThat(result.counterexample()).isEmpty();
-    assertThat(result.stories()).isGreaterThan(20_000);
+    assertThat(result.finding()).isEmpty();
+    assertThat(result.law()).isEmpty();
+    assertThat(result.stories()).isGreaterThan(2_000);
   }
 }

@@ -34,28 +34,38 @@ public sealed interface RuleVerdict {
     return this instanceof Checked(var outcome) ? outcome.details() : List.of();
   }
 
-  /// Returns the details that show what is wrong. Of a counterexample's states, these are only the
-  /// two that should have been equal.
+  /// Returns the details that show what is wrong: a story, and the two values or states that should
+  /// have been equal after it.
   default List<String> evidence() {
     if (this instanceof Checked(CheckOutcome.Broken broken)) {
-      var lines = broken.counterexample().lines();
-      return List.of(lines.getFirst(), lines.get(lines.size() - 2), lines.getLast());
+      return storyAndLastTwo(broken.witness().lines());
+    }
+    if (this instanceof Checked(CheckOutcome.CheckByHand _)) {
+      return storyAndLastTwo(details().subList(0, details().size() - 1));
     }
     return isPassed() ? List.of() : details();
   }
 
-  /// Returns a line about the usual cause of a broken property, or about the limits of a pass.
-  default Optional<String> hint() {
-    if (this instanceof Checked(CheckOutcome.Passed passed)) {
-      return Optional.of(passed.hint());
-    }
-    return this instanceof Checked(CheckOutcome.Broken broken)
-        ? Optional.of(broken.hint())
-        : Optional.empty();
+  private static List<String> storyAndLastTwo(List<String> lines) {
+    return List.of(lines.getFirst(), lines.get(lines.size() - 2), lines.getLast());
   }
 
+  /// Returns a line about the cause of a broken property, or about the limits of a pass.
+  default Optional<String> hint() {
+    return switch (this) {
+      case Checked(CheckOutcome.Passed it) -> Optional.of(it.hint());
+      case Checked(CheckOutcome.Broken it) -> Optional.of(it.hint());
+      case Checked(CheckOutcome.CheckByHand it) -> Optional.of(it.hint());
+      case Checked _, Checking _, Missing _, Unchecked _ -> Optional.empty();
+    };
+  }
+
+  /// Returns the story to play. A broken law without a witness has none, because the nodes would
+  /// show nothing wrong.
   default Optional<Story> story() {
-    return this instanceof Checked(var outcome) ? outcome.story() : Optional.empty();
+    return this instanceof Checked(var outcome) && !(outcome instanceof CheckOutcome.CheckByHand)
+        ? outcome.story()
+        : Optional.empty();
   }
 
   default boolean isPassed() {

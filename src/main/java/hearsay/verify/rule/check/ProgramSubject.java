@@ -8,19 +8,12 @@ import hearsay.verify.rule.Subject;
 import hearsay.verify.rule.Value;
 import hearsay.verify.rule.program.ProgramState;
 import hearsay.verify.rule.program.RuleProgram;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.List;
 
 /// A running program as a rule for stories.
 public final class ProgramSubject implements Subject<ProgramState> {
   private final RuleProgram program;
   private final ProgramState empty;
-
-  /// The results of the prepared calls. The length and the number of the stories bound it.
-  private final Map<Call<ProgramState>, ProgramState> results = new HashMap<>();
 
   /// Calls `empty`.
   ///
@@ -31,17 +24,8 @@ public final class ProgramSubject implements Subject<ProgramState> {
   }
 
   @Override
-  public Optional<Call.Failure<ProgramState>> prepare(Stream<Call<ProgramState>> calls) {
-    var unknown = calls.filter(call -> !results.containsKey(call)).distinct().toList();
-    program.prefetch(unknown);
-    for (var call : unknown) {
-      try {
-        results.put(call, program.call(call));
-      } catch (RuleFault fault) {
-        return Optional.of(new Call.Failure<>(call, fault));
-      }
-    }
-    return Optional.empty();
+  public void prefetch(List<Call<ProgramState>> calls) {
+    program.prefetch(calls);
   }
 
   @Override
@@ -56,16 +40,12 @@ public final class ProgramSubject implements Subject<ProgramState> {
 
   @Override
   public ProgramState apply(ProgramState state, Update update) {
-    return result(new Call.Apply<>(state, update));
+    return program.apply(state, update);
   }
 
   @Override
   public ProgramState merge(ProgramState own, ProgramState other) {
-    return result(new Call.Merge<>(own, other));
-  }
-
-  private ProgramState result(Call<ProgramState> call) {
-    return Objects.requireNonNull(results.get(call), "a call must be prepared");
+    return program.merge(own, other);
   }
 
   @Override

@@ -1,33 +1,72 @@
 package hearsay.verify.rule.check;
 
+import hearsay.base.text.Detail;
+import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.rule.RuleFault;
 import hearsay.verify.rule.Counterexample;
 import hearsay.verify.rule.FailedCall;
+import hearsay.verify.rule.Finding;
 import hearsay.verify.rule.Property;
+import hearsay.verify.rule.SearchResult;
+import hearsay.verify.rule.Story;
 import hearsay.verify.rule.StorySearch;
 import hearsay.verify.rule.Subject;
-import hearsay.verify.rule.TimeUse;
 import hearsay.verify.rule.program.RuleProgram;
 import hearsay.verify.rule.program.RuleSource;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.DoubleConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The whole check of a rule. Progress is a share from 0 to 1, and may be reported on any thread
-/// until the check returns.
+/// until the check returns. A check throws [ModelException] if its model fails.
 ///
-/// @param timeLimit for the search on a user's rule, whose calls may be slow without any one of
-///   them timing out
-public record RuleCheck(List<Property> properties, Duration timeLimit) {
+/// @param properties [Property#ALL] or [Property#LAWS]
+/// @param timeLimit the processor time that a user's rule may take in the search
+/// @param model the rule that says what nodes should show, or null for the data type's meaning
+public record RuleCheck(List<Property> properties, Duration timeLimit, @Nullable Model model) {
   public static final Duration TIME_LIMIT = Duration.ofMinutes(2);
+
+  /// A rule that sleeps is stopped after this many times the limit.
+  private static final int SLEEP_FACTOR = 10;
+
+  private static final Duration TICK = Duration.ofMillis(500);
+  private static final Texts TEXTS = Texts.of(RuleCheck.class);
+
+  /// A rule whose values count as right.
+  public sealed interface Model {
+    String name();
+
+    record BuiltIn(Rule rule) implements Model {
+      @Override
+      public String name() {
+        return rule.keyword();
+      }
+    }
+
+    record Custom(RuleSource source) implements Model {
+      @Override
+      public String name() {
+        return source.name();
+      }
+    }
+  }
 
   public RuleCheck {
     properties = List.copyOf(properties);
+  }
+
+  public RuleCheck(List<Property> properties, Duration timeLimit) {
+    this(properties, timeLimit, null);
   }
 
   /// Checks every property of a user's rule within [#TIME_LIMIT].
@@ -37,59 +76,143 @@ public record RuleCheck(List<Property> properties, Duration timeLimit) {
   }
 
   public CheckOutcome check(Rule builtIn, DoubleConsumer progress) {
-    return search(Subject.of(builtIn), false, progress);
+    return search(Subject.of(builtIn), it -> replay(Subject.of(builtIn), it), false, progress);
   }
 
   /// Starts the rule's program, searches, and closes the program. Interrupt the thread to cancel.
   public CheckOutcome check(RuleSource source, DoubleConsumer progress)
       throws InterruptedException {
+    RuleProgram program;
     try {
-      return check(RuleProgram.start(source), progress);
+      program = RuleProgram.start(source);
     } catch (RuleFault fault) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
       return new CheckOutcome.NotLoaded(fault);
     }
-  }
-
-  /// Searches on a started program and closes it, which also ends a search that is cut short.
-  CheckOutcome check(RuleProgram program, DoubleConsumer progress) throws InterruptedException {
     var threads = Thread.ofPlatform().name("hearsay-rule-check").daemon().factory();
     try (var worker = Executors.newThreadPerTaskExecutor(threads);
         program) {
-      return worker
-          .submit(() -> search(program, progress))
-          .get(timeLimit.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (TimeoutException _) {
-      return new CheckOutcome.TooSlow(program.meaning(), timeLimit);
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof Error error) {
-        throw error;
+      var search = worker.submit(() -> search(program, source, progress));
+      try {
+        return await(search, program);
+      } finally {
+        search.cancel(true);
       }
-      throw new IllegalStateException(e.getCause());
     }
   }
 
-  private CheckOutcome search(RuleProgram program, DoubleConsumer progress) {
+  /// Waiting is counted in ticks, so a pause of this process or of the machine costs only one.
+  private CheckOutcome await(Future<CheckOutcome> search, RuleProgram program)
+      throws InterruptedException {
+    var tick = timeLimit.compareTo(TICK) < 0 ? timeLimit.plusMillis(1) : TICK;
+    var atStart = program.processorTime();
+    var waited = Duration.ZERO;
+    while (waited.dividedBy(SLEEP_FACTOR).compareTo(timeLimit) < 0
+        && program.processorTime().minus(atStart).compareTo(timeLimit) < 0) {
+      try {
+        return search.get(tick.toNanos(), TimeUnit.NANOSECONDS);
+      } catch (TimeoutException _) {
+        waited = waited.plus(tick);
+      } catch (ExecutionException e) {
+        switch (e.getCause()) {
+          case Error error -> throw error;
+          case ModelException failure -> throw failure;
+          case null, default -> throw new IllegalStateException(e);
+        }
+      }
+    }
+    return new CheckOutcome.TooSlow(program.meaning(), timeLimit);
+  }
+
+  private CheckOutcome search(RuleProgram program, RuleSource source, DoubleConsumer progress) {
     ProgramSubject subject;
     try {
       subject = new ProgramSubject(program);
     } catch (RuleFault fault) {
       return new CheckOutcome.Faulted(0, program.meaning(), FailedCall.ofEmpty(fault));
     }
-    return search(subject, true, progress);
+    return search(subject, story -> replay(source, story), true, progress);
   }
 
-  private CheckOutcome search(Subject<?> subject, boolean isCustom, DoubleConsumer progress) {
-    var result = StorySearch.run(subject, properties, progress);
-    var meaning = subject.meaning();
+  /// A witness counts only if `replay` shows it again, on a rule that has made no other call.
+  private CheckOutcome search(
+      Subject<?> rule,
+      Function<Story, Optional<Finding>> replay,
+      boolean isCustom,
+      DoubleConsumer progress) {
+    SearchResult result;
+    try {
+      result = besideModel(rule, subject -> searchAll(subject, progress));
+    } catch (RuleFault fault) {
+      return new CheckOutcome.NotLoaded(fault);
+    }
+    int stories = result.stories();
+    var meaning = rule.meaning();
+    var modelName = Optional.ofNullable(model).map(Model::name);
     return switch (result.finding().orElse(null)) {
       case null ->
-          new CheckOutcome.Passed(
-              result.stories(), meaning, properties, isCustom && TimeUse.isIn(subject));
-      case Counterexample it -> new CheckOutcome.Broken(result.stories(), meaning, it, isCustom);
-      case FailedCall it -> new CheckOutcome.Faulted(result.stories(), meaning, it);
+          result.law().isPresent()
+              ? new CheckOutcome.CheckByHand(stories, meaning, result.law().get())
+              : new CheckOutcome.Passed(stories, meaning, properties, modelName);
+      case FailedCall it -> new CheckOutcome.Faulted(stories, meaning, it);
+      case Counterexample it ->
+          replay.apply(it.story()).orElse(null) instanceof Counterexample again
+                  && again.story().equals(it.story())
+              ? new CheckOutcome.Broken(stories, meaning, again, result.law(), isCustom, modelName)
+              : new CheckOutcome.CheckByHand(stories, meaning, it);
     };
+  }
+
+  private SearchResult searchAll(Subject<?> subject, DoubleConsumer progress) {
+    var result = StorySearch.run(subject, properties, progress);
+    if (subject instanceof ModelledSubject<?, ?> it && !it.hasAcceptedUpdate()) {
+      throw new ModelException(TEXTS.get("model.refuses"));
+    }
+    return result;
+  }
+
+  private Optional<Finding> replay(RuleSource source, Story story) {
+    try (var fresh = RuleProgram.start(source)) {
+      return replay(new ProgramSubject(fresh), story);
+    } catch (RuleFault _) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<Finding> replay(Subject<?> rule, Story story) {
+    return besideModel(rule, subject -> StorySearch.replay(subject, properties, story));
+  }
+
+  /// Runs `work` on the rule, paired with a newly started model if there is one.
+  ///
+  /// @throws RuleFault if the rule's type is not the model's
+  private <R> R besideModel(Subject<?> rule, Function<Subject<?>, R> work) {
+    return switch (model) {
+      case null -> work.apply(rule);
+      case Model.BuiltIn it -> work.apply(paired(rule, Subject.of(it.rule()), it.name()));
+      case Model.Custom it -> {
+        try (var program = ofModel(() -> RuleProgram.start(it.source()))) {
+          yield work.apply(paired(rule, ofModel(() -> new ProgramSubject(program)), it.name()));
+        }
+      }
+    };
+  }
+
+  private static Subject<?> paired(Subject<?> rule, Subject<?> model, String name) {
+    if (rule.meaning().isCart() != model.meaning().isCart()) {
+      var message = TEXTS.get(model.meaning().isCart() ? "model.cart" : "model.counter", name);
+      throw new RuleFault(RuleFault.Kind.MISSING, Detail.literal(message), 0, true);
+    }
+    return new ModelledSubject<>(rule, model);
+  }
+
+  private static <T> T ofModel(Supplier<T> start) {
+    try {
+      return start.get();
+    } catch (RuleFault fault) {
+      throw new ModelException(fault.getLocalizedMessage());
+    }
   }
 }

@@ -78,7 +78,7 @@ class RuleFilesTest {
     var spoken = new ArrayList<String>();
     model.announcer().lineProperty().subscribe(line -> spoken.add(line));
     open(MAXIMUM);
-    awaitStory("n1-1");
+    awaitStory("n1-1 n1>n2");
     assertThat(spoken).anyMatch(line -> line.contains(status().verdict().headline("my_rule.py")));
     assertThat(model.setupProperty().get().ruleName()).isEqualTo("my_rule.py");
     assertThat(status().running()).isEqualTo(Running.SAVED_VERSION);
@@ -110,7 +110,7 @@ class RuleFilesTest {
     lab.pulse();
     assertThat(lab.now().nodes()).as("the size before the story").hasSize(5);
     assertThat(incrementN1()).isEqualTo(1);
-    awaitStory("n1-1");
+    awaitStory("n1-1 n1>n2");
     awaitRunners(1);
   }
 
@@ -126,7 +126,7 @@ class RuleFilesTest {
     save(MAXIMUM);
     notice.action().run();
     lab.pulse();
-    awaitStory("n1-1");
+    awaitStory("n1-1 n1>n2");
 
     var running = model.cluster();
     save("def apply(:");
@@ -141,7 +141,7 @@ class RuleFilesTest {
   @Test
   void storyIsNotPlayedOnAVersionSavedAfterItsCheck() throws IOException {
     open(MAXIMUM);
-    awaitStory("n1-1");
+    awaitStory("n1-1 n1>n2");
     incrementN1();
     var running = model.cluster();
 

@@ -6,13 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import hearsay.base.text.Texts;
 import hearsay.engine.rule.RuleFault.Kind;
 import hearsay.verify.rule.Property;
 import hearsay.verify.rule.Violation.Row;
 import hearsay.verify.rule.check.CheckOutcome.Broken;
+import hearsay.verify.rule.check.CheckOutcome.CheckByHand;
 import hearsay.verify.rule.check.CheckOutcome.Faulted;
 import hearsay.verify.rule.check.CheckOutcome.Passed;
-import hearsay.verify.rule.program.RuleProgram;
 import hearsay.verify.rule.program.RuleSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,9 +27,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class RuleCheckTest {
+  private static final Texts TEXTS = Texts.of(RuleCheck.class);
   private static final Duration GENEROUS = Duration.ofMinutes(10);
   private static final RuleCheck CHECK = new RuleCheck(Property.ALL, GENEROUS);
 
@@ -55,14 +58,24 @@ class RuleCheckTest {
       def value(s): return sum(s.values())
       """;
 
-  private static final String LISTS =
+  /// A correct counter, but for the merge, which is given.
+  private static final String LIST =
       """
-      TYPE = "cart"
+      TYPE = "counter"
       def empty(): return []
-      def apply(s, op): return s + [op.item]
-      def merge(a, b): return a + b
-      def value(s): return s
+      def apply(s, op):
+          return s + [(op.node, op.number, op.amount if op.kind == "increment" else -op.amount)]
+      def merge(a, b): return %s
+      def value(s): return sum(update[2] for update in set(s))
       """;
+
+  private static final String G_COUNTER =
+      PN_COUNTER
+          + """
+          def apply(s, op):
+              assert op.kind == "increment"
+              return s + Counter({(op.node, op.kind): op.amount})
+          """;
 
   /// A cart with tombstones, given what identifies an add.
   private static final String TAGS =
@@ -78,13 +91,18 @@ class RuleCheckTest {
 
   @TempDir private static Path directory;
 
-  private static RuleProgram start(String source) throws IOException {
+  private static RuleSource file(String source) throws IOException {
     var file = PythonRules.write(Files.createTempFile(directory, "rule", ".py"), source);
-    return RuleProgram.start(RuleSource.ofFile(file, null), GENEROUS);
+    return RuleSource.ofFile(file, null);
+  }
+
+  private static CheckOutcome like(String model, String source) throws Exception {
+    return new RuleCheck(Property.ALL, GENEROUS, new RuleCheck.Model.Custom(file(model)))
+        .check(file(source), _ -> {});
   }
 
   private static CheckOutcome check(String source) throws Exception {
-    return CHECK.check(start(source), _ -> {});
+    return CHECK.check(file(source), _ -> {});
   }
 
   private static String template(RuleTemplate template) throws IOException {
@@ -106,12 +124,7 @@ class RuleCheckTest {
         arguments("n1+milk n1-milk n1+milk", Property.MEANING, cart + TAGS.formatted("0")),
         arguments(
             "n1+milk n1-milk n2+milk n1>n2", Property.MEANING, cart + TAGS.formatted("op.number")),
-        arguments("n1+milk", Property.IDEMPOTENT, LISTS),
         arguments("n1+1 n1-1", Property.GROWS, NET_COUNTS),
-        arguments(
-            "n1+milk n1+milk",
-            Property.GROWS,
-            OR_SET + "def holds(s, dot): return any(d[0] == dot[0] for d in s[0])\n"),
         arguments(
             "n1+milk n1>n2 n2+milk",
             Property.GROWS,
@@ -121,12 +134,13 @@ class RuleCheckTest {
   @ParameterizedTest(name = "{index}: {0} breaks {1}")
   @MethodSource("wrongRules")
   @Tag("long")
-  void commonMistakeGetsAShortestStory(String story, Property property, String source)
+  void commonMistakeGetsAWitnessAndALaw(String story, Property property, String source)
       throws Exception {
     var broken = (Broken) check(source);
 
     assertThat(broken.counterexample().story()).hasToString(story);
     assertThat(broken.property()).isEqualTo(property);
+    assertThat(broken.witness().story().steps()).hasSizeLessThanOrEqualTo(12);
     assertThat(broken.details()).endsWith(broken.hint());
   }
 
@@ -136,9 +150,9 @@ class RuleCheckTest {
   void correctCartPassesWithRisingProgress() throws Exception {
     var progress = new ArrayList<Double>();
 
-    var outcome = CHECK.check(start(OR_SET), progress::add);
+    var outcome = CHECK.check(file(OR_SET), progress::add);
 
-    assertThat(((Passed) outcome).usesTime()).isFalse();
+    assertThat(outcome).isInstanceOf(Passed.class);
     assertThat(progress).isSorted().endsWith(1.0);
   }
 
@@ -151,16 +165,78 @@ class RuleCheckTest {
     assertThat(check(cart + shown.formatted("node < 'n4'")).story())
         .hasValueSatisfying(story -> assertThat(story).hasToString("n4+milk"));
     assertThat(check(cart + shown.formatted("item != 'bread'")).story())
-        .hasValueSatisfying(story -> assertThat(story).hasToString("n2+bread"));
+        .hasValueSatisfying(story -> assertThat(story).hasToString("n1+bread"));
   }
 
   @Test
   @Tag("long")
-  void passThatMayDependOnPerfectClocksSaysSo() throws Exception {
-    var passed = (Passed) check(template(RuleTemplate.CART) + TAGS.formatted("op.time"));
+  void timeIsNoUniqueTag() throws Exception {
+    var broken = (Broken) check(template(RuleTemplate.CART) + TAGS.formatted("op.time"));
 
-    assertThat(passed.usesTime()).isTrue();
-    assertThat(passed.summary("rule.py")).contains("op.time");
+    assertThat(broken.witness().story().toString()).contains("@");
+    assertThat(broken.hint()).isEqualTo(TEXTS.get("hint.time"));
+  }
+
+  /// The states with duplicates outgrow their limit in long stories, which is no fault.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"a + [it for it in b if it not in a] | cause.order", "a + b | cause.duplicates"})
+  @Tag("long")
+  void brokenLawWithoutHarmMustBeCheckedByHand(String merge, String cause) throws Exception {
+    var outcome = (CheckByHand) check(LIST.formatted(merge));
+
+    assertThat(outcome.hint()).isEqualTo(TEXTS.get(cause));
+  }
+
+  @Test
+  @Tag("long")
+  void harmlessOrderDoesNotExplainAWrongValue() throws Exception {
+    var source = LIST.formatted("a + [it for it in b if it not in a]");
+
+    var broken = (Broken) check(source + "def value(s): return sum(it[2] for it in s[:2])");
+
+    assertThat(broken.witness().story()).hasToString("n1+1 n1+1 n1+1");
+    assertThat(broken.law()).isEmpty();
+  }
+
+  @Test
+  void wrongValueThatANewProcessDoesNotShowIsNoWitness() throws Exception {
+    var source =
+        """
+        import os
+        is_first = not os.path.exists(__file__ + ".ran")
+        open(__file__ + ".ran", "w").close()
+        right = value
+        def value(s): return 0 if is_first else right(s)
+        """;
+
+    assertThat(((CheckByHand) check(PN_COUNTER + source)).hint())
+        .isEqualTo(TEXTS.get("cause.once"));
+  }
+
+  @Test
+  @Tag("long")
+  void updatesThatTheModelRefusesAreLeftOut() throws Exception {
+    assertThat(like(G_COUNTER, G_COUNTER)).isInstanceOf(Passed.class);
+  }
+
+  @Test
+  void modelGivesTheExpectedValues() throws Exception {
+    var doubled = G_COUNTER + "def value(s): return 2 * sum(s.values())";
+
+    assertThat(((Broken) like(doubled, PN_COUNTER)).witness().violation().rows())
+        .extracting(Row::state)
+        .endsWith("1", "2");
+  }
+
+  @Test
+  void failingModelBlamesNoRule() {
+    assertThatThrownBy(() -> like(PN_COUNTER + "def merge(a, b): return 1 / 0", PN_COUNTER))
+        .isInstanceOf(ModelException.class)
+        .hasMessageContaining("ZeroDivisionError");
+    assertThatThrownBy(() -> like(PN_COUNTER + "def apply(s, op): return 1 / 0", PN_COUNTER))
+        .hasMessageContaining(TEXTS.get("model.refuses"));
   }
 
   @Test
@@ -193,18 +269,18 @@ class RuleCheckTest {
         """
         import os
         def merge(a, b):
-            if a == {("n3", "decrement"): 10} and b == {("n2", "increment"): 1}: os._exit(3)
+            if a == {("n3", "decrement"): 1} and b == {("n2", "increment"): 1}: os._exit(3)
             return a | b
         """;
 
     var faulted = (Faulted) check(PN_COUNTER + merge);
 
     assertThat(faulted.fault().kind()).isEqualTo(Kind.EXIT);
-    assertThat(faulted.call().story()).hasToString("n2+1 n3-10");
+    assertThat(faulted.call().story()).hasToString("n2+1 n3-1");
     assertThat(faulted.call().isForLaw()).isTrue();
     assertThat(faulted.call().arguments())
         .containsExactly(
-            new Row("a", "Counter({('n3', 'decrement'): 10})"),
+            new Row("a", "Counter({('n3', 'decrement'): 1})"),
             new Row("b", "Counter({('n2', 'increment'): 1})"));
   }
 
@@ -224,23 +300,43 @@ class RuleCheckTest {
 
   @Test
   void slowRuleIsStoppedAtTheOverallLimit() throws Exception {
-    var program = start(PN_COUNTER + "import time\ndef merge(a, b): time.sleep(600)");
+    var rule = file(PN_COUNTER + "import time\ndef merge(a, b): time.sleep(600)");
 
-    var outcome = new RuleCheck(Property.ALL, Duration.ofMillis(100)).check(program, _ -> {});
+    var outcome = new RuleCheck(Property.ALL, Duration.ofMillis(100)).check(rule, _ -> {});
 
     assertThat(outcome).isInstanceOf(CheckOutcome.TooSlow.class);
   }
 
+  /// The check waits for longer than its limit, while the rule computes for much less.
+  @Test
+  @Tag("long")
+  void waitingDoesNotUseUpTheLimit() throws Exception {
+    var functions =
+        """
+        import time
+        naps = [3]
+        def empty():
+            time.sleep(naps.pop() if naps else 0)
+            return Counter()
+        def value(s): return 0
+        """;
+    var slow = file(PN_COUNTER + functions);
+
+    var outcome = new RuleCheck(Property.ALL, Duration.ofSeconds(2)).check(slow, _ -> {});
+
+    assertThat(outcome).isInstanceOf(Broken.class);
+  }
+
   @Test
   void interruptCancelsTheCheck() throws Exception {
-    var program = start(PN_COUNTER);
+    var rule = file(PN_COUNTER);
     var caller = Thread.currentThread();
     var once = new AtomicBoolean();
 
     assertThatThrownBy(
             () ->
                 CHECK.check(
-                    program,
+                    rule,
                     _ -> {
                       if (!once.getAndSet(true)) {
                         caller.interrupt();
