@@ -7,6 +7,7 @@ import static java.util.Comparator.naturalOrder;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
+import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -100,6 +101,11 @@ final class HeardStage implements LessonCluster, AutoCloseable {
       case JournalEvent.LinkEvent _ -> !areLinksSilent;
       case JournalEvent _ -> true;
     };
+  }
+
+  @Override
+  public Journal journal() {
+    return cluster.journal();
   }
 
   @Override

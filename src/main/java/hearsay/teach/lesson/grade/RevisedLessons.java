@@ -23,7 +23,7 @@ final class RevisedLessons {
 
   /// The hash of an earlier version, with that of a revision that has the same pages and answers.
   /// In `wrong-clock`, only the wording and the size of the clock errors differ.
-  private static final Map<String, String> SAME_ANSWERS = Map.of("27ac28f0", "41d70bae");
+  private static final Map<String, String> SAME_ANSWERS = Map.of("27ac28f0", "4eefc2e5");
 
   private RevisedLessons() {}
 

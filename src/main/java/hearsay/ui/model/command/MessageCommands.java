@@ -14,7 +14,7 @@ import java.util.function.BiPredicate;
 /// also reach a comparison cluster. Application thread only.
 public final class MessageCommands {
   /// The control that a lesson must unlock before the user can act on messages.
-  public static final Control CONTROL = Control.EVERYTHING;
+  public static final Control CONTROL = Control.MESSAGES;
 
   private static final Texts TEXTS = Texts.of(MessageCommands.class);
   private static final Texts MESSAGES = Texts.of(MessageCommands.class, "flights");

@@ -2,8 +2,6 @@ package hearsay.ui.model.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.Operation;
-import hearsay.journal.event.Move;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Value;
@@ -13,6 +11,7 @@ import hearsay.teach.lesson.vote.VoteOptions;
 import hearsay.ui.model.LessonDriver;
 import hearsay.ui.model.PlayedLesson;
 import hearsay.ui.model.SmallLesson;
+import hearsay.ui.model.command.MessageCommands;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -86,8 +85,10 @@ class LessonRemoteTest {
   void countsTheStudentsMovesAndStillShowsTheSolution() throws IOException {
     try (var user = new LessonDriver("effect-before-cause")) {
       user.until(Phase.TURN);
-      user.model.cluster().operate("n3", Operation.of(5)).join();
-      user.model.cluster().manual().play(new Move.Deliver("m1", "n1"));
+      user.model.operations().operate("n3", 5);
+      user.until(() -> user.lessons.cluster().waiting().size() == 2);
+      new MessageCommands(user.model.gate(), user.model.captions(), user.model.links())
+          .deliver(user.lessons.cluster().waiting().getFirst());
       user.until(() -> user.progress().visits().getLast().moves() == 2);
 
       user.lessons.solve();
