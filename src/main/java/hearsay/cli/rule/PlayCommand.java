@@ -10,6 +10,7 @@ import hearsay.verify.rule.FailedCall;
 import hearsay.verify.rule.Situation;
 import hearsay.verify.rule.Step;
 import hearsay.verify.rule.Story;
+import hearsay.verify.rule.StoryClocks;
 import hearsay.verify.rule.StoryException;
 import hearsay.verify.rule.StoryParser;
 import hearsay.verify.rule.Subject;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -44,6 +46,9 @@ final class PlayCommand implements Callable<Integer> {
 
   @Parameters(index = "1..*", arity = "0..*", paramLabel = "STORY", descriptionKey = "story")
   private List<String> rest = List.of();
+
+  @Option(names = "--clocks", hidden = true)
+  private boolean hasClocks;
 
   @Mixin private ProgramOptions program;
   @Mixin private OutputOptions output;
@@ -99,7 +104,7 @@ final class PlayCommand implements Callable<Integer> {
   private Optional<CheckOutcome> play(NamedRule rule, Story story) throws StoryException {
     return switch (rule) {
       case NamedRule.BuiltIn it -> {
-        print(Situation.play(Subject.of(it.rule()), story));
+        print(Situation.play(Subject.of(it.rule()), story), story);
         yield Optional.empty();
       }
       case NamedRule.Custom it -> {
@@ -115,7 +120,7 @@ final class PlayCommand implements Callable<Integer> {
   private Optional<CheckOutcome> play(RuleProgram running, Story story) throws StoryException {
     FailedCall call;
     try {
-      print(Situation.play(new ProgramSubject(running), story));
+      print(Situation.play(new ProgramSubject(running), story), story);
       return Optional.empty();
     } catch (RuleFault fault) {
       call = FailedCall.ofEmpty(fault);
@@ -125,11 +130,19 @@ final class PlayCommand implements Callable<Integer> {
     return Optional.of(new CheckOutcome.Faulted(1, running.meaning(), call));
   }
 
-  private void print(Situation<?> end) {
+  private void print(Situation<?> end, Story story) {
     var out = spec.commandLine().getOut();
     if (output.isJson()) {
-      ConsoleWriter.printJson(out, json(end));
+      var json = json(end);
+      if (hasClocks) {
+        ClockTable.addTo(json, StoryClocks.of(story));
+      }
+      ConsoleWriter.printJson(out, json);
       return;
+    }
+    if (hasClocks) {
+      ClockTable.lines(StoryClocks.of(story)).forEach(out::println);
+      out.println();
     }
     for (int node = 1; node <= end.size(); node++) {
       var line = Step.nodeName(node) + ": " + end.shown(node).text();

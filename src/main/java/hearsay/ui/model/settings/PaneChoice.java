@@ -1,5 +1,6 @@
 package hearsay.ui.model.settings;
 
+import hearsay.journal.analysis.EventLabels;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -35,6 +36,8 @@ public final class PaneChoice {
   private final DoubleProperty bottomHeight = new SimpleDoubleProperty();
   private final IntegerProperty rightTab = new SimpleIntegerProperty();
   private final IntegerProperty bottomTab = new SimpleIntegerProperty();
+  private final ObjectProperty<EventLabels> diagramLabels =
+      new SimpleObjectProperty<>(EventLabels.NONE);
   private final ObservableMap<String, String> filters =
       FXCollections.observableMap(new TreeMap<>());
   private final ReadOnlyObjectWrapper<Maximized> maximized =
@@ -162,6 +165,11 @@ public final class PaneChoice {
   /// The zero-based index of the bottom pane's selected tab.
   public IntegerProperty bottomTabProperty() {
     return bottomTab;
+  }
+
+  /// The labels of the space–time diagram's events. The choice is not saved between launches.
+  public ObjectProperty<EventLabels> diagramLabelsProperty() {
+    return diagramLabels;
   }
 
   /// The saved event list filters, by name.

@@ -1,0 +1,75 @@
+package hearsay.journal.analysis;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The Lamport clocks (Lamport, "Time, clocks, and the ordering of events in a distributed system",
+/// 1978) and vector clocks (Fidge 1988; Mattern 1989) of a run's nodes. The caller decides what
+/// counts as an event. A node keeps its clocks when it restarts. Not thread-safe.
+public final class LogicalClocks {
+  /// An event with the arithmetic that gave it its time.
+  ///
+  /// @param before the time of the node's previous event
+  /// @param received the times of the messages that the event receives
+  public record Tick(String node, Timestamp before, List<Timestamp> received, Timestamp time) {
+    public Tick {
+      received = List.copyOf(received);
+    }
+  }
+
+  private final Map<String, Integer> indexes = new LinkedHashMap<>();
+  private final Map<String, Timestamp> latest = new HashMap<>();
+
+  /// Counts a local event or a send.
+  public Tick tick(String node) {
+    return tick(node, List.of());
+  }
+
+  /// Counts an event that receives messages, given the times that these clocks gave their sends.
+  public Tick tick(String node, List<Timestamp> received) {
+    int own = index(node);
+    var counts = Arrays.copyOf(now(node).counts, indexes.size());
+    for (var message : received) {
+      for (int i = 0; i < message.counts.length; i++) {
+        counts[i] = Math.max(counts[i], message.counts[i]);
+      }
+    }
+    counts[own]++;
+    return advance(node, received, counts);
+  }
+
+  /// Counts an event whose vector is given, as in an imported trace.
+  public Tick tickTo(String node, List<Timestamp> received, Map<String, Long> vector) {
+    vector.keySet().forEach(this::index);
+    var counts = new long[indexes.size()];
+    vector.forEach((other, count) -> counts[index(other)] = count);
+    return advance(node, received, counts);
+  }
+
+  /// Sets a node's clocks back to before an event, so that it can be counted again.
+  public void undo(Tick tick) {
+    latest.put(tick.node(), tick.before());
+  }
+
+  private Tick advance(String node, List<Timestamp> received, long[] counts) {
+    var before = now(node);
+    long lamport = before.lamport();
+    for (var message : received) {
+      lamport = Math.max(lamport, message.lamport());
+    }
+    var time = new Timestamp(lamport + 1, counts, indexes);
+    latest.put(node, time);
+    return new Tick(node, before, received, time);
+  }
+
+  private Timestamp now(String node) {
+    return latest.getOrDefault(node, Timestamp.ZERO);
+  }
+
+  private int index(String node) {
+    return indexes.computeIfAbsent(node, _ -> indexes.size());
+  }
+}

@@ -1,0 +1,52 @@
+package hearsay.verify.rule;
+
+import hearsay.journal.analysis.LogicalClocks;
+import hearsay.journal.analysis.Timestamp;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/// The events of a story with their logical times, as the space–time diagram shows them. An update
+/// is one event, with or without its send. `n1>n2` is a send and a receive. A restart is no event.
+///
+/// @param nodes the nodes' names, in the order of a vector's entries
+/// @param events the events in the story's order
+public record StoryClocks(List<String> nodes, List<Event> events) {
+  public record Event(Step step, String node, Timestamp time) {}
+
+  public StoryClocks {
+    nodes = List.copyOf(nodes);
+    events = List.copyOf(events);
+  }
+
+  /// Counts the events of a story that [StoryParser] accepts.
+  public static StoryClocks of(Story story) {
+    var clocks = new LogicalClocks();
+    var messages = new HashMap<Integer, Timestamp>();
+    var events = new ArrayList<Event>();
+    for (var step : story.steps()) {
+      var node = Step.nodeName(step.node());
+      switch (step) {
+        case Step.Apply _, Step.Send _ -> {
+          var time = clocks.tick(node).time();
+          step.sent().ifPresent(message -> messages.put(message, time));
+          events.add(new Event(step, node, time));
+        }
+        case Step.Deliver(int message, _) -> {
+          var sent = Objects.requireNonNull(messages.get(message), "the message was never sent");
+          events.add(new Event(step, node, clocks.tick(node, List.of(sent)).time()));
+        }
+        case Step.Merge(int from, _) -> {
+          var send = clocks.tick(Step.nodeName(from));
+          events.add(new Event(step, send.node(), send.time()));
+          events.add(new Event(step, node, clocks.tick(node, List.of(send.time())).time()));
+        }
+        case Step.Restart _ -> {}
+      }
+    }
+    return new StoryClocks(
+        IntStream.rangeClosed(1, story.nodes()).mapToObj(Step::nodeName).toList(), events);
+  }
+}
