@@ -617,6 +617,7 @@
                   <destination>${project.build.directory}/dist</destination>
                   <removeDestination>true</removeDestination>
                   <jLinkOptions>
+                    <!-- No strip-native-commands: a rule in Java runs on the runtime's own java. -->
                     <!-- No strip-debug: contract messages need line numbers, and it requires objcopy. -->
                     <jLinkOption>--no-header-files</jLinkOption>
                     <jLinkOption>--no-man-pages</jLinkOption>
@@ -626,7 +627,7 @@
                     <jLinkOption>--include-locales=en,de,tr</jLinkOption>
                     <!-- finish-linux-image installs JavaFX's libraries separately. The other files are unused. -->
                     <jLinkOption>--exclude-resources=/javafx.graphics/*.so,/atlantafx.base/**/nord-*,/atlantafx.base/**/cupertino-*,/atlantafx.base/**/dracula.*</jLinkOption>
-                    <jLinkOption>--exclude-files=/java.desktop/lib/libjsound.so,/java.desktop/lib/libsplashscreen.so,/java.desktop/lib/libfontmanager.so,/java.desktop/lib/libfreetype.so</jLinkOption>
+                    <jLinkOption>--exclude-files=/jdk.compiler/lib/ct.sym,/java.desktop/lib/libjsound.so,/java.desktop/lib/libsplashscreen.so,/java.desktop/lib/libfontmanager.so,/java.desktop/lib/libfreetype.so</jLinkOption>
                   </jLinkOptions>
                   <winConsole>true</winConsole>
                   <additionalOptions>

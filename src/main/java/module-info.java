@@ -8,15 +8,21 @@ module hearsay {
   requires ch.qos.logback.core;
   requires info.picocli;
   requires io.nayuki.qrcodegen;
+  requires java.compiler;
   requires java.desktop;
+  requires java.management;
   requires java.naming;
   requires java.net.http;
   requires javafx.controls;
   requires javafx.fxml;
+  // Compiles rules in plain Java, in a child JVM.
+  requires jdk.compiler;
   // Provides German and Turkish number formats.
   requires jdk.localedata;
   // Provides the DNS client behind java.naming.
   requires jdk.naming.dns;
+  // Creates copies of a Java rule's objects without running their constructors.
+  requires jdk.unsupported;
   requires org.eclipse.jetty.server;
   // Needed at run time: the recording reader checks which record components are nullable.
   requires org.jspecify;

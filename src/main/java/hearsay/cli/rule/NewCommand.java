@@ -2,6 +2,7 @@ package hearsay.cli.rule;
 
 import hearsay.base.file.AtomicFile;
 import hearsay.verify.rule.check.RuleTemplate;
+import hearsay.verify.rule.program.RuleSource;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -53,8 +54,8 @@ final class NewCommand implements Callable<Integer> {
   }
 
   private RuleTemplate template() {
-    boolean isJava = file.toString().endsWith(".java");
-    if (!isJava && !RuleFolder.isPython(file)) {
+    boolean isJava = RuleSource.isJava(file);
+    if (!RuleSource.isRuleFile(file.toString())) {
       throw RuleTexts.usage(spec, "new.extension", file.toString());
     }
     return switch (type.toLowerCase(Locale.ROOT)) {

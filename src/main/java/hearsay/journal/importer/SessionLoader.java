@@ -34,7 +34,7 @@ public final class SessionLoader {
   /// @throws IOException if the file cannot be read
   public static Session read(Path file, DoubleConsumer progress)
       throws IOException, SessionException {
-    if (file.toString().toLowerCase(Locale.ROOT).endsWith(".py")) {
+    if (file.toString().toLowerCase(Locale.ROOT).matches("(?s).*\\.(py|java)")) {
       throw new SessionException(TEXTS.get("rule_file"));
     }
     return SessionFile.read(file, progress, text -> parse(file, text));

@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 
-/// A first rule file. Those in Python run but break a property, and each counterexample suggests a
+/// A first rule file. All but the last run but break a property, and each counterexample suggests a
 /// next step.
 public enum RuleTemplate {
   COUNTER,
   CART,
+  PLAIN_JAVA_COUNTER,
+  PLAIN_JAVA_CART,
   /// A correct PN-counter that speaks the rule protocol by itself.
   JAVA_COUNTER;
 
@@ -24,6 +26,8 @@ public enum RuleTemplate {
         switch (this) {
           case COUNTER -> resource("counter.py");
           case CART -> resource("cart.py");
+          case PLAIN_JAVA_COUNTER -> resource("counter.java.txt");
+          case PLAIN_JAVA_CART -> resource("cart.java.txt");
           case JAVA_COUNTER -> RuleExamples.java();
         };
     Files.writeString(file, source, StandardOpenOption.CREATE_NEW);

@@ -41,7 +41,7 @@ record Faults(String name, boolean isLoading) {
   }
 
   /// Returns the fault for a reply with an `error`. With `arguments`, the error is one of the
-  /// Python runner's codes. Without them it is the program's own sentence.
+  /// runners' codes. Without them it is the program's own sentence.
   RuleFault reported(String error, Reply reply) {
     var arguments = reply.texts("arguments");
     var problem = arguments == null ? exception(error) : problem(error, arguments);
@@ -119,6 +119,15 @@ record Faults(String name, boolean isLoading) {
       case "digits" -> new Problem(Kind.TOO_LARGE, Detail.of("rule.digits"));
       case "memory" -> new Problem(Kind.TOO_LARGE, Detail.of("rule.memory"));
       case "exit" -> new Problem(Kind.EXIT, Detail.of("rule.exit"));
+      case "java.type" -> new Problem(Kind.MISSING, Detail.of("rule.java.type"));
+      case "java.program" -> new Problem(Kind.MISSING, Detail.of("rule.java.program"));
+      case "java.signature" -> new Problem(Kind.MISSING, Detail.of("rule.java.signature", first));
+      case "java.op" -> new Problem(Kind.MISSING, Detail.of("rule.java.op", first, last));
+      case "java.constant" ->
+          new Problem(Kind.MISSING, Detail.of("rule.java.constant", first, last));
+      case "java.narrow" -> new Problem(Kind.TOO_LARGE, Detail.of("rule.java.narrow", first, last));
+      case "java.null" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.java.null"));
+      case "java.copy" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.java.copy", first));
       default -> exception(code);
     };
   }

@@ -38,10 +38,10 @@ final class Launcher {
       return new Started(startCommand(command, source), null);
     }
     var file = Objects.requireNonNull(source.file());
-    if (file.toString().endsWith(".java")) {
-      throw new RuleFault(Kind.UNREADABLE, Detail.of("rule.java", source.name()), 0, true);
-    }
     var settings = Requests.settings(file.toAbsolutePath(), read(file, source.name()), callLimit);
+    if (RuleSource.isJava(file)) {
+      return JavaLauncher.start(settings, source.name());
+    }
     var started = PythonLauncher.start(source.python());
     started.child().send(settings);
     return started;

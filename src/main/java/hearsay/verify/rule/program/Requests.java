@@ -20,7 +20,7 @@ final class Requests {
     return "{\"call\":\"hello\",\"protocol\":1}\n".getBytes(UTF_8);
   }
 
-  /// Returns the line that the Python runner reads before the protocol starts.
+  /// Returns the line that a runner reads before the protocol starts.
   static byte[] settings(Path file, String source, Duration callLimit) {
     var line = new StringBuilder("{\"seconds\":").append(callLimit.toMillis() / 1000.0);
     field(line, "file", file.toString());

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// an exit or a reply that is not JSON, the program is dead, and every call that is not cached
 /// fails at once with the same fault. An interrupted caller gets [Kind#STOPPED] and harms nothing.
 public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCloseable {
-  /// The processor time that one call of a Python rule may take.
+  /// The processor time that one call of a rule file may take.
   public static final Duration CALL_LIMIT = Duration.ofSeconds(2);
 
   /// How many times the call limit any program may compute without a reply. A runner's own limits

@@ -4,18 +4,32 @@ import static hearsay.base.contract.Contract.require;
 
 import hearsay.base.text.Printable;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A rule as the user named it: a Python file, or a command that speaks the rule protocol. Create
-/// one only from the user's own options or choice of file, because starting it runs its code.
+/// A rule as the user named it: a Python or Java file, or a command that speaks the rule protocol.
+/// Create one only from the user's own options or choice of file, because starting it runs its
+/// code.
 ///
 /// @param file the rule file, which a command gets as its last argument
 /// @param python the value of `--python`, or null to search for Python
-/// @param command the value of `--command`, or null to run the file with Python
+/// @param command the value of `--command`, or null to run the file by itself
 public record RuleSource(@Nullable Path file, @Nullable String python, @Nullable String command) {
+  public static final List<String> EXTENSIONS = List.of(".py", ".java");
+
   public RuleSource {
     require(file != null || command != null, "a rule needs a file or a command");
+  }
+
+  /// Whether a name is that of a file which runs without a command.
+  public static boolean isRuleFile(String name) {
+    return EXTENSIONS.stream().anyMatch(name.toLowerCase(Locale.ROOT)::endsWith);
+  }
+
+  public static boolean isJava(Path file) {
+    return file.toString().toLowerCase(Locale.ROOT).endsWith(".java");
   }
 
   public static RuleSource ofFile(Path file, @Nullable String python) {

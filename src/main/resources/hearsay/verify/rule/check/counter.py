@@ -19,7 +19,7 @@ def apply(state, op):
 
     op.kind    "increment" or "decrement"
     op.amount  how much, as a positive number
-    op.node    the ID of this replica, a string
+    op.node    the ID of this replica, such as "n1", or "n1#2" after n1 has lost its state
     op.number  1 for this replica's first update, 2 for its second, and so on
     op.time    the time on this node's clock
     """

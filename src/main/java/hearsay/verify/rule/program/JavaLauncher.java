@@ -1,0 +1,68 @@
+package hearsay.verify.rule.program;
+
+import hearsay.base.text.Detail;
+import hearsay.base.text.Printable;
+import hearsay.engine.rule.RuleFault;
+import hearsay.verify.rule.program.Launcher.Started;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The start of the runner in the package `jvm`, on the Java runtime that Hearsay itself uses.
+final class JavaLauncher {
+  private static final String MAIN_CLASS = "hearsay.cli.rule.JavaRuleMain";
+
+  private static final List<String> OPTIONS =
+      List.of(
+          "-Xmx1g",
+          "-Xms64m",
+          "-XX:+UseSerialGC",
+          // A check is over before the optimising compiler pays off.
+          "-XX:TieredStopAtLevel=1",
+          "-XX:-UsePerfData",
+          "-Xlog:disable",
+          "-Duser.language=en",
+          "-Duser.timezone=UTC");
+
+  private JavaLauncher() {}
+
+  /// Starts the runner and waits until it has compiled the rule in `settings`.
+  static Started start(byte[] settings, String name) throws InterruptedException {
+    var builder = new ProcessBuilder(command());
+    builder
+        .environment()
+        .keySet()
+        .removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
+    try {
+      var child = new ChildProcess(builder);
+      child.send(settings);
+      var started = Launcher.awaitRunner(child);
+      if (started.isEmpty()) {
+        throw new Faults(name, true).ended(child.exitCode(), child.errors());
+      }
+      return started.get();
+    } catch (IOException _) {
+      var program = Printable.shortened(builder.command().getFirst());
+      throw new RuleFault(
+          RuleFault.Kind.UNREADABLE, Detail.of("rule.command.start", program), 0, true);
+    }
+  }
+
+  private static List<String> command() {
+    var home = Path.of(System.getProperty("java.home"));
+    var command = new ArrayList<>(List.of(home.resolve("bin/java").toString()));
+    command.addAll(OPTIONS);
+    var module = JavaLauncher.class.getModule();
+    if (!module.isNamed()) {
+      command.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS));
+      return command;
+    }
+    var modulePath = System.getProperty("jdk.module.path");
+    if (modulePath != null) { // null in a runtime image
+      command.addAll(List.of("--module-path", modulePath));
+    }
+    command.addAll(List.of("-m", module.getName() + "/" + MAIN_CLASS));
+    return command;
+  }
+}

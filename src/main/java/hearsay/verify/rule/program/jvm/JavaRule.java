@@ -1,0 +1,202 @@
+package hearsay.verify.rule.program.jvm;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.math.BigInteger;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A compiled rule: finds its methods, calls them and checks what they return.
+final class JavaRule {
+  private static final List<String> ITEMS = List.of("milk", "eggs", "bread");
+  private static final int MAX_VALUE_BITS = 3_318; // 999 digits
+  private static final int REPEATED_AT_FIRST = 2_000;
+  private static final int REPEAT_INTERVAL = 16;
+
+  private final RuleLoader loader;
+  private final Map<String, Method> methods = new HashMap<>();
+  private final States states = new States();
+  private boolean isCart;
+  private @Nullable OpRecord op;
+  private long calls;
+  private volatile @Nullable Method running;
+
+  JavaRule(RuleLoader loader) {
+    this.loader = loader;
+  }
+
+  Map<String, Object> answer(Map<String, String> request) throws ReflectiveOperationException {
+    var name = String.valueOf(request.get("call"));
+    return name.equals("hello") ? load() : result(name, request);
+  }
+
+  /// Returns the fields of an error reply that name the method being called.
+  Map<String, Object> place() {
+    var method = running;
+    return method == null
+        ? Map.of()
+        : Map.of("line", loader.firstLine(method), "function", method.getName());
+  }
+
+  private Map<String, Object> load() throws ReflectiveOperationException {
+    var classes = loader.classes();
+    boolean hasMain = classes.stream().anyMatch(type -> declares(type, "main"));
+    var field =
+        classes.stream()
+            .flatMap(type -> Arrays.stream(type.getDeclaredFields()))
+            .filter(it -> it.getName().equals("TYPE") && Modifier.isStatic(it.getModifiers()))
+            // A helper class may have a TYPE of its own.
+            .max(Comparator.comparing((Field it) -> declares(it.getDeclaringClass(), "apply")))
+            .orElseThrow(() -> new Mistake(hasMain ? "java.program" : "java.type"));
+    field.setAccessible(true);
+    var type = String.valueOf(field.get(null));
+    isCart = type.equals("cart");
+    if (!isCart && !type.equals("counter")) {
+      throw new Mistake("java.type");
+    }
+    var owner = field.getDeclaringClass();
+    var state = find(owner, "empty", 0, "static State empty()").getReturnType();
+    var name = state == void.class ? "State" : state.getSimpleName();
+    find(owner, "merge", 2, "static %s merge(%1$s a, %1$s b)".formatted(name));
+    find(
+        owner,
+        "value",
+        1,
+        "static %s value(%s state)".formatted(isCart ? "Set<String>" : "long", name));
+    var apply = find(owner, "apply", 2, "static %s apply(%1$s state, Op op)".formatted(name));
+    op = new OpRecord(apply.getParameterTypes()[1], isCart);
+    return Map.of("type", type);
+  }
+
+  private static boolean declares(Class<?> type, String method) {
+    return Arrays.stream(type.getDeclaredMethods()).anyMatch(it -> it.getName().equals(method));
+  }
+
+  private Method find(Class<?> owner, String name, int parameters, String signature) {
+    var found = methods.get("empty");
+    var state = found == null ? Object.class : found.getReturnType();
+    var method =
+        Arrays.stream(owner.getDeclaredMethods())
+            .filter(it -> it.getName().equals(name) && it.getParameterCount() == parameters)
+            .filter(it -> Modifier.isStatic(it.getModifiers()))
+            // An overload for a part of the state is a helper.
+            .max(
+                Comparator.comparing(
+                        (Method it) -> parameters > 0 && it.getParameterTypes()[0] == state)
+                    .thenComparing(Method::toString))
+            .orElseThrow(
+                () ->
+                    new Mistake(declares(owner, name) ? "java.signature" : "function", signature));
+    method.setAccessible(true);
+    methods.put(name, method);
+    return method;
+  }
+
+  private Map<String, Object> result(String name, Map<String, String> request)
+      throws ReflectiveOperationException {
+    calls++;
+    boolean isRepeated = calls <= REPEATED_AT_FIRST || calls % REPEAT_INTERVAL == 0;
+    var result = call(name, request);
+    var outline = Outline.of(result);
+    var number = states.find(outline);
+    var state = number == null || isRepeated ? Copier.copyOf(result) : null;
+    if (isRepeated) {
+      var again = call(name, request);
+      var content = Outline.of(again).content();
+      if (!content.equals(outline.content())
+          && !(outline.hasOwnEquals() && Objects.equals(state, again))) {
+        throw new Mistake("unrepeatable", outline.content(), content);
+      }
+    }
+    if (number != null) {
+      return Map.of("state", number.toString());
+    }
+    var value = value(state);
+    var again = isRepeated ? value(state) : value;
+    if (!value.equals(again)) {
+      throw new Mistake("unrepeatable", value.toString(), again.toString());
+    }
+    running = methods.get(name);
+    return states.add(state, outline, value);
+  }
+
+  private @Nullable Object call(String name, Map<String, String> request)
+      throws ReflectiveOperationException {
+    var method = Objects.requireNonNull(methods.get(name));
+    running = method;
+    @Nullable Object[] arguments;
+    switch (name) {
+      case "apply" -> {
+        var id = request.get("node") + " " + request.get("number");
+        StandIns.start(id, Long.parseLong(request.get("time")));
+        var update = Objects.requireNonNull(op).create(request);
+        arguments = new @Nullable Object[] {states.copy(request.get("state")), update};
+      }
+      case "merge" -> {
+        StandIns.jump();
+        arguments =
+            new @Nullable Object[] {states.copy(request.get("a")), states.copy(request.get("b"))};
+      }
+      default -> {
+        StandIns.resetClock();
+        arguments = new Object[0];
+      }
+    }
+    var state = method.invoke(null, arguments);
+    // Null can be the empty state.
+    boolean mayBeNull =
+        name.equals("empty") || (name.equals("merge") && Arrays.asList(arguments).contains(null));
+    if (method.getReturnType() == void.class || (state == null && !mayBeNull)) {
+      throw new Mistake("java.null");
+    }
+    return state;
+  }
+
+  private Object value(@Nullable Object state) throws ReflectiveOperationException {
+    var method = Objects.requireNonNull(methods.get("value"));
+    running = method;
+    StandIns.jump();
+    var value = method.invoke(null, new @Nullable Object[] {Copier.copyOf(state)});
+    if (value == null) {
+      throw new Mistake("java.null");
+    }
+    return isCart ? items(value) : total(value);
+  }
+
+  private static Object total(Object value) throws ReflectiveOperationException {
+    return switch (value) {
+      case Integer _, Long _, Short _ -> ((Number) value).longValue();
+      case BigInteger it when it.bitLength() > MAX_VALUE_BITS -> throw new Mistake("digits");
+      case BigInteger it -> it;
+      default -> throw new Mistake("integer", Outline.of(value).content());
+    };
+  }
+
+  private static List<String> items(Object value) throws ReflectiveOperationException {
+    Iterable<?> elements =
+        switch (value) {
+          case Iterable<?> it -> it;
+          case Object[] it -> Arrays.asList(it);
+          case Stream<?> it -> it.toList();
+          default -> throw new Mistake("collection", Outline.of(value).content());
+        };
+    var items = new TreeSet<String>();
+    for (var element : elements) {
+      var item = element instanceof Enum<?> it ? it.name().toLowerCase(Locale.ROOT) : element;
+      if (!(item instanceof String name && ITEMS.contains(name))) {
+        throw new Mistake("item", Outline.of(element).content());
+      }
+      items.add(name);
+    }
+    return List.copyOf(items);
+  }
+}
