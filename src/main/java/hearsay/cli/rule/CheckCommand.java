@@ -1,19 +1,15 @@
 package hearsay.cli.rule;
 
 import hearsay.cli.option.DurationConverter;
-import hearsay.cli.option.PathConverter;
 import hearsay.cli.option.ProgramOptions;
-import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.ProgressLine;
 import hearsay.engine.crdt.Rule;
 import hearsay.verify.rule.Property;
 import hearsay.verify.rule.check.ModelException;
 import hearsay.verify.rule.check.RuleCheck;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +18,6 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -42,6 +37,9 @@ final class CheckCommand implements Callable<Integer> {
 
   @Option(names = "--time-limit", paramLabel = "DURATION", converter = DurationConverter.class)
   private Duration timeLimit = RuleCheck.TIME_LIMIT;
+
+  @Option(names = "--excel", paramLabel = "FILE")
+  private @Nullable Path excel;
 
   @Mixin private ProgramOptions program;
   @Mixin private OutputOptions output;
@@ -69,11 +67,13 @@ final class CheckCommand implements Callable<Integer> {
   }
 
   private int run(RuleCheck check) throws IOException, InterruptedException {
-    if (words.size() > 1 || words.stream().anyMatch(this::isFolder)) {
+    if (excel != null
+        || words.size() > 1
+        || words.stream().anyMatch(it -> RuleFolder.isNamedBy(spec, it))) {
       if (output.wantsStory()) {
         throw RuleTexts.usage(spec, "table.single");
       }
-      return new MarkTable(spec, check, output.isJson()).print(allRules());
+      return new MarkTable(spec, check, output.isJson(), excel).print(words, program);
     }
     var rule =
         words.isEmpty()
@@ -84,39 +84,5 @@ final class CheckCommand implements Callable<Integer> {
     var outcome = rule.check(check, progress::show);
     progress.clear();
     return new OutcomeReport(spec, output, rule).present(outcome);
-  }
-
-  /// An empty word, such as an unset shell variable, must not run the current folder's files.
-  private boolean isFolder(String word) {
-    return !word.isEmpty()
-        && Rule.parse(word).isEmpty()
-        && Files.isDirectory(PathConverter.of(spec, word));
-  }
-
-  private List<NamedRule> allRules() {
-    var rules = new ArrayList<NamedRule>();
-    for (var word : words) {
-      if (isFolder(word)) {
-        filesIn(PathConverter.of(spec, word))
-            .forEach(it -> rules.add(NamedRule.ofFile(it, program)));
-      } else {
-        rules.add(NamedRule.of(spec, word, program));
-      }
-    }
-    return rules;
-  }
-
-  private List<Path> filesIn(Path path) {
-    try {
-      var folder =
-          RuleFolder.read(path, it -> program.command() != null || RuleFolder.isPython(it));
-      for (var skipped : folder.skipped()) {
-        RuleTexts.warn(spec, RuleTexts.get("table.skipped", skipped.toString()));
-      }
-      return folder.rules();
-    } catch (IOException e) {
-      var message = CommandTexts.withAsciiQuotes(String.valueOf(e.getMessage()));
-      throw new ParameterException(spec.commandLine(), message, e);
-    }
   }
 }

@@ -1,22 +1,52 @@
 package hearsay.cli.rule;
 
-import hearsay.base.text.Language;
+import hearsay.base.file.AtomicFile;
+import hearsay.cli.option.ProgramOptions;
 import hearsay.cli.support.ConsoleWriter;
+import hearsay.cli.support.MarksWriter;
 import hearsay.cli.support.ProgressLine;
 import hearsay.engine.rule.RuleFault;
 import hearsay.verify.rule.check.CheckOutcome;
 import hearsay.verify.rule.check.RuleCheck;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
 
-/// The check of several rules, one after another. Each gets a CSV row or a line of JSON as soon as
-/// its result is known, so an interrupted run keeps what it has done.
-record MarkTable(CommandSpec spec, RuleCheck check, boolean isJson) {
-  /// Returns the exit code, which is 0 only if every rule passed.
-  int print(List<NamedRule> rules) throws InterruptedException {
+/// The check of several rules, one after another. Each gets a CSV row or a line of JSON, and an
+/// interrupted run prints what it has done.
+///
+/// @param excel the value of `--excel`
+record MarkTable(CommandSpec spec, RuleCheck check, boolean isJson, @Nullable Path excel) {
+  /// Checks the rules, folders and zip files that the words name. Returns the exit code, which is 0
+  /// only if every rule passed.
+  int print(List<String> words, ProgramOptions program) throws IOException, InterruptedException {
+    try (var folder = new RuleFolder(spec, program);
+        var table = MarksWriter.open(spec, OutcomeData.COLUMNS, !isJson, excel)) {
+      checkDestination();
+      return print(
+          words.isEmpty()
+              ? List.of(NamedRule.ofCommand(spec, program))
+              : words.stream().flatMap(word -> folder.rules(word).stream()).toList(),
+          table);
+    }
+  }
+
+  /// Marking takes minutes, so a file that cannot be written is refused first.
+  private void checkDestination() {
+    try {
+      if (excel != null) {
+        AtomicFile.checkDestination(excel);
+      }
+    } catch (IOException e) {
+      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private int print(List<NamedRule> rules, MarksWriter table) throws InterruptedException {
     var progress = new ProgressLine(spec.commandLine().getErr());
     int exitCode = ExitCode.OK;
     for (int i = 0; i < rules.size(); i++) {
@@ -29,29 +59,15 @@ record MarkTable(CommandSpec spec, RuleCheck check, boolean isJson) {
         RuleTexts.warn(spec, fault.getLocalizedMessage());
         return ExitCode.USAGE;
       }
-      printRow(i == 0 ? header(rules) : "", rule.name(), outcome);
+      table.add(OutcomeData.cells(rule.name(), outcome));
+      if (isJson) {
+        var json = OutcomeData.json(rule.name(), outcome).put("file", rule.name());
+        ConsoleWriter.printJson(spec.commandLine().getOut(), json);
+      }
       if (!(outcome instanceof CheckOutcome.Passed)) {
         exitCode = ExitCode.SOFTWARE;
       }
     }
     return exitCode;
-  }
-
-  private void printRow(String header, String name, CheckOutcome outcome) {
-    var out = spec.commandLine().getOut();
-    if (isJson) {
-      ConsoleWriter.printJson(out, OutcomeData.json(name, outcome).put("file", name));
-    } else {
-      ConsoleWriter.forData(out).append(header).append(OutcomeData.csv(name, outcome)).flush();
-    }
-  }
-
-  /// Excel needs a byte order mark to recognise UTF-8.
-  private static String header(List<NamedRule> rules) {
-    boolean isAscii =
-        Language.current().getLanguage().equals(Locale.ENGLISH.getLanguage())
-            && rules.stream().flatMapToInt(rule -> rule.name().chars()).allMatch(c -> c < 128);
-    boolean needsMark = !isAscii && System.out.charset().equals(StandardCharsets.UTF_8);
-    return (needsMark ? "\uFEFF" : "") + OutcomeData.CSV_HEADER;
   }
 }

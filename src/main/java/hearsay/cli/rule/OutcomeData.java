@@ -1,6 +1,5 @@
 package hearsay.cli.rule;
 
-import hearsay.base.text.CsvLine;
 import hearsay.cli.support.CommandTexts;
 import hearsay.engine.net.http.Json;
 import hearsay.engine.rule.RuleFault;
@@ -22,14 +21,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// An outcome as JSON and as a CSV row. Only the message depends on the language.
 final class OutcomeData {
-  static final String CSV_HEADER =
-      CsvLine.of(List.of("file", "type", "verdict", "reason", "story", "message"));
+  static final List<String> COLUMNS =
+      List.of("file", "type", "verdict", "reason", "story", "message", "witness");
 
   private static final String TOO_SLOW = "too-slow";
 
   private OutcomeData() {}
 
-  static String csv(String name, CheckOutcome outcome) {
+  static List<String> cells(String name, CheckOutcome outcome) {
     var verdict =
         switch (outcome) {
           case Passed it -> Stream.of(type(it.meaning()), "passed", "");
@@ -40,14 +39,14 @@ final class OutcomeData {
           case TooSlow it -> Stream.of(type(it.meaning()), "fault", TOO_SLOW);
           case NotLoaded it -> Stream.of("", "not-loaded", it.fault().kind().keyword());
         };
-    var story = outcome.story().map(Story::toString).orElse("");
+    var story = story(outcome).toString();
     var message =
         CommandTexts.withAsciiQuotes(
             outcome.summary(name) + (outcome instanceof CheckByHand it ? " " + it.hint() : ""));
-    return CsvLine.of(
-        Stream.of(Stream.of(name), verdict, Stream.of(story, message))
-            .flatMap(cells -> cells.map(CsvLine::escapeFormulas))
-            .toList());
+    var witness = outcome instanceof Broken it ? it.witness().story().toString() : "";
+    return Stream.of(Stream.of(name), verdict, Stream.of(story, message, witness))
+        .flatMap(cells -> cells)
+        .toList();
   }
 
   private static String type(Meaning meaning) {
@@ -56,15 +55,8 @@ final class OutcomeData {
 
   static ObjectNode json(String name, CheckOutcome outcome) {
     var root = Json.object().put("passed", outcome instanceof Passed);
-    var counterexample =
-        switch (outcome) {
-          case Broken it -> Optional.of(it.counterexample());
-          case CheckByHand it -> Optional.of(it.counterexample());
-          case Passed _, Faulted _, TooSlow _, NotLoaded _ -> Optional.<Counterexample>empty();
-        };
-    root.put("broken", counterexample.map(it -> it.property().keyword()).orElse(null));
-    var story = counterexample.map(Counterexample::story).or(outcome::story);
-    putSteps(root, "story", story.orElse(Story.EMPTY));
+    root.put("broken", counterexample(outcome).map(it -> it.property().keyword()).orElse(null));
+    putSteps(root, "story", story(outcome));
     root.put("stories", outcome.stories()).put("verdict", outcome.verdict()).putNull("witness");
     switch (outcome) {
       case Passed _ -> {}
@@ -80,6 +72,22 @@ final class OutcomeData {
               .putNull("call");
     }
     return root;
+  }
+
+  private static Optional<Counterexample> counterexample(CheckOutcome outcome) {
+    return switch (outcome) {
+      case Broken it -> Optional.of(it.counterexample());
+      case CheckByHand it -> Optional.of(it.counterexample());
+      case Passed _, Faulted _, TooSlow _, NotLoaded _ -> Optional.empty();
+    };
+  }
+
+  /// Returns the story that breaks the property or leads to the fault.
+  private static Story story(CheckOutcome outcome) {
+    return counterexample(outcome)
+        .map(Counterexample::story)
+        .or(outcome::story)
+        .orElse(Story.EMPTY);
   }
 
   private static void putSteps(ObjectNode root, String field, Story story) {

@@ -165,14 +165,14 @@ class RuleFileCommandTest {
 
     assertThat(output().lines())
         .satisfiesExactly(
-            row -> assertThat(row).isEqualTo("file,type,verdict,reason,story,message"),
+            row -> assertThat(row).isEqualTo("file,type,verdict,reason,story,message,witness"),
             row -> assertThat(row).startsWith("\"anna, b/rule.py\",,not-loaded,syntax,,"),
             row -> assertThat(row).startsWith("ben.py,counter,fault,exit,n1>n2,"),
             row -> assertThat(row).startsWith("zoe/rule.py,counter,broken,meaning,n1+1,"),
             row -> assertThat(row).startsWith("'=gone.py,,not-loaded,unreadable,,"),
             row -> assertThat(row).startsWith("lww,cart,broken,meaning,n1+milk n2+eggs n1>n2,"));
-    assertThat(err.toString().lines()).hasSize(2);
-    assertThat(err.toString()).contains("notes.zip", "venv");
+    assertThat(err.toString().lines()).hasSize(3);
+    assertThat(err.toString()).contains("notes.zip", "venv", "=gone.py");
   }
 
   @Test
