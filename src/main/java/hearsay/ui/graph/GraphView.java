@@ -405,6 +405,11 @@ public final class GraphView extends Region {
     }
 
     @Override
+    public boolean isStill() {
+      return isPast() || now.snapshot().isPaused();
+    }
+
+    @Override
     public boolean isPopoverOpen() {
       return nodes.popover.box() != null;
     }

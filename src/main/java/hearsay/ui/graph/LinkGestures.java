@@ -54,6 +54,8 @@ final class LinkGestures {
 
     boolean isPast();
 
+    boolean isStill();
+
     boolean isPopoverOpen();
 
     void clickBackground();
@@ -360,9 +362,9 @@ final class LinkGestures {
     }
     var mouse = new Point(event.getX(), event.getY());
     var items = new ArrayList<MenuItem>();
+    // Routine messages pass all the time, so they have a menu only while they stand still.
     hitTester
-        .dotNear(mouse, true)
-        .or(() -> hitTester.dotNear(mouse, false))
+        .dotNear(mouse, !hitTester.isStill())
         .ifPresent(dot -> items.addAll(messageMenu.items(dot.frame().key())));
     var isOnMessage = !items.isEmpty();
     // A passing message must not take away the menu that the user aimed for.

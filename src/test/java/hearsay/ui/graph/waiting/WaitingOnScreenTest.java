@@ -42,6 +42,12 @@ class WaitingOnScreenTest {
     assertThat(lab.onFx(() -> lab.node("#waiting-m1-n2").getAccessibleText()))
         .isEqualTo(TEXTS.get("described", "m1", "n1", "n2") + ": n1 1");
 
+    lab.run(() -> lab.node("#node-n2").requestFocus());
+    lab.robot().type(KeyCode.LEFT);
+    lab.until(
+        () ->
+            String.valueOf(lab.stage().getScene().getFocusOwner().getId()).startsWith("waiting-"));
+
     lab.click("#waiting-m1-n2");
     lab.until(() -> lab.values().equals(List.of(1L, 1L, 0L, 0L, 0L)));
 
