@@ -160,9 +160,12 @@ final class CartNarrator implements DataNarrator {
     if (change.isPresent() && verdict instanceof Verdict.OfCart) {
       return Optional.empty();
     }
-    return isNewestLost
-        ? lost()
-        : outcome().or(this::ineffective).or(() -> situation.arrival().flatMap(this::merge));
+    return isNewestLost ? lost() : outcome().or(this::ineffective).or(this::delivered);
+  }
+
+  @Override
+  public Optional<Claim> delivered() {
+    return situation.arrival().flatMap(this::merge);
   }
 
   private boolean hasLostUpdates(JournalEvent change) {

@@ -4,7 +4,8 @@ import java.util.List;
 
 /// One statement in the status bar. A claim holds the facts that it states, so that it can be
 /// checked against the snapshot.
-public sealed interface Claim permits ClusterClaim, CounterClaim, CartClaim, CustomClaim {
+public sealed interface Claim
+    permits ClusterClaim, CounterClaim, CartClaim, CustomClaim, ManualClaim {
   /// Returns the statement in the current language.
   String text();
 

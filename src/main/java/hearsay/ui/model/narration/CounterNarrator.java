@@ -100,14 +100,15 @@ final class CounterNarrator implements DataNarrator {
           ? Optional.of(MergeText.maxima(situation.recent().merges(), now))
               .filter(terms -> !terms.isEmpty())
               .map(CounterClaim.Maxima::new)
-          : arrival().or(() -> merged);
+          : delivered().or(() -> merged);
     }
     // The outcome of concurrent updates matters more than the last of their deliveries.
     var isResult = hasEntries && situation.updates().size() > 1 && now.isAgreed();
-    return arrival().filter(_ -> !isResult || !situation.recent().isUpdateNewer());
+    return delivered().filter(_ -> !isResult || !situation.recent().isUpdateNewer());
   }
 
-  private Optional<Claim> arrival() {
+  @Override
+  public Optional<Claim> delivered() {
     return situation
         .arrival()
         .flatMap(
@@ -189,7 +190,7 @@ final class CounterNarrator implements DataNarrator {
     if (now.environment().isLogged()) {
       return TEXTS.phrase("back.log", node, back.state().version());
     }
-    var willCatchUp = isBehindItsPeers(node) ? 1 : 0;
+    var willCatchUp = !now.isManual() && isBehindItsPeers(node) ? 1 : 0;
     if (!now.rule().type().hasHistory()) {
       return TEXTS.phrase("back.empty", node, willCatchUp);
     }

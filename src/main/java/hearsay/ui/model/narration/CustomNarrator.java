@@ -96,10 +96,12 @@ final class CustomNarrator implements DataNarrator {
     if (verdict() instanceof Verdict.MergeFailed && defect.isEmpty()) {
       return Optional.of(explained());
     }
-    return situation
-        .arrival()
-        .flatMap(this::merge)
-        .or(() -> evidence().filter(_ -> situation.recent().nodeChange().isEmpty()));
+    return delivered().or(() -> evidence().filter(_ -> situation.recent().nodeChange().isEmpty()));
+  }
+
+  @Override
+  public Optional<Claim> delivered() {
+    return situation.arrival().flatMap(this::merge);
   }
 
   /// Under a defect, only a merge that made a wrong value from two right ones is worth the line.

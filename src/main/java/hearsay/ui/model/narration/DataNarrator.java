@@ -47,6 +47,9 @@ sealed interface DataNarrator permits CounterNarrator, CartNarrator, CustomNarra
   /// How the merge rule arrived at what the cards show.
   Optional<Claim> merging();
 
+  /// What the delivery that is being explained did to its receiver.
+  Optional<Claim> delivered();
+
   /// How the latest updates have spread, unless they took paths that may no longer exist.
   Optional<Claim> spread();
 

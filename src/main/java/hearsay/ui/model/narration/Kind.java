@@ -10,6 +10,10 @@ public enum Kind {
   AGREED(Shape.EQUAL, Tone.NEUTRAL),
   /// Updates are spreading, or a request is waiting.
   IN_PROGRESS(Shape.PIE, Tone.SPREADING),
+  /// The nodes differ, and will until the user delivers messages.
+  AWAITING_USER(Shape.PIE, Tone.SPREADING),
+  /// The message that the user delivered brought no new update.
+  REDUNDANT(Shape.EQUAL, Tone.NEUTRAL),
   PARTITIONED(Shape.SLASHES, Tone.APART),
   /// A quorum or an update is out of reach for the time being.
   UNAVAILABLE(Shape.EXCLAMATION, Tone.APART),

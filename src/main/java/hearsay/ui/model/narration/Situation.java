@@ -1,6 +1,7 @@
 package hearsay.ui.model.narration;
 
 import hearsay.journal.analysis.LatestUpdates;
+import hearsay.journal.analysis.ManualStep;
 import hearsay.journal.analysis.RecentEvents;
 import hearsay.journal.analysis.Spread;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -10,6 +11,7 @@ import java.util.Optional;
 /// Everything that the [Status] is derived from: the journal up to the time shown, and the lesson.
 ///
 /// @param arrival the delivery whose turn it is to be read
+/// @param step the latest step of manual delivery, whose delivery is then the `arrival`
 /// @param wallMillis the time shown, since the epoch
 /// @param askedAt the journal position at which the latest lesson question opened, or 0
 record Situation(
@@ -18,6 +20,7 @@ record Situation(
     List<Spread> updates,
     Optional<LatestUpdates.ExternalUpdates> external,
     Optional<Arrival> arrival,
+    Optional<ManualStep> step,
     long wallMillis,
     long askedAt,
     Audience audience) {

@@ -49,12 +49,14 @@ public record Status(
   }
 
   /// What speech says of this status; empty while it is changing too fast to follow. The reasons
-  /// for a cart or a defect are included, since no event states them.
+  /// for a cart, a defect or a manual step are included, since no event states them.
   String announcement() {
     var text = text();
+    var isStep = line.filter(ManualClaim.class::isInstance).isPresent();
     var reason =
-        line.filter(it -> it instanceof CartClaim.Outcome || it instanceof CustomClaim.Evidence);
-    return headline.kind() == Kind.IN_PROGRESS
+        line.filter(
+            it -> isStep || it instanceof CartClaim.Outcome || it instanceof CustomClaim.Evidence);
+    return headline.kind() == Kind.IN_PROGRESS && !isStep
         ? ""
         : text.text() + reason.map(it -> ". " + it.text()).orElse("");
   }

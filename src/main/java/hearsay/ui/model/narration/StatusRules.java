@@ -1,5 +1,6 @@
 package hearsay.ui.model.narration;
 
+import hearsay.journal.analysis.ManualStep;
 import hearsay.journal.analysis.RecentEvents;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEntry;
@@ -30,6 +31,8 @@ final class StatusRules {
   private final DataNarrator data;
   private final Kind kind;
   private final Optional<ClusterClaim.Down> down;
+  private final Optional<ManualStep> step;
+  private final Optional<ManualNarrator> manual;
 
   private StatusRules(Situation situation, Map<String, Badge> badges) {
     this.badges = badges;
@@ -39,6 +42,8 @@ final class StatusRules {
     data = DataNarrator.of(situation);
     kind = data.wording().kind();
     down = recent.nodeChange().flatMap(StatusRules::down);
+    step = situation.step();
+    manual = step.map(it -> new ManualNarrator(it, situation, data));
   }
 
   static Status apply(Situation situation) {
@@ -83,6 +88,9 @@ final class StatusRules {
     var chosen = first(topic -> !topic.isHeadline(), headline);
     var line = chosen.getValue();
     var totals = new ArrayList<>(data.totals(line));
+    if (now.isManual()) {
+      totals.addAll(manualTotals(headline, line));
+    }
     var counts = new ClusterClaim.Counts(now.requests().outcomes(), now.requests().pending());
     if (!counts.text().isEmpty()) {
       totals.add(counts);
@@ -95,6 +103,21 @@ final class StatusRules {
         badges,
         data.wording().heal(),
         down.map(ClusterClaim.Down::node));
+  }
+
+  /// A step takes the line from the verdict's details, which name a counter's lost updates.
+  private List<Claim> manualTotals(Claim headline, Claim line) {
+    var isLossUnnamed =
+        line instanceof ManualClaim
+            && headline instanceof Convergence it
+            && (it.verdict() instanceof Verdict.AgreeButWrong
+                || it.verdict() instanceof Verdict.Stuck);
+    var isCountShown =
+        headline instanceof ManualClaim.Step && headline.kind() == Kind.AWAITING_USER;
+    return Stream.concat(
+            data.loss().filter(_ -> isLossUnnamed).stream(),
+            when(isCountShown, new ManualClaim.Waiting(now.waiting().size())).stream())
+        .toList();
   }
 
   /// The last topic of the headline always holds, and so does that of the line.
@@ -113,11 +136,19 @@ final class StatusRules {
     var isHealed = now.partitionMerge() != null && now.groups().size() == 1;
     return switch (topic) {
       case LESSON_HARM -> audience.harm().map(ClusterClaim.LessonHarm::new);
+      case STEP_ANOMALY -> manual.filter(_ -> !kind.isWrong()).flatMap(ManualNarrator::anomaly);
       case NO_QUORUM -> isSound || isPartitioned ? noQuorum() : Optional.empty();
       case UNSOUND_DATA -> when(!isSound, headline);
       case FAILED_REQUEST ->
           newest(recentResults().filter(it -> it.status() != ClientRequest.Status.CONFIRMED));
-      case SPREADING -> when(kind == Kind.IN_PROGRESS, headline);
+      case STEP ->
+          manual
+              .<Claim>map(ManualNarrator::made)
+              .filter(it -> kind == Kind.IN_PROGRESS || it instanceof ManualClaim.Redundant);
+      case SPREADING ->
+          when(
+              kind == Kind.IN_PROGRESS,
+              now.isManual() ? new ManualClaim.Unconverged(now.waiting().size()) : headline);
       case WAITING_REQUEST -> newest(now.requests().waiting().stream());
       case NO_PROMISE_BROKEN -> unconfirmedLost().map(_ -> new ClusterClaim.NoPromiseBroken());
       case INVITATION -> when(data.isUntouched() && audience.isFree(), data.invitation());
@@ -125,17 +156,18 @@ final class StatusRules {
       case HEALED -> data.merged();
       case VERDICT -> Optional.of(headline);
       case BOOKMARK_EDITOR, PROMPT, QUEUED_UPDATES, CAPTION, NOTICE, BOOKMARK -> Optional.empty();
+      case STEP_EFFECT -> manual.map(it -> it.line(headline));
       case MERGE_AFTER_HEAL ->
           isHealed && !recent.isRequestNewer() ? data.merging() : Optional.empty();
       case REQUEST -> request(headline);
       case UNCONFIRMED_LOSS -> unconfirmedLost();
       case TOPOLOGY_LIMIT -> headline instanceof NoQuorum it ? topologyLimit(it) : Optional.empty();
       case MERGE -> data.merging();
-      case SPREAD -> data.spread();
+      case SPREAD -> now.isManual() ? Optional.empty() : data.spread();
       case NODE_CHANGE -> nodeChange();
       case RECONNECTED ->
           when(
-              isHealed && data.verdict() instanceof Verdict.Spreading,
+              isHealed && !now.isManual() && data.verdict() instanceof Verdict.Spreading,
               new ClusterClaim.Reconnected());
       case QUORUM_SIZE -> headline instanceof NoQuorum it ? quorumSize(it) : Optional.empty();
       case INTRODUCTION ->
@@ -148,7 +180,11 @@ final class StatusRules {
     return holds ? Optional.of(claim) : Optional.empty();
   }
 
+  /// During manual delivery, a result stays until the next step, however soon or late that comes.
   private Stream<ClientRequest> recentResults() {
+    if (now.isManual()) {
+      return step.flatMap(ManualStep::request).filter(it -> !it.isWaiting()).stream();
+    }
     return badges.values().stream()
         .filter(badge -> !badge.isFaded() && !badge.request().isWaiting())
         .map(Badge::request);

@@ -2,10 +2,12 @@ package hearsay.ui.model.narration;
 
 import hearsay.journal.Journal;
 import hearsay.journal.analysis.LatestUpdates;
+import hearsay.journal.analysis.ManualStep;
 import hearsay.journal.analysis.RecentEvents;
 import hearsay.journal.analysis.Spread;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -21,6 +23,8 @@ public final class StoryLine {
   private LatestUpdates updates = new LatestUpdates();
   private RecentEvents recent = new RecentEvents();
   private List<Spread> spreads = List.of();
+  private Optional<ManualStep> step = Optional.empty();
+  private Optional<Arrival> stepArrival = Optional.empty();
   private @Nullable Situation last;
   private Status status = Status.NONE;
   private long askedAt;
@@ -63,7 +67,8 @@ public final class StoryLine {
   public Status onFrame(ShownMoment showing, Audience audience) {
     var now = showing.snapshot();
     var isChanged = follow(showing);
-    var arrival = arrivals.onFrame(showing);
+    var inTurn = arrivals.onFrame(showing);
+    var arrival = now.isManual() ? stepArrival : inTurn;
     var millis = showing.wallNanos() / 1_000_000;
     if (audience.isAsked() && (last == null || !last.audience().isAsked())) {
       askedAt = now.position();
@@ -75,12 +80,22 @@ public final class StoryLine {
         || (last.wallMillis() / 1_000 != showing.second() && !status.badges().isEmpty())) {
       last =
           new Situation(
-              now, recent, spreads, updates.externalUpdates(), arrival, millis, askedAt, audience);
+              now,
+              recent,
+              spreads,
+              updates.externalUpdates(),
+              arrival,
+              step,
+              millis,
+              askedAt,
+              audience);
       status = StatusRules.apply(last);
       setIfChanged(
           text,
           status.line().map(it -> new StoryText(it.text(), it.nodes())).orElse(StoryText.NONE));
-      setIfChanged(cost, audience.isStatusHidden() ? CostText.NONE : CostText.of(spreads, now));
+      setIfChanged(
+          cost,
+          audience.isStatusHidden() || now.isManual() ? CostText.NONE : CostText.of(spreads, now));
     }
     return status;
   }
@@ -98,6 +113,11 @@ public final class StoryLine {
       showing.fresh().forEach(recent::accept);
     }
     spreads = showing.isLive() ? updates.spreads() : updates.spreadsAt(journal.get(), position);
+    step = ManualStep.before(journal.get(), showing.snapshot());
+    stepArrival =
+        step.flatMap(
+            it ->
+                it.flight().map(sent -> new Arrival(it.delivery().orElseThrow(), sent.message())));
     return true;
   }
 

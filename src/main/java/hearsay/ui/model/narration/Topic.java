@@ -8,9 +8,11 @@ package hearsay.ui.model.narration;
 public enum Topic {
   // The headline. Only the last two can be green, so green means that none of the others holds.
   LESSON_HARM,
+  STEP_ANOMALY,
   NO_QUORUM,
   UNSOUND_DATA,
   FAILED_REQUEST,
+  STEP,
   SPREADING,
   WAITING_REQUEST,
   NO_PROMISE_BROKEN,
@@ -28,6 +30,7 @@ public enum Topic {
   BOOKMARK,
 
   // The line, as derived from the journal.
+  STEP_EFFECT,
   MERGE_AFTER_HEAL,
   REQUEST,
   UNCONFIRMED_LOSS,

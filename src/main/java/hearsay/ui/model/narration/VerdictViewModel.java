@@ -101,7 +101,8 @@ public final class VerdictViewModel {
     } else if (isExplanationDue(showing)) {
       isExplained = true;
       explainedAtNanos = showing.wallNanos();
-      why.set(WhyText.of(showing.snapshot(), times, showing.wallNanos() / 1_000_000));
+      why.set(
+          WhyText.of(showing.snapshot(), times, showing.wallNanos() / 1_000_000).withStep(status));
     }
   }
 

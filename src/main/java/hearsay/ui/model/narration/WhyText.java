@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// An explanation of the convergence status, with the most important line first. Lines that explain
 /// the merge rule or quorums, or suggest a remedy, do not count toward [#MAX_LINES].
@@ -36,6 +37,7 @@ public record WhyText(List<String> lines, List<String> nodes) {
   private static final int MAX_EXAMPLES = 2;
 
   private static final Texts TEXTS = Texts.of(WhyText.class);
+  private static final Texts MANUAL = Texts.of(WhyText.class, "manual");
 
   static final WhyText NONE = new WhyText(List.of(), List.of());
 
@@ -109,7 +111,23 @@ public record WhyText(List<String> lines, List<String> nodes) {
     var writeQuorum = snapshot.consistency().writeQuorum(snapshot.replicaCount());
     var isUnavailable = !snapshot.withoutQuorum(writeQuorum).isEmpty();
     lines.addAll(isUnavailable ? 0 : lines.size(), QuorumSummary.explanation(snapshot));
+    if (snapshot.isManual() && verdict instanceof Verdict.Spreading) {
+      lines.add(MANUAL.get("why.manual"));
+    }
     return new WhyText(lines, nodes(verdict, examples, snapshot));
+  }
+
+  /// Puts what the status says of a manual step first, followed by the general reason for it.
+  WhyText withStep(Status status) {
+    var line = status.line().orElse(null);
+    if (!(line instanceof ManualClaim)) {
+      return this;
+    }
+    var said = Stream.of(status.headline(), line).filter(ManualClaim.class::isInstance).toList();
+    var all = new ArrayList<>(List.of(new ManualClaim.Account(said).text()));
+    ManualClaim.principle(status.headline()).ifPresent(all::add);
+    all.addAll(lines);
+    return new WhyText(all, Mentions.all(Stream.of(new ManualClaim.Account(said).nodes(), nodes)));
   }
 
   private static List<String> nodes(
@@ -151,7 +169,9 @@ public record WhyText(List<String> lines, List<String> nodes) {
 
   private static Optional<String> remedy(Verdict.Partitioned cut, ClusterSnapshot snapshot) {
     var bug = snapshot.environment().bug();
-    if (!cut.heal().isEmpty()) {
+    if (!cut.heal().isEmpty() && snapshot.isManual()) {
+      return Optional.of(MANUAL.get("why.heal", NodeNames.links(cut.heal())));
+    } else if (!cut.heal().isEmpty()) {
       var isEnough =
           snapshot.rule().type().hasHistory()
               && !snapshot.rule().isCustom()
@@ -193,10 +213,15 @@ public record WhyText(List<String> lines, List<String> nodes) {
                 "why.lost", NodeNames.signed(lack.operations()), NodeNames.printable(lack.origin()))
             : lack.text();
     var text =
-        since == null ? what : TEXTS.get("why.since", what, times.textOf(since), isOne ? 1 : 2);
+        since == null || snapshot.isManual()
+            ? what
+            : TEXTS.get("why.since", what, times.textOf(since), isOne ? 1 : 2);
     if (isUnheld) {
       var key = lost.equals(Tally.ZERO) ? "why.unheld" : "why.unheld.lost";
       return isLost ? text : TEXTS.get(key, text, NodeNames.signed(lost));
+    }
+    if (snapshot.isManual()) {
+      return text;
     }
     return heard == null
         ? TEXTS.get("why.unheard", text)

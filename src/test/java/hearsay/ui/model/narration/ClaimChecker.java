@@ -78,6 +78,7 @@ final class ClaimChecker {
               switch (claim) {
                 case ClusterClaim it -> check(it, status, now);
                 case CounterClaim it -> check(it, status, now);
+                case ManualClaim it -> throw new AssertionError("not manual: " + it);
                 case CartClaim it -> throw new AssertionError("not a cart: " + it);
                 case CustomClaim it -> throw new AssertionError("not a custom rule: " + it);
               }

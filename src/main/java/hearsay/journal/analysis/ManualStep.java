@@ -1,0 +1,118 @@
+package hearsay.journal.analysis;
+
+import hearsay.journal.Journal;
+import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.JournalEvent.FrameDelivered;
+import hearsay.journal.event.JournalEvent.OperationsApplied;
+import hearsay.journal.event.Move;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The latest update, read or move on a message during manual delivery.
+///
+/// @param position the journal position of the step's first event
+/// @param events that event and its effects so far
+public record ManualStep(Journal journal, long position, List<JournalEvent> events) {
+  public ManualStep {
+    events = List.copyOf(events);
+  }
+
+  /// Returns the step that led to a snapshot of the journal. There is none in automatic mode, or if
+  /// a fault, a change of settings or a refused update came last. An update or a delivery counts
+  /// only once its node has handled it.
+  public static Optional<ManualStep> before(Journal journal, ClusterSnapshot now) {
+    if (!now.isManual()) {
+      return Optional.empty();
+    }
+    var events = new ArrayDeque<JournalEvent>();
+    for (var entries = earlier(journal, now.position()).iterator(); entries.hasNext(); ) {
+      var entry = entries.next();
+      var event = entry.event();
+      if (VisibleSteps.isSetting(event) || event instanceof JournalEvent.OperationsRefused) {
+        break;
+      }
+      events.addFirst(event);
+      if (VisibleSteps.isMove(event)) {
+        var step = new ManualStep(journal, entry.position(), List.copyOf(events));
+        if (step.isHandled()) {
+          return Optional.of(step);
+        }
+        events.clear();
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Stream<JournalEntry> earlier(Journal journal, long position) {
+    return JournalPages.backward(journal, position).limit(LatestUpdates.MAX_BACK);
+  }
+
+  private boolean isHandled() {
+    return move() instanceof Move.Update
+        ? applied().isPresent()
+        : !(move() instanceof Move.Deliver) || delivery().isPresent();
+  }
+
+  public Move move() {
+    return events.getFirst() instanceof JournalEvent.RequestStarted(var request)
+        ? new Move.Read(request.node())
+        : ((JournalEvent.Moved) events.getFirst()).move();
+  }
+
+  public Optional<OperationsApplied> applied() {
+    return last(OperationsApplied.class);
+  }
+
+  public Optional<FrameDelivered> delivery() {
+    return last(FrameDelivered.class);
+  }
+
+  /// The read or quorum write that this step started, advanced or ended.
+  public Optional<ClientRequest> request() {
+    return last(JournalEvent.RequestEvent.class).map(JournalEvent.RequestEvent::request);
+  }
+
+  private <T> Optional<T> last(Class<T> type) {
+    return events.reversed().stream().filter(type::isInstance).map(type::cast).findFirst();
+  }
+
+  /// Reads the message that was delivered from the journal.
+  public Optional<InFlightMessage> flight() {
+    return delivery().map(it -> journal.snapshotAt(position).flights().get(it.frame()));
+  }
+
+  /// Whether another copy of the message that was delivered had reached the same node before.
+  public boolean isDuplicate() {
+    return delivery().stream()
+        .map(it -> it.frame().original())
+        .anyMatch(
+            frame ->
+                earlier(FrameDelivered.class).anyMatch(it -> it.frame().original().equals(frame)));
+  }
+
+  /// The events of one type that precede this step, newest first.
+  public <T> Stream<T> earlier(Class<T> type) {
+    return earlier(journal, position)
+        .map(JournalEntry::event)
+        .filter(type::isInstance)
+        .map(type::cast);
+  }
+
+  /// The requests that had ended before one of this step's began, newest first.
+  public Stream<ClientRequest> endedBefore(ClientRequest request) {
+    return Stream.concat(events.reversed().stream(), earlier(JournalEvent.class))
+        .dropWhile(
+            it ->
+                !(it instanceof JournalEvent.RequestStarted(var start)
+                    && start.id() == request.id()))
+        .flatMap(
+            it ->
+                it instanceof JournalEvent.RequestEnded(var end) ? Stream.of(end) : Stream.empty());
+  }
+}
