@@ -1,5 +1,6 @@
 package hearsay.cluster;
 
+import hearsay.journal.analysis.ManualRun;
 import hearsay.cluster.member.ForkPoint;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -10,10 +11,15 @@ import java.io.IOException;
 public interface ClusterFactory {
   Engine start(ClusterSettings settings) throws IOException;
 
-  /// Returns a factory that forks the latest state of a cluster and keeps its undo history.
+  /// Returns a factory that forks the latest state of a cluster and keeps its undo history and
+  /// the messages that wait for the user.
   static ClusterFactory resuming(Engine old) {
     return settings -> {
       var latest = old.journal().latest().withClockAtLeast(old.nextClockMillis());
+      var run = ManualRun.leadingToWaitingMessages(old.journal(), latest);
+      if (run.isPresent()) {
+        return Replay.start(run.get(), settings);
+      }
       var successor = Cluster.fork(latest, settings);
       old.steps().copyHistoryTo(successor.steps());
       return successor;

@@ -4,7 +4,6 @@ import hearsay.cli.window.LabLauncher;
 import hearsay.cli.window.RuleWindow;
 import hearsay.engine.crdt.Rule;
 import hearsay.ui.model.LabOptions;
-import hearsay.ui.model.format.PaceScale;
 import hearsay.ui.model.rule.RuleFiles;
 import hearsay.ui.shell.LabWindow;
 import hearsay.verify.rule.Story;
@@ -12,7 +11,7 @@ import hearsay.verify.rule.program.RuleSource;
 import java.io.IOException;
 import java.io.PrintWriter;
 
-/// Plays a story in the window at lecture speed. Both methods block until the window is closed.
+/// Opens a story in the window, at its start. Both methods block until the window is closed.
 final class StoryWindow {
   private StoryWindow() {}
 
@@ -30,7 +29,6 @@ final class StoryWindow {
   }
 
   private static void play(LabWindow window, Story story) {
-    window.viewModel().pace().setHopNanos(PaceScale.LECTURE_NANOS);
     window.viewModel().storyPlayer().play(story);
   }
 }

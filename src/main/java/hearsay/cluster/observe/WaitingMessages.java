@@ -81,6 +81,11 @@ public final class WaitingMessages implements Interceptor {
     return lastNumber + 1;
   }
 
+  /// Skips the names before `next`, which is another cluster's [#nextName].
+  public synchronized void skipTo(String next) {
+    lastNumber = Math.max(lastNumber, Integer.parseInt(next.substring(1)) - 1);
+  }
+
   /// Starts again at m1, or after the messages that are waiting.
   public synchronized void restartNames() {
     lastNumber = 0;

@@ -44,6 +44,11 @@ public record ManualRun(ClusterSnapshot start, List<Made> moves) {
     return Optional.of(new ManualRun(start, reader.moves));
   }
 
+  /// Returns the run to play in place of a fork, which would lose the snapshot's waiting messages.
+  public static Optional<ManualRun> leadingToWaitingMessages(Journal journal, ClusterSnapshot end) {
+    return end.waiting().isEmpty() ? Optional.empty() : of(journal, end).filter(ManualRun::isRepeatable);
+  }
+
   /// Returns the run after its first `count` moves. Playing `first(size - 1)` undoes one move.
   public ManualRun first(int count) {
     return new ManualRun(start, moves.subList(0, count));

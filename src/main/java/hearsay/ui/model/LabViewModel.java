@@ -1,5 +1,7 @@
 package hearsay.ui.model;
 
+import hearsay.ui.model.steps.Steps;
+import hearsay.ui.model.steps.StoryPlayer;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.Engine;
@@ -37,7 +39,6 @@ import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.ui.model.pulse.PulseRate;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.rule.RuleFiles;
-import hearsay.ui.model.rule.StoryPlayer;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.session.Demonstration;
 import hearsay.ui.model.session.Sessions;
@@ -95,6 +96,7 @@ public final class LabViewModel implements AutoCloseable {
   private final Trials trials;
   private final DeliveryMode delivery;
   private final StoryPlayer storyPlayer;
+  private final Steps steps;
   private final RuleFiles rules;
   private final Lessons lessons;
   private final ExternalReports externalReports;
@@ -140,10 +142,9 @@ public final class LabViewModel implements AutoCloseable {
     twin = new Twin(running, timeline, appearance, selection.treeShownProperty(), positions);
     var savedRule = settings.start().cluster().rule();
     choice =
-        new ClusterChoice(running, twin, twin.launcher(), gate, captions, notices, pace, savedRule);
+        new ClusterChoice(running, twin, twin.launcher(), gate, captions, notices, pace, savedRule, timeline::journal);
     delivery = new DeliveryMode(running, gate, captions);
-    storyPlayer = new StoryPlayer(running, pace, captions);
-    gate.setOnChange(storyPlayer::interrupt);
+    storyPlayer = new StoryPlayer(running, choice, gate, delivery, captions);
     rules = new RuleFiles(running, choice, storyPlayer, captions, notices);
     setup = new ReadOnlyObjectWrapper<>(ShownSetup.of(choice));
     engine = new EngineChoice(running, choice, notices);
@@ -161,6 +162,7 @@ public final class LabViewModel implements AutoCloseable {
     lessons =
         new Lessons(
             running, choice, new LessonComparison(timeline, sessions, twin), captions, notices);
+    steps = new Steps(running, twin.launcher(), gate, timeline, pace, storyPlayer, captions, lessons::isPlaying);
     var current = new CurrentSetup(appearance, choice, pace);
     var presets = new Presets(current, panes, lessons, captions, notices);
     pulses.add(_ -> presets.onFrame());
@@ -171,6 +173,10 @@ public final class LabViewModel implements AutoCloseable {
     lesson.subscribe(this::followLesson);
     lesson.subscribe((before, now) -> announcer.follow(before, now, Lessons.language()));
     rules.statusProperty().subscribe((before, now) -> announcer.follow(before, now));
+    openInspectorOnSelection();
+  }
+
+  private void openInspectorOnSelection() {
     var inspector = new InspectorOpener(panes, appearance, question);
     inspector.serve(selection);
     twin.shownProperty()
@@ -319,6 +325,10 @@ public final class LabViewModel implements AutoCloseable {
     return delivery;
   }
 
+  public Steps steps() {
+    return steps;
+  }
+
   public StoryPlayer storyPlayer() {
     return storyPlayer;
   }
@@ -402,7 +412,6 @@ public final class LabViewModel implements AutoCloseable {
   public boolean isPulseDue(long realNanos) {
     return isBusy()
         || lessons.isPlaying()
-        || storyPlayer.isPlaying()
         || rules.hasNews()
         || twin.shownProperty().get() != null
         || !sessions.progressProperty().get().isEmpty()
@@ -422,7 +431,7 @@ public final class LabViewModel implements AutoCloseable {
   /// 3. Update the view models that follow the running cluster even while history is shown,
   ///    including the lesson, which decides what step 6 hides.
   /// 4. Let the timeline choose the moment to show: live, past or recorded.
-  /// 5. Open or close `CommandGate`, then advance `Trials` and a story, which need an open gate.
+  /// 5. Open or close `CommandGate`, then advance `Trials`, which needs an open gate.
   /// 6. Update the view models that describe the displayed moment.
   /// 7. Notify the views, now that their view models are up to date.
   /// 8. Update the comparison view, which follows the moment displayed in the main view.
@@ -437,7 +446,7 @@ public final class LabViewModel implements AutoCloseable {
     var showing = timeline.onFrame(reading, clusterNow, WallClock.nanosAt(realNanos), realNanos);
     gate.onFrame(showing.isLive(), timeline.isRecording());
     trials.onFrame(reading.snapshot(), reading.fresh());
-    storyPlayer.onFrame(showing);
+    steps.onFrame(showing);
     updateShownParts(showing);
     pulses.dispatch(showing);
     twin.onFrame(showing, realNanos);
@@ -526,18 +535,24 @@ public final class LabViewModel implements AutoCloseable {
     operations.clear(isResumed);
     trials.clear();
     notices.clear();
-    verdict.whyShownProperty().set(false);
     story.clusterChanged();
     discovery.clear();
 
-    sessions.clusterChanged(running.ended(), running.cluster().journal().isFork());
+    // An undone step continues the same run, so there is no earlier one to keep.
+    var isRewound = running.isRewound();
+    if (!isRewound || !timeline.runningBookmarks().isEmpty()) {
+      sessions.clusterChanged(running.ended(), running.cluster().journal().isFork());
+    }
     timeline.clusterChanged();
     selection.clusterChanged(isResumed);
     choice.clusterChanged();
-    pace.clusterChanged(running.settings().hopNanos());
-    twin.clusterChanged(captions, operations, storyPlayer::interrupt);
-    storyPlayer.close();
-    rules.clusterChanged();
+    twin.clusterChanged(captions, operations);
+    storyPlayer.clusterChanged(isRewound);
+    if (!isRewound) {
+      verdict.whyShownProperty().set(false);
+      pace.clusterChanged(running.settings().hopNanos());
+      rules.clusterChanged();
+    }
     externalReports.clusterChanged();
     lessons.clusterChanged();
     // The usual caption of a new cluster names its rule.
@@ -562,7 +577,6 @@ public final class LabViewModel implements AutoCloseable {
   @Override
   public void close() {
     lessons.votes().stop();
-    storyPlayer.close();
     rules.close();
     twin.close();
     running.close();

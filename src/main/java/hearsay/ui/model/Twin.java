@@ -163,9 +163,7 @@ public final class Twin implements Comparison, AutoCloseable {
 
   /// Pairs a new main cluster with its comparison cluster. Ends the comparison if no comparison
   /// cluster was started.
-  ///
-  /// @param onChange runs when the user changes the comparison cluster
-  void clusterChanged(Captions captions, OperationCommands operations, Runnable onChange) {
+  void clusterChanged(Captions captions, OperationCommands operations) {
     var started = launcher.takeStarted();
     if (started == null) {
       end();
@@ -179,7 +177,6 @@ public final class Twin implements Comparison, AutoCloseable {
     var model = new LabViewModel(paired, LabSettings.DEFAULT);
     running.pair(paired, captions);
     paired.pair(running, model.captions());
-    model.gate().setOnChange(onChange);
     model.operations().shareArmedWith(operations);
     show(
         paired,

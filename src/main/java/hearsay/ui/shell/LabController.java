@@ -1,5 +1,6 @@
 package hearsay.ui.shell;
 
+import hearsay.ui.shell.steps.StepStrip;
 import hearsay.base.text.Texts;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.lesson.LessonFigures;
@@ -97,7 +98,7 @@ public final class LabController {
     graphArea.getChildren().add(new PlayButton(viewModel.timeline(), viewModel.pulses()));
     framed.setMinSize(0, 0);
     body.setCenter(withPanes(framed));
-    viewModel.rules().statusProperty().subscribe(status -> addRuleStrip(status != null));
+    addStripsWhenNeeded();
     blank.visibleProperty().bind(panels.blankProperty());
     blank.setOnMousePressed(event -> panels.unblank());
     new LessonPaneHost(
@@ -111,11 +112,29 @@ public final class LabController {
     bindAnnouncements();
   }
 
-  /// Creates the strip when the first rule file is opened, so that it costs the counter nothing.
-  private void addRuleStrip(boolean isFileOpen) {
-    if (isFileOpen && body.getTop() == null) {
-      body.setTop(RuleStrip.create(viewModel.rules(), viewModel.sessions().recordingProperty()));
-    }
+  /// Creates each strip when it is first needed, so that it costs the counter nothing.
+  private void addStripsWhenNeeded() {
+    var strips = new BorderPane();
+    strips.setMinWidth(0);
+    body.setTop(strips);
+    var rules = viewModel.rules();
+    rules.statusProperty().subscribe(
+        status -> {
+          if (status != null && strips.getTop() == null) {
+            strips.setTop(RuleStrip.create(rules, viewModel.sessions().recordingProperty()));
+          }
+        });
+    var steps = viewModel.steps();
+    var player = viewModel.storyPlayer();
+    Runnable addSteps =
+        () -> {
+          var isNeeded = steps.listProperty().get().isManual() || player.enteringProperty().get();
+          if (isNeeded && strips.getBottom() == null) {
+            strips.setBottom(StepStrip.create(steps, player, viewModel.lessons(), viewModel.pulses()));
+          }
+        };
+    steps.listProperty().subscribe(_ -> addSteps.run());
+    player.enteringProperty().subscribe(_ -> addSteps.run());
   }
 
   private void onRecordingChanged(String recording) {

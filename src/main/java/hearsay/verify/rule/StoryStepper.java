@@ -1,5 +1,6 @@
 package hearsay.verify.rule;
 
+import hearsay.engine.crdt.DataType;
 import static hearsay.base.contract.Contract.require;
 
 import hearsay.base.text.Detail;
@@ -35,9 +36,25 @@ public final class StoryStepper {
 
   /// Creates a player for a cluster that was started with [#settings] and has not been used.
   public StoryStepper(Cluster cluster, Story story) {
+    this(cluster, story, 0);
+  }
+
+  /// Creates a player for a cluster on which the first `played` steps have been played.
+  public StoryStepper(Cluster cluster, Story story, int played) {
     require(cluster.manual().isOn(), "a story needs manual delivery");
     this.cluster = cluster;
     this.story = story;
+    this.played = played;
+  }
+
+  /// Refuses a story with an update for another data type, without calling any rule.
+  public static void check(Story story, DataType type) throws StoryException {
+    for (int i = 0; i < story.steps().size(); i++) {
+      if (story.steps().get(i) instanceof Step.Apply step && !type.accepts(step.operation())) {
+        var key = type.isCounter() ? "step.counter" : "step.cart";
+        throw new StoryException(key, i + 1, step.toString());
+      }
+    }
   }
 
   /// Plays the step at `index` of a story that continues a run, in which the earlier steps have

@@ -26,7 +26,6 @@ public final class CommandGate {
     final ReadOnlyStringWrapper text = new ReadOnlyStringWrapper("");
     Optional<Phrase> reason = Optional.empty();
     boolean isRecording;
-    Runnable onChange = () -> {};
   }
 
   private final RunningCluster running;
@@ -67,17 +66,6 @@ public final class CommandGate {
   /// Returns a gate that allows commands only if the current lesson has unlocked one of `anyOf`.
   public CommandGate requiring(Control... anyOf) {
     return new CommandGate(running, captions, permissions, Set.of(anyOf), obstacle, confirmation);
-  }
-
-  /// Sets what to do just before the user changes the cluster. Changes of pace do not count.
-  public void setOnChange(Runnable action) {
-    obstacle.onChange = action;
-  }
-
-  private void reportChange() {
-    if (!controls.isEmpty()) {
-      obstacle.onChange.run();
-    }
   }
 
   /// Whether the window shows a recording, and not the running cluster or its history.
@@ -135,7 +123,6 @@ public final class CommandGate {
   public <T> void command(
       String words, RunningCluster.Command<T> command, Consumer<T> done, Consumer<String> failed) {
     if (isOpen()) {
-      reportChange();
       running.command(words, command, done, failed);
     }
   }
@@ -154,7 +141,6 @@ public final class CommandGate {
   /// Submits an update. The update is not queued behind slow commands.
   public void operate(Consumer<Engine> operation) {
     if (isOpen()) {
-      reportChange();
       running.operate(operation);
     }
   }

@@ -44,6 +44,9 @@ public final class RunningCluster implements AutoCloseable {
   /// The shutdown timeout. It is more than enough to stop 100 nodes.
   private static final long CLOSE_LIMIT_SECONDS = 5;
 
+  /// The most key presses that may wait. Further ones are ignored.
+  private static final int MAX_PRESSES = 64;
+
   private static final Logger LOG = LoggerFactory.getLogger(RunningCluster.class);
 
   private final SerialExecutor commands = new SerialExecutor("hearsay-commands");
@@ -68,6 +71,12 @@ public final class RunningCluster implements AutoCloseable {
 
   /// Commands deferred until a restart ends. If they ran on the old cluster, they would be lost.
   private final Deque<Runnable> deferred = new ArrayDeque<>();
+
+  /// Whether the latest replacement, finished or not, takes back a step.
+  private boolean isRewind;
+
+  /// Key presses that wait for [#whenIdle].
+  private final Deque<Runnable> presses = new ArrayDeque<>();
 
   /// The comparison cluster, which receives a copy of every command.
   private @Nullable RunningCluster twin;
@@ -214,7 +223,24 @@ public final class RunningCluster implements AutoCloseable {
   }
 
   public boolean isBusy() {
+    return hasCommands() || !presses.isEmpty();
+  }
+
+  private boolean hasCommands() {
     return !pending.isEmpty() || !lastOperation.isDone();
+  }
+
+  /// Whether this cluster or its comparison cluster has an unfinished command.
+  public boolean isWorking() {
+    return hasCommands() || (twin != null && twin.hasCommands());
+  }
+
+  /// Runs a press once all earlier commands have ended, because it depends on their results.
+  public void whenIdle(Runnable press) {
+    if (presses.size() < MAX_PRESSES) {
+      presses.add(press);
+    }
+    runDeferred();
   }
 
   /// Starts a replacement cluster, or returns false if one is already starting. On failure, the
@@ -235,14 +261,30 @@ public final class RunningCluster implements AutoCloseable {
 
   /// Replaces the cluster with the result of `starting`, and shows the progress text meanwhile.
   public boolean replace(String progressText, Callable<Engine> starting, Consumer<String> failed) {
+    return replace(progressText, false, starting, failed);
+  }
+
+  /// Replaces the cluster with one that is a step earlier in the same run. Commands wait for it.
+  public void rewind(String progressText, Callable<Engine> starting, Consumer<String> failed) {
+    isRestarting |= replace(progressText, true, starting, failed);
+  }
+
+  /// Whether the cluster that has just arrived came from [#rewind].
+  public boolean isRewound() {
+    return isRewind;
+  }
+
+  private boolean replace(
+      String progressText, boolean rewinds, Callable<Engine> starting, Consumer<String> failed) {
     if (successor != null) {
       return false;
     }
+    isRewind = rewinds;
     var replacement = new ClusterReplacement(engines());
     successor =
         submit(
             progressText,
-            0,
+            rewinds ? SLOW_COMMAND_NANOS : 0,
             () -> replacement.start(starting),
             next -> adopt(next, replacement),
             reason -> {
@@ -281,11 +323,14 @@ public final class RunningCluster implements AutoCloseable {
     return twin != null && twin.isRestarting ? twin : null;
   }
 
-  /// Submits the commands that were deferred during a restart. Must be called after the comparison
+  /// Submits the commands that were deferred during a restart, and the waiting presses. Must be called after the comparison
   /// cluster has been paired again.
   public void runDeferred() {
     while (!isRestarting && !deferred.isEmpty()) {
       deferred.remove().run();
+    }
+    while (!isWorking() && !presses.isEmpty()) {
+      presses.remove().run();
     }
   }
 

@@ -1,5 +1,6 @@
 package hearsay.ui.model.rule;
 
+import hearsay.ui.model.steps.StoryPlayer;
 import hearsay.base.concurrent.SerialExecutor;
 import hearsay.base.text.Texts;
 import hearsay.engine.rule.RuleFault;
@@ -105,8 +106,8 @@ public final class RuleFiles implements AutoCloseable {
     }
   }
 
-  /// Plays the story of the verdict on a new cluster of the version that was checked. It asks like
-  /// [#askToOpen], because the story's captions leave no time for the offer to restore the run.
+  /// Opens the story of the verdict on a new cluster of the version that was checked. It asks like
+  /// [#askToOpen].
   public void askToPlay() {
     var current = open;
     if (current != null) {
@@ -185,7 +186,6 @@ public final class RuleFiles implements AutoCloseable {
           loaded.closeAsync();
         };
     if (choice.start(loaded.rule(), shape.nodes(), shape.topology(), failed)) {
-      player.close();
       starting = new Starting(loaded, then);
     } else {
       loaded.closeAsync();

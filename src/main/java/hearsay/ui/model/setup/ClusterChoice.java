@@ -1,5 +1,10 @@
 package hearsay.ui.model.setup;
 
+import hearsay.cluster.Replay;
+import hearsay.journal.Journal;
+import hearsay.journal.analysis.ManualRun;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import hearsay.base.text.Printable;
 import hearsay.base.text.Texts;
 import hearsay.cluster.ClusterFactory;
@@ -53,6 +58,7 @@ public final class ClusterChoice {
   private final Captions captions;
   private final Notices notices;
   private final PaceControl pace;
+  private final Supplier<Journal> shownJournal;
   private final ReadOnlyObjectWrapper<Rule> rule = new ReadOnlyObjectWrapper<>();
   private final ReadOnlyBooleanWrapper logged = new ReadOnlyBooleanWrapper();
   private final ReadOnlyObjectWrapper<InjectedBug> bug =
@@ -76,7 +82,9 @@ public final class ClusterChoice {
       Captions captions,
       Notices notices,
       PaceControl pace,
-      Rule savedRule) {
+      Rule savedRule,
+ Supplier<Journal> shownJournal) {
+    this.shownJournal = shownJournal;
     this.running = running;
     this.twin = twin;
     this.launcher = launcher;
@@ -266,10 +274,12 @@ public final class ClusterChoice {
     var isOurs = running.abilities().isBuiltIn();
     Supplier<String> source = () -> isOurs ? time : TEXTS.get("choice.heirs", time);
     var ending = running.find().isEmpty() ? 0 : twin.isRunning() ? 2 : 1;
+    var run = ManualRun.leadingToWaitingMessages(shownJournal.get(), moment);
+    Supplier<String> question = () -> TEXTS.get("choice.fork", source.get(), ending);
     ask(
-        () -> warning(TEXTS.get("choice.fork", source.get(), ending), moment),
+        () -> run.isPresent() ? question.get() : warning(question.get(), moment),
         ClusterChoice::fork,
-        () -> fork(moment, source.get()));
+        () -> fork(moment, run, source.get()));
   }
 
   /// Adds a warning that a fork loses the updates that exist only in in-flight messages.
@@ -279,7 +289,7 @@ public final class ClusterChoice {
         .orElse(question);
   }
 
-  private void fork(ClusterSnapshot moment, String text) {
+  private void fork(ClusterSnapshot moment, Optional<ManualRun> run, String text) {
     var base =
         settings(new RuleSetup(moment.rule(), moment.environment().isLogged(), InjectedBug.NONE))
             .withGossip(moment.environment().gossip())
@@ -287,16 +297,16 @@ public final class ClusterChoice {
     var isBegun =
         running.replace(
             TEXTS.get("choice.forking", text),
-            () -> ClusterFactory.branching(moment).start(base),
+            () -> run.isPresent() ? Replay.start(run.get(), base.withBug(moment.environment().bug())) : ClusterFactory.branching(moment).start(base),
             reason ->
                 notices.add(
                     Notice.warning(
                         TEXTS.phrase("choice.fork.failed", reason),
                         TEXTS.phrase("choice.fork.remedy"))));
     var itsPace = PaceScale.text(moment.hopNanos());
-    var isSamePace = itsPace.equals(PaceScale.text(pace.hopNanos()));
+    var isSamePace = run.isPresent() || itsPace.equals(PaceScale.text(pace.hopNanos()));
     var plain =
-        moment.flights().values().stream().anyMatch(moment::wouldChangeReceiver)
+        run.isEmpty() && moment.flights().values().stream().anyMatch(moment::wouldChangeReceiver)
             ? "choice.forked.frames"
             : "choice.forked";
     reportStart(isBegun, TEXTS.get(isSamePace ? plain : "choice.forked.pace", text, itsPace));
@@ -346,6 +356,16 @@ public final class ClusterChoice {
     reportStart(launcher.replace(keepingMode(settings(wanted)), notices::failedToStart), "");
   }
 
+  /// Starts a fresh cluster with changed settings, and calls `failed` if its nodes cannot be
+  /// started. Returns false if a lesson forbids it or another cluster is already starting.
+  public boolean startOver(UnaryOperator<ClusterSettings> change, Runnable failed) {
+    Consumer<String> report = notices::failedToStart;
+    return isReplaceable()
+        && reportStart(
+            launcher.replace(change.apply(settings(current())), report.andThen(_ -> failed.run())),
+            "");
+  }
+
   /// Adds manual delivery if the running cluster has it, at a size that allows it.
   private ClusterSettings keepingMode(ClusterSettings next) {
     return running.latest().isManual()
@@ -382,12 +402,7 @@ public final class ClusterChoice {
   /// Starts a cluster with a user's rule, and calls `failed` if its nodes cannot be started.
   /// Returns false if a lesson forbids it or another cluster is already starting.
   public boolean start(CustomRule code, int nodes, Topology topology, Runnable failed) {
-    Consumer<String> report = notices::failedToStart;
-    return isReplaceable()
-        && reportStart(
-            launcher.replace(
-                keepingMode(settings(code, nodes, topology)), report.andThen(_ -> failed.run())),
-            "");
+    return startOver(_ -> keepingMode(settings(code, nodes, topology)), failed);
   }
 
   /// Ends a comparison in which both clusters run the user's rule, and differ in their network.
@@ -496,6 +511,9 @@ public final class ClusterChoice {
     lastCounter.clusterChanged();
     logged.set(settings.isLogged());
     gossip.set(settings.gossip());
+    if (running.isRewound()) {
+      return;
+    }
     var rules = TwinVariant.Aspect.RULE.text(settings);
     var text =
         startCaption.isEmpty()

@@ -1,5 +1,6 @@
 package hearsay.ui.model.setup;
 
+import java.util.List;
 import hearsay.base.text.Texts;
 import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Engine;
@@ -84,6 +85,20 @@ public final class TwinLauncher implements AutoCloseable {
     var its = variant.change().apply(settings).withDiscovery(new DiscoveryChoice.None());
     var resuming = ClusterFactory.resuming(comparison.engine().orElseThrow());
     return running.restart(settings, own -> next -> startBoth(own, next, resuming, its), failed);
+  }
+
+  /// Replaces the main cluster and any comparison cluster with the results of `replays`, in that
+  /// order. Each factory gets the settings of the cluster that it replaces.
+  public void rewind(String progressText, List<ClusterFactory> replays, Consumer<String> failed) {
+    var own = running.settings();
+    var other = comparison.isRunning() ? comparison.engine().orElseThrow().settings() : null;
+    running.rewind(
+        progressText,
+        () ->
+            other == null
+                ? replays.getFirst().start(own)
+                : startBoth(replays.getFirst(), own, replays.getLast(), other),
+        failed);
   }
 
   private Engine startBoth(

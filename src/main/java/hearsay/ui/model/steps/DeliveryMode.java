@@ -33,13 +33,16 @@ public final class DeliveryMode {
     if (!gate.obstacleProperty().get().isEmpty()) {
       return gate.obstacleProperty().get();
     }
-    if (!running.abilities().isBuiltIn()
-        || running.engines().stream().anyMatch(it -> !it.capabilities().isBuiltIn())) {
+    if (!isSupported()) {
       return TEXTS.get("mode.engine");
     }
     return running.latest().replicaCount() > MAX_MANUAL_NODES && !isManual()
         ? TEXTS.get("mode.nodes", MAX_MANUAL_NODES)
         : gate.refusal();
+  }
+
+  boolean isSupported() {
+    return running.engines().stream().allMatch(it -> it.capabilities().isBuiltIn());
   }
 
   public void toggle() {

@@ -1,5 +1,6 @@
 package hearsay.ui.shell.menu;
 
+import hearsay.ui.control.Clipboards;
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.base.text.Texts;
@@ -79,13 +80,17 @@ public final class MainMenu {
     return ActionGroup.of(
         "menu.edit",
         Action.of("name.undo", () -> undo(panes))
-            .withText(() -> text("name.undo", links.undoText()))
+            .withText(() -> text("name.undo", lab.steps().ownsUndo() ? "" : links.undoText()))
             .withKeys(undoKey)
-            .enabledIf(() -> pen.writingProperty().get() || isAvailable(links.undoText())),
+            .enabledIf(() -> pen.writingProperty().get() || canUndo()),
         Action.of("name.redo", this::redo)
             .withText(() -> text("name.redo", links.redoText()))
             .withKeys(Shortcut.control(KeyCode.Y), undoKey.withShift(true))
             .enabledIf(() -> isAvailable(links.redoText())),
+        SEPARATOR,
+        Action.of("story.copy", () -> lab.steps().copyStory(Clipboards::copy)),
+        Action.of("story.play", () -> lab.storyPlayer().enteringProperty().set(true))
+            .enabledIf(() -> !lab.lessons().isPlaying()),
         SEPARATOR,
         Action.of("edit.find", graph::search).withKeys(Shortcut.control(KeyCode.F)),
         files.copyLinkAction(stage),
@@ -100,6 +105,11 @@ public final class MainMenu {
     return isForLinks && !linkChange.isEmpty() ? linkChange : TEXTS.get(key);
   }
 
+  private boolean canUndo() {
+    var steps = lab.steps();
+    return steps.canUndo() || isAvailable(steps.ownsUndo() ? "" : lab.links().undoText());
+  }
+
   private boolean isAvailable(String linkChange) {
     return isDiagramFocused() || (lab.timeline().isLive() && !linkChange.isEmpty());
   }
@@ -110,7 +120,12 @@ public final class MainMenu {
   }
 
   private void undo(PaneActions panes) {
-    if (!(isDiagramFocused() && lab.selection().lines().undo()) && !pen.undo()) {
+    if ((isDiagramFocused() && lab.selection().lines().undo()) || pen.undo()) {
+      return;
+    }
+    if (lab.steps().ownsUndo()) {
+      lab.steps().undo();
+    } else {
       lab.links().undoLatest(panes::rewind);
     }
   }

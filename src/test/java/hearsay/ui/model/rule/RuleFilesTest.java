@@ -3,7 +3,6 @@ package hearsay.ui.model.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
@@ -155,7 +154,7 @@ class RuleFilesTest {
   }
 
   @Test
-  void storyPlaysBesideABuiltInRuleAndStopsWhenTheUserActs() throws IOException {
+  void storyPlaysBesideABuiltInRuleAndIsUndoneOnBoth() throws IOException {
     open(HUNDREDS);
     awaitStory("n1+1");
     model.choice().askFor(TwinVariant.of(Rule.PN));
@@ -167,11 +166,9 @@ class RuleFilesTest {
     lab.until(() -> twinValue() == 1);
     assertThat(lab.value("n1")).isEqualTo(100);
 
-    model.pace().setHopNanos(5_000_000_000L);
-    model.rules().askToPlay();
-    lab.until(model.storyPlayer()::isPlaying);
-    model.operations().operate("n2", 1);
-    assertThat(model.storyPlayer().isPlaying()).isFalse();
+    model.steps().undo();
+    lab.until(() -> twinValue() == 0);
+    assertThat(lab.value("n1")).isZero();
   }
 
   private long twinValue() {
@@ -264,9 +261,11 @@ class RuleFilesTest {
   }
 
   private void awaitEndOfStory() {
-    Phrase end = TEXTS.phrase("story.end");
-    lab.until(() -> lab.caption().content().equals(end) && !model.storyPlayer().isPlaying());
-    lab.pulse();
+    lab.until(() -> model.steps().listProperty().get().hasNext());
+    while (model.steps().listProperty().get().hasNext()) {
+      model.storyPlayer().next();
+      lab.pulse();
+    }
   }
 
   private void awaitRunners(int count) {
