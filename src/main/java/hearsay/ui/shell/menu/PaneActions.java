@@ -155,9 +155,15 @@ record PaneActions(LabViewModel lab, Stage stage) {
     }
   }
 
+  private boolean isInStory() {
+    return lab.storyPlayer().isOpen() && lab.timeline().isLive();
+  }
+
   private void stepForward() {
     if (lab.lessons().isPlaying()) {
       lab.lessons().next();
+    } else if (isInStory()) {
+      lab.storyPlayer().next();
     } else if (lab.timeline().isLive()) {
       lab.pace().step();
     } else {
@@ -165,11 +171,13 @@ record PaneActions(LabViewModel lab, Stage stage) {
     }
   }
 
-  /// Steps back in the lesson or the history. At the Lecture level, a paused cluster resumes
+  /// Steps back in the lesson, the story or the history. At the Lecture level, a paused cluster resumes
   /// instead, because a presentation remote has no play key.
   private void stepBack() {
     if (lab.lessons().isPlaying()) {
       lab.lessons().back();
+    } else if (isInStory()) {
+      lab.steps().undo();
     } else if (!hasPanes() && lab.timeline().isLive() && lab.pace().pausedProperty().get()) {
       lab.pace().togglePause();
     } else {
