@@ -1,5 +1,6 @@
 package hearsay.ui.model;
 
+import java.util.Optional;
 import hearsay.ui.model.steps.Steps;
 import hearsay.ui.model.steps.StoryPlayer;
 import hearsay.base.text.Texts;
@@ -114,6 +115,9 @@ public final class LabViewModel implements AutoCloseable {
   private LabViewModel lessonOwner = this;
 
   private boolean isMerging;
+
+  /// Whether the unread entries repeat earlier steps, and must not be animated or spoken again.
+  private boolean isReplayed;
 
   /// Creates a view model for a running cluster, and becomes responsible for closing that cluster.
   public LabViewModel(Engine cluster, LabSettings settings) {
@@ -448,7 +452,8 @@ public final class LabViewModel implements AutoCloseable {
     trials.onFrame(reading.snapshot(), reading.fresh());
     steps.onFrame(showing);
     updateShownParts(showing);
-    pulses.dispatch(showing);
+    pulses.dispatch(isReplayed ? showing.withoutEntries() : showing);
+    isReplayed = false;
     twin.onFrame(showing, realNanos);
     var isActive = isBusy() || timeline.playingProperty().get();
     rate.onFrame(showing, isActive, discovery.shownProperty().get(), realNanos);
@@ -471,7 +476,9 @@ public final class LabViewModel implements AutoCloseable {
       operations.onEvent(entry.event());
       notices.onEvent(entry.event());
     }
-    announcer.onFrame(reading.fresh(), lessons.isHunt(), lessonOwner.question.isStatusHidden());
+    if (!isReplayed) {
+      announcer.onFrame(reading.fresh(), lessons.isHunt(), lessonOwner.question.isStatusHidden());
+    }
     if (!reading.fresh().isEmpty()) {
       externalReports.onFrame(now);
     }
@@ -548,6 +555,8 @@ public final class LabViewModel implements AutoCloseable {
     choice.clusterChanged();
     twin.clusterChanged(captions, operations);
     storyPlayer.clusterChanged(isRewound);
+    isReplayed = isRewound;
+    Optional.ofNullable(twin.shownProperty().get()).ifPresent(other -> other.isReplayed = isRewound);
     if (!isRewound) {
       verdict.whyShownProperty().set(false);
       pace.clusterChanged(running.settings().hopNanos());

@@ -10,6 +10,9 @@ import java.util.List;
 /// The manual runs of the main cluster and of any comparison cluster, in that order. It is empty
 /// while delivery is automatic.
 record Runs(List<ManualRun> sides) {
+  /// How long ago the replayed moves seem, in real time, so that no card marks them as recent.
+  private static final long AGE_NANOS = 5_000_000_000L;
+
   Runs {
     sides = List.copyOf(sides);
   }
@@ -77,6 +80,8 @@ record Runs(List<ManualRun> sides) {
                 settings -> {
                   var cluster = Replay.start(run, settings);
                   cluster.time().setHopNanos(hopNanos);
+                  var clock = cluster.clock();
+                  clock.advanceTo(clock.nowNanos() + (long) (AGE_NANOS * clock.pace().rate()));
                   return cluster;
                 })
         .toList();

@@ -1,5 +1,6 @@
 package hearsay.ui.model.steps;
 
+import hearsay.journal.event.JournalEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,6 +56,9 @@ class StepsTest {
     assertThat(copied()).containsExactly(SKETCH);
     model.pace().setHopNanos(1_000_000_000);
     long hopNanos = model.pace().hopNanos();
+    lab.pulse();
+    var animated = new ArrayList<JournalEvent>();
+    model.pulses().add(moment -> moment.fresh().forEach(entry -> animated.add(entry.event())));
 
     model.steps().undo();
     model.steps().undo();
@@ -65,6 +69,7 @@ class StepsTest {
     assertThat(labels()).containsExactly("n1+1>m1");
     assertThat(List.of(model.pace().hopNanos(), now().hopNanos())).containsOnly(hopNanos);
     assertThat(model.sessions().hasLastRun()).isFalse();
+    assertThat(animated).noneMatch(JournalEvent.Moved.class::isInstance);
   }
 
   @Test

@@ -1,0 +1,96 @@
+package hearsay.ui.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.journal.event.Move;
+import hearsay.ui.model.LabOptions;
+import hearsay.ui.model.settings.DetailLevel;
+import hearsay.ui.model.settings.LabSettings;
+import java.util.List;
+import javafx.scene.control.Label;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Pane;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// Makes a run by hand from the first screen, and then undoes, copies and replays it.
+class StoryOnScreenTest {
+  private static final List<String> STEPS = List.of("n1+1>m1", "m1>n2", "n2-1>m2", "m2>n3");
+
+  @RegisterExtension
+  private final LabOnScreen lab =
+      new LabOnScreen(
+          () -> StartedLab.viewModel(LabOptions.NONE, LabSettings.DEFAULT), DetailLevel.LECTURE);
+
+  @Test
+  void runIsMadeUndoneCopiedAndReplayedInFourPresses() {
+    lab.untilSnapshot(now -> !now.flights().isEmpty()); // idle gossip
+    lab.click("#manual");
+    lab.until(() -> lab.isShown("#stepStrip"));
+    clickOnCard("plus", "n1");
+    untilSteps(1);
+    deliver("m1", "n2");
+    untilSteps(2);
+    clickOnCard("minus", "n2");
+    untilSteps(3);
+    deliver("m2", "n3");
+    untilSteps(4);
+    untilValues("1", "0", "−1");
+    var place = lab.center("n3");
+
+    lab.click("#stepUndo");
+    untilSteps(3);
+    untilValues("1", "0", "0");
+    lab.robot().push(KeyCode.SHORTCUT, KeyCode.Z);
+    untilSteps(2);
+    untilValues("1", "1", "0");
+    assertThat(lab.center("n3")).isEqualTo(place);
+    clickOnCard("minus", "n2");
+    untilSteps(3);
+    deliver("m2", "n3");
+    untilSteps(4);
+
+    lab.click("#storyCopy");
+    lab.until(() -> String.join(" ", STEPS).equals(Clipboard.getSystemClipboard().getString()));
+    lab.click("#storyOpen");
+    lab.until(() -> lab.node("#storyText").isFocused());
+    lab.robot().type(KeyCode.DELETE).push(KeyCode.SHORTCUT, KeyCode.V).type(KeyCode.ENTER);
+    untilSteps(0);
+    untilValues("0", "0", "0");
+    for (int press = 1; press <= 4; press++) {
+      lab.robot().type(KeyCode.PAGE_DOWN);
+      untilSteps(press);
+    }
+    untilValues("1", "0", "−1");
+    lab.robot().type(KeyCode.PAGE_UP);
+    untilSteps(3);
+    untilValues("1", "0", "0");
+    assertThat(lab.onFx(lab.viewModel().appearance().levelProperty()::get))
+        .isEqualTo(DetailLevel.LECTURE);
+  }
+
+  private void deliver(String message, String to) {
+    lab.onFx(lab.viewModel()::cluster).manual().play(new Move.Deliver(message, to));
+  }
+
+  private void clickOnCard(String button, String node) {
+    lab.center(node); // waits until the card stands still
+    lab.click("#" + button + "-" + node);
+  }
+
+  private void untilSteps(int count) {
+    lab.until(
+        () ->
+            ((Pane) lab.node("#steps"))
+                .getChildren().stream()
+                    .filter(chip -> chip.getStyleClass().contains("step"))
+                    .map(chip -> ((Label) chip).getText().replace(" ", ""))
+                    .toList()
+                    .equals(STEPS.subList(0, count)));
+  }
+
+  private void untilValues(String... values) {
+    lab.until(() -> lab.shownValues().subList(0, 3).equals(List.of(values)));
+  }
+}
