@@ -73,10 +73,19 @@ public final class StoryPlayer {
   /// Opens a story at its start, on a new cluster with the current rule. Ending an automatic run
   /// needs confirmation.
   ///
-  /// @throws StoryException naming the first step that is wrong or does not suit the rule
-  public void open(String text) throws StoryException {
-    var wanted = StoryParser.parse(text);
-    StoryStepper.check(wanted, running.settings().rule().type());
+  /// @return the error that names the first step that is wrong or does not suit the rule, if any
+  public Optional<String> open(String text) {
+    try {
+      var wanted = StoryParser.parse(text);
+      StoryStepper.check(wanted, running.settings().rule().type());
+      open(wanted);
+      return Optional.empty();
+    } catch (StoryException wrong) {
+      return Optional.of(String.valueOf(wrong.getMessage()));
+    }
+  }
+
+  private void open(Story wanted) {
     entering.set(false);
     remember(wanted);
     if (!delivery.isSupported()) {

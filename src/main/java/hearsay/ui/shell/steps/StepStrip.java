@@ -45,11 +45,11 @@ public final class StepStrip {
   private StepStrip(Steps steps, StoryPlayer player) {
     this.steps = steps;
     this.player = player;
-    next = button("next", "storyNext", player::next);
+    next = button("next", "next.tip", "storyNext", player::next);
     next.getStyleClass().add("accent");
-    undo = button("undo", "stepUndo", steps::undo);
-    var copy = button("copy", "storyCopy", () -> steps.copyStory(Clipboards::copy));
-    var play = button("play", "storyOpen", () -> player.enteringProperty().set(true));
+    undo = button("undo", "undo.tip", "stepUndo", steps::undo);
+    var copy = button("copy", "copy.tip", "storyCopy", () -> steps.copyStory(Clipboards::copy));
+    var play = button("play", "play.tip", "storyOpen", () -> player.enteringProperty().set(true));
     commands = new HBox(next, undo, copy, play);
     commands.getStyleClass().add("step-row");
     commands.setMinWidth(Region.USE_PREF_SIZE);
@@ -89,9 +89,9 @@ public final class StepStrip {
     return view.strip;
   }
 
-  private static Button button(String key, String id, Runnable action) {
+  private static Button button(String key, String tipKey, String id, Runnable action) {
     var button = FormControls.button(() -> TEXTS.get(key), id, action);
-    Tooltips.describe(button, () -> TEXTS.get(key + ".tip"));
+    Tooltips.describe(button, () -> TEXTS.get(tipKey));
     return button;
   }
 

@@ -5,7 +5,6 @@ import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.steps.StoryPlayer;
-import hearsay.verify.rule.StoryException;
 import javafx.application.Platform;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -26,14 +25,7 @@ final class StoryField {
     var entering = player.enteringProperty();
     var field = new OneLine();
     var error = new Label();
-    Runnable open =
-        () -> {
-          try {
-            player.open(field.getText());
-          } catch (StoryException wrong) {
-            error.setText(TEXTS.get("error", String.valueOf(wrong.getMessage())));
-          }
-        };
+    Runnable open = () -> player.open(field.getText()).ifPresent(why -> error.setText(TEXTS.get("error", why)));
     field.setId("storyText");
     field.setPromptText("n1+1>m1 m1>n2 n2-1>m2 m2>n3");
     field.setOnAction(_ -> open.run());

@@ -2,7 +2,6 @@ package hearsay.ui.model.steps;
 
 import hearsay.journal.event.JournalEvent;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
@@ -98,7 +97,7 @@ class StepsTest {
   }
 
   @Test
-  void storyWaitsAndMovesOneWholeStepPerPress() throws StoryException {
+  void storyWaitsAndMovesOneWholeStepPerPress() {
     model.storyPlayer().open("n1+1 n1>n2 n2:restart n1>n3");
     assertThat(labels()).isEmpty();
 
@@ -127,15 +126,15 @@ class StepsTest {
   void storyForAnotherDataTypeNamesTheStepAndKeepsTheCluster() {
     var before = model.cluster();
 
-    assertThatThrownBy(() -> model.storyPlayer().open("n1+1 n2+milk"))
-        .hasMessage(Texts.of(StoryException.class).get("step.counter", 2, "n2+milk"));
+    assertThat(model.storyPlayer().open("n1+1 n2+milk"))
+        .contains(Texts.of(StoryException.class).get("step.counter", 2, "n2+milk"));
 
     lab.pulse();
     assertThat(model.cluster()).isSameAs(before);
   }
 
   @Test
-  void comparedRulesShareStepsEvenAfterOneRefusesAnUpdate() throws StoryException {
+  void comparedRulesShareStepsEvenAfterOneRefusesAnUpdate() {
     model.choice().askFor(Rule.SIBLINGS);
     lab.pulse();
     model.choice().askFor(TwinVariant.of(Rule.OR_SET));
