@@ -1,8 +1,8 @@
 package hearsay.cluster;
 
-import hearsay.journal.analysis.ManualRun;
 import hearsay.cluster.member.ForkPoint;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.journal.analysis.ManualRun;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.io.IOException;
 
@@ -11,8 +11,8 @@ import java.io.IOException;
 public interface ClusterFactory {
   Engine start(ClusterSettings settings) throws IOException;
 
-  /// Returns a factory that forks the latest state of a cluster and keeps its undo history and
-  /// the messages that wait for the user.
+  /// Returns a factory that forks the latest state of a cluster and keeps its undo history and the
+  /// messages that wait for the user.
   static ClusterFactory resuming(Engine old) {
     return settings -> {
       var latest = old.journal().latest().withClockAtLeast(old.nextClockMillis());

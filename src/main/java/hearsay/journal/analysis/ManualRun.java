@@ -46,7 +46,9 @@ public record ManualRun(ClusterSnapshot start, List<Made> moves) {
 
   /// Returns the run to play in place of a fork, which would lose the snapshot's waiting messages.
   public static Optional<ManualRun> leadingToWaitingMessages(Journal journal, ClusterSnapshot end) {
-    return end.waiting().isEmpty() ? Optional.empty() : of(journal, end).filter(ManualRun::isRepeatable);
+    return end.waiting().isEmpty()
+        ? Optional.empty()
+        : of(journal, end).filter(ManualRun::isRepeatable);
   }
 
   /// Returns the run after its first `count` moves. Playing `first(size - 1)` undoes one move.

@@ -1,8 +1,5 @@
 package hearsay.ui.model;
 
-import java.util.Optional;
-import hearsay.ui.model.steps.Steps;
-import hearsay.ui.model.steps.StoryPlayer;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.Engine;
@@ -54,7 +51,10 @@ import hearsay.ui.model.setup.DiscoveryControl;
 import hearsay.ui.model.setup.EngineChoice;
 import hearsay.ui.model.setup.ShownSetup;
 import hearsay.ui.model.steps.DeliveryMode;
+import hearsay.ui.model.steps.Steps;
+import hearsay.ui.model.steps.StoryPlayer;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -146,7 +146,16 @@ public final class LabViewModel implements AutoCloseable {
     twin = new Twin(running, timeline, appearance, selection.treeShownProperty(), positions);
     var savedRule = settings.start().cluster().rule();
     choice =
-        new ClusterChoice(running, twin, twin.launcher(), gate, captions, notices, pace, savedRule, timeline::journal);
+        new ClusterChoice(
+            running,
+            twin,
+            twin.launcher(),
+            gate,
+            captions,
+            notices,
+            pace,
+            savedRule,
+            timeline::journal);
     delivery = new DeliveryMode(running, gate, captions);
     storyPlayer = new StoryPlayer(running, choice, gate, delivery, captions);
     rules = new RuleFiles(running, choice, storyPlayer, captions, notices);
@@ -166,7 +175,16 @@ public final class LabViewModel implements AutoCloseable {
     lessons =
         new Lessons(
             running, choice, new LessonComparison(timeline, sessions, twin), captions, notices);
-    steps = new Steps(running, twin.launcher(), gate, timeline, pace, storyPlayer, captions, lessons::isPlaying);
+    steps =
+        new Steps(
+            running,
+            twin.launcher(),
+            gate,
+            timeline,
+            pace,
+            storyPlayer,
+            captions,
+            lessons::isPlaying);
     var current = new CurrentSetup(appearance, choice, pace);
     var presets = new Presets(current, panes, lessons, captions, notices);
     pulses.add(_ -> presets.onFrame());
@@ -556,7 +574,8 @@ public final class LabViewModel implements AutoCloseable {
     twin.clusterChanged(captions, operations);
     storyPlayer.clusterChanged(isRewound);
     isReplayed = isRewound;
-    Optional.ofNullable(twin.shownProperty().get()).ifPresent(other -> other.isReplayed = isRewound);
+    Optional.ofNullable(twin.shownProperty().get())
+        .ifPresent(other -> other.isReplayed = isRewound);
     if (!isRewound) {
       verdict.whyShownProperty().set(false);
       pace.clusterChanged(running.settings().hopNanos());

@@ -1,6 +1,5 @@
 package hearsay.ui.shell;
 
-import hearsay.ui.shell.steps.StepStrip;
 import hearsay.base.text.Texts;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.lesson.LessonFigures;
@@ -16,6 +15,7 @@ import hearsay.ui.shell.pane.PaneFactory;
 import hearsay.ui.shell.presenter.ClassroomBanner;
 import hearsay.ui.shell.presenter.StatusOverlay;
 import hearsay.ui.shell.rule.RuleStrip;
+import hearsay.ui.shell.steps.StepStrip;
 import hearsay.ui.timeline.HistoryBanner;
 import hearsay.ui.timeline.PlayButton;
 import java.util.function.Supplier;
@@ -118,19 +118,22 @@ public final class LabController {
     strips.setMinWidth(0);
     body.setTop(strips);
     var rules = viewModel.rules();
-    rules.statusProperty().subscribe(
-        status -> {
-          if (status != null && strips.getTop() == null) {
-            strips.setTop(RuleStrip.create(rules, viewModel.sessions().recordingProperty()));
-          }
-        });
+    rules
+        .statusProperty()
+        .subscribe(
+            status -> {
+              if (status != null && strips.getTop() == null) {
+                strips.setTop(RuleStrip.create(rules, viewModel.sessions().recordingProperty()));
+              }
+            });
     var steps = viewModel.steps();
     var player = viewModel.storyPlayer();
     Runnable addSteps =
         () -> {
           var isNeeded = steps.listProperty().get().isManual() || player.enteringProperty().get();
           if (isNeeded && strips.getBottom() == null) {
-            strips.setBottom(StepStrip.create(steps, player, viewModel.lessons(), viewModel.pulses()));
+            strips.setBottom(
+                StepStrip.create(steps, player, viewModel.lessons(), viewModel.pulses()));
           }
         };
     steps.listProperty().subscribe(_ -> addSteps.run());

@@ -1,12 +1,12 @@
 package hearsay.verify.rule;
 
-import hearsay.engine.crdt.DataType;
 import static hearsay.base.contract.Contract.require;
 
 import hearsay.base.text.Detail;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.Replay;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.Reception;

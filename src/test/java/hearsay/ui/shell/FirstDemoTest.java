@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -56,6 +57,14 @@ class FirstDemoTest {
 
     removeMilkDuringAPartition(Rule.SIBLINGS, Set.of(MILK, EGGS));
     removeMilkDuringAPartition(Rule.OR_SET, Set.of(EGGS));
+
+    click("#manual");
+    lab.untilSnapshot(now -> now.isManual());
+    clickOnCard("add-bread", "n1");
+    lab.click("#waiting-m1-n2");
+    lab.untilSnapshot(now -> now.waiting().size() == 1);
+    lab.robot().push(KeyCode.SHORTCUT, KeyCode.Z);
+    lab.untilSnapshot(now -> now.waiting().size() == 2);
 
     assertThat(namedControls())
         .isNotEmpty()

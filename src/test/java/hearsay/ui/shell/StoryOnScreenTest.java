@@ -2,7 +2,6 @@ package hearsay.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.journal.event.Move;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
@@ -71,7 +70,7 @@ class StoryOnScreenTest {
   }
 
   private void deliver(String message, String to) {
-    lab.onFx(lab.viewModel()::cluster).manual().play(new Move.Deliver(message, to));
+    lab.click("#waiting-" + message + "-" + to);
   }
 
   private void clickOnCard(String button, String node) {

@@ -323,8 +323,8 @@ public final class RunningCluster implements AutoCloseable {
     return twin != null && twin.isRestarting ? twin : null;
   }
 
-  /// Submits the commands that were deferred during a restart, and the waiting presses. Must be called after the comparison
-  /// cluster has been paired again.
+  /// Submits the commands that were deferred during a restart, and the waiting presses. Must be
+  /// called after the comparison cluster has been paired again.
   public void runDeferred() {
     while (!isRestarting && !deferred.isEmpty()) {
       deferred.remove().run();

@@ -1,6 +1,5 @@
 package hearsay.ui.model.rule;
 
-import hearsay.ui.model.steps.StoryPlayer;
 import hearsay.base.concurrent.SerialExecutor;
 import hearsay.base.text.Texts;
 import hearsay.engine.rule.RuleFault;
@@ -10,6 +9,7 @@ import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.setup.ClusterChoice;
+import hearsay.ui.model.steps.StoryPlayer;
 import hearsay.ui.model.task.BackgroundWork;
 import hearsay.verify.rule.Story;
 import hearsay.verify.rule.program.RuleSource;

@@ -1,19 +1,17 @@
 package hearsay.ui.model.setup;
 
-import hearsay.cluster.Replay;
-import hearsay.journal.Journal;
-import hearsay.journal.analysis.ManualRun;
-import java.util.Optional;
-import java.util.function.UnaryOperator;
 import hearsay.base.text.Printable;
 import hearsay.base.text.Texts;
 import hearsay.cluster.ClusterFactory;
+import hearsay.cluster.Replay;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.rule.CustomRule;
+import hearsay.journal.Journal;
+import hearsay.journal.analysis.ManualRun;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.Topology;
@@ -32,8 +30,10 @@ import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.settings.LabSettings;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -83,7 +83,7 @@ public final class ClusterChoice {
       Notices notices,
       PaceControl pace,
       Rule savedRule,
- Supplier<Journal> shownJournal) {
+      Supplier<Journal> shownJournal) {
     this.shownJournal = shownJournal;
     this.running = running;
     this.twin = twin;
@@ -297,7 +297,10 @@ public final class ClusterChoice {
     var isBegun =
         running.replace(
             TEXTS.get("choice.forking", text),
-            () -> run.isPresent() ? Replay.start(run.get(), base.withBug(moment.environment().bug())) : ClusterFactory.branching(moment).start(base),
+            () ->
+                run.isPresent()
+                    ? Replay.start(run.get(), base.withBug(moment.environment().bug()))
+                    : ClusterFactory.branching(moment).start(base),
             reason ->
                 notices.add(
                     Notice.warning(

@@ -1,6 +1,5 @@
 package hearsay.ui.model.setup;
 
-import java.util.List;
 import hearsay.base.text.Texts;
 import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Engine;
@@ -9,6 +8,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.ui.model.command.RunningCluster;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;

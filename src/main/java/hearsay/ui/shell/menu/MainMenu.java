@@ -1,9 +1,9 @@
 package hearsay.ui.shell.menu;
 
-import hearsay.ui.control.Clipboards;
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.base.text.Texts;
+import hearsay.ui.control.Clipboards;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.Lessons;

@@ -171,8 +171,8 @@ record PaneActions(LabViewModel lab, Stage stage) {
     }
   }
 
-  /// Steps back in the lesson, the story or the history. At the Lecture level, a paused cluster resumes
-  /// instead, because a presentation remote has no play key.
+  /// Steps back in the lesson, the story or the history. At the Lecture level, a paused cluster
+  /// resumes instead, because a presentation remote has no play key.
   private void stepBack() {
     if (lab.lessons().isPlaying()) {
       lab.lessons().back();

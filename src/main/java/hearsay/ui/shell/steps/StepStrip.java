@@ -109,12 +109,17 @@ public final class StepStrip {
             ? TEXTS.get("title.story", list.played().size(), list.storyLength())
             : TEXTS.get("title"));
     hint.setText(
-        isStory ? TEXTS.get("hint.story", Shortcut.of(KeyCommand.FORWARD).text()) : TEXTS.get("hint"));
+        isStory
+            ? TEXTS.get("hint.story", Shortcut.of(KeyCommand.FORWARD).text())
+            : TEXTS.get("hint"));
     var labels = list.labels();
     chips
         .getChildren()
         .setAll(
-            labels.stream().skip(Math.max(0, labels.size() - MAX_STEPS)).map(StepStrip::chip).toList());
+            labels.stream()
+                .skip(Math.max(0, labels.size() - MAX_STEPS))
+                .map(StepStrip::chip)
+                .toList());
     if (labels.isEmpty()) {
       chips.getChildren().add(hint);
     } else {

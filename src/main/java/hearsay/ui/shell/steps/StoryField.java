@@ -25,7 +25,8 @@ final class StoryField {
     var entering = player.enteringProperty();
     var field = new OneLine();
     var error = new Label();
-    Runnable open = () -> player.open(field.getText()).ifPresent(why -> error.setText(TEXTS.get("error", why)));
+    Runnable open =
+        () -> player.open(field.getText()).ifPresent(why -> error.setText(TEXTS.get("error", why)));
     field.setId("storyText");
     field.setPromptText("n1+1>m1 m1>n2 n2-1>m2 m2>n3");
     field.setOnAction(_ -> open.run());

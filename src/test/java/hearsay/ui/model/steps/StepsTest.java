@@ -1,6 +1,5 @@
 package hearsay.ui.model.steps;
 
-import hearsay.journal.event.JournalEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
@@ -9,6 +8,7 @@ import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.GossipSettings;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Move;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.LabViewModel;
