@@ -38,17 +38,8 @@ public final class StorySearch<S> {
     }
   }
 
-  private static final List<Wave> WAVES =
-      List.of(
-          new Wave(Swarm::story, 150, 8, 24),
-          new Wave(Swarm::story, 120, 25, 70),
-          new Wave(Swarm::story, 24, 100, 200),
-          new Wave(Swarm::longRun, 6, 170, 200));
-
   /// How many stories go on from a broken law.
   private static final int SEQUELS = 400;
-
-  public static final int RANDOM_STORIES = WAVES.stream().mapToInt(Wave::stories).sum();
 
   private static final long SEED = 1;
 
@@ -80,6 +71,21 @@ public final class StorySearch<S> {
     witnesses = new Witnesses<>(subject, properties.contains(Property.MEANING));
     laws = new Laws<>(subject);
     start = Situation.start(subject, StoryParser.MAX_NODES);
+  }
+
+  public static int randomStories(Meaning meaning) {
+    return waves(meaning).stream().mapToInt(Wave::stories).sum();
+  }
+
+  /// A cart needs more stories than a counter, because one add of an item hides the loss of
+  /// another.
+  private static List<Wave> waves(Meaning meaning) {
+    boolean isCart = meaning.isCart();
+    return List.of(
+        new Wave(Swarm::story, isCart ? 150 : 70, 8, 24),
+        new Wave(Swarm::story, isCart ? 120 : 45, 25, 70),
+        new Wave(Swarm::story, isCart ? 24 : 12, 100, 200),
+        new Wave(Swarm::longRun, isCart ? 6 : 3, 170, 200));
   }
 
   public static SearchResult run(Subject<?> subject, List<Property> properties) {
@@ -167,11 +173,12 @@ public final class StorySearch<S> {
   }
 
   private Optional<Finding> atRandom(DoubleConsumer progress) {
-    double work = WAVES.stream().mapToInt(Wave::work).sum();
+    var waves = waves(subject.meaning());
+    double work = waves.stream().mapToInt(Wave::work).sum();
     int done = 0;
     var found = afterBrokenLaw();
-    for (int i = 0; i < WAVES.size() && found.isEmpty(); i++) {
-      var wave = WAVES.get(i);
+    for (int i = 0; i < waves.size() && found.isEmpty(); i++) {
+      var wave = waves.get(i);
       found = play(wave).or(this::afterBrokenLaw);
       done += wave.work();
       progress.accept(1 - (1 - EXHAUSTIVE_SHARE) * (1 - done / work));

@@ -74,7 +74,7 @@ public sealed interface CheckOutcome {
               stories,
               StorySearch.NODES,
               StorySearch.EXHAUSTIVE_STEPS,
-              StorySearch.RANDOM_STORIES,
+              StorySearch.randomStories(meaning),
               StoryParser.MAX_NODES,
               StoryParser.MAX_STEPS),
           hint());

@@ -39,7 +39,9 @@ public record RuleCheck(List<Property> properties, Duration timeLimit, @Nullable
   /// A rule that sleeps is stopped after this many times the limit.
   private static final int SLEEP_FACTOR = 10;
 
-  private static final Duration TICK = Duration.ofMillis(500);
+  /// How often the processor time is read within the limit. Each reading lists every process.
+  private static final int TICKS_PER_LIMIT = 20;
+
   private static final Texts TEXTS = Texts.of(RuleCheck.class);
 
   /// A rule whose values count as right.
@@ -106,7 +108,7 @@ public record RuleCheck(List<Property> properties, Duration timeLimit, @Nullable
   /// Waiting is counted in ticks, so a pause of this process or of the machine costs only one.
   private CheckOutcome await(Future<CheckOutcome> search, RuleProgram program)
       throws InterruptedException {
-    var tick = timeLimit.compareTo(TICK) < 0 ? timeLimit.plusMillis(1) : TICK;
+    var tick = timeLimit.dividedBy(TICKS_PER_LIMIT).plusMillis(1);
     var atStart = program.processorTime();
     var waited = Duration.ZERO;
     while (waited.dividedBy(SLEEP_FACTOR).compareTo(timeLimit) < 0
