@@ -16,7 +16,7 @@ public final class Printable {
 
   /// Whether the text is free of control characters and other characters that are unsafe to print.
   public static boolean isPlain(String text) {
-    return !UNSAFE.matcher(text).find();
+    return isVisibleAscii(text) || !UNSAFE.matcher(text).find();
   }
 
   /// Replaces each unsafe character with a question mark.

@@ -16,6 +16,6 @@ public final class JavaRuleMain {
     System.setIn(InputStream.nullInputStream());
     System.setOut(new PrintStream(OutputStream.nullOutputStream()));
     runner.run();
-    Runtime.getRuntime().halt(0);
+    System.exit(0); // The rule may have started threads.
   }
 }

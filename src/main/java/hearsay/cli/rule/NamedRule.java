@@ -12,7 +12,6 @@ import hearsay.verify.rule.program.RuleSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.DoubleConsumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
@@ -89,8 +88,10 @@ sealed interface NamedRule {
     return new ParameterException(
         spec.commandLine(),
         CommandTexts.withAsciiQuotes(
-            Optional.of(word + ".py")
+            RuleSource.EXTENSIONS.stream()
+                .map(word::concat)
                 .filter(file -> Files.exists(Path.of(file)))
+                .findFirst()
                 .or(() -> NearestWord.of(word, keywords))
                 .map(other -> RuleTexts.get("rule.meant", message, other))
                 .orElse(message)));

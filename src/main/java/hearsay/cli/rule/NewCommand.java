@@ -23,11 +23,14 @@ import picocli.CommandLine.Spec;
 final class NewCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "FILE.py", descriptionKey = "file")
+  @Parameters(paramLabel = "FILE", descriptionKey = "file")
   private Path file;
 
   @Option(names = "--type", paramLabel = "counter|cart")
   private String type = "counter";
+
+  @Option(names = "--plain")
+  private boolean isPlain;
 
   @Override
   public Integer call() {
@@ -59,12 +62,17 @@ final class NewCommand implements Callable<Integer> {
       throw RuleTexts.usage(spec, "new.extension", file.toString());
     }
     return switch (type.toLowerCase(Locale.ROOT)) {
-      case "counter" -> isJava ? RuleTemplate.JAVA_COUNTER : RuleTemplate.COUNTER;
-      case "cart" -> {
+      case "counter" -> {
         if (isJava) {
+          yield isPlain ? RuleTemplate.PLAIN_JAVA_COUNTER : RuleTemplate.JAVA_COUNTER;
+        }
+        yield RuleTemplate.COUNTER;
+      }
+      case "cart" -> {
+        if (isJava && !isPlain) {
           throw RuleTexts.usage(spec, "new.java.cart");
         }
-        yield RuleTemplate.CART;
+        yield isJava ? RuleTemplate.PLAIN_JAVA_CART : RuleTemplate.CART;
       }
       default -> throw RuleTexts.usage(spec, "new.type", type);
     };

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -40,10 +39,6 @@ final class RuleFolder implements AutoCloseable {
     return !word.isEmpty()
         && Rule.parse(word).isEmpty()
         && (SubmissionFolder.isZip(word) || Files.isDirectory(PathConverter.of(spec, word)));
-  }
-
-  static boolean isPython(Path file) {
-    return file.toString().toLowerCase(Locale.ROOT).endsWith(".py");
   }
 
   /// Returns the rules that a word names, in the order of their names, or throws a usage error.

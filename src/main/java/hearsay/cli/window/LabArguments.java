@@ -53,7 +53,7 @@ public final class LabArguments {
   @Option(names = "--rule", paramLabel = "RULE")
   private @Nullable Rule rule;
 
-  @Option(names = "--rule-file", paramLabel = "FILE.py")
+  @Option(names = "--rule-file", paramLabel = "FILE")
   private @Nullable Path ruleFile;
 
   @Mixin private ProgramOptions program;

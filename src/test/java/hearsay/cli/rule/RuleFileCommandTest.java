@@ -98,6 +98,25 @@ class RuleFileCommandTest {
     assertThat(out.toString()).contains("--command java");
   }
 
+  /// Each template is wrong: the counter adds a repeated state, and the cart takes the other's.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          counter ; n1+1 n1>n2 n1>n2      ; {"n1":1,"n2":2}
+          cart    ; n1+milk n2+eggs n1>n2 ; {"n1":["milk"],"n2":["milk"]}
+          """)
+  void plainJavaTemplateRunsWithoutACommand(String type, String story, String values) {
+    var file = directory.resolve("my " + type + ".java");
+    assertThat(rule("new", file, "--plain", "--type", type)).isZero();
+    assertThat(out.toString()).doesNotContain("--command");
+
+    rule("play", file, story, "--json");
+
+    assertThat(output()).contains(values);
+  }
+
   @Test
   void playShowsTheValuesOfAFile() throws IOException {
     assertThat(rule("play", file("a.py", TAKES_OTHER), "n1+10 n2-1 n1>n2", "--json")).isZero();

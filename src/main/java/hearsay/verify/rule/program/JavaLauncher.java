@@ -5,6 +5,7 @@ import hearsay.base.text.Printable;
 import hearsay.engine.rule.RuleFault;
 import hearsay.verify.rule.program.Launcher.Started;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +54,11 @@ final class JavaLauncher {
     var home = Path.of(System.getProperty("java.home"));
     var command = new ArrayList<>(List.of(home.resolve("bin/java").toString()));
     command.addAll(OPTIONS);
+    // The Linux package has the compiler's classes ready, which saves most of the start-up time.
+    var cache = home.resolveSibling("app").resolve("rule.aot");
+    if (Files.exists(cache)) {
+      command.add("-XX:AOTCache=" + cache);
+    }
     var module = JavaLauncher.class.getModule();
     if (!module.isNamed()) {
       command.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS));

@@ -61,8 +61,9 @@ final class StateTable {
       throw faults.of(Kind.TOO_LARGE, TOO_LARGE);
     }
     var value = values.computeIfAbsent(value(reply, line), it -> it);
-    var state =
-        new ProgramState(id, id, Printable.line(LINE_BREAK.matcher(text).replaceAll(" ")), value);
+    var shown =
+        Printable.isPlain(text) ? text : Printable.line(LINE_BREAK.matcher(text).replaceAll(" "));
+    var state = new ProgramState(id, id, shown, value);
     if (reply.fields().containsKey("equals")) {
       var equalId = reply.text("equals");
       var equal = equalId == null ? null : states.get(equalId);

@@ -36,8 +36,9 @@ class RuleProtocolTest {
   }
 
   @Test
-  void javaFileWithoutACommandNamesTheOption() throws IOException {
-    var file = Files.writeString(folder.resolve("Mine.java"), RuleExamples.java());
+  @Tag("long")
+  void javaProgramWithoutACommandNamesTheOption() throws IOException {
+    var file = Files.writeString(folder.resolve("Mine.java"), "class Mine { void main() {} }");
 
     assertThat(faultOf(() -> Programs.start(file)).getMessage()).contains("--command java");
   }

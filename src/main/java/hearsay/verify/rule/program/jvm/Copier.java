@@ -131,6 +131,8 @@ final class Copier {
     }
     var copy =
         switch (source) {
+          case Object _ when source.getClass() == HashSet.class ->
+              HashSet.newHashSet(source.size());
           case Object _ when shape.constructor() != null ->
               (Collection<Object>) withFields(source, shape);
           case SortedSet<Object> it -> new TreeSet<>(it.comparator());
