@@ -12,6 +12,7 @@ import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.play.PageVisit;
 import hearsay.teach.lesson.play.Phase;
+import hearsay.ui.model.command.MessageCommands;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -40,6 +41,10 @@ class LessonHintsTest {
           entry("(n\\d)–(n\\d)", LessonHintsTest::clickLink),
           entry("between (n\\d) and (n\\d)", LessonHintsTest::clickLink),
           entry("(add|remove) (milk|eggs|bread) at (n\\d)", LessonHintsTest::edit),
+          entry("(add|subtract) 1 at (n\\d)", LessonHintsTest::edit),
+          entry("read at (n\\d)", (user, found) -> user.model.nodes().read(found.group(1))),
+          entry("deliver [^.,]*? to (n\\d)", (user, found) -> deliverNewest(user, found.group(1))),
+          entry("the reply", (user, _) -> deliverNewest(user, "")),
           entry("heal all", (user, _) -> user.model.links().healAll()),
           entry(
               "halves",
@@ -129,6 +134,16 @@ class LessonHintsTest {
   private static void edit(LessonDriver user, MatchResult found) {
     var update = (Command.Operate) Command.parse(found.group().toLowerCase(Locale.ROOT));
     user.model.operations().operate(update.node(), update.operation());
+  }
+
+  /// Delivers the newest message that waits for a node, or for any node if `to` is empty.
+  private static void deliverNewest(LessonDriver user, String to) {
+    var waiting =
+        user.lessons.cluster().waiting().stream()
+            .filter(message -> to.isEmpty() || message.link().to().equals(to))
+            .toList();
+    new MessageCommands(user.model.gate(), user.model.captions(), user.model.links())
+        .deliver(waiting.getLast());
   }
 
   private static void clickLink(LessonDriver user, MatchResult found) {
