@@ -81,8 +81,8 @@ final class CheckCommand implements Callable<Integer> {
             : NamedRule.existing(spec, words.getFirst(), program);
     output.check();
     var progress = new ProgressLine(spec.commandLine().getErr());
-    var outcome = rule.check(check, progress::show);
+    var checked = rule.check(check, progress::show);
     progress.clear();
-    return new OutcomeReport(spec, output, rule).present(outcome);
+    return new OutcomeReport(spec, output, rule).present(checked);
   }
 }

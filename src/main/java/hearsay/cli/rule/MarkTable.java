@@ -52,8 +52,9 @@ record MarkTable(CommandSpec spec, RuleCheck check, boolean isJson, @Nullable Pa
     for (int i = 0; i < rules.size(); i++) {
       int done = i;
       var rule = rules.get(i);
-      var outcome = rule.check(check, share -> progress.show((done + share) / rules.size()));
+      var checked = rule.check(check, share -> progress.show((done + share) / rules.size()));
       progress.clear();
+      var outcome = checked.outcome();
       if (outcome instanceof CheckOutcome.NotLoaded(var fault)
           && fault.kind() == RuleFault.Kind.NO_PYTHON) { // no student is to blame
         RuleTexts.warn(spec, fault.getLocalizedMessage());
@@ -61,7 +62,7 @@ record MarkTable(CommandSpec spec, RuleCheck check, boolean isJson, @Nullable Pa
       }
       table.add(OutcomeData.cells(rule.name(), outcome));
       if (isJson) {
-        var json = OutcomeData.json(rule.name(), outcome).put("file", rule.name());
+        var json = OutcomeData.json(rule.name(), checked).put("file", rule.name());
         ConsoleWriter.printJson(spec.commandLine().getOut(), json);
       }
       if (!(outcome instanceof CheckOutcome.Passed)) {

@@ -11,7 +11,9 @@ import hearsay.verify.rule.check.RuleCheck;
 import hearsay.verify.rule.program.RuleSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.DoubleConsumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
@@ -97,10 +99,16 @@ sealed interface NamedRule {
                 .orElse(message)));
   }
 
-  default CheckOutcome check(RuleCheck check, DoubleConsumer progress) throws InterruptedException {
-    return switch (this) {
-      case BuiltIn(var rule) -> check.check(rule, progress);
-      case Custom custom -> check.check(custom.source(), progress);
-    };
+  /// An outcome and, for a rule file that loads, the language and version that ran it.
+  record Checked(CheckOutcome outcome, Optional<String> interpreter) {}
+
+  default Checked check(RuleCheck check, DoubleConsumer progress) throws InterruptedException {
+    var interpreter = new ArrayList<String>();
+    var outcome =
+        switch (this) {
+          case BuiltIn(var rule) -> check.check(rule, progress);
+          case Custom custom -> check.check(custom.source(), progress, interpreter::add);
+        };
+    return new Checked(outcome, interpreter.stream().findFirst());
   }
 }

@@ -53,7 +53,8 @@ final class OutcomeData {
     return meaning.isCart() ? "cart" : "counter";
   }
 
-  static ObjectNode json(String name, CheckOutcome outcome) {
+  static ObjectNode json(String name, NamedRule.Checked checked) {
+    var outcome = checked.outcome();
     var root = Json.object().put("passed", outcome instanceof Passed);
     root.put("broken", counterexample(outcome).map(it -> it.property().keyword()).orElse(null));
     putSteps(root, "story", story(outcome));
@@ -71,6 +72,7 @@ final class OutcomeData {
               .putNull("line")
               .putNull("call");
     }
+    checked.interpreter().ifPresent(it -> root.put("interpreter", it));
     return root;
   }
 

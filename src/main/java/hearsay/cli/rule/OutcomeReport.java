@@ -11,10 +11,11 @@ import picocli.CommandLine.Model.CommandSpec;
 /// The report on one rule.
 record OutcomeReport(CommandSpec spec, OutputOptions output, NamedRule rule) {
   /// Prints the outcome, shows its story if the user asked for that, and returns the exit code.
-  int present(CheckOutcome outcome) throws IOException, InterruptedException {
+  int present(NamedRule.Checked checked) throws IOException, InterruptedException {
+    var outcome = checked.outcome();
     var out = spec.commandLine().getOut();
     if (output.isJson()) {
-      ConsoleWriter.printJson(out, OutcomeData.json(rule.name(), outcome));
+      ConsoleWriter.printJson(out, OutcomeData.json(rule.name(), checked));
     }
     if (outcome instanceof CheckOutcome.NotLoaded) {
       RuleTexts.warn(spec, outcome.summary(rule.name()));

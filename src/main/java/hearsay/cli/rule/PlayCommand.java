@@ -71,7 +71,8 @@ final class PlayCommand implements Callable<Integer> {
       output.check();
       var failure = play(rule, story);
       if (failure.isPresent()) {
-        return new OutcomeReport(spec, output, rule).present(failure.get());
+        return new OutcomeReport(spec, output, rule)
+            .present(new NamedRule.Checked(failure.get(), Optional.empty()));
       }
       output.show(rule, story);
       return ExitCode.OK;

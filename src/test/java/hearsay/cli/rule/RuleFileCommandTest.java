@@ -118,6 +118,13 @@ class RuleFileCommandTest {
   }
 
   @Test
+  void verdictNamesTheInterpreter() throws IOException {
+    assertThat(rule("check", file("a.py", SHOWS_ZERO), "--json")).isOne();
+
+    assertThat(json().getFirst().path("interpreter").asString()).startsWith("Python 3.");
+  }
+
+  @Test
   void playShowsTheValuesOfAFile() throws IOException {
     assertThat(rule("play", file("a.py", TAKES_OTHER), "n1+10 n2-1 n1>n2", "--json")).isZero();
 
@@ -253,7 +260,7 @@ class RuleFileCommandTest {
     "play --command a, STORY",
     "new DIR/cart, cart.py",
     "new DIR/a.py --type set, counter",
-    "new DIR/A.java --type cart, --type",
+    "new DIR/A.java --type cart, --plain",
     "new DIR/gone/a.py, a.py"
   })
   void badInputExitsWithTwo(String command, String mentioned) {

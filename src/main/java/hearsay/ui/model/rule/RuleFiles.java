@@ -14,7 +14,7 @@ import hearsay.ui.model.task.BackgroundWork;
 import hearsay.verify.rule.Story;
 import hearsay.verify.rule.program.RuleSource;
 import java.nio.file.Path;
-import java.util.Locale;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class RuleFiles implements AutoCloseable {
   private static final Texts TEXTS = Texts.of(RuleFiles.class);
 
-  public static final String EXTENSION = ".py";
+  public static final List<String> EXTENSIONS = RuleSource.EXTENSIONS;
 
   /// The fewest nodes for a story, so that healing the links afterwards shows some merges.
   private static final int MIN_STORY_NODES = 3;
@@ -74,7 +74,7 @@ public final class RuleFiles implements AutoCloseable {
   }
 
   public static boolean isRuleFile(String name) {
-    return name.toLowerCase(Locale.ROOT).endsWith(EXTENSION);
+    return RuleSource.isRuleFile(name);
   }
 
   /// Returns the size of the cluster on which a rule file's story is played.

@@ -240,7 +240,8 @@ public final class FileMenu {
   }
 
   Optional<Path> chooseRule(Window owner) {
-    var filter = new ExtensionFilter(TEXTS.get("files.rules"), "*" + RuleFiles.EXTENSION);
+    var patterns = RuleFiles.EXTENSIONS.stream().map("*"::concat).toList();
+    var filter = new ExtensionFilter(TEXTS.get("files.rules"), patterns);
     return rememberDirectory(dialog(TEXTS.get("rule.title"), filter).showOpenDialog(owner));
   }
 
@@ -388,10 +389,11 @@ public final class FileMenu {
             .map(File::toPath)
             .filter(
                 file ->
-                    Stream.concat(
-                            Stream.of(
-                                SessionFile.EXTENSION, LessonFile.EXTENSION, RuleFiles.EXTENSION),
-                            TRACE_EXTENSIONS.stream())
+                    Stream.of(
+                            List.of(SessionFile.EXTENSION, LessonFile.EXTENSION),
+                            RuleFiles.EXTENSIONS,
+                            TRACE_EXTENSIONS)
+                        .flatMap(List::stream)
                         .anyMatch(file.toString().toLowerCase(Locale.ROOT)::endsWith))
             .findFirst();
   }

@@ -22,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -84,6 +85,13 @@ public record RuleCheck(List<Property> properties, Duration timeLimit, @Nullable
   /// Starts the rule's program, searches, and closes the program. Interrupt the thread to cancel.
   public CheckOutcome check(RuleSource source, DoubleConsumer progress)
       throws InterruptedException {
+    return check(source, progress, _ -> {});
+  }
+
+  /// Checks a rule, and passes on the [RuleProgram#interpreter] of a file that loads.
+  public CheckOutcome check(
+      RuleSource source, DoubleConsumer progress, Consumer<String> interpreter)
+      throws InterruptedException {
     RuleProgram program;
     try {
       program = RuleProgram.start(source);
@@ -93,6 +101,7 @@ public record RuleCheck(List<Property> properties, Duration timeLimit, @Nullable
       }
       return new CheckOutcome.NotLoaded(fault);
     }
+    program.interpreter().ifPresent(interpreter);
     var threads = Thread.ofPlatform().name("hearsay-rule-check").daemon().factory();
     try (var worker = Executors.newThreadPerTaskExecutor(threads);
         program) {
