@@ -1,6 +1,7 @@
 package hearsay.teach.lesson;
 
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.expression.Expression;
@@ -70,15 +71,20 @@ public record Lesson(
   /// controls are unlocked by then. A hunt's fault stays the same however it is probed.
   public boolean dependsOnStudent(int page) {
     return pages.get(page).task() instanceof Page.Task.Question question
-        && (kind != Kind.HUNT
-            || question.form() == Page.Form.NUMBER
-            || question.form() == Page.Form.CART)
+        && (kind != Kind.HUNT || question.form().dependsOnUpdates())
         && pages.stream().limit(page + 1L).anyMatch(each -> !each.unlocks().isEmpty());
   }
 
   /// Returns the headline of the first harm that holds in `snapshot`.
   public Optional<LocalizedText> harmIn(ClusterSnapshot snapshot) {
     return Remark.first(harms, new Snapshots(snapshot, Map.of()));
+  }
+
+  /// Whether the lesson chooses the labels of the space–time diagram.
+  public boolean hasLabels() {
+    return pages.stream()
+        .anyMatch(
+            page -> page.labels() != EventLabels.NONE || page.revealedLabels() != EventLabels.NONE);
   }
 
   public boolean hasExternalNodes() {

@@ -1,5 +1,6 @@
 package hearsay.teach.lesson;
 
+import hearsay.journal.analysis.EventLabels;
 import hearsay.teach.lesson.expression.Expression;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 /// @param ready the condition to wait for after `entryCommands` have run
 /// @param highlightedEntries the nodes whose counter entries are highlighted on every card
 /// @param hidesStatus whether the status would give away the answer to a later question
+/// @param labels what the space–time diagram writes beside its events on this page
 public record Page(
     LocalizedText text,
     Set<Control> unlocks,
@@ -20,7 +22,8 @@ public record Page(
     Expression ready,
     Task task,
     Set<String> highlightedEntries,
-    boolean hidesStatus) {
+    boolean hidesStatus,
+    EventLabels labels) {
   /// How long to wait for the cluster to meet a page's condition. The timeout does not depend on
   /// the message delay.
   public static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
@@ -37,7 +40,7 @@ public record Page(
       List<Command> entryCommands,
       Expression ready,
       Task task) {
-    this(text, unlocks, entryCommands, ready, task, Set.of(), false);
+    this(text, unlocks, entryCommands, ready, task, Set.of(), false, EventLabels.NONE);
   }
 
   /// Returns the text of this page's question, or the page's own text if the question has no text.
@@ -45,6 +48,11 @@ public record Page(
     return task instanceof Task.Question question && !question.text().isEmpty()
         ? question.text()
         : text;
+  }
+
+  /// Returns the labels of the space–time diagram once the page's question, if any, is answered.
+  public EventLabels revealedLabels() {
+    return task instanceof Task.Question question ? question.reveal().labels() : labels;
   }
 
   Page withCommandsFirst(List<Command> first) {
@@ -56,7 +64,9 @@ public record Page(
       return this;
     }
     var reveal = question.reveal();
-    var other = new Reveal(joined(first, reveal.commands()), reveal.ready(), reveal.text());
+    var other =
+        new Reveal(
+            joined(first, reveal.commands()), reveal.ready(), reveal.text(), reveal.labels());
     return with(entryCommands, question.with(other));
   }
 
@@ -71,7 +81,8 @@ public record Page(
   }
 
   private Page with(List<Command> commands, Task otherTask) {
-    return new Page(text, unlocks, commands, ready, otherTask, highlightedEntries, hidesStatus);
+    return new Page(
+        text, unlocks, commands, ready, otherTask, highlightedEntries, hidesStatus, labels);
   }
 
   private static List<Command> joined(List<Command> first, List<Command> then) {
@@ -166,7 +177,14 @@ public record Page(
     /// A ranking of all options.
     ORDER,
     /// The items in a cart.
-    CART
+    CART,
+    /// A vector timestamp or a version vector.
+    VECTOR;
+
+    /// Whether a student's extra updates can change the answer to a question of this form.
+    public boolean dependsOnUpdates() {
+      return this == NUMBER || this == CART || this == VECTOR;
+    }
   }
 
   /// A possible answer to a question.
@@ -178,7 +196,14 @@ public record Page(
       LocalizedText text, Expression isRight, LocalizedText feedback, AlternativeSetup scenario) {}
 
   /// The demonstration that answers a question: commands, a condition to await and an explanation.
-  public record Reveal(List<Command> commands, Expression ready, LocalizedText text) {
+  ///
+  /// @param labels the labels of the space–time diagram once the student has answered
+  public record Reveal(
+      List<Command> commands, Expression ready, LocalizedText text, EventLabels labels) {
+    public Reveal(List<Command> commands, Expression ready, LocalizedText text) {
+      this(commands, ready, text, EventLabels.NONE);
+    }
+
     public Reveal {
       commands = List.copyOf(commands);
     }

@@ -10,6 +10,7 @@ import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Task.Question;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.grade.TypedNumber;
+import hearsay.teach.lesson.grade.TypedVector;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.lesson.LessonAnswer;
@@ -52,6 +53,7 @@ record AnswerForm(
       case SIDE -> nodeSet();
       case ORDER -> order();
       case CART -> cart();
+      case VECTOR -> vector();
     };
   }
 
@@ -121,6 +123,28 @@ record AnswerForm(
             () -> draft.get() == null && !field.getText().strip().matches("[-−+]?"),
             draft,
             field.textProperty()));
+    return new VBox(field, error);
+  }
+
+  private Region vector() {
+    int size = Value.Vector.sizeIn(cluster);
+    var field = new TextField();
+    field.getStyleClass().addAll("answer-number", "answer-vector");
+    field.setAccessibleText(TEXTS.get("ask.vector"));
+    field.setPromptText(
+        IntStream.rangeClosed(1, size)
+            .mapToObj(n -> "n" + n)
+            .collect(Collectors.joining(", ", "(", ")")));
+    var error = PageParts.label("", "answer-error");
+    Visibility.bind(error, error.textProperty().isNotEmpty());
+    field
+        .textProperty()
+        .subscribe(
+            text -> {
+              var typed = TypedVector.parse(text, size);
+              draft.set(typed.vector());
+              error.setText(text.isBlank() ? "" : typed.problem());
+            });
     return new VBox(field, error);
   }
 

@@ -1,17 +1,22 @@
 package hearsay.ui.lesson;
 
+import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.Lesson.Figure;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
+import hearsay.ui.model.lesson.ShownPage;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.PaneChoice;
 import hearsay.ui.model.settings.PaneChoice.Maximized;
+import java.util.Optional;
+import javafx.application.Platform;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
 import javafx.util.Subscription;
+import org.jspecify.annotations.Nullable;
 
 /// The container that adds the open lesson's [Figure] to the graph area. The user's pane layout is
 /// restored when the lesson closes. JavaFX thread only.
@@ -23,6 +28,9 @@ public final class LessonFigures extends BorderPane {
   private final PaneChoice panes;
   private final Appearance appearance;
   private Subscription shown = Subscription.EMPTY;
+
+  /// The user's choice of labels while a lesson overrides it; otherwise null.
+  private @Nullable EventLabels usersLabels;
 
   public LessonFigures(
       Node graphArea,
@@ -39,6 +47,27 @@ public final class LessonFigures extends BorderPane {
         .viewProperty()
         .map(view -> view instanceof View.Playing(var lesson, _) ? lesson.figure() : Figure.GRAPH)
         .subscribe(this::show);
+    lessons.viewProperty().map(view -> new ShownPage(view).labels()).subscribe(this::showLabels);
+    // The control that made the change must finish updating itself first.
+    panes.diagramLabelsProperty().subscribe(_ -> Platform.runLater(this::keepAnswerHidden));
+  }
+
+  private void keepAnswerHidden() {
+    var page = new ShownPage(lessons.viewProperty().get());
+    if (page.awaitsAnswer()) {
+      page.labels().ifPresent(panes.diagramLabelsProperty()::set);
+    }
+  }
+
+  private void showLabels(Optional<EventLabels> wanted) {
+    var labels = panes.diagramLabelsProperty();
+    if (wanted.isPresent()) {
+      usersLabels = usersLabels == null ? labels.get() : usersLabels;
+      labels.set(wanted.get());
+    } else if (usersLabels != null) {
+      labels.set(usersLabels);
+      usersLabels = null;
+    }
   }
 
   private void show(Figure figure) {

@@ -17,6 +17,7 @@ import hearsay.ui.shell.LabWindow;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -133,6 +134,7 @@ public final class LessonTour {
       case CHOICE, NUMBER -> new Value.Count(BigInteger.ONE);
       case NODE -> new Value.Node("n1");
       case CART -> new Value.Cart(Set.of());
+      case VECTOR -> new Value.Vector(List.of(1L, 0L, 0L));
       case SIDE -> new Value.Nodes(Set.of("n1"));
       case ORDER ->
           new Value.Ranking(IntStream.rangeClosed(1, question.options().size()).boxed().toList());

@@ -14,6 +14,7 @@ import hearsay.ui.model.lesson.LessonSpeech;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -112,6 +113,7 @@ final class Listener {
       case NODE -> new Value.Node("n1");
       case LINK -> new Value.UndirectedLink(new Link("n1", "n2"));
       case CART -> new Value.Cart(Set.of());
+      case VECTOR -> new Value.Vector(List.of(1L, 0L, 0L));
       case SIDE -> new Value.Nodes(Set.of("n1"));
       case ORDER ->
           new Value.Ranking(IntStream.rangeClosed(1, question.options().size()).boxed().toList());

@@ -45,15 +45,22 @@ final class CartQueries {
 
   /// Counts the second node's updates that the first node has seen.
   static Value seen(ClusterSnapshot cluster, List<String> nodes) {
+    return ClusterQueries.count(seen(cluster, nodes.getFirst(), nodes.getLast()));
+  }
+
+  static Value versionVector(ClusterSnapshot cluster, List<String> node) {
+    return new Value.Vector(
+        ClockQueries.entryNames(cluster).stream()
+            .map(author -> seen(cluster, node.getFirst(), author))
+            .toList());
+  }
+
+  private static long seen(ClusterSnapshot cluster, String reader, String author) {
     var history =
-        cluster
-            .node(nodes.getFirst())
-            .map(node -> node.state().history())
-            .orElse(PnCounter.empty());
-    return ClusterQueries.count(
-        PnOperations.byNode(PnOperations.missing(PnCounter.empty(), history))
-            .getOrDefault(nodes.getLast(), Tally.ZERO)
-            .increments());
+        cluster.node(reader).map(node -> node.state().history()).orElse(PnCounter.empty());
+    return PnOperations.byNode(PnOperations.missing(PnCounter.empty(), history))
+        .getOrDefault(author, Tally.ZERO)
+        .increments();
   }
 
   static Value clockSeconds(ClusterSnapshot cluster, List<String> node) {

@@ -7,6 +7,7 @@ import static hearsay.teach.lesson.expression.Value.Type.LINK;
 import static hearsay.teach.lesson.expression.Value.Type.NODE;
 import static hearsay.teach.lesson.expression.Value.Type.NODES;
 import static hearsay.teach.lesson.expression.Value.Type.TRUTH;
+import static hearsay.teach.lesson.expression.Value.Type.VECTOR;
 
 import hearsay.engine.crdt.DataType;
 import hearsay.journal.event.ClientRequest.Status;
@@ -72,11 +73,15 @@ enum ClusterFunction {
   HAS("has(n1, milk)", TRUTH, CartQueries::has),
   SIBLINGS("siblings(n1)", COUNT, CartQueries::siblings),
   SEEN("seen(n1, n2)", COUNT, CartQueries::seen),
+  VERSIONS("versions(n1)", VECTOR, CartQueries::versionVector),
   CLOCK("clock(n1)", COUNT, CartQueries::clockSeconds),
   VANISHED("vanished", TRUTH, (all, _) -> AnomalyQueries.hasVanishedItem(all)),
   REVIVED("revived", TRUTH, (all, _) -> AnomalyQueries.hasRevivedItem(all)),
   PREMATURE("premature", AnomalyQueries::showsEffectBeforeCause),
-  REGRESSED("regressed", AnomalyQueries::hasReadNewThenOld);
+  REGRESSED("regressed", AnomalyQueries::hasReadNewThenOld),
+  LAMPORT("lamport(n1)", ClockQueries::lamport, COUNT),
+  VECTOR_TIME("vector(n1)", ClockQueries::vector, VECTOR),
+  PRECEDES("precedes(n1, n2)", ClockQueries::precedes, TRUTH);
 
   private static final Pattern EXAMPLE = Pattern.compile("n[12]|milk|eggs");
 
@@ -102,14 +107,24 @@ enum ClusterFunction {
 
   /// Creates a condition on the run's history.
   ClusterFunction(String usage, Predicate<Snapshots> condition) {
+    this(usage, (snapshots, _) -> new Value.Bool(condition.test(snapshots)), TRUTH);
+  }
+
+  /// Creates a function of the run's history.
+  ClusterFunction(
+      String usage, BiFunction<Snapshots, List<String>, Value> answer, Value.Type type) {
     this.usage = usage;
-    type = TRUTH;
-    answer = (snapshots, _) -> new Value.Bool(condition.test(snapshots));
+    this.type = type;
+    this.answer = answer;
     needsHistory = true;
   }
 
   boolean needsHistory() {
     return needsHistory;
+  }
+
+  boolean readsLogicalClocks() {
+    return this == LAMPORT || this == VECTOR_TIME || this == PRECEDES;
   }
 
   String usage() {
@@ -164,7 +179,7 @@ enum ClusterFunction {
           REGRESSED,
           FAILED ->
           dataType.isCounter();
-      case CART_OF, EXPECTED, ITEMS, EMPTY, HAS, SIBLINGS, SEEN, VANISHED, REVIVED ->
+      case CART_OF, EXPECTED, ITEMS, EMPTY, HAS, SIBLINGS, SEEN, VERSIONS, VANISHED, REVIVED ->
           switch (dataType) {
             case CART -> true;
             case PN, VERSIONED, CUSTOM_COUNTER -> false;
@@ -194,6 +209,9 @@ enum ClusterFunction {
           FAULTY,
           SIDE,
           BEHIND,
+          LAMPORT,
+          VECTOR_TIME,
+          PRECEDES,
           ONLY ->
           true;
     };

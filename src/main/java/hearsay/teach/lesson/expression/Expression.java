@@ -49,6 +49,9 @@ public interface Expression {
   /// Returns the names of the expression's functions that depend on the run's history.
   List<String> functionsOfHistory();
 
+  /// Whether the expression depends on Lamport or vector clocks.
+  boolean readsLogicalClocks();
+
   default boolean holds(Snapshots snapshots) {
     return evaluate(snapshots) instanceof Value.Bool(boolean isTrue) && isTrue;
   }

@@ -72,6 +72,11 @@ record OptionsExpression(boolean isOrder, List<Expression> options) implements E
   }
 
   @Override
+  public boolean readsLogicalClocks() {
+    return options.stream().anyMatch(Expression::readsLogicalClocks);
+  }
+
+  @Override
   public List<String> functionsOfHistory() {
     return options.stream()
         .flatMap(option -> option.functionsOfHistory().stream())

@@ -48,6 +48,11 @@ record ParsedExpression(String text, Term term) implements Expression {
     return functions(ClusterFunction::needsHistory);
   }
 
+  @Override
+  public boolean readsLogicalClocks() {
+    return !functions(ClusterFunction::readsLogicalClocks).isEmpty();
+  }
+
   private List<String> functions(Predicate<ClusterFunction> isWanted) {
     return found(
             part ->

@@ -4,6 +4,7 @@ import hearsay.engine.crdt.Item;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Set;
@@ -41,6 +42,22 @@ public sealed interface Value {
     }
   }
 
+  /// A vector timestamp or a version vector, with one entry for each of n1, n2 and so on.
+  record Vector(List<Long> entries) implements Value {
+    public Vector {
+      entries = List.copyOf(entries);
+    }
+
+    /// Returns the number of entries in a cluster's vectors, which is its highest node number.
+    public static int sizeIn(ClusterSnapshot cluster) {
+      return cluster.nodes().keySet().stream()
+          .filter(name -> name.matches("n[1-9][0-9]{0,3}"))
+          .mapToInt(name -> Integer.parseInt(name.substring(1)))
+          .max()
+          .orElse(0);
+    }
+  }
+
   /// An ordering of a question's options, which are numbered from 1.
   record Ranking(List<Integer> options) implements Value {
     public Ranking {
@@ -58,6 +75,7 @@ public sealed interface Value {
       case Ranking _ -> Type.RANKING;
       case OneItem _ -> Type.ITEM;
       case Cart _ -> Type.CART;
+      case Vector _ -> Type.VECTOR;
     };
   }
 
@@ -66,7 +84,7 @@ public sealed interface Value {
     return switch (this) {
       case OneItem(var item) -> CartNames.item(item);
       case Cart(var items) -> CartNames.items(items);
-      case Bool _, Count _, Node _, UndirectedLink _, Nodes _, Ranking _ -> text();
+      case Bool _, Count _, Node _, UndirectedLink _, Nodes _, Ranking _, Vector _ -> text();
     };
   }
 
@@ -84,6 +102,8 @@ public sealed interface Value {
           items.isEmpty()
               ? "empty"
               : items.stream().map(Item::keyword).collect(Collectors.joining(", "));
+      case Vector(var entries) ->
+          entries.stream().map(String::valueOf).collect(Collectors.joining(", ", "(", ")"));
       case Ranking(var options) ->
           options.stream().map(String::valueOf).collect(Collectors.joining(", "));
     };
@@ -97,7 +117,8 @@ public sealed interface Value {
     NODES("a set of nodes"),
     RANKING("an ordering"),
     ITEM("an item"),
-    CART("a cart");
+    CART("a cart"),
+    VECTOR("a vector");
 
     private final String text;
 

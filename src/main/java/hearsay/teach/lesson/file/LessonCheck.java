@@ -71,8 +71,7 @@ public final class LessonCheck {
         notes);
   }
 
-  /// Names the questions about a number or a cart whose answer students can change with their own
-  /// updates.
+  /// Names the questions whose answer students can change with their own updates.
   private static List<String> notes(Lesson lesson, ParseContext context, String name) {
     return lesson.pages().stream()
         .dropWhile(
@@ -82,8 +81,7 @@ public final class LessonCheck {
         .map(Page::task)
         .filter(
             task ->
-                task instanceof Page.Task.Question question
-                    && (question.form() == Page.Form.NUMBER || question.form() == Page.Form.CART))
+                task instanceof Page.Task.Question question && question.form().dependsOnUpdates())
         .map(
             task ->
                 NOTES.get("after_updates", name, Integer.toString(context.placeOf(task).line())))

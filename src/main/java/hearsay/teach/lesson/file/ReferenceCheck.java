@@ -39,6 +39,9 @@ final class ReferenceCheck {
   private Rule rule;
   private boolean isManual;
 
+  /// Whether the run has events that logical clocks in expressions do not count.
+  private boolean hasUncountedEvents;
+
   ReferenceCheck(Lesson lesson, ParseContext context) {
     this.lesson = lesson;
     this.context = context;
@@ -67,6 +70,7 @@ final class ReferenceCheck {
   private void checkPage(Page page) {
     unlocked.addAll(page.unlocks());
     page.entryCommands().forEach(this::checkCommand);
+    hasUncountedEvents |= !isManual && !unlocked.isEmpty();
     checkExpression(page.ready());
     switch (page.task()) {
       case Task.Read _ -> {}
@@ -98,6 +102,11 @@ final class ReferenceCheck {
 
   private void checkExpression(Object part, Expression expression) {
     expression.nodes().forEach(node -> checkNode(part, node));
+    if (expression.readsLogicalClocks() && (!isManual || hasUncountedEvents)) {
+      context.failAt(
+          part,
+          "logical clocks count only manual delivery: start with 'manual on', and use no quorums");
+    }
     if (!expression.snapshotNames().isEmpty()) {
       for (var name : expression.functionsOfHistory()) {
         context.failAt(part, "'" + name + "' cannot be combined with 'at': use two conditions");
@@ -115,7 +124,17 @@ final class ReferenceCheck {
     }
   }
 
+  private boolean causesUncountedEvents(Command command) {
+    return command instanceof Command.SetConsistency(var consistency)
+        ? !consistency.isEventual()
+        : command instanceof Command.SetManual(boolean isOn)
+            ? !isOn
+            : !isManual
+                && (command instanceof Command.Operate || command instanceof Command.Together);
+  }
+
   private void checkCommand(Command command) {
+    hasUncountedEvents |= causesUncountedEvents(command);
     switch (command) {
       case Command.Remember(var moment) -> remember(command, moment);
       case Command.Join(int count) -> join(command, count);

@@ -1,5 +1,6 @@
 package hearsay.teach.lesson.file;
 
+import hearsay.journal.analysis.EventLabels;
 import hearsay.teach.lesson.AlternativeSetup;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page;
@@ -16,10 +17,12 @@ import java.util.stream.Collectors;
 final class StepReader {
   private final ParseContext context;
   private final YamlSection step;
+  private final EventLabels labels;
 
   StepReader(YamlValue step) {
     this.context = step.context();
     this.step = step.section(KnownKeys.STEP);
+    this.labels = labels(this.step, EventLabels.NONE);
   }
 
   Page page() {
@@ -31,8 +34,13 @@ final class StepReader {
             step.condition("until"),
             task(),
             step.list("highlight").stream().map(YamlValue::text).collect(Collectors.toSet()),
-            step.isOn("hide-status")),
+            step.isOn("hide-status"),
+            labels),
         step.place());
+  }
+
+  private static EventLabels labels(YamlSection section, EventLabels otherwise) {
+    return section.get("labels", otherwise, value -> value.constant(EventLabels.values()));
   }
 
   private Set<Page.Control> unlocked() {
@@ -129,6 +137,7 @@ final class StepReader {
       case LINK -> answer(ask, Value.Type.LINK);
       case SIDE -> answer(ask, Value.Type.NODES);
       case CART -> answer(ask, Value.Type.CART);
+      case VECTOR -> answer(ask, Value.Type.VECTOR);
     };
   }
 
@@ -173,7 +182,10 @@ final class StepReader {
           var reveal = value.section(KnownKeys.REVEAL);
           return context.recordPlace(
               new Page.Reveal(
-                  reveal.commands("do"), reveal.condition("until"), reveal.localizedText("say")),
+                  reveal.commands("do"),
+                  reveal.condition("until"),
+                  reveal.localizedText("say"),
+                  labels(reveal, labels)),
               reveal.place());
         });
   }

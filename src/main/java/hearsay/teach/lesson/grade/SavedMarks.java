@@ -64,7 +64,7 @@ final class SavedMarks {
     var expected = AnswersFile.shown(question, key.right());
     var fitsModel =
         isSame(work.answer(), expected)
-            || TypedAnswer.to(question).parse(work.answer()).filter(key::accepts).isPresent();
+            || TypedAnswer.to(question, key).parse(work.answer()).filter(key::accepts).isPresent();
     var fitsOutcome = isSame(work.answer(), work.outcome());
     var edited = Criterion.byHand(name, TEXTS.get("saved.damaged", "Result"));
     var unconfirmed = Criterion.byHand(name, TEXTS.get("saved.model", work.answer(), expected));

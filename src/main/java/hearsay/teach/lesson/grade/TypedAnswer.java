@@ -6,11 +6,13 @@ import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Form;
 import hearsay.teach.lesson.expression.Value;
+import hearsay.teach.lesson.play.AnswerKey;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,7 +21,8 @@ import java.util.stream.Stream;
 /// in which the Turkish `ı` has been replaced by `i`.
 ///
 /// @param options the option texts of a multiple-choice or ordering question
-record TypedAnswer(Form form, List<LocalizedText> options) {
+/// @param vectorSize the number of entries that an answer to a vector question must have
+record TypedAnswer(Form form, List<LocalizedText> options, int vectorSize) {
   private static final Pattern REMARK =
       Pattern.compile(
           "(?iu)\\s{2,}|\\t|\\s(?:\\(|#|//|-+\\s)|[.;]\\s(?=\\p{L}{2})"
@@ -49,12 +52,22 @@ record TypedAnswer(Form form, List<LocalizedText> options) {
           "none|nobody|no (?:nodes?|links?)|niemand|kein(?:er?)?(?: knoten| verbindung)?"
               + "|hiçbiri|(?:düğüm |bağlanti )?yok");
 
+  private static final Pattern NODE_NAME = Pattern.compile("\\bn\\d+");
+
   private static final Pattern EMPTY_CART =
       Pattern.compile("empty|nothing|none|leer|nichts|boş|bos|hiçbir şey|hiçbiri");
 
-  static TypedAnswer to(Page.Task.Question question) {
+  TypedAnswer(Form form, List<LocalizedText> options) {
+    this(form, options, 0);
+  }
+
+  static TypedAnswer to(Page.Task.Question question, AnswerKey key) {
+    return to(question, key.right() instanceof Value.Vector(var entries) ? entries.size() : 0);
+  }
+
+  static TypedAnswer to(Page.Task.Question question, int vectorSize) {
     return new TypedAnswer(
-        question.form(), question.options().stream().map(Page.Option::text).toList());
+        question.form(), question.options().stream().map(Page.Option::text).toList(), vectorSize);
   }
 
   /// Parses an answer, ignoring a trailing remark. Returns empty for invalid or ambiguous input.
@@ -74,7 +87,8 @@ record TypedAnswer(Form form, List<LocalizedText> options) {
                 ? second.equals(answer)
                 : !DOUBT.matcher(remark).lookingAt()
                     && !CORRECTION.matcher(remark).find()
-                    && !namesOtherItem(remark, answer.get());
+                    && !namesOtherItem(remark, answer.get())
+                    && !namesOtherEntry(remark, text.substring(0, gap.start()));
         return agrees ? answer : Optional.empty();
       }
     }
@@ -92,6 +106,16 @@ record TypedAnswer(Form form, List<LocalizedText> options) {
                         .anyMatch(word -> word.matches(spellings(item))));
   }
 
+  /// Whether a remark might extend a vector with named entries, as in "n1:2 (and n2:1)".
+  private boolean namesOtherEntry(String remark, String answer) {
+    var named = nodeNames(TypedText.fold(answer));
+    return form == Form.VECTOR && !named.isEmpty() && !named.containsAll(nodeNames(remark));
+  }
+
+  private static List<String> nodeNames(String text) {
+    return NODE_NAME.matcher(text).results().map(MatchResult::group).toList();
+  }
+
   private Optional<Value> value(String typed) {
     var bare = TypedText.bare(typed);
     var text = optionsWithText(bare).findAny().isPresent() ? bare : bare.replaceFirst(PREFIX, "");
@@ -100,6 +124,7 @@ record TypedAnswer(Form form, List<LocalizedText> options) {
       case CHOICE -> option(text).map(number -> new Value.Count(BigInteger.valueOf(number)));
       case ORDER -> order(text).map(Value.Ranking::new);
       case CART -> cart(text).map(Value.Cart::new);
+      case VECTOR -> Optional.ofNullable(TypedVector.parse(text, vectorSize).vector());
       case NODE ->
           nodes(text)
               .filter(names -> names.size() <= 1)

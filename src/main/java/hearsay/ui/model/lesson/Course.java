@@ -12,7 +12,9 @@ public final class Course {
       List.of(
           new Unit("replication", List.of("one-click", "two-at-once", "same-version")),
           new Unit("crdts", List.of("partition-and-heal", "merge-maximum", "decrements")),
-          new Unit("consistency", List.of("happens-before", "cant-have-it-all")),
+          new Unit(
+              "consistency",
+              List.of("happens-before", "lamport-clocks", "vector-clocks", "cant-have-it-all")),
           new Unit(
               "quorums",
               List.of(

@@ -68,7 +68,7 @@ public final class LessonAnswer {
       case NODE, SIDE -> choose(node);
       case LINK -> chooseEnd(node);
       case CART -> chooseItem(digit);
-      case NUMBER, ORDER -> {
+      case NUMBER, ORDER, VECTOR -> {
         return false;
       }
     }

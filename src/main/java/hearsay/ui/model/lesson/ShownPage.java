@@ -1,5 +1,6 @@
 package hearsay.ui.model.lesson;
 
+import hearsay.journal.analysis.EventLabels;
 import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page.Control;
@@ -26,7 +27,7 @@ public record ShownPage(View view) {
   }
 
   /// Whether the furthest page has a question that is unanswered or still being set up.
-  boolean awaitsAnswer() {
+  public boolean awaitsAnswer() {
     return view instanceof View.Playing(var lesson, var progress)
         && (progress.phase() == Phase.ASKING || progress.phase() == Phase.ENTERING)
         && lesson.pages().get(progress.visits().size() - 1).task() instanceof Question;
@@ -49,6 +50,16 @@ public record ShownPage(View view) {
     return view instanceof View.Playing(var lesson, var progress)
         && progress.hasTaskLeft(lesson)
         && lesson.pages().get(progress.visits().size() - 1).hidesStatus();
+  }
+
+  /// Returns the labels of the space–time diagram, if the lesson chooses them. They follow the
+  /// furthest page, as the diagram does, so that going back cannot give an answer away.
+  public Optional<EventLabels> labels() {
+    if (view instanceof View.Playing(var lesson, var progress) && lesson.hasLabels()) {
+      var page = lesson.pages().get(progress.visits().size() - 1);
+      return Optional.of(awaitsAnswer() ? page.labels() : page.revealedLabels());
+    }
+    return Optional.empty();
   }
 
   /// Returns the two halves into which the current task asks the user to split the cluster. The
