@@ -33,8 +33,10 @@ final class Bench {
     benchmarks.put("package", new PackagedWindow(venue));
     benchmarks.put("crowd", new Crowd(venue));
     benchmarks.put("rule", new RuleChecking(venue));
+    benchmarks.put("diagram", new DiagramScrolling(venue));
     probes = new ArrayList<>(Window.probes());
     probes.add(new WindowRushProbe());
+    probes.add(new DiagramProbe());
   }
 
   List<String> names() {

@@ -47,7 +47,7 @@ final class PlayCommand implements Callable<Integer> {
   @Parameters(index = "1..*", arity = "0..*", paramLabel = "STORY", descriptionKey = "story")
   private List<String> rest = List.of();
 
-  @Option(names = "--clocks", hidden = true)
+  @Option(names = "--clocks")
   private boolean hasClocks;
 
   @Mixin private ProgramOptions program;

@@ -9,6 +9,7 @@ import hearsay.cli.support.Display;
 import hearsay.cli.support.StopSignal;
 import hearsay.cli.support.Usage;
 import hearsay.journal.Journal;
+import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.export.TextFormat;
 import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionException;
@@ -51,6 +52,9 @@ public final class ExportCommand implements Callable<Integer> {
 
   @Option(names = "--view", paramLabel = "VIEW", defaultValue = "graph")
   private PictureExport.View view;
+
+  @Option(names = "--labels", paramLabel = "LABELS")
+  private @Nullable EventLabels labels;
 
   @Option(names = "--at", paramLabel = "TIME", converter = PointInTimeConverter.class)
   private @Nullable PointInTime at;
@@ -137,6 +141,13 @@ public final class ExportCommand implements Callable<Integer> {
     if (out != null && out.toString().isEmpty()) {
       throw Usage.error(spec, "out.file");
     }
+    if (labels != null) {
+      var hasView = spec.commandLine().getParseResult().hasMatchedOption("--view");
+      if (!format.isPicture() || (hasView && view != PictureExport.View.DIAGRAM)) {
+        throw Usage.error(spec, "export.labels");
+      }
+      view = PictureExport.View.DIAGRAM;
+    }
     if (format.isPicture()) {
       try {
         new PictureExport.Options(width, height, isDark, 0, 0, 0);
@@ -219,7 +230,8 @@ public final class ExportCommand implements Callable<Integer> {
             at == null ? 0 : at.wallMillisIn(journal),
             first,
             last,
-            OffscreenDiagramView.DisplayOptions.DEFAULT,
+            OffscreenDiagramView.DisplayOptions.DEFAULT.withLabels(
+                labels == null ? EventLabels.NONE : labels),
             isPlain ? null : baseName());
     var note = PictureExport.write(session, format.picture(), view, options, target, part -> {});
     if (!note.isEmpty()) {

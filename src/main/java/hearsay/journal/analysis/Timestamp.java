@@ -42,7 +42,18 @@ public final class Timestamp {
 
   /// Returns the vector as a textbook prints it, such as `(2, 1, 0)`.
   public String vectorText(List<String> nodes) {
-    return vector(nodes).stream().map(String::valueOf).collect(Collectors.joining(", ", "(", ")"));
+    return text(vector(nodes));
+  }
+
+  public static String text(List<?> vector) {
+    return vector.stream().map(String::valueOf).collect(Collectors.joining(", ", "(", ")"));
+  }
+
+  /// Returns the largest entry of the vectors for each of `nodes`.
+  public static List<Long> maximum(List<Timestamp> times, List<String> nodes) {
+    return nodes.stream()
+        .map(node -> times.stream().mapToLong(time -> time.count(node)).max().orElse(0))
+        .toList();
   }
 
   /// Returns the vector's entries that are not zero.

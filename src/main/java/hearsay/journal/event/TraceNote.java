@@ -1,13 +1,27 @@
 package hearsay.journal.event;
 
 import java.math.BigInteger;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The description of an event in an imported trace.
 ///
 /// @param value the node's value after the event, or null if the trace has none
 /// @param isOutcomeUnknown whether the trace records neither delivery nor loss of a sent message
-public record TraceNote(String text, @Nullable BigInteger value, boolean isOutcomeUnknown) {
+/// @param clock the event's vector clock, or null if the trace has none
+public record TraceNote(
+    String text,
+    @Nullable BigInteger value,
+    boolean isOutcomeUnknown,
+    @Nullable Map<String, Long> clock) {
+  public TraceNote {
+    clock = clock == null ? null : Map.copyOf(clock);
+  }
+
+  public TraceNote(String text, @Nullable BigInteger value, boolean isOutcomeUnknown) {
+    this(text, value, isOutcomeUnknown, null);
+  }
+
   public static TraceNote of(String text) {
     return new TraceNote(text, null, false);
   }

@@ -172,7 +172,7 @@ public final class StoredNames {
     members(OperationRequest.class, "position node amount batch applied");
     members(OperationRequest.Application.class, "actor before total numbers heardOf");
     members(Acknowledgement.class, "actor before after firstNumber endNumber atNanos");
-    members(TraceNote.class, "words value isEndUnknown");
+    members(TraceNote.class, "words value isEndUnknown clock");
     members(FrameKey.class, "connection ordinal copy");
     members(Link.class, "from to");
     members(StateDigest.class, "actor value version hash");

@@ -53,6 +53,9 @@ final class StoredRules {
     return switch (event) {
       case JournalEvent.ClusterStarted started -> version(started.rule());
       case JournalEvent.FrameSent sent -> version(sent.message());
+      case JournalEvent.OperationsApplied applied
+          when applied.note() != null && applied.note().clock() != null ->
+          SessionHeader.VERSION;
       case JournalEvent.DeliveryChanged _, JournalEvent.Moved _ -> SessionHeader.VERSION;
       case JournalEvent.FrameHeld held when held.name() != null -> SessionHeader.VERSION;
       case JournalEvent.ClusterEvent _,

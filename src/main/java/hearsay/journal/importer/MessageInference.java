@@ -84,8 +84,9 @@ final class MessageInference {
     }
     for (var stamp : order) {
       long moment = isInOrder ? stamp.number() : moments.getOrDefault(stamp.sum(), 0);
+      var clock = Map.copyOf(stamp.clock());
       for (var event : events(stamp, sources.get(stamp.number()))) {
-        found.add(stamp.line(), moment * SECOND, event);
+        found.add(stamp.line(), moment * SECOND, event.stamped(clock));
       }
     }
     if (missing > 0) {

@@ -140,9 +140,24 @@ final class TraceCollector {
     var timed = new ArrayList<TraceEvent>();
     for (int i = 0; i < events.size(); i++) {
       var time = times.get(i);
-      now = first.isEmpty() ? i * SECOND : time == null ? now : time;
+      if (time != null) {
+        now = time;
+      } else if (first.isEmpty() && i > 0 && !isSameBroadcast(i - 1, i)) {
+        now += SECOND;
+      }
       timed.add(events.get(i).at(now));
     }
     return timed;
+  }
+
+  /// Whether two events come from one send with a list of receivers.
+  private boolean isSameBroadcast(int earlier, int later) {
+    var one = events.get(earlier);
+    var other = events.get(later);
+    return lines.get(earlier).equals(lines.get(later))
+        && one.kind() == TraceEvent.Kind.SEND
+        && other.kind() == TraceEvent.Kind.SEND
+        && one.node().equals(other.node())
+        && one.messageId().equals(other.messageId());
   }
 }

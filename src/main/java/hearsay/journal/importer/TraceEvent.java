@@ -4,6 +4,7 @@ import hearsay.engine.crdt.ActorId;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// An imported event, independent of the trace format.
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param peer the other node, or empty if there is none or it is unknown
 /// @param value the node's value after the event, or null if the trace has none
 /// @param carried the rumours that the node or message has after the event
+/// @param clock the vector clock, or null if the trace has none
 record TraceEvent(
     long atNanos,
     String node,
@@ -21,7 +23,8 @@ record TraceEvent(
     String messageId,
     String peer,
     @Nullable BigInteger value,
-    List<String> carried) {
+    List<String> carried,
+    @Nullable Map<String, Long> clock) {
   enum Kind {
     /// A local event.
     OWN,
@@ -37,6 +40,18 @@ record TraceEvent(
 
   TraceEvent {
     carried = List.copyOf(carried);
+  }
+
+  TraceEvent(
+      long atNanos,
+      String node,
+      Kind kind,
+      String text,
+      String messageId,
+      String peer,
+      @Nullable BigInteger value,
+      List<String> carried) {
+    this(atNanos, node, kind, text, messageId, peer, value, carried, null);
   }
 
   /// Returns `name` if it is a valid node name. Otherwise, throws an exception whose message
@@ -60,6 +75,10 @@ record TraceEvent(
   }
 
   TraceEvent at(long nanos) {
-    return new TraceEvent(nanos, node, kind, text, messageId, peer, value, carried);
+    return new TraceEvent(nanos, node, kind, text, messageId, peer, value, carried, clock);
+  }
+
+  TraceEvent stamped(Map<String, Long> vector) {
+    return new TraceEvent(atNanos, node, kind, text, messageId, peer, value, carried, vector);
   }
 }

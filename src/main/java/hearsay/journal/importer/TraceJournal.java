@@ -226,12 +226,12 @@ final class TraceJournal {
             0,
             before,
             after,
-            new TraceNote(text, event.value(), false),
+            new TraceNote(text, event.value(), false, event.clock()),
             null));
   }
 
   private void send(int number, TraceEvent event) {
-    var note = new TraceNote(event.text(), null, !order.isEnded(number));
+    var note = new TraceNote(event.text(), null, !order.isEnded(number), event.clock());
     var carried = known(event);
     budget.charge(StateTable.bytes(carried));
     var frame =
@@ -260,7 +260,7 @@ final class TraceJournal {
             Detail.NONE,
             before,
             after,
-            TraceNote.of(text(frame.note(), event.text()))));
+            new TraceNote(text(frame.note(), event.text()), null, false, event.clock())));
     if (changesNode(event)) {
       addLocalEvent(event, "");
     }

@@ -1,6 +1,7 @@
 package hearsay.ui.spacetime;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.analysis.EventLabels;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
@@ -10,14 +11,19 @@ import hearsay.ui.spacetime.model.Axis;
 import hearsay.ui.spacetime.model.FrameFilter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 import javafx.beans.property.IntegerProperty;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.RadioMenuItem;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -39,11 +45,15 @@ final class DiagramControls extends HBox {
   private final Button follow = new Button();
   private final IntegerProperty hiddenCount = new SimpleIntegerProperty();
   private boolean hasQuorums;
+  private boolean isManual;
   private FrameFilter legendFilter = FrameFilter.UPDATES;
   private SelectionState.Highlight legendHighlight = SelectionState.Highlight.NONE;
 
   DiagramControls(
-      DiagramViewModel viewModel, SelectionState selectionState, Runnable zoomToMeasured) {
+      DiagramViewModel viewModel,
+      SelectionState selectionState,
+      ObjectProperty<EventLabels> labels,
+      Runnable zoomToMeasured) {
     this.viewModel = viewModel;
     this.selectionState = selectionState;
     getStyleClass().add("diagram-controls");
@@ -81,9 +91,44 @@ final class DiagramControls extends HBox {
     zoomIn.setId("diagramZoomIn");
     compressIdle.setId("diagramSilence");
     getChildren()
-        .addAll(legend, hidden, clearHighlight, zoomIn, follow, fit, compressIdle, time, all);
+        .addAll(
+            legend,
+            hidden,
+            clearHighlight,
+            zoomIn,
+            follow,
+            fit,
+            compressIdle,
+            time,
+            all,
+            labelMenu(labels));
     LocalizedBindings.onLanguageChange(legend, () -> updateLegend(legendHighlight));
     refresh(SelectionState.Highlight.NONE);
+  }
+
+  private static MenuButton labelMenu(ObjectProperty<EventLabels> labels) {
+    var menu = new MenuButton();
+    menu.setId("diagramLabels");
+    menu.setMinWidth(Region.USE_PREF_SIZE);
+    Tooltips.install(menu, () -> TEXTS.get("labels.tip"));
+    LocalizedBindings.bind(
+        menu.textProperty(),
+        () -> labels.get() == EventLabels.NONE ? TEXTS.get("labels") : name(labels.get()),
+        labels);
+    var group = new ToggleGroup();
+    for (var choice : EventLabels.values()) {
+      var item = new RadioMenuItem();
+      item.setToggleGroup(group);
+      LocalizedBindings.bind(item.textProperty(), () -> name(choice));
+      item.setOnAction(_ -> labels.set(choice));
+      labels.subscribe(chosen -> item.setSelected(chosen == choice));
+      menu.getItems().add(item);
+    }
+    return menu;
+  }
+
+  private static String name(EventLabels labels) {
+    return TEXTS.get("labels.choice." + labels.name().toLowerCase(Locale.ROOT));
   }
 
   void refresh(SelectionState.Highlight light) {
@@ -98,7 +143,9 @@ final class DiagramControls extends HBox {
     Visibility.set(clearHighlight, !(light instanceof SelectionState.Highlight.None));
     if (!light.equals(legendHighlight)
         || legendFilter != viewModel.filter()
-        || hasQuorums != viewModel.hasQuorums()) {
+        || hasQuorums != viewModel.hasQuorums()
+        || isManual != viewModel.isManual()) {
+      isManual = viewModel.isManual();
       hasQuorums = viewModel.hasQuorums();
       legendFilter = viewModel.filter();
       legendHighlight = light;
@@ -118,7 +165,7 @@ final class DiagramControls extends HBox {
     var entries = legend.getChildren();
     switch (light) {
       case SelectionState.Highlight.None _ -> {
-        entries.setAll(defaultLegend(legendFilter, hasQuorums));
+        entries.setAll(defaultLegend(legendFilter, hasQuorums, isManual));
         entries.forEach(sign -> hideIfClipped((Region) sign));
       }
       case SelectionState.Highlight.Cone _ ->
@@ -133,13 +180,14 @@ final class DiagramControls extends HBox {
     }
   }
 
-  static List<Label> defaultLegend(FrameFilter filter, boolean hasQuorums) {
+  static List<Label> defaultLegend(FrameFilter filter, boolean hasQuorums, boolean isManual) {
     var entries = new ArrayList<Label>();
-    entries.add(legendEntry(TEXTS.get(hasQuorums ? "legend.request" : "legend.taught"), "news"));
+    var arrow = isManual ? "legend.message" : hasQuorums ? "legend.request" : "legend.taught";
+    entries.add(legendEntry(TEXTS.get(arrow), "news"));
     if (hasQuorums) {
       entries.add(legendEntry(TEXTS.get("legend.reply"), "reply"));
     }
-    if (filter == FrameFilter.ALL) {
+    if (filter == FrameFilter.ALL && !isManual) {
       entries.add(legendEntry(TEXTS.get("legend.old"), "quiet"));
     }
     entries.add(legendEntry(TEXTS.get("legend.ignored"), "quiet"));

@@ -5,10 +5,10 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.spacetime.layout.Density;
 import hearsay.ui.spacetime.layout.DiagramFrame;
-import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.BandShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.Bracket;
 import hearsay.ui.spacetime.layout.DiagramFrame.Emphasis;
+import hearsay.ui.spacetime.layout.DiagramFrame.EventShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.GapShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.LooseEnd;
 import hearsay.ui.spacetime.layout.DiagramFrame.MarkShape;
@@ -22,13 +22,11 @@ import java.util.List;
 
 /// The renderer that draws a [DiagramFrame] on a [Surface].
 public final class DiagramPainter {
-  /// The angle between an arrow's shaft and each side of its head.
-  private static final double ARROWHEAD_RADIANS = 0.42;
-
   private final Surface surface;
   private final DiagramFrame frame;
   private final Plot plot;
   private final StrokeStyles strokes;
+  private final ArrowPainter arrows;
   private final Palette colors;
 
   private DiagramPainter(Surface surface, DiagramFrame frame, Palette colors) {
@@ -37,6 +35,7 @@ public final class DiagramPainter {
     this.colors = colors;
     plot = frame.plot();
     strokes = new StrokeStyles(frame, colors);
+    arrows = new ArrowPainter(surface, strokes, colors);
   }
 
   public static void paint(Surface surface, DiagramFrame frame, Palette colors) {
@@ -56,11 +55,13 @@ public final class DiagramPainter {
     for (var layer = StrokeStyles.LAYERS - 1; layer >= 0; layer--) {
       for (var arrow : frame.arrows()) {
         if (StrokeStyles.layer(arrow) == layer) {
-          arrow(arrow);
+          arrows.paint(arrow);
         }
       }
     }
     frame.looseEnds().forEach(this::looseEnd);
+    frame.leaders().forEach(leader -> arrows.line(leader, 1, colors.muted(), 2));
+    frame.events().forEach(this::event);
     frame.marks().forEach(this::mark);
     swatches();
     pins();
@@ -239,54 +240,12 @@ public final class DiagramPainter {
     }
   }
 
-  private void arrow(ArrowShape arrow) {
-    var color = strokes.color(arrow);
-    var thickness = strokes.thickness(arrow);
-    if (arrow.isSelected()) {
-      line(arrow, thickness + 5, Argb.faded(colors.ink(), 0.3), 0);
+  private void event(EventShape shape) {
+    if (shape.isSelected() || shape.emphasis() == Emphasis.TRACED) {
+      surface.ring(shape.x(), shape.y(), strokes.markRadius() + 3.5, 2, colors.ink());
     }
-    line(arrow, thickness, color, strokes.dash(arrow));
-    var radius = strokes.radius(arrow);
-    if (arrow.hasEnd()) {
-      end(arrow, radius, thickness, color);
-    }
-  }
-
-  private void end(ArrowShape arrow, double radius, double thickness, int color) {
-    var x = arrow.x2();
-    var y = arrow.y2();
-    switch (arrow.outcome()) {
-      case CHANGED, REDUNDANT, IN_FLIGHT, STALE -> arrowhead(arrow, 3 * radius, color);
-      case REFUSED -> surface.fill(x - 1, y - 2 * radius, 2, 4 * radius, color);
-      case LOST -> cross(x, y, Math.max(2, 1.25 * radius), Math.max(1.4, thickness), color);
-      case UNKNOWN -> surface.ring(x, y, Math.max(1.5, 0.8 * radius), 1, color);
-    }
-  }
-
-  private void arrowhead(ArrowShape arrow, double length, int color) {
-    var dx = arrow.x1() - arrow.x2();
-    var dy = arrow.y1() - arrow.y2();
-    var reach = Math.min(length, Math.hypot(dx, dy));
-    for (var side = -1; side <= 1 && reach > 0; side += 2) {
-      var angle = Math.atan2(dy, dx) + side * ARROWHEAD_RADIANS;
-      var x = arrow.x2() + reach * Math.cos(angle);
-      var y = arrow.y2() + reach * Math.sin(angle);
-      surface.line(x, y, arrow.x2(), arrow.y2(), strokes.thickness(arrow), color);
-    }
-  }
-
-  private void cross(double x, double y, double half, double thickness, int color) {
-    surface.line(x - half, y - half, x + half, y + half, thickness, color);
-    surface.line(x - half, y + half, x + half, y - half, thickness, color);
-  }
-
-  private void line(ArrowShape arrow, double thickness, int color, double dash) {
-    var length = Math.hypot(arrow.x2() - arrow.x1(), arrow.y2() - arrow.y1());
-    if (dash <= 0 || length < 2 * dash) {
-      surface.line(arrow.x1(), arrow.y1(), arrow.x2(), arrow.y2(), thickness, color);
-    } else {
-      surface.dashes(
-          arrow.x1(), arrow.y1(), arrow.x2(), arrow.y2(), thickness, dash, 0.8 * dash, color);
+    if (shape.event().mark() == null) {
+      surface.disc(shape.x(), shape.y(), strokes.eventRadius(), strokes.color(shape));
     }
   }
 
@@ -298,15 +257,16 @@ public final class DiagramPainter {
     }
     switch (shape.mark().kind()) {
       case OPERATION -> surface.disc(shape.x(), shape.y(), radius, color);
+      case SEND -> surface.disc(shape.x(), shape.y(), 0.72 * radius, color);
       case READ_STARTED -> surface.ring(shape.x(), shape.y(), radius, 1.6, color);
       case CLOCK_CHANGED -> clock(shape.x(), shape.y(), 1.5 * radius, color);
       case CONFIRMED -> surface.square(shape.x(), shape.y(), radius, color);
-      case REFUSED, IN_DOUBT, UNCONFIRMED -> cross(shape.x(), shape.y(), radius, 1.6, color);
+      case REFUSED, IN_DOUBT, UNCONFIRMED -> arrows.cross(shape.x(), shape.y(), radius, 1.6, color);
       case CRASHED, FAILED, STARTED, REMOVED, GONE -> {
         var half = Math.max(2, Math.min(0.55 * plot.em(), 0.4 * frame.lanes().pitch()));
         surface.fill(shape.x() - 1, shape.y() - half, 2, 2 * half, color);
         if (shape.mark().isDown()) {
-          cross(shape.x(), shape.y(), Math.max(2.5, 0.8 * half), 2, color);
+          arrows.cross(shape.x(), shape.y(), Math.max(2.5, 0.8 * half), 2, color);
         }
       }
     }
@@ -337,8 +297,15 @@ public final class DiagramPainter {
   }
 
   private void label(DiagramLabel label) {
+    if (label.role() == DiagramLabel.Role.BOX) {
+      var y = (label.top() + label.bottom()) / 2;
+      var half = (label.bottom() - label.top()) / 2;
+      surface.box(label.x(), y, label.width() / 2, half, 3, 0, colors.surface());
+      surface.box(label.x(), y, label.width() / 2, half, 3, 1.2, colors.ink());
+      return;
+    }
     // Clear the background: an arrow of the same colour could hide the minus sign of −1.
-    if (label.role() == DiagramLabel.Role.ACCENT) {
+    if (label.role() == DiagramLabel.Role.ACCENT || label.isOfEvent()) {
       var height = 0.85 * label.size();
       surface.fill(
           label.left(),
@@ -355,7 +322,7 @@ public final class DiagramPainter {
         label.size(),
         label.isBold(),
         switch (label.role()) {
-          case PLAIN, ACCENT, PARTITION -> colors.ink();
+          case PLAIN, ACCENT, PARTITION, EVENT, BOX -> colors.ink();
           case MUTED -> colors.muted();
           case CUT -> colors.cutText();
         });

@@ -104,7 +104,7 @@ final class DiagramRuler {
     var event = timeline.journal().entry(position).event();
     var frame = viewModel.frame();
     return frame != null
-        && viewModel.filter().isShown(event)
+        && (viewModel.filter().isShown(event) || viewModel.isManualEvent(position))
         && EventOwner.of(event).filter(node -> frame.lanes().row(node) >= 0).isPresent();
   }
 

@@ -1,6 +1,7 @@
 package hearsay.ui.spacetime;
 
 import hearsay.journal.RowOrder;
+import hearsay.journal.analysis.EventLabels;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.spacetime.layout.DefaultSpan;
 import hearsay.ui.spacetime.layout.DiagramFrame;
@@ -11,6 +12,7 @@ import hearsay.ui.spacetime.layout.LaneOptions;
 import hearsay.ui.spacetime.layout.LayoutRequest;
 import hearsay.ui.spacetime.layout.Viewport;
 import hearsay.ui.spacetime.model.Axis;
+import hearsay.ui.spacetime.model.DiagramEvent;
 import hearsay.ui.spacetime.model.DiagramIndex;
 import hearsay.ui.spacetime.model.FrameFilter;
 import java.util.List;
@@ -18,7 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The view state of the space–time diagram: viewport, message filter and line spacing.
+/// The view state of the space–time diagram: viewport, message filter, labels and line spacing.
 final class DiagramViewModel {
   /// The number of JavaFX pulses for which a layout is reused while messages are in flight. Layouts
   /// of dense diagrams are reused for longer, because they are slow to draw.
@@ -36,6 +38,7 @@ final class DiagramViewModel {
 
   private Viewport viewport = new Viewport(Axis.ORDER, 0, DefaultSpan.STEPS, true);
   private FrameFilter filter = FrameFilter.UPDATES;
+  private EventLabels labels = EventLabels.NONE;
   private double spacing = 1;
 
   /// The provisional order of the nodes' lines during a drag, or null if no line is being dragged.
@@ -71,6 +74,25 @@ final class DiagramViewModel {
 
   FrameFilter filter() {
     return filter;
+  }
+
+  void setLabels(EventLabels chosen) {
+    isDirty = true;
+    labels = chosen;
+  }
+
+  boolean isManual() {
+    return index != null && index.isManual();
+  }
+
+  /// Whether the journal entry at `position` stands for an event of a manual run.
+  boolean isManualEvent(long position) {
+    if (index == null || !index.isManual()) {
+      return false;
+    }
+    var order = index.coordinate(Axis.ORDER, filter, position);
+    return DiagramEvent.between(index, filter, order, order).stream()
+        .anyMatch(event -> event.position() == position);
   }
 
   boolean isFollowing() {
@@ -113,7 +135,8 @@ final class DiagramViewModel {
     }
     if (!isUserAdjusted && !isHovered) {
       var span =
-          (moment.isLive() || moment.isAtEndOf(newIndex)) && viewport.isFollowing()
+          (moment.isLive() || moment.isAtEndOf(newIndex) || newIndex.isManual())
+                  && viewport.isFollowing()
               ? DefaultSpan.ofLastBurst(newIndex, filter)
               : Math.max(viewport.span(), DefaultSpan.of(Axis.ORDER, newIndex));
       viewport = new Viewport(Axis.ORDER, viewport.from(), span, viewport.isFollowing());
@@ -163,7 +186,8 @@ final class DiagramViewModel {
         moment.focus().selection(),
         moment.focus().highlight(),
         moment.focus().measure(),
-        moment.bookmarks());
+        moment.bookmarks(),
+        labels);
   }
 
   /// Scrolls to follow the newest events of the live cluster. While the user views history, this
@@ -182,7 +206,9 @@ final class DiagramViewModel {
       }
     } else if (!moment.isLive() && (viewport.isFollowing() || moment.isJump())) {
       var first = source.coordinate(viewport.axis(), filter, source.begin());
-      viewport = moment.isAtEndOf(source) ? viewport.at(at, first) : viewport.showing(at);
+      var isAutomatic = source.isManual() && !isUserAdjusted; // its span fits the run
+      viewport =
+          moment.isAtEndOf(source) || isAutomatic ? viewport.at(at, first) : viewport.showing(at);
     }
   }
 
@@ -391,7 +417,7 @@ final class DiagramViewModel {
             index.firstAt(viewport.axis(), filter, viewport.from()),
             index.firstAt(viewport.axis(), filter, Math.nextUp(viewport.to())),
             new OffscreenDiagramView.DisplayOptions(
-                viewport.axis(), filter, shownMoment.focus().measure()));
+                viewport.axis(), filter, shownMoment.focus().measure(), labels));
   }
 
   DiagramHits.@Nullable Hit hit(double x, double y) {

@@ -4,6 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
+import hearsay.journal.analysis.EventLabels;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.model.selection.Measure;
@@ -27,9 +28,13 @@ import javafx.scene.layout.Region;
 public final class OffscreenDiagramView {
   private static final Texts TEXTS = Texts.of(OffscreenDiagramView.class);
 
-  public record DisplayOptions(Axis axis, FrameFilter filter, Measure measure) {
+  public record DisplayOptions(Axis axis, FrameFilter filter, Measure measure, EventLabels labels) {
     public static final DisplayOptions DEFAULT =
-        new DisplayOptions(Axis.ORDER, FrameFilter.UPDATES, Measure.NONE);
+        new DisplayOptions(Axis.ORDER, FrameFilter.UPDATES, Measure.NONE, EventLabels.NONE);
+
+    public DisplayOptions withLabels(EventLabels chosen) {
+      return new DisplayOptions(axis, filter, measure, chosen);
+    }
   }
 
   private final Journal journal;
@@ -67,7 +72,10 @@ public final class OffscreenDiagramView {
     // Otherwise messages still in flight at the end would look like updates in earlier images.
     index.classifyInFlight(journal.snapshotAt(index.end()));
     var first = index.coordinate(look.axis(), look.filter(), from);
-    var last = index.coordinate(look.axis(), look.filter(), to - 1);
+    // A waiting message ends half a step after the last event, whose label also needs room.
+    var isRoomy =
+        look.axis() == Axis.ORDER && (index.isManual() || look.labels() != EventLabels.NONE);
+    var last = index.coordinate(look.axis(), look.filter(), to - 1) + (isRoomy ? 0.5 : 0);
     viewport = new Viewport(look.axis(), 0, 1, false).fitted(first, last);
     colors = Palette.of(isDark);
     LocalizedBindings.bind(pane.accessibleTextProperty(), () -> TEXTS.get("picture"));
@@ -99,11 +107,16 @@ public final class OffscreenDiagramView {
             Selection.NONE,
             SelectionState.Highlight.NONE,
             look.measure(),
-            bookmarks));
+            bookmarks,
+            look.labels()));
   }
 
   private double em() {
-    return Math.clamp(height / Math.max(20, 5 + 1.4 * journal.latest().nodes().size()), 12, 24);
+    var usual = height / Math.max(20, 5 + 1.4 * journal.latest().nodes().size());
+    if (look.axis() == Axis.ORDER && (index.isManual() || look.labels() != EventLabels.NONE)) {
+      return DiagramLayout.fontSize(index, viewport, width, height, 14);
+    }
+    return Math.clamp(usual, 12, 24);
   }
 
   public Region region() {
@@ -111,10 +124,12 @@ public final class OffscreenDiagramView {
     return pane;
   }
 
-  public static Region legend(FrameFilter filter, boolean hasQuorums) {
+  public static Region legend(FrameFilter filter, DiagramIndex index) {
     var legend = new HBox();
     legend.getStyleClass().add("diagram-legend");
-    legend.getChildren().setAll(DiagramControls.defaultLegend(filter, hasQuorums));
+    legend
+        .getChildren()
+        .setAll(DiagramControls.defaultLegend(filter, index.hasQuorums(), index.isManual()));
     return legend;
   }
 }

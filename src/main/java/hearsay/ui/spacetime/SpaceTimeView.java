@@ -1,6 +1,7 @@
 package hearsay.ui.spacetime;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.JournalEvent;
 import hearsay.ui.control.LocalizedBindings;
@@ -15,10 +16,12 @@ import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.spacetime.layout.DefaultSpan;
 import hearsay.ui.spacetime.layout.DiagramHits;
+import hearsay.ui.spacetime.layout.DiagramLayout;
 import hearsay.ui.spacetime.layout.DiagramMoment;
 import hearsay.ui.spacetime.model.DiagramIndex;
 import hearsay.ui.spacetime.model.DiagramReader;
 import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.scene.AccessibleRole;
@@ -44,6 +47,8 @@ public final class SpaceTimeView extends StackPane {
   /// The ratio of diagram height to font size, used to enlarge the text of a tall diagram.
   private static final double LINES_OF_TEXT = 38;
 
+  private static final double CRAMPED_HEIGHT = 260;
+
   private static final double LARGEST_TEXT = 24;
 
   private final SelectionState selectionState;
@@ -53,6 +58,8 @@ public final class SpaceTimeView extends StackPane {
   private final DiagramReader reader = new DiagramReader();
   private final DiagramViewModel viewModel = new DiagramViewModel();
   private final DiagramPane diagram = new DiagramPane();
+  private final ObjectProperty<EventLabels> labels;
+  private final ExplanationBar explanation = new ExplanationBar();
   private final DiagramControls controls;
   private final DiagramTooltip tip = new DiagramTooltip();
 
@@ -68,7 +75,9 @@ public final class SpaceTimeView extends StackPane {
       SelectionState selectionState,
       Timeline timeline,
       PulseListeners pulses,
-      Appearance appearance) {
+      Appearance appearance,
+      ObjectProperty<EventLabels> labels) {
+    this.labels = labels;
     this.selectionState = selectionState;
     this.timeline = timeline;
     this.pulses = pulses;
@@ -82,12 +91,13 @@ public final class SpaceTimeView extends StackPane {
         description);
     LocalizedBindings.onLanguageChange(this, viewModel::invalidate);
     var ruler = new DiagramRuler(timeline, selectionState, viewModel);
-    controls = new DiagramControls(viewModel, selectionState, ruler::zoomToMeasurement);
+    controls = new DiagramControls(viewModel, selectionState, labels, ruler::zoomToMeasurement);
+    labels.subscribe(viewModel::setLabels);
     diagram.setId("diagram");
 
     diagram.setFocusTraversable(true);
     VBox.setVgrow(diagram, Priority.ALWAYS);
-    getChildren().addAll(new VBox(controls, diagram), tip);
+    getChildren().addAll(new VBox(controls, diagram, explanation), tip);
     setMinSize(0, 0);
     new DiagramGestures(
         selectionState,
@@ -109,6 +119,11 @@ public final class SpaceTimeView extends StackPane {
   /// Returns the visible range of the journal, or null while the view is hidden.
   public @Nullable VisibleRange visibleRange() {
     return isShowing() ? viewModel.visibleRange() : null;
+  }
+
+  /// Whether the view is too low for the labels of events and their explanation.
+  public boolean isCramped() {
+    return getHeight() < CRAMPED_HEIGHT;
   }
 
   private void onFrame(ShownMoment showing) {
@@ -144,17 +159,24 @@ public final class SpaceTimeView extends StackPane {
             timeline.bookmarks());
     var scale = getScene().getWindow().getOutputScaleX();
     var frame =
-        viewModel.frame(index, moment, diagram.getWidth(), diagram.getHeight(), em(), scale);
+        viewModel.frame(index, moment, diagram.getWidth(), diagram.getHeight(), em(index), scale);
     var whole = timeline.isRecording() && index.end() == journal.end() ? index : null;
     if (whole != null && whole != recording && DefaultSpan.isTooWide(whole, viewModel.filter())) {
       viewModel.fit();
-      frame = viewModel.frame(index, moment, diagram.getWidth(), diagram.getHeight(), em(), scale);
+      frame =
+          viewModel.frame(index, moment, diagram.getWidth(), diagram.getHeight(), em(index), scale);
     }
     recording = whole;
     var isDark = appearance.darkProperty().get();
     diagram.show(frame, Palette.of(isDark), scale);
     description.set(
         frame.bracket() == null ? selectionText() : frame.bracket().labels().getFirst());
+    var focus = moment.focus();
+    explanation.show(
+        ClockExplanation.of(
+                index, viewModel.filter(), labels.get(), focus.selection(), focus.measure())
+            .filter(_ -> !isCramped()),
+        Math.max(TextSize.of(appearance).smallest(), Math.min(getHeight() / 32, LARGEST_TEXT)));
     controls.refresh(selectionState.highlightProperty().get());
   }
 
@@ -168,9 +190,12 @@ public final class SpaceTimeView extends StackPane {
     };
   }
 
-  private double em() {
-    var usual = TextSize.of(appearance).smallest();
-    return Math.max(usual, Math.min(diagram.getHeight() / LINES_OF_TEXT, LARGEST_TEXT));
+  private double em(DiagramIndex index) {
+    var height = diagram.getHeight();
+    var usual =
+        Math.max(
+            TextSize.of(appearance).smallest(), Math.min(height / LINES_OF_TEXT, LARGEST_TEXT));
+    return DiagramLayout.fontSize(index, viewModel.viewport(), diagram.getWidth(), height, usual);
   }
 
   private boolean isShowing() {

@@ -58,7 +58,12 @@ class SpaceTimeViewTest {
     var settings = new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1);
     model = new LabViewModel(Cluster.start(settings), LabSettings.DEFAULT);
     view =
-        new SpaceTimeView(model.selection(), model.timeline(), model.pulses(), model.appearance());
+        new SpaceTimeView(
+            model.selection(),
+            model.timeline(),
+            model.pulses(),
+            model.appearance(),
+            model.panes().diagramLabelsProperty());
     timer =
         new AnimationTimer() {
           @Override

@@ -25,8 +25,8 @@ final class OffscreenDiagram {
     var all = new VBox();
     caption = OffscreenGraph.addCaption(all, session, options);
     if (caption != null) {
-      var hasQuorums = DiagramReader.readAll(journal, journal.end()).hasQuorums();
-      all.getChildren().add(OffscreenDiagramView.legend(options.look().filter(), hasQuorums));
+      var index = DiagramReader.readAll(journal, journal.end());
+      all.getChildren().add(OffscreenDiagramView.legend(options.look().filter(), index));
       all.getChildren()
           .addAll(
               OffscreenGraph.label("picture-verdict", verdict.map(VerdictText::text)),

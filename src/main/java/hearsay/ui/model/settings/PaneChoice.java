@@ -54,6 +54,8 @@ public final class PaneChoice {
     NONE,
     GRAPH,
     BOTTOM,
+    /// The bottom pane takes the whole height, beside the graph.
+    BESIDE,
     /// The right pane is shown even if it leaves too little space for the graph.
     RIGHT
   }
@@ -233,7 +235,7 @@ public final class PaneChoice {
   /// Maximises or restores a part of the window. No part can be maximised at the Lecture level.
   public void toggleMaximized(Maximized part) {
     var next = maximized.get() == part || !allowed().get() ? Maximized.NONE : part;
-    if (next == Maximized.BOTTOM) {
+    if (next == Maximized.BOTTOM || next == Maximized.BESIDE) {
       bottom.set(true);
     }
     maximized.set(next);

@@ -30,6 +30,9 @@ final class PaneContainer extends Region {
 
   private static final double DIVIDER_WIDTH = 8;
 
+  /// The share of the width that the graph keeps when the bottom pane is beside it.
+  private static final double BESIDE_GRAPH_SHARE = 0.42;
+
   private static final double KEY_STEP = 16;
 
   private final BooleanProperty twinned = new SimpleBooleanProperty();
@@ -168,7 +171,7 @@ final class PaneContainer extends Region {
 
   private PaneSizes paneSizes(Sides sides) {
     return switch (choice.maximizedProperty().get()) {
-      case GRAPH -> new PaneSizes(0, 0);
+      case GRAPH, BESIDE -> new PaneSizes(0, 0);
       case BOTTOM -> new PaneSizes(0, getHeight());
       case RIGHT ->
           new PaneSizes(
@@ -214,6 +217,10 @@ final class PaneContainer extends Region {
     choice
         .bottomCollapsedProperty()
         .set(sizesIfShown(sides).bottomHeight() <= sides.bottom().minHeight(getWidth()));
+    if (choice.maximizedProperty().get() == PaneChoice.Maximized.BESIDE && !predicting.get()) {
+      layoutBeside(sides);
+      return;
+    }
     var sizes = paneSizes(sides);
     if (predicting.get()) {
       sizes = new PaneSizes(sizes.rightWidth(), 0);
@@ -229,6 +236,16 @@ final class PaneContainer extends Region {
     sides.rightDivider().resizeRelocate(width - DIVIDER_WIDTH / 2, 0, DIVIDER_WIDTH, height);
     sides.bottom().resizeRelocate(0, height, getWidth(), sizes.bottomHeight());
     sides.bottomDivider().resizeRelocate(0, height - DIVIDER_WIDTH / 2, getWidth(), DIVIDER_WIDTH);
+  }
+
+  private void layoutBeside(Sides sides) {
+    var width = Math.floor(BESIDE_GRAPH_SHARE * getWidth());
+    center.setVisible(true);
+    center.resizeRelocate(0, 0, width, getHeight());
+    place(sides.right(), sides.rightDivider(), false);
+    place(sides.bottom(), sides.bottomDivider(), true);
+    sides.bottomDivider().setVisible(false);
+    sides.bottom().resizeRelocate(width, 0, getWidth() - width, getHeight());
   }
 
   private static void place(Region pane, Region divider, boolean isShown) {

@@ -2,6 +2,7 @@ package hearsay.ui.shell.pane;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.Capability;
+import hearsay.journal.analysis.EventLabels;
 import hearsay.ui.chart.MeasurePane;
 import hearsay.ui.chart.TrafficChart;
 import hearsay.ui.chart.ValuesChart;
@@ -54,7 +55,7 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
   }
 
   private void restoreIf(boolean isNeeded) {
-    if (isNeeded) {
+    if (isNeeded && model.panes().maximizedProperty().get() != Maximized.BESIDE) {
       model.panes().restoreLayout();
     }
   }
@@ -75,7 +76,9 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
 
   private PaneTabs bottomTabs() {
     var tabs = bottomViews();
-    tabs.header().getChildren().add(maximizeButton());
+    tabs.header()
+        .getChildren()
+        .addAll(layoutButton(Maximized.BOTTOM, "whole"), layoutButton(Maximized.BESIDE, "beside"));
     // Choosing a tab of the collapsed pane makes room for it.
     tabs.header()
         .addEventHandler(
@@ -89,17 +92,37 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
     return tabs;
   }
 
-  private ToggleButton maximizeButton() {
+  private ToggleButton layoutButton(Maximized layout, String key) {
     var button = new ToggleButton();
-    button.setGraphic(FormControls.icon("whole-icon"));
-    button.setId("wholePane");
+    button.setGraphic(FormControls.icon(key + "-icon"));
+    button.setId(key + "Pane");
     button.getStyleClass().add("flat");
-    LocalizedBindings.bind(button.accessibleTextProperty(), () -> TEXTS.get("whole"));
-    Tooltips.install(button, () -> TEXTS.get("whole.tip"));
+    var tip = layout == Maximized.BOTTOM ? "whole.tip" : key;
+    LocalizedBindings.bind(button.accessibleTextProperty(), () -> TEXTS.get(key));
+    Tooltips.install(button, () -> TEXTS.get(tip));
     var panes = model.panes();
-    panes.maximizedProperty().subscribe(part -> button.setSelected(part == Maximized.BOTTOM));
-    button.setOnAction(event -> panes.toggleMaximized(Maximized.BOTTOM));
+    panes.maximizedProperty().subscribe(part -> button.setSelected(part == layout));
+    button.setOnAction(event -> panes.toggleMaximized(layout));
     return button;
+  }
+
+  /// Creates the diagram, which moves beside the graph if its labels would not fit below it.
+  private SpaceTimeView diagram() {
+    var panes = model.panes();
+    var labels = panes.diagramLabelsProperty();
+    var view =
+        new SpaceTimeView(
+            model.selection(), model.timeline(), model.pulses(), model.appearance(), labels);
+    labels.subscribe(
+        (_, chosen) -> {
+          if (chosen != EventLabels.NONE
+              && view.visibleRange() != null
+              && view.isCramped()
+              && panes.maximizedProperty().get() == Maximized.NONE) {
+            panes.toggleMaximized(Maximized.BESIDE);
+          }
+        });
+    return view;
   }
 
   private PaneTabs bottomViews() {
@@ -109,10 +132,7 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
     var appearance = model.appearance();
     return new PaneTabs(
         List.of(
-            tab(
-                () -> TEXTS.get("tab.space_time"),
-                "spaceTime",
-                () -> new SpaceTimeView(selection, timeline, pulses, appearance)),
+            tab(() -> TEXTS.get("tab.space_time"), "spaceTime", this::diagram),
             tab(
                 () -> TEXTS.get("tab.values"),
                 "values",

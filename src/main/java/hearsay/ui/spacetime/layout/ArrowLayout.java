@@ -7,8 +7,8 @@ import hearsay.ui.spacetime.layout.DiagramFrame.LooseEnd;
 import hearsay.ui.spacetime.model.Arrow;
 import hearsay.ui.spacetime.model.Axis;
 import hearsay.ui.spacetime.model.DiagramIndex;
-import hearsay.ui.spacetime.model.FrameFilter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +25,6 @@ final class ArrowLayout {
   /// The maximum arrow length, in events, for a message whose outcome is unknown.
   private static final double UNKNOWN_STEPS = 3;
 
-  /// The distance, in steps, from the previous event to a send or loss that has no step of its own.
-  private static final double PARTIAL_STEP = 0.4;
-
   /// The maximum height of an arrow to a hidden node.
   private static final double LOOSE_EM = 1.6;
 
@@ -42,6 +39,7 @@ final class ArrowLayout {
   private final double now;
   private final List<ArrowShape> shapes = new ArrayList<>();
   private final List<LooseEnd> looseEnds = new ArrayList<>();
+  private @Nullable ArrowRouter router;
   private @Nullable Density density;
   private int visibleCount;
 
@@ -62,6 +60,7 @@ final class ArrowLayout {
     this.first = first;
     this.last = last;
     now = now();
+    index.arrows(first, last, arrow -> visibleCount += isShown(arrow) ? 1 : 0);
   }
 
   /// Returns the axis coordinate at which the arrows of in-flight messages end.
@@ -83,21 +82,32 @@ final class ArrowLayout {
     return density;
   }
 
-  void layOut() {
-    index.arrows(first, last, arrow -> visibleCount += isShown(arrow) ? 1 : 0);
+  int visibleCount() {
+    return visibleCount;
+  }
+
+  /// @param bending the router that bends arrows, or null to keep them straight
+  void layOut(@Nullable ArrowRouter bending) {
     if (visibleCount > MAX_PER_PIXEL * plot.span()) {
       density = new Density(lanes.nodes().size(), plot.span());
       index.arrows(first, last, this::count);
-    } else {
-      index.arrows(first, last, this::layOut);
+      return;
     }
+    router = bending;
+    var arrows = new ArrayList<Arrow>();
+    index.arrows(first, last, arrows::add);
+    // An arrow keeps its course when a later one ends.
+    arrows.sort(Comparator.comparingLong(Arrow::endPosition));
+    arrows.forEach(this::layOut);
+    shapes.sort(Comparator.comparingLong(shape -> shape.arrow().sentPosition()));
   }
 
   private boolean isShown(Arrow arrow) {
     // A redundant message still creates a happens-before relation, so a highlight reveals it.
+    // Clocks leave it out, and so does their highlight.
     return (request.filter().isShown(arrow)
             || isSelected(arrow)
-            || (arrow.carriesUpdate() && isHighlighted(arrow)))
+            || (arrow.carriesUpdate() && isHighlighted(arrow) && !request.hasClocks()))
         && (lanes.row(arrow.link().from()) >= 0 || lanes.row(arrow.link().to()) >= 0);
   }
 
@@ -140,19 +150,21 @@ final class ArrowLayout {
       at = Math.min(at, sentAt(arrow) + UNKNOWN_STEPS);
     }
     return plot.x(
-        viewport, viewport.axis() == Axis.ORDER ? Math.max(at, sentAt(arrow) + PARTIAL_STEP) : at);
+        viewport,
+        viewport.axis() == Axis.ORDER
+            ? Math.max(at, sentAt(arrow) + DiagramIndex.PARTIAL_STEP)
+            : at);
   }
 
   /// Returns the axis coordinate at which the arrow starts.
   private double sentAt(Arrow arrow) {
     var filter = request.filter();
-    var at = index.coordinate(viewport.axis(), filter, arrow.sentPosition(), arrow.sentNanos());
-    if (viewport.axis() != Axis.ORDER || filter == FrameFilter.ALL) {
-      return at;
+    if (viewport.axis() == Axis.ORDER) {
+      return index.startOrder(filter, arrow);
     }
-    return arrow.triggerPosition() == Arrow.NO_TRIGGER
-        ? at + PARTIAL_STEP
-        : index.coordinate(Axis.ORDER, filter, arrow.triggerPosition());
+    long start = arrow.startPosition();
+    long nanos = start < index.begin() ? arrow.sentNanos() : index.nanos(start);
+    return index.coordinate(viewport.axis(), filter, start, nanos);
   }
 
   private void layOut(Arrow arrow) {
@@ -170,29 +182,39 @@ final class ArrowLayout {
     var x1 = plot.x(viewport, sentAt(arrow));
     var x2 = arrow.isInFlight() ? Math.max(x1, plot.x(viewport, now)) : endX(arrow);
     var y1 = hasFrom ? lanes.y(from) : looseEndY(to);
-    var y2 = y1 + ((hasTo ? lanes.y(to) : looseEndY(from)) - y1) * drawnFraction(arrow);
-    var clip =
-        LineClipping.of(isScrollable ? plot.below(lanes.scrollAreaTop()) : plot, x1, y1, x2, y2);
-    if (clip == null) {
+    var y2 = hasTo ? lanes.y(to) : looseEndY(from);
+    var isInAir = arrow.isManual() && !arrow.outcome().isDelivered() && hasFrom && hasTo;
+    var start = new Point(x1, y1);
+    var end =
+        new Point(
+            x2,
+            isInAir
+                ? y2 - Math.signum(y2 - y1) * lanes.pitch() / 2
+                : y1 + (y2 - y1) * drawnFraction(arrow));
+    var whole =
+        router != null && hasFrom && hasTo && (isInAir || arrow.outcome().isDelivered())
+            ? router.route(start, end, isInAir)
+            : Polyline.of(start, end);
+    var course = whole.clippedTo(isScrollable ? plot.below(lanes.scrollAreaTop()) : plot);
+    if (course == null) {
       return;
     }
+    var hasStart = course.start().equals(whole.start());
+    var hasEnd = course.end().equals(whole.end());
     var isEndSeen = hasTo || arrow.outcome() == Arrow.Outcome.LOST;
-    if (!hasFrom && clip.hasStart()) {
-      looseEnds.add(new LooseEnd(clip.x1(), clip.y1()));
+    if (!hasFrom && hasStart) {
+      looseEnds.add(new LooseEnd(start.x(), start.y()));
     }
-    if (!isEndSeen && clip.hasEnd()) {
-      looseEnds.add(new LooseEnd(clip.x2(), clip.y2()));
+    if (!isEndSeen && hasEnd) {
+      looseEnds.add(new LooseEnd(end.x(), end.y()));
     }
     shapes.add(
         new ArrowShape(
             arrow,
-            clip.x1(),
-            clip.y1(),
-            clip.x2(),
-            clip.y2(),
+            course,
             arrow.outcome(),
-            clip.hasStart() && hasFrom,
-            clip.hasEnd() && isEndSeen,
+            hasStart && hasFrom,
+            hasEnd && isEndSeen,
             highlight.of(arrow),
             isSelected(arrow)));
   }
@@ -226,40 +248,5 @@ final class ArrowLayout {
               ? 0.5
               : Math.clamp(arrow.progress(arrow.endNanos()), LOSS_MARGIN, 1 - LOSS_MARGIN);
     };
-  }
-
-  /// A line segment clipped to the plot (Liang and Barsky, "A new concept and method for line
-  /// clipping", 1984). `hasStart` and `hasEnd` tell which original endpoints lie inside the plot.
-  private record LineClipping(
-      double x1, double y1, double x2, double y2, boolean hasStart, boolean hasEnd) {
-    /// Clips a segment, or returns null if it is entirely outside the plot.
-    static @Nullable LineClipping of(Plot plot, double x1, double y1, double x2, double y2) {
-      var dx = x2 - x1;
-      var dy = y2 - y1;
-      double enters = 0;
-      double leaves = 1;
-      double[] along = {-dx, dx, -dy, dy};
-      double[] room = {x1 - plot.left(), plot.right() - x1, y1 - plot.top(), plot.bottom() - y1};
-      for (var side = 0; side < along.length; side++) {
-        if (along[side] == 0) {
-          if (room[side] < 0) {
-            return null;
-          }
-        } else if (along[side] < 0) {
-          enters = Math.max(enters, room[side] / along[side]);
-        } else {
-          leaves = Math.min(leaves, room[side] / along[side]);
-        }
-      }
-      return enters > leaves
-          ? null
-          : new LineClipping(
-              x1 + enters * dx,
-              y1 + enters * dy,
-              x1 + leaves * dx,
-              y1 + leaves * dy,
-              enters == 0,
-              leaves == 1);
-    }
   }
 }

@@ -27,21 +27,36 @@ public final class DefaultSpan {
   /// quarter of the maximum latency of one message hop.
   private static final long BURST_NANOS = 10_000_000;
 
+  /// The least and greatest width of a viewport that grows with a manual run, in events.
+  private static final double MIN_MANUAL_STEPS = 8;
+
+  private static final double MAX_MANUAL_STEPS = 48;
+
   private DefaultSpan() {}
 
   public static double of(Axis axis, DiagramIndex index) {
     return switch (axis) {
-      case ORDER -> Math.max(STEPS, STEPS_PER_NODE * index.lifetimes().size());
+      case ORDER ->
+          index.isManual()
+              ? ofManualRun(index)
+              : Math.max(STEPS, STEPS_PER_NODE * index.lifetimes().size());
       case TIME, BUSY_TIME -> index.defaultSpanNanos();
     };
   }
 
-  /// Whether all indexed events would fill less than half of the default viewport.
+  private static double ofManualRun(DiagramIndex index) {
+    var all = (steps(index, FrameFilter.UPDATES) + 1) / (1 - 2 * Viewport.LEAD);
+    return Math.clamp(all, MIN_MANUAL_STEPS, MAX_MANUAL_STEPS);
+  }
+
+  private static double steps(DiagramIndex index, FrameFilter filter) {
+    return index.coordinate(Axis.ORDER, filter, index.end() - 1)
+        - index.coordinate(Axis.ORDER, filter, index.begin());
+  }
+
+  /// Whether all indexed events would fill less than three quarters of the default viewport.
   public static boolean isTooWide(DiagramIndex index, FrameFilter filter) {
-    var steps =
-        index.coordinate(Axis.ORDER, filter, index.end() - 1)
-            - index.coordinate(Axis.ORDER, filter, index.begin());
-    return 2 * steps < of(Axis.ORDER, index);
+    return !index.isManual() && steps(index, filter) < 0.75 * of(Axis.ORDER, index);
   }
 
   /// Returns the span needed on the event-order axis to show the last burst of operations and all
@@ -58,7 +73,7 @@ public final class DefaultSpan {
             operations.add(mark.position());
           }
         });
-    if (operations.isEmpty()) {
+    if (operations.isEmpty() || index.isManual()) {
       return usual;
     }
     long first = operations.removeLast();

@@ -1,6 +1,7 @@
 package hearsay.ui.spacetime.layout;
 
 import hearsay.ui.spacetime.model.Arrow;
+import hearsay.ui.spacetime.model.DiagramEvent;
 import hearsay.ui.spacetime.model.Interval;
 import hearsay.ui.spacetime.model.NodeMark;
 import java.util.EnumSet;
@@ -12,10 +13,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param arrows the visible arrows, or only selected and highlighted ones if `density` is not null
 /// @param looseEnds the ends of arrows to or from hidden nodes
+/// @param events the updates, sends and receives; empty if there are too many to tell apart
 /// @param density the histogram that replaces the arrows when there are too many, or null
 /// @param cursorX the x coordinate of the time cursor, or NaN if the cursor is out of view
 /// @param dimFromX the x coordinate from which events are dimmed, or NaN if nothing is dimmed
 /// @param bracket the bracket that marks the current measurement, or null
+/// @param leaders the lines that join distant labels to their events
 public record DiagramFrame(
     Plot plot,
     Lanes lanes,
@@ -25,13 +28,15 @@ public record DiagramFrame(
     List<ArrowShape> arrows,
     List<LooseEnd> looseEnds,
     List<MarkShape> marks,
+    List<EventShape> events,
     @Nullable Density density,
     List<Double> tickXs,
     List<Double> bookmarkXs,
     double cursorX,
     double dimFromX,
     @Nullable Bracket bracket,
-    List<DiagramLabel> labels) {
+    List<DiagramLabel> labels,
+    List<Polyline> leaders) {
 
   /// The relation of a diagram element to the current highlight.
   public enum Emphasis {
@@ -63,15 +68,31 @@ public record DiagramFrame(
   /// An arrow clipped to the plot. `hasStart` and `hasEnd` indicate which arrow ends are visible.
   public record ArrowShape(
       Arrow arrow,
-      double x1,
-      double y1,
-      double x2,
-      double y2,
+      Polyline course,
       Arrow.Outcome outcome,
       boolean hasStart,
       boolean hasEnd,
       Emphasis emphasis,
-      boolean isSelected) {}
+      boolean isSelected) {
+    public double x1() {
+      return course.start().x();
+    }
+
+    public double y1() {
+      return course.start().y();
+    }
+
+    public double x2() {
+      return course.end().x();
+    }
+
+    public double y2() {
+      return course.end().y();
+    }
+  }
+
+  public record EventShape(
+      DiagramEvent event, double x, double y, Emphasis emphasis, boolean isSelected) {}
 
   public record MarkShape(
       NodeMark mark, double x, double y, Emphasis emphasis, boolean isSelected) {}
@@ -86,12 +107,17 @@ public record DiagramFrame(
     rails = List.copyOf(rails);
     arrows = List.copyOf(arrows);
     marks = List.copyOf(marks);
+    events = List.copyOf(events);
+    leaders = List.copyOf(leaders);
     tickXs = List.copyOf(tickXs);
     bookmarkXs = List.copyOf(bookmarkXs);
     labels = List.copyOf(labels);
   }
 
   public boolean hasMessagesInFlight() {
-    return arrows.stream().map(ArrowShape::outcome).anyMatch(IN_FLIGHT::contains);
+    return arrows.stream()
+        .filter(shape -> !shape.arrow().isManual())
+        .map(ArrowShape::outcome)
+        .anyMatch(IN_FLIGHT::contains);
   }
 }

@@ -41,17 +41,21 @@ record DiagramHighlight(SelectionState.Highlight highlight) {
   }
 
   Emphasis of(NodeMark mark) {
+    return of(mark.node(), mark.position());
+  }
+
+  Emphasis of(String node, long position) {
     return switch (highlight) {
       case SelectionState.Highlight.None _ -> Emphasis.PLAIN;
       case SelectionState.Highlight.Cone(var causality) ->
-          switch (causality.relation(mark.node(), mark.position())) {
+          switch (causality.relation(node, position)) {
             case PICKED -> Emphasis.TRACED;
             case PAST -> Emphasis.PAST;
             case FUTURE -> Emphasis.FUTURE;
             case CONCURRENT, NONE -> Emphasis.FADED;
           };
       case SelectionState.Highlight.Trace(var rumour) ->
-          rumour.position() == mark.position() ? Emphasis.TRACED : Emphasis.FADED;
+          rumour.position() == position ? Emphasis.TRACED : Emphasis.FADED;
     };
   }
 

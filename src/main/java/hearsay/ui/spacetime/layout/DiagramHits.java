@@ -17,8 +17,8 @@ public final class DiagramHits {
   /// or loss event. If the message's outcome is unknown, `position` refers to the send event.
   public record Hit(Selection selection, long position) {}
 
-  /// Returns the element nearest to the point, or null if no element is close enough. Markers take
-  /// priority over arrows.
+  /// Returns the element nearest to the point, or null if no element is close enough. Markers and
+  /// events take priority over arrows.
   public static @Nullable Hit at(DiagramFrame frame, double x, double y) {
     var plot = frame.plot();
     if (x < plot.left() - MARK_HIT_RADIUS) {
@@ -76,12 +76,20 @@ public final class DiagramHits {
 
   private static @Nullable Hit mark(DiagramFrame frame, double x, double y) {
     Hit best = null;
-    var nearest = Math.min(MARK_HIT_RADIUS, Math.max(4, 0.6 * frame.lanes().pitch()));
+    var reach = Math.max(MARK_HIT_RADIUS, 0.7 * frame.plot().em());
+    var nearest = Math.min(reach, Math.max(4, 0.6 * frame.lanes().pitch()));
     for (var shape : frame.marks()) {
       var distance = Math.hypot(shape.x() - x, shape.y() - y);
       if (distance <= nearest) {
         nearest = distance;
         best = new Hit(new Selection.Event(shape.mark().position()), shape.mark().position());
+      }
+    }
+    for (var shape : frame.events()) {
+      var distance = Math.hypot(shape.x() - x, shape.y() - y);
+      if (distance <= nearest) {
+        nearest = distance;
+        best = new Hit(new Selection.Event(shape.event().position()), shape.event().position());
       }
     }
     return best;
@@ -107,13 +115,6 @@ public final class DiagramHits {
   }
 
   static double distance(DiagramFrame.ArrowShape shape, double x, double y) {
-    var dx = shape.x2() - shape.x1();
-    var dy = shape.y2() - shape.y1();
-    var squared = dx * dx + dy * dy;
-    var along =
-        squared == 0
-            ? 0
-            : Math.clamp(((x - shape.x1()) * dx + (y - shape.y1()) * dy) / squared, 0.0, 1.0);
-    return Math.hypot(shape.x1() + along * dx - x, shape.y1() + along * dy - y);
+    return shape.course().distanceTo(new Point(x, y));
   }
 }

@@ -16,7 +16,11 @@ public record DiagramLabel(
     MUTED,
     ACCENT,
     CUT,
-    PARTITION
+    PARTITION,
+    /// An event's state or logical time.
+    EVENT,
+    /// An empty box in the place that the text would take.
+    BOX
   }
 
   /// The estimated average character width, in ems.
@@ -27,7 +31,27 @@ public record DiagramLabel(
   }
 
   static double width(String text, double size) {
-    return text.length() * CHARACTER_EM * size;
+    double ems = 0;
+    for (int i = 0; i < text.length(); i++) {
+      ems +=
+          switch (text.charAt(i)) {
+            case ' ', ',', '.', ':' -> 0.3;
+            case '(', ')' -> 0.42;
+            case 'm', 'w', 'M', 'W' -> 0.9;
+            case '0', '1', '2', '3', '4', '5', '6', '7', '8', '9', '+', '−' -> 0.66;
+            default -> CHARACTER_EM;
+          };
+    }
+    return ems * size;
+  }
+
+  /// Returns the upper edge of the room that the label takes, which a box fills.
+  public double top() {
+    return y - 0.98 * size;
+  }
+
+  public double bottom() {
+    return y + 0.28 * size;
   }
 
   public double left() {
@@ -39,7 +63,7 @@ public record DiagramLabel(
   }
 
   DiagramLabel muted() {
-    return new DiagramLabel(x, y, anchor, text, Role.MUTED, size, false);
+    return new DiagramLabel(x, y, anchor, text, role == Role.BOX ? role : Role.MUTED, size, false);
   }
 
   /// Whether the label comes within `reach` pixels of the point.
@@ -50,8 +74,15 @@ public record DiagramLabel(
         && atY + reach > y - 0.7 * size;
   }
 
+  public boolean isOfEvent() {
+    return role == Role.EVENT || role == Role.BOX;
+  }
+
   boolean overlaps(DiagramLabel other) {
-    return Math.abs(y - other.y) < 0.9 * Math.max(size, other.size)
+    var isTall = isOfEvent() || other.isOfEvent();
+    return (isTall
+            ? top() < other.bottom() && other.top() < bottom()
+            : Math.abs(y - other.y) < 0.9 * Math.max(size, other.size))
         && left() < other.left() + other.width() + 2
         && other.left() < left() + width() + 2;
   }

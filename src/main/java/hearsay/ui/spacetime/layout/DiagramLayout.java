@@ -1,20 +1,28 @@
 package hearsay.ui.spacetime.layout;
 
+import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
+import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.analysis.Timestamp;
 import hearsay.ui.model.format.TimeFormat;
 import hearsay.ui.model.selection.Selection;
+import hearsay.ui.model.selection.SelectionState.Highlight;
 import hearsay.ui.spacetime.layout.DiagramFrame.BandShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.Emphasis;
+import hearsay.ui.spacetime.layout.DiagramFrame.EventShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.GapShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.MarkShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.Rail;
 import hearsay.ui.spacetime.model.Axis;
+import hearsay.ui.spacetime.model.DiagramClocks;
+import hearsay.ui.spacetime.model.DiagramEvent;
 import hearsay.ui.spacetime.model.DiagramIndex;
 import hearsay.ui.spacetime.model.Interval;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A single layout pass, which turns the visible part of a [DiagramIndex] into a [DiagramFrame].
@@ -22,6 +30,22 @@ public final class DiagramLayout {
   /// The minimum width of a shaded band, in pixels. Without a minimum, a pause would have zero
   /// width, because cluster time stops during a pause.
   private static final double NARROWEST_BAND = 4;
+
+  private static final Texts TEXTS = Texts.of(DiagramLayout.class);
+
+  /// The most arrows among which events are drawn and labelled, and arrows are bent.
+  private static final int MAX_DETAILED_ARROWS = 160;
+
+  /// The least distance between lines at which events are drawn, in pixels.
+  private static final double MIN_DETAILED_PITCH = 12;
+
+  /// The least distance between events at which a bend helps, in pixels.
+  private static final double MIN_BENDING_STEP = 16;
+
+  private static final double LARGEST_EM = 24;
+
+  /// The bookmarks that a recorded story has after each step. The events already show the steps.
+  private static final Pattern STORY_STEP = Pattern.compile("[nm][0-9]+[-+>:]\\S+");
 
   private final DiagramIndex index;
   private final LayoutRequest request;
@@ -45,9 +69,29 @@ public final class DiagramLayout {
     var externalCount =
         (int) order.shown(nodes).stream().filter(index.lifetimes()::isExternal).count();
     lanes = Lanes.of(nodes, externalCount, plot, request.lanes());
-    highlight = new DiagramHighlight(request.highlight());
+    highlight = new DiagramHighlight(countedHighlight());
     first = index.firstAt(viewport.axis(), request.filter(), viewport.from());
     last = index.firstAt(viewport.axis(), request.filter(), Math.nextUp(viewport.to())) - 1;
+  }
+
+  /// Returns the causal highlight for exactly the events that the clocks count.
+  private Highlight countedHighlight() {
+    if (request.hasClocks() && request.highlight() instanceof Highlight.Cone(var causality)) {
+      return index
+          .clocks(request.filter())
+          .flatMap(clocks -> clocks.at(causality.position()).map(clocks::causality))
+          .<Highlight>map(Highlight.Cone::new)
+          .orElse(request.highlight());
+    }
+    return request.highlight();
+  }
+
+  /// Returns the font size in pixels: at least `usual`, and larger for few nodes and events.
+  public static double fontSize(
+      DiagramIndex index, Viewport viewport, double width, double height, double usual) {
+    var step = viewport.axis() == Axis.ORDER ? width / viewport.span() : 0;
+    var roomy = Math.min(0.5 * step, height / (4 * index.lifetimes().size() + 4));
+    return Math.max(usual, Math.min(2 * Math.floor(roomy / 2), LARGEST_EM));
   }
 
   public static Plot plot(DiagramIndex index, double width, double height, double em) {
@@ -61,13 +105,27 @@ public final class DiagramLayout {
 
   private DiagramFrame frame() {
     var arrows = new ArrowLayout(index, request, plot, lanes, highlight, first, last);
-    arrows.layOut();
     var marks = marks();
-    var scale = TimeScale.of(index, request, plot);
+    var isDetailed =
+        arrows.visibleCount() <= MAX_DETAILED_ARROWS
+            && marks.size() <= MAX_DETAILED_ARROWS
+            && lanes.pitch() >= MIN_DETAILED_PITCH;
+    var events = isDetailed ? events() : List.<EventShape>of();
+    var points = new ArrayList<Point>();
+    events.forEach(shape -> points.add(new Point(shape.x(), shape.y())));
+    marks.forEach(shape -> points.add(new Point(shape.x(), shape.y())));
+    var isOrder = viewport.axis() == Axis.ORDER;
+    var step = plot.span() / (isOrder ? viewport.span() : Math.max(1, 2 * events.size()));
+    var canBend = isDetailed && isOrder && step >= MIN_BENDING_STEP;
+    arrows.layOut(canBend ? new ArrowRouter(plot, lanes.pitch(), step, points) : null);
+    // The order is all that counts in a manual run.
+    var isTimeless = isOrder && index.isManual();
+    var scale = isTimeless ? new TimeScale(List.of(), "") : TimeScale.of(index, request, plot);
     var ticks = scale.ticks();
     var flags = flags();
     var bands = bands();
-    var cursor = x(cursorCoordinate(index, request));
+    var isCursorIdle = request.position() >= index.end() && (isTimeless || request.hasClocks());
+    var cursor = isCursorIdle ? Double.NaN : x(cursorCoordinate(index, request));
     var gaps = gaps();
     var bracket = new MeasureLayout(index, request, plot, lanes).bracket();
     var words = new LabelLayout(plot, lanes, highlight, isVisible(cursor) ? cursor : Double.NaN);
@@ -76,10 +134,20 @@ public final class DiagramLayout {
     words.bracket(bracket);
     words.flags(flags);
     words.gaps(gaps);
-    words.marks(marks);
+    var beside =
+        new EventLabelLayout(
+            words, plot, lanes.pitch(), step, points, isDetailed ? arrows.shapes() : List.of());
+    int dropped = label(events, beside);
+    beside.captions(events, request.labels() == EventLabels.NONE);
+    beside.names(lanes);
+    words.marks(
+        marks.stream()
+            .filter(it -> !(isDetailed && it.mark().isEvent()) && !isOpening(it))
+            .toList());
     words.bands(bands);
     words.densityCaption(arrows.density());
     words.hops(arrows.shapes());
+    remarks(!isDetailed || dropped > 0).forEach(words::remark);
     var veil =
         request.isPast() && cursor <= plot.right() ? Math.max(cursor, plot.left()) : Double.NaN;
     return new DiagramFrame(
@@ -91,13 +159,82 @@ public final class DiagramLayout {
         arrows.shapes(),
         arrows.looseEnds(),
         marks,
+        events,
         arrows.density(),
         ticks.stream().map(tick -> x(tick.at())).toList(),
         flags.stream().map(Flag::x).toList(),
         isVisible(cursor) ? cursor : Double.NaN,
         veil,
         bracket,
-        words.placed(veil));
+        words.placed(veil),
+        beside.leaders());
+  }
+
+  /// Whether the marker is the start of one of the first nodes, which needs no label.
+  private boolean isOpening(MarkShape shape) {
+    return index.coordinate(Axis.ORDER, request.filter(), shape.mark().position()) == 0;
+  }
+
+  private List<EventShape> events() {
+    var filter = request.filter();
+    var from = index.coordinate(Axis.ORDER, filter, first) - 1;
+    var to = index.coordinate(Axis.ORDER, filter, last) + 1;
+    var selected = request.selection() instanceof Selection.Event(var position) ? position : -1;
+    var shapes = new ArrayList<EventShape>();
+    for (var event : DiagramEvent.between(index, filter, from, to)) {
+      var x =
+          viewport.axis() == Axis.ORDER
+              ? x(event.key().order())
+              : x(event.first(), index.nanos(event.first()));
+      var row = lanes.row(event.node());
+      if (isVisible(x) && lanes.isVisible(row) && event.first() >= index.begin()) {
+        var emphasis = highlight.of(event.node(), event.position());
+        shapes.add(new EventShape(event, x, lanes.y(row), emphasis, event.includes(selected)));
+      }
+    }
+    return shapes;
+  }
+
+  /// Gives the events the chosen labels, and returns the number of those that did not fit.
+  private int label(List<EventShape> events, EventLabelLayout layout) {
+    var kind = request.labels();
+    if (kind == EventLabels.STATE) {
+      return layout.events(events, kind, index::stateText);
+    }
+    var clocks = request.hasClocks() ? index.clocks(request.filter()).orElse(null) : null;
+    if (clocks == null) {
+      return 0;
+    }
+    var nodes = index.lifetimes().nodes();
+    return layout.events(
+        events,
+        kind,
+        event ->
+            clocks
+                .of(event.key())
+                .map(DiagramClocks.Stamped::time)
+                .map(it -> kind == EventLabels.LAMPORT ? "" + it.lamport() : it.vectorText(nodes))
+                .orElse(""));
+  }
+
+  /// Returns what a reader needs to know to recount the labels.
+  private List<String> remarks(boolean areLabelsMissing) {
+    var nodes = index.lifetimes().nodes();
+    if (request.hasClocks() && nodes.size() > DiagramClocks.MAX_NODES) {
+      return List.of(TEXTS.get("labels.too_many", DiagramClocks.MAX_NODES));
+    }
+    var remarks = new ArrayList<String>();
+    if (request.labels() != EventLabels.NONE && areLabelsMissing) {
+      remarks.add(TEXTS.get("labels.missing"));
+    }
+    if (request.hasClocks() && index.hidesDeliveries(request.filter())) {
+      remarks.add(TEXTS.get("labels.hidden"));
+    }
+    if (request.labels() == EventLabels.VECTOR && !nodes.equals(lanes.nodes())) {
+      var titles = nodes.stream().map(index::title).toList();
+      remarks.add(TEXTS.get("labels.order", Timestamp.text(titles)));
+    }
+    return remarks;
   }
 
   record LabelledBand(BandShape shape, String text, String shortText) {}
@@ -230,6 +367,7 @@ public final class DiagramLayout {
     var byPlace = new TreeMap<Double, Flag>();
     request.bookmarks().stream()
         .filter(mark -> mark.position() >= index.begin() && mark.position() <= index.end())
+        .filter(mark -> !index.isManual() || !STORY_STEP.matcher(mark.name()).matches())
         .sorted(Comparator.comparingLong(Bookmark::position))
         .forEach(
             mark -> {

@@ -73,13 +73,27 @@ final class LabelLayout {
     return tryPlace(new DiagramLabel(x, y, anchor, text, role, size, isBold));
   }
 
-  private boolean tryPlace(DiagramLabel candidate) {
-    if (candidate.text().isEmpty()
-        || candidate.left() + candidate.width() > plot.width()
-        || placed.stream().anyMatch(candidate::overlaps)) {
-      return false;
+  boolean tryPlace(DiagramLabel candidate) {
+    return isFree(candidate) && placed.add(candidate);
+  }
+
+  boolean isFree(DiagramLabel candidate) {
+    for (var other : placed) {
+      if (candidate.overlaps(other)) {
+        return false;
+      }
     }
-    return placed.add(candidate);
+    return !candidate.text().isEmpty() && candidate.left() + candidate.width() <= plot.width();
+  }
+
+  /// Adds a remark on the labels at the right of the caption row.
+  void remark(String text) {
+    var size = Math.max(Math.floor(0.7 * em), Math.min(em, 12));
+    for (var x = plot.right(); x - DiagramLabel.width(text, size) > 0; x -= 2 * em) {
+      if (tryPlace(x, CAPTION_EM * em, Anchor.END, text, Role.MUTED, size, false)) {
+        return;
+      }
+    }
   }
 
   /// Adds the node names. If the names do not all fit, only every nth row is labelled.
@@ -247,7 +261,7 @@ final class LabelLayout {
     }
     var role =
         switch (kind) {
-          case OPERATION, CLOCK_CHANGED -> Role.ACCENT;
+          case OPERATION, SEND, CLOCK_CHANGED -> Role.ACCENT;
           case READ_STARTED, CONFIRMED -> Role.PLAIN;
           case REFUSED, IN_DOUBT, UNCONFIRMED, CRASHED, FAILED, GONE -> Role.CUT;
           case STARTED, REMOVED -> Role.MUTED;

@@ -22,7 +22,11 @@ public record Lanes(
     double minSpacing) {
   private static final double MIN_PITCH = 1.5;
 
+  /// The largest distance to which the user can spread lines that do not all fit.
   private static final double MAX_PITCH_EM = 8;
+
+  /// The largest distance to which a few lines spread to fill the diagram.
+  private static final double MAX_FITTING_EM = 14;
 
   /// The smallest distance between lines at which every node name is readable.
   private static final double READABLE_EM = 1.4;
@@ -44,8 +48,9 @@ public record Lanes(
     var height = plot.bottom() - plot.top();
     var seen = nodes.size() - Math.max(0, externalCount - MAX_EXTERNAL);
     var readable = READABLE_EM * plot.em();
-    var farthest = Math.max(MIN_PITCH, MAX_PITCH_EM * plot.em());
-    var fitting = Math.clamp(height / Math.max(1, seen), MIN_PITCH, farthest);
+    var widest = Math.max(MIN_PITCH, MAX_FITTING_EM * plot.em());
+    var fitting = Math.clamp(height / Math.max(1, seen), MIN_PITCH, widest);
+    var farthest = Math.max(fitting, MAX_PITCH_EM * plot.em());
     var usual = height >= MIN_ROWS_TO_SCROLL * readable ? Math.max(fitting, readable) : fitting;
     var pitch = snap(Math.clamp(usual * options.spacing(), fitting, farthest));
     var rows = new HashMap<String, Integer>();

@@ -1,6 +1,7 @@
 package hearsay.ui.spacetime.layout;
 
 import hearsay.journal.Bookmark;
+import hearsay.journal.analysis.EventLabels;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
@@ -27,8 +28,14 @@ public record LayoutRequest(
     Selection selection,
     SelectionState.Highlight highlight,
     Measure measure,
-    List<Bookmark> bookmarks) {
+    List<Bookmark> bookmarks,
+    EventLabels labels) {
   public LayoutRequest {
     bookmarks = List.copyOf(bookmarks);
+  }
+
+  /// Whether the labels are logical times, or boxes for them.
+  boolean hasClocks() {
+    return labels != EventLabels.NONE && labels != EventLabels.STATE;
   }
 }

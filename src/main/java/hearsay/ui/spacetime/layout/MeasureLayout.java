@@ -57,6 +57,9 @@ record MeasureLayout(DiagramIndex index, LayoutRequest request, Plot plot, Lanes
 
   private List<String> labels(EventDistance distance) {
     var time = TimeFormat.span(index.elapsedNanos(distance.from(), distance.to()));
+    if (request.hasClocks()) {
+      return List.of(time); // the clocks tell the order, from the messages that are shown
+    }
     var between = statistics(distance.from() + 1, distance.to()).frames();
     if (distance.hops().isEmpty()) {
       return List.of(

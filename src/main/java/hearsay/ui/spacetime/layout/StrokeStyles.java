@@ -5,6 +5,7 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.Emphasis;
+import hearsay.ui.spacetime.layout.DiagramFrame.EventShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.MarkShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.Rail;
 import hearsay.ui.spacetime.model.Arrow;
@@ -22,17 +23,24 @@ public final class StrokeStyles {
   /// The spacing of the nodes' lines, in pixels, below which arrowheads and dashes are omitted.
   private static final double DENSE_PITCH = 4;
 
+  /// The spacing from which the lines are dark enough for a projector or a printer.
+  private static final double WIDE_PITCH = 40;
+
   private final Palette colors;
   private final double scale;
   private final double pitch;
+  private final boolean hasEvents;
 
   public StrokeStyles(DiagramFrame frame, Palette colors) {
     this.colors = colors;
-    // Strokes grow with the font and get thinner when the lines are close together.
-    scale =
-        Math.clamp(frame.plot().em() / 12, 1, 2)
-            * Math.clamp(Math.sqrt(frame.lanes().pitch() / 14), 0.55, 1);
     pitch = frame.lanes().pitch();
+    scale = scale(frame.plot().em(), pitch);
+    hasEvents = !frame.events().isEmpty();
+  }
+
+  /// Strokes grow with the font and get thinner when the lines are close together.
+  private static double scale(double em, double pitch) {
+    return Math.clamp(em / 12, 1, 2) * Math.clamp(Math.sqrt(pitch / 14), 0.55, 1);
   }
 
   public static int layer(ArrowShape arrow) {
@@ -47,14 +55,15 @@ public final class StrokeStyles {
   }
 
   /// Whether the message changed its receiver's state, may still change that state, or was lost. A
-  /// message with an unknown outcome is prominent if it carries an update. Quorum messages always
-  /// are.
+  /// message with an unknown outcome is prominent if it carries an update. Quorum messages and
+  /// those that the user delivers always are.
   public static boolean isProminent(ArrowShape arrow) {
-    return switch (arrow.outcome()) {
-      case CHANGED, IN_FLIGHT, LOST -> true;
-      case UNKNOWN -> arrow.arrow().carriesUpdate();
-      case STALE, REDUNDANT, REFUSED -> arrow.arrow().isQuorum();
-    };
+    return arrow.arrow().isManual()
+        || switch (arrow.outcome()) {
+          case CHANGED, IN_FLIGHT, LOST -> true;
+          case UNKNOWN -> arrow.arrow().carriesUpdate();
+          case STALE, REDUNDANT, REFUSED -> arrow.arrow().isQuorum();
+        };
   }
 
   public int color(ArrowShape arrow) {
@@ -75,7 +84,7 @@ public final class StrokeStyles {
     if (arrow.arrow().isQuorumReply()) {
       return colors.good();
     }
-    var origin = arrow.arrow().origin();
+    var origin = arrow.arrow().isManual() ? arrow.arrow().link().from() : arrow.arrow().origin();
     return origin == null ? colors.ink() : nodeColor(origin);
   }
 
@@ -116,10 +125,24 @@ public final class StrokeStyles {
     return Math.max(1.6, 4 * scale);
   }
 
+  static double markRadius(double em, double pitch) {
+    return Math.max(1.6, 4 * scale(em, pitch));
+  }
+
+  /// Returns the radius of a send or receive, or 0 if they are not drawn.
+  public double eventRadius() {
+    return hasEvents ? 0.72 * markRadius() : 0;
+  }
+
+  public int color(EventShape shape) {
+    var isFaded = shape.emphasis() == Emphasis.FADED && !shape.isSelected();
+    return Argb.faded(nodeColor(shape.event().node()), isFaded ? 2 * FAINT : 1);
+  }
+
   public int color(MarkShape shape) {
     var plain =
         switch (shape.mark().kind()) {
-          case OPERATION, READ_STARTED, CLOCK_CHANGED -> nodeColor(shape.mark().node());
+          case OPERATION, SEND, READ_STARTED, CLOCK_CHANGED -> nodeColor(shape.mark().node());
           case CONFIRMED -> colors.good();
           case REFUSED, IN_DOUBT, UNCONFIRMED, CRASHED, FAILED, GONE -> colors.cut();
           case STARTED, REMOVED -> colors.muted();
@@ -145,7 +168,7 @@ public final class StrokeStyles {
       case PLAIN ->
           rail.kind() == Interval.Kind.CRASHED
               ? colors.muted()
-              : Argb.faded(colors.line(), strength);
+              : Argb.faded(pitch < WIDE_PITCH ? colors.line() : colors.link(), strength);
     };
   }
 

@@ -15,8 +15,6 @@ public final class Arrow {
   /// The value used as the arrow's end position while the message is still in flight.
   static final long OPEN = Long.MAX_VALUE;
 
-  public static final long NO_TRIGGER = -1;
-
   public enum Outcome {
     IN_FLIGHT,
     /// The message is in flight, but the receiver already has its content.
@@ -49,7 +47,10 @@ public final class Arrow {
   private Outcome outcome = Outcome.STALE;
   private long endPosition = OPEN;
   private long endNanos;
-  private long triggerPosition = NO_TRIGGER;
+  private EventGrouping.Start start;
+  private String name = "";
+  private String arrivalText = "";
+  private boolean isManual;
   private @Nullable String origin;
   private @Nullable String payload;
 
@@ -72,6 +73,7 @@ public final class Arrow {
     this.sentNanos = sentNanos;
     this.dueNanos = dueNanos;
     this.isExternal = isExternal;
+    start = new EventGrouping.Start(sentPosition, sentPosition);
     setCarriesUpdate(FrameFilter.carriesUpdate(kind));
   }
 
@@ -95,17 +97,18 @@ public final class Arrow {
   Arrow copy(FrameKey copyKey) {
     var copy = new Arrow(copyKey, link, kind, sentPosition, sentNanos, dueNanos, isExternal);
     copy.setCarriesUpdate(carriesUpdate);
-    copy.triggerPosition = triggerPosition;
+    copy.start = start;
+    copy.name = name;
+    copy.isManual = isManual;
     copy.origin = origin;
     copy.payload = payload;
     return copy;
   }
 
-  void setSource(Message message, long trigger) {
+  void setSource(Message message) {
     var entries = PnOperations.carried(message);
     origin = entries.size() == 1 ? entries.actorAt(0).name() : null;
     payload = StateChange.payload(message);
-    triggerPosition = trigger;
   }
 
   /// Returns the node whose entry the message carries, or null unless it carries exactly one entry.
@@ -113,9 +116,44 @@ public final class Arrow {
     return origin;
   }
 
-  /// Returns the journal position of the event that triggered the message, or [#NO_TRIGGER].
-  public long triggerPosition() {
-    return triggerPosition;
+  void startAt(EventGrouping.Start event) {
+    start = event;
+  }
+
+  EventGrouping.Start start() {
+    return start;
+  }
+
+  /// Returns the journal position of the first entry of the event at which the arrow starts.
+  public long startPosition() {
+    return start.position();
+  }
+
+  /// Returns the message's name or its text in a trace, or an empty string.
+  public String name() {
+    return name;
+  }
+
+  void setName(String text) {
+    name = NodeMark.shortened(text);
+  }
+
+  /// Returns a trace's text for the receive, or an empty string if it only repeats the name.
+  public String arrivalText() {
+    return arrivalText.equals(name) ? "" : arrivalText;
+  }
+
+  void setArrivalText(String text) {
+    arrivalText = NodeMark.shortened(text);
+  }
+
+  /// Whether the user decides what becomes of the message. While it is in flight, it waits.
+  public boolean isManual() {
+    return isManual;
+  }
+
+  void setManual() {
+    isManual = true;
   }
 
   void dueAt(long nanos) {

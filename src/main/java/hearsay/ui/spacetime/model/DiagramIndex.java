@@ -8,7 +8,10 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.entry.StateChange;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongToDoubleFunction;
@@ -33,6 +36,9 @@ public final class DiagramIndex {
   /// The default viewport span when there is no message delay.
   private static final double DEFAULT_SPAN_NANOS = 10e9;
 
+  /// The distance, in steps, from the previous event to a send or loss that has no step of its own.
+  public static final double PARTIAL_STEP = 0.45;
+
   private final List<IndexBlock> blocks = new ArrayList<>();
 
   /// Messages sent before the first indexed entry.
@@ -48,7 +54,15 @@ public final class DiagramIndex {
   private long hopNanos;
   private long end;
   private final RedundantReplies redundantReplies = new RedundantReplies();
-  private final SendTriggers triggers = new SendTriggers();
+  private final EventGrouping grouping;
+  private final NodeStates states;
+  private final Map<FrameFilter, DiagramClocks> clocks = new EnumMap<>(FrameFilter.class);
+
+  /// For each filter, the journal position of the latest entry that took up a step.
+  private final Map<FrameFilter, Long> lastSteps = new EnumMap<>(FrameFilter.class);
+
+  private boolean isManual;
+  private boolean hasHiddenDeliveries;
   private boolean isRedundant;
 
   private final IgnoredUpdates ignoredUpdates = new IgnoredUpdates();
@@ -65,6 +79,9 @@ public final class DiagramIndex {
     lifetimes = new NodeLifetimes(base);
     departures = new DepartureTracker(lifetimes, snapshotAt);
     bands = new Bands(base, at -> Bands.groups(snapshotAt.apply(at)));
+    grouping = new EventGrouping(base.nodes().isEmpty());
+    states = new NodeStates(base);
+    isManual = base.isManual();
     baseNanos = base.atNanos();
     hopNanos = base.hopNanos();
     end = base.position();
@@ -78,7 +95,8 @@ public final class DiagramIndex {
               flight.sentAtNanos(),
               flight.dueNanos(),
               flight.isExternal());
-      arrow.setSource(flight.message(), Arrow.NO_TRIGGER);
+      arrow.setSource(flight.message());
+      hold(arrow, flight.name());
       earlierArrows.add(arrow);
       open.add(arrow);
     }
@@ -106,6 +124,38 @@ public final class DiagramIndex {
     return hasQuorums;
   }
 
+  /// Whether delivery is manual after the last indexed entry.
+  public boolean isManual() {
+    return isManual;
+  }
+
+  /// Whether the filter hides a message that arrived.
+  public boolean hidesDeliveries(FrameFilter filter) {
+    return filter == FrameFilter.UPDATES && hasHiddenDeliveries;
+  }
+
+  /// Returns the logical times of the events that a filter shows, or empty if there are more than
+  /// [DiagramClocks#MAX_NODES] nodes. Nothing is counted before the first call.
+  public Optional<DiagramClocks> clocks(FrameFilter filter) {
+    if (lifetimes.size() > DiagramClocks.MAX_NODES) {
+      clocks.clear();
+      return Optional.empty();
+    }
+    var counted = clocks.computeIfAbsent(filter, _ -> new DiagramClocks(this, filter));
+    counted.update();
+    return Optional.of(counted);
+  }
+
+  /// Returns the value or cart that a node shows after one of its events.
+  public String stateText(DiagramEvent event) {
+    return NodeMark.shortened(state(event.last()).text());
+  }
+
+  NodeStates.State state(long position) {
+    var block = blockAt(position);
+    return block == null ? NodeStates.State.UNKNOWN : block.state(position);
+  }
+
   public Bands bands() {
     return bands;
   }
@@ -131,11 +181,13 @@ public final class DiagramIndex {
     }
     isRedundant = redundantReplies.accept(entry.event());
     isIgnoredUpdate = ignoredUpdates.accept(entry) && !isRedundant;
-    updateSteps += !isRedundant && recordActivity(entry, FrameFilter.UPDATES) ? 1 : 0;
-    allSteps += recordActivity(entry, FrameFilter.ALL) ? 1 : 0;
-    blocks.getLast().add(entry, updateSteps, allSteps);
+    var start = grouping.accept(entry, isManual);
+    updateSteps += !isRedundant && recordActivity(entry, start, FrameFilter.UPDATES) ? 1 : 0;
+    allSteps += recordActivity(entry, start, FrameFilter.ALL) ? 1 : 0;
+    blocks.getLast().add(entry, updateSteps, allSteps, states.accept(entry.event()));
     end++;
-    apply(entry);
+    clocks.values().forEach(counted -> counted.changedAt(entry.position()));
+    apply(entry, start);
     open.overdue(entry)
         .forEach(arrow -> ended(arrow, Arrow.Outcome.UNKNOWN, entry.position(), arrow.dueNanos()));
   }
@@ -143,23 +195,45 @@ public final class DiagramIndex {
   /// Updates the idle periods and returns whether the journal entry takes up a step on the
   /// event-order axis. An entry that cuts or heals a link takes up a step, so that it is not drawn
   /// on top of the previous event.
-  private boolean recordActivity(JournalEntry entry, FrameFilter filter) {
-    var isShown = isIgnoredUpdate || filter.isShown(entry.event());
+  private boolean recordActivity(
+      JournalEntry entry, EventGrouping.Start start, FrameFilter filter) {
+    var isShown = isIgnoredUpdate || filter.isShown(entry.event()) || isManual(entry.event());
     if (isShown || entry.event() instanceof JournalEvent.LinkFaultsChanged) {
       idlePeriods(filter).recordEvent(entry.atNanos(), entry.wallMillis(), defaultSpanNanos());
     }
-    return isShown || bands.beginsChange(entry);
+    var isStep =
+        (isShown && lastSteps.getOrDefault(filter, -1L) < start.position())
+            || bands.beginsChange(entry);
+    if (isStep) {
+      lastSteps.put(filter, entry.position());
+    }
+    return isStep;
   }
 
-  private void apply(JournalEntry entry) {
+  /// Whether the event sends, delivers or loses a message that the user decides on.
+  private boolean isManual(JournalEvent event) {
+    if (event instanceof JournalEvent.FrameSent sent) {
+      return isManual && sent.frame().copy() == 0;
+    }
+    var key =
+        event instanceof JournalEvent.FrameDelivered delivered
+            ? delivered.frame()
+            : event instanceof JournalEvent.FrameLost lost ? lost.frame() : null;
+    var arrow = key == null ? null : open.inFlight(key);
+    return arrow != null && arrow.isManual();
+  }
+
+  private void apply(JournalEntry entry, EventGrouping.Start start) {
     switch (entry.event()) {
       case JournalEvent.ClusterStarted event -> hopNanos = event.hopNanos();
       case JournalEvent.PaceChanged event -> hopNanos = event.hopNanos();
-      case JournalEvent.FrameSent event -> sent(entry, event);
+      case JournalEvent.DeliveryChanged event -> isManual = event.isManual();
+      case JournalEvent.FrameSent event -> sent(entry, event, start);
       case JournalEvent.FrameHeld event -> {
         var arrow = find(event.frame());
         if (arrow != null) {
           arrow.dueAt(event.dueNanos());
+          hold(arrow, event.name());
         }
       }
       case JournalEvent.FrameDelivered event -> {
@@ -167,6 +241,10 @@ public final class DiagramIndex {
         if (arrow != null) {
           var outcome = isIgnoredUpdate ? Arrow.Outcome.REFUSED : arrow.outcomeOf(event);
           ended(arrow, outcome, entry.position(), entry.atNanos());
+          hasHiddenDeliveries |= !FrameFilter.UPDATES.isShown(arrow);
+          if (event.note() != null && event.note().clock() == null) {
+            arrow.setArrivalText(event.note().text());
+          }
         }
       }
       case JournalEvent.FrameLost event -> ended(event.frame(), Arrow.Outcome.LOST, entry);
@@ -189,10 +267,28 @@ public final class DiagramIndex {
       }
     }
     bands.accept(entry);
-    triggers.accept(entry);
   }
 
-  private void sent(JournalEntry entry, JournalEvent.FrameSent event) {
+  private void hold(Arrow arrow, @Nullable String name) {
+    if (name != null) {
+      arrow.setName(name);
+      arrow.setManual();
+      changed(arrow);
+    }
+  }
+
+  /// Notes that the arrow may have appeared or disappeared.
+  private void changed(Arrow arrow) {
+    var start = arrow.start();
+    long position =
+        start.after() < 0 ? start.position() : Math.min(start.after(), start.position());
+    clocks.values().forEach(counted -> counted.changedAt(position));
+  }
+
+  private void sent(JournalEntry entry, JournalEvent.FrameSent event, EventGrouping.Start start) {
+    if (isManual && event.frame().copy() > 0 && find(event.frame()) != null) {
+      return; // the network made the duplicate, so it starts where its original does
+    }
     lifetimes.recordName(event.link().from(), event.message());
     var arrow =
         new Arrow(
@@ -205,8 +301,15 @@ public final class DiagramIndex {
             lifetimes.isExternal(event.link().to()) || event.isOutcomeUnknown());
     arrow.setCarriesUpdate(arrow.carriesUpdate() && !isRedundant);
     hasQuorums |= arrow.isQuorum();
-    var trigger = triggers.of(event.link().from(), entry.atNanos());
-    arrow.setSource(event.message(), event.note() == null ? trigger : entry.position());
+    arrow.setSource(event.message());
+    arrow.startAt(start);
+    if (isManual) {
+      arrow.setManual();
+    }
+    if (event.note() != null && event.note().clock() == null) {
+      arrow.setName(event.note().text()); // with a clock, the text is that of the sending event
+    }
+    changed(arrow);
     blocks.getLast().add(arrow);
     open.add(arrow);
   }
@@ -243,7 +346,11 @@ public final class DiagramIndex {
     for (var flight : snapshot.flights().values()) {
       var arrow = open.inFlight(flight.frame());
       if (arrow != null) {
+        var before = arrow.outcome();
         arrow.setUseful(StateChange.isPossible(flight, snapshot));
+        if (arrow.outcome() != before) {
+          changed(arrow);
+        }
       }
     }
   }
@@ -263,6 +370,7 @@ public final class DiagramIndex {
   private void ended(Arrow arrow, Arrow.Outcome fate, long position, long nanos) {
     arrow.ended(fate, position, nanos);
     open.ended(arrow);
+    changed(arrow);
     var block = blockAt(arrow.sentPosition());
     if (block != null) {
       block.ended(arrow);
@@ -282,7 +390,9 @@ public final class DiagramIndex {
       old++;
     }
     if (old > 0) {
+      List.copyOf(clocks.keySet()).forEach(this::clocks); // count the old events while they exist
       blocks.subList(0, old).clear();
+      clocks.values().forEach(counted -> counted.forgetBefore(begin()));
       earlierArrows.clear();
       lifetimes.forgetBefore(begin());
       bands.forgetBefore(begin());
@@ -338,6 +448,14 @@ public final class DiagramIndex {
 
   public double coordinate(Axis axis, FrameFilter filter, long position) {
     return coordinate(axis, filter, position, axis == Axis.ORDER ? 0 : nanos(position));
+  }
+
+  /// Returns the coordinate on the event-order axis at which an arrow starts.
+  public double startOrder(FrameFilter filter, Arrow arrow) {
+    var start = arrow.start();
+    return start.hasStep(filter)
+        ? rank(filter, start.position())
+        : rank(filter, start.after()) + PARTIAL_STEP;
   }
 
   private double rank(FrameFilter filter, long position) {

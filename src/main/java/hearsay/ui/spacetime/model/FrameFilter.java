@@ -6,13 +6,14 @@ import hearsay.journal.event.JournalEvent;
 
 /// The filter that selects which messages the diagram shows.
 public enum FrameFilter {
-  /// Messages that changed the receiver's state or may still do so, updates that failed, and quorum
-  /// messages.
+  /// Messages that changed the receiver's state or may still do so, updates that failed, quorum
+  /// messages, and those that the user delivers.
   UPDATES,
   ALL;
 
   public boolean isShown(Arrow arrow) {
     return this == ALL
+        || arrow.isManual()
         || switch (arrow.outcome()) {
           case CHANGED, IN_FLIGHT -> true;
           case LOST, REFUSED, UNKNOWN -> arrow.carriesUpdate();
@@ -21,7 +22,7 @@ public enum FrameFilter {
   }
 
   /// Whether the event takes up a step on the event-order axis. Under [#UPDATES], a send does so
-  /// only in an imported trace. Other messages start at the event that triggered them.
+  /// only in an imported trace. [DiagramIndex] adds the steps of manual delivery.
   public boolean isShown(JournalEvent event) {
     return switch (event) {
       case JournalEvent.FrameSent sent -> this == ALL || sent.note() != null;

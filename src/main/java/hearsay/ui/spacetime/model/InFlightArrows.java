@@ -63,7 +63,9 @@ final class InFlightArrows {
     }
     sweptNanos = entry.atNanos();
     return matching(
-        arrow -> arrow.dueNanos() + (arrow.isExternal() ? 0 : LINGER_NANOS) <= entry.atNanos());
+        arrow ->
+            !arrow.isManual()
+                && arrow.dueNanos() + (arrow.isExternal() ? 0 : LINGER_NANOS) <= entry.atNanos());
   }
 
   List<Arrow> involving(String node) {

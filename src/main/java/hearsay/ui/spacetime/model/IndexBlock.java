@@ -14,6 +14,7 @@ final class IndexBlock {
   private final long[] wallMillis = new long[SIZE];
   private final long[] updateRank = new long[SIZE];
   private final long[] anyRank = new long[SIZE];
+  private final NodeStates.State[] states = new NodeStates.State[SIZE];
   private final List<Arrow> arrows = new ArrayList<>();
   private final List<NodeMark> marks = new ArrayList<>();
   private int size;
@@ -25,7 +26,8 @@ final class IndexBlock {
   }
 
   /// Appends an entry with its coordinates on the event-order axis, one for each [FrameFilter].
-  void add(JournalEntry entry, long updateSteps, long allSteps) {
+  void add(JournalEntry entry, long updateSteps, long allSteps, NodeStates.State state) {
+    states[size] = state;
     nanos[size] = entry.atNanos();
     wallMillis[size] = entry.wallMillis();
     updateRank[size] = updateSteps;
@@ -70,6 +72,10 @@ final class IndexBlock {
 
   long wallMillis(long position) {
     return wallMillis[(int) (position - first)];
+  }
+
+  NodeStates.State state(long position) {
+    return states[(int) (position - first)];
   }
 
   long rank(long position, FrameFilter filter) {

@@ -7,6 +7,7 @@ import hearsay.journal.event.CartNames;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Move;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.TraceNote;
 import hearsay.ui.model.command.NodeCommands;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param tally the increments and decrements involved, if any
 /// @param operation the add or remove of a cart, or null
 /// @param clockOffsetMillis the offset to which the clock was set
-/// @param note the annotation from an imported trace, or null
+/// @param note the annotation from an imported trace or the name of a sent message, or null
 /// @param request the read or quorum write that the marker belongs to, or null
 public record NodeMark(
     long position,
@@ -38,6 +39,8 @@ public record NodeMark(
 
   public enum Kind {
     OPERATION,
+    /// A node sent its state during manual delivery, possibly to nobody.
+    SEND,
     REFUSED,
     IN_DOUBT,
     READ_STARTED,
@@ -95,6 +98,8 @@ public record NodeMark(
                   offsetMillis,
                   null,
                   null));
+      case JournalEvent.Moved(Move.Send send) ->
+          ofUpdates(entry, send.node(), Kind.SEND, Tally.ZERO, null, TraceNote.of(send.message()));
       case JournalEvent.RequestEvent event when isMark(event) ->
           Optional.of(ofRequest(entry, event.request()));
       case JournalEvent.NodeCrashed event -> mark(entry, event.node(), Kind.CRASHED);
@@ -138,6 +143,7 @@ public record NodeMark(
         || (event instanceof JournalEvent.RequestStarted(var request)
             && request.isRead()
             && request.required() > 1)
+        || event instanceof JournalEvent.Moved(Move.Send _)
         || event instanceof JournalEvent.RequestEnded
         || event instanceof JournalEvent.ClockChanged
         || event instanceof JournalEvent.NodeCrashed
@@ -168,8 +174,16 @@ public record NodeMark(
 
   private static String noteText(TraceNote note) {
     var value = note.value() == null ? "" : note.value().toString();
-    var text = note.text().isEmpty() ? value : note.text();
+    return shortened(note.text().isEmpty() ? value : note.text());
+  }
+
+  static String shortened(String text) {
     return text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS - 1) + "…";
+  }
+
+  /// Whether logical clocks count the marker even if no arrow starts or ends at it.
+  public boolean isEvent() {
+    return kind == Kind.OPERATION || kind == Kind.SEND;
   }
 
   public boolean isDown() {
@@ -178,7 +192,7 @@ public record NodeMark(
 
   public String text() {
     return switch (kind) {
-      case OPERATION -> note == null ? updates() : noteText(note);
+      case OPERATION, SEND -> note == null ? updates() : noteText(note);
       case REFUSED -> TEXTS.get("mark.refused", updates());
       case IN_DOUBT -> TEXTS.get("mark.in_doubt", updates());
       case READ_STARTED -> TEXTS.get("mark.read");

@@ -13,6 +13,7 @@ import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.protocol.StateDigest;
 import hearsay.journal.RowOrder;
 import hearsay.journal.Story;
+import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -72,7 +73,8 @@ class DiagramLayoutTest {
         selection,
         SelectionState.Highlight.NONE,
         Measure.NONE,
-        List.of());
+        List.of(),
+        EventLabels.NONE);
   }
 
   @ParameterizedTest
@@ -335,10 +337,7 @@ class DiagramLayoutTest {
       var shape =
           new DiagramFrame.ArrowShape(
               arrow,
-              0,
-              0,
-              9,
-              9,
+              Polyline.of(new Point(0, 0), new Point(9, 9)),
               Arrow.Outcome.UNKNOWN,
               true,
               true,

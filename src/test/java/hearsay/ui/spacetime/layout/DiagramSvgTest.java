@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
+import hearsay.journal.analysis.EventLabels;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.SvgSurface;
@@ -115,13 +116,15 @@ class DiagramSvgTest {
             List.of(),
             List.of(),
             List.of(),
+            List.of(),
             null,
             List.of(),
             List.of(),
             cursorX,
             Double.NaN,
             null,
-            List.of(word));
+            List.of(word),
+            List.of());
     var svg = new SvgSurface(900, 250, "");
     DiagramPainter.paint(svg, frame, Palette.of(false));
     return svg.document().split("<rect", -1).length;
@@ -129,9 +132,15 @@ class DiagramSvgTest {
 
   @Test
   void framesWithoutNewsAreDrawnWhereTheyAreWanted() {
-    var all = new OffscreenDiagramView.DisplayOptions(Axis.TIME, FrameFilter.ALL, Measure.NONE);
+    var all =
+        new OffscreenDiagramView.DisplayOptions(
+            Axis.TIME, FrameFilter.ALL, Measure.NONE, EventLabels.NONE);
 
-    assertThat(svg(5, 200, all).length()).isGreaterThan(svg(5, 200).length());
+    var updates =
+        new OffscreenDiagramView.DisplayOptions(
+            Axis.TIME, FrameFilter.UPDATES, Measure.NONE, EventLabels.NONE);
+
+    assertThat(svg(5, 200, all).length()).isGreaterThan(svg(5, 200, updates).length());
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -52,7 +53,8 @@ class TimeScaleTest {
             Selection.NONE,
             SelectionState.Highlight.NONE,
             Measure.NONE,
-            List.of());
+            List.of(),
+            EventLabels.NONE);
     return TimeScale.of(index, wishes, DiagramLayout.plot(index, 800, 200, 12));
   }
 

@@ -141,7 +141,11 @@ class DiagramIndexTest {
     var steps = 0;
     var idle = new RedundantReplies();
     for (var entry : entries) {
-      steps += !idle.accept(entry.event()) && FrameFilter.UPDATES.isShown(entry.event()) ? 1 : 0;
+      var isFirstStart = steps == 0 && entry.event() instanceof JournalEvent.NodeStarted;
+      steps +=
+          !idle.accept(entry.event()) && !isFirstStart && FrameFilter.UPDATES.isShown(entry.event())
+              ? 1
+              : 0;
 
       assertThat(index.coordinate(Axis.ORDER, FrameFilter.UPDATES, entry.position()))
           .isEqualTo(steps);
@@ -214,7 +218,7 @@ class DiagramIndexTest {
                 index.end(),
                 new JournalEvent.FrameSent(
                     new FrameKey(1, index.end(), 0),
-                    new Link(node, "n3"),
+                    new Link("n3", node),
                     new Message.Push(zero),
                     30)));
       }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import hearsay.base.text.Detail;
+import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -54,7 +55,8 @@ class SilencesTest {
             Selection.NONE,
             SelectionState.Highlight.NONE,
             Measure.NONE,
-            List.of()));
+            List.of(),
+            EventLabels.NONE));
   }
 
   @ParameterizedTest

@@ -1,0 +1,147 @@
+package hearsay.ui.spacetime.layout;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// Bends arrows around other events and away from each other, because an arrow through an event
+/// would suggest a cause. Each arrow takes the plainest course that is free, or else the least bad.
+final class ArrowRouter {
+  /// The least distance between arrows that run side by side, and between an arrow and the edge of
+  /// an event, in ems.
+  private static final double GAP_EM = 0.3;
+
+  /// How far two arrows may run together where they start or cross, in ems.
+  private static final double SHARED_EM = 2.2;
+
+  /// The cost of a pixel of missing distance to an event, relative to a pixel of shared course.
+  private static final double TOUCH_COST = 200;
+
+  private static final double[] BOWS = {0.12, -0.12, 0.24, -0.24};
+
+  /// Positions between two lines, as fractions of their distance.
+  private static final double[] CHANNELS = {0.5, 0.36, 0.64, 0.24, 0.76, 0.43, 0.57, 0.17, 0.83};
+
+  /// The distances within which an arrow turns into its channel, in steps.
+  private static final double[] TURNS = {2, 0.6, 4, 1.2, 0.2};
+
+  /// The least distance between lines that leaves room for channels, in ems.
+  private static final double CHANNEL_PITCH_EM = 2.5;
+
+  /// The most courses to try in one picture. Beyond it, arrows stay straight.
+  private static final int MAX_TRIES = 3_000;
+
+  /// The most places to try for crossing the lines between sender and receiver.
+  private static final int CROSSINGS = 7;
+
+  private final Plot plot;
+  private final double pitch;
+  private final double step;
+  private final double clearance;
+  private final List<Point> events;
+  private final List<Profile> routed = new ArrayList<>();
+  private final List<Point> tips = new ArrayList<>();
+  private int tries;
+
+  /// @param step the horizontal distance between consecutive events, in pixels
+  /// @param events the centres of all events and markers
+  ArrowRouter(Plot plot, double pitch, double step, List<Point> events) {
+    this.plot = plot;
+    this.pitch = pitch;
+    this.step = step;
+    this.events = events;
+    clearance = StrokeStyles.markRadius(plot.em(), pitch) + GAP_EM * plot.em();
+  }
+
+  /// Returns the course of an arrow. One that ends in the air may also end higher or lower.
+  Polyline route(Point from, Point to, boolean endsInAir) {
+    var near =
+        events.stream()
+            .filter(it -> it.x() > from.x() - clearance && it.x() < to.x() + clearance)
+            .filter(it -> it.distanceTo(from) > 1 && it.distanceTo(to) > 1)
+            .toList();
+    var candidates = new ArrayList<Supplier<Polyline>>();
+    var ends = new ArrayList<Point>();
+    for (int i = 0; i < (endsInAir ? CHANNELS.length : 1); i++) {
+      var end = new Point(to.x(), to.y() + (CHANNELS[i] - 0.5) * pitch);
+      ends.add(end);
+      candidates.add(() -> Polyline.of(from, end));
+    }
+    ends.stream()
+        .filter(end -> !endsInAir || tipCost(end) == 0)
+        .limit(2)
+        .forEach(end -> addCurves(candidates, from, end));
+    var best = Polyline.of(from, to);
+    var lowest = Double.MAX_VALUE;
+    for (int i = 0; i < candidates.size() && lowest > 0 && tries < MAX_TRIES; i++) {
+      tries++;
+      var line = candidates.get(i).get();
+      var cost = cost(line, near, lowest) + (endsInAir ? tipCost(line.end()) : 0);
+      if (cost < lowest) {
+        lowest = cost;
+        best = line;
+      }
+    }
+    routed.add(new Profile(best, plot));
+    if (endsInAir) {
+      tips.add(best.end());
+    }
+    return best;
+  }
+
+  private double tipCost(Point tip) {
+    return tips.stream().filter(it -> it.distanceTo(tip) < 0.6 * plot.em()).count() * plot.em();
+  }
+
+  private void addCurves(List<Supplier<Polyline>> candidates, Point from, Point to) {
+    var dx = to.x() - from.x();
+    var dy = to.y() - from.y();
+    for (var bow : BOWS) {
+      var middle = new Point(from.x() + (0.5 - bow) * dx, from.y() + (0.5 + bow) * dy);
+      candidates.add(() -> Polyline.of(from, middle, to).rounded());
+    }
+    if (pitch < CHANNEL_PITCH_EM * plot.em()) {
+      return;
+    }
+    // Leave and arrive steeply, and run between the lines.
+    var down = dy < 0 ? -pitch : pitch;
+    for (var turn :
+        Arrays.stream(TURNS).map(it -> Math.min(it * step, dx / 3)).distinct().toArray()) {
+      for (var channel : CHANNELS) {
+        var out = new Point(from.x() + turn, from.y() + channel * down);
+        if (Math.abs(dy) < 1.01 * pitch) {
+          var in = new Point(to.x() - turn, out.y());
+          candidates.add(() -> Polyline.of(from, out, in, to).rounded());
+          continue;
+        }
+        var lastLine = from.y() + (Math.ceil(Math.abs(dy) / pitch - 0.01) - 1) * down;
+        var in = new Point(to.x() - turn, lastLine + channel * down);
+        candidates.add(() -> Polyline.of(from, out, in, to).rounded());
+        for (int i = 0; i < CROSSINGS; i++) {
+          var x = out.x() + (in.x() - out.x()) * (i + 1) / (CROSSINGS + 1);
+          var half = Math.min(turn / 2, (in.x() - out.x()) / (CROSSINGS + 1));
+          var leave = new Point(x - half, out.y());
+          var enter = new Point(x + half, in.y());
+          candidates.add(() -> Polyline.of(from, out, leave, enter, in, to).rounded());
+        }
+      }
+    }
+  }
+
+  /// Returns 0 for a free course. It stops adding once the cost has reached `limit`.
+  private double cost(Polyline line, List<Point> near, double limit) {
+    double cost = 0;
+    for (int i = 0; i < near.size() && cost < limit; i++) {
+      cost += TOUCH_COST * Math.max(0, clearance - line.distanceTo(near.get(i)));
+    }
+    if (cost < limit) {
+      var profile = new Profile(line, plot);
+      var shared = Math.min(SHARED_EM * plot.em(), 0.4 * line.length());
+      for (var other : routed) {
+        cost += Math.max(0, profile.lengthBeside(other, GAP_EM * plot.em()) - shared);
+      }
+    }
+    return cost;
+  }
+}

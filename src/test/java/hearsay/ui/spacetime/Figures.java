@@ -1,0 +1,43 @@
+package hearsay.ui.spacetime;
+
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.file.Session;
+import hearsay.ui.spacetime.OffscreenDiagramView.DisplayOptions;
+import hearsay.ui.spacetime.layout.DiagramFrame;
+import hearsay.ui.spacetime.layout.DiagramLabel;
+import hearsay.verify.rule.StoryException;
+import hearsay.verify.rule.StoryParser;
+import hearsay.verify.rule.StoryStepper;
+import java.io.IOException;
+import java.util.List;
+
+/// Lays out whole recordings as an export does.
+final class Figures {
+  static final String NINE_MESSAGES =
+      "n1+1>m1 n4+1>m2 m1>n2 n2>m3 m2>n3 n3-1>m4 m3>n4 n1>m5 m4>n1 n4>m6 m5>n3 n2+1>m7 m6>n2"
+          + " n3>m8 m7>n1 n1>m9 m8>n4 m9>n3";
+
+  private Figures() {}
+
+  static Session record(Rule rule, String story) throws IOException, StoryException {
+    return StoryStepper.record(rule, StoryParser.parse(story), 0);
+  }
+
+  static DiagramFrame frame(Session session, EventLabels labels) {
+    var journal = session.journal();
+    var look = DisplayOptions.DEFAULT.withLabels(labels);
+    return new OffscreenDiagramView(
+            journal, session.rows(), session.bookmarks(), 0, journal.end(), look, false, 1_280, 640)
+        .frame(journal.end());
+  }
+
+  /// Returns the labels of the events, from left to right.
+  static List<String> eventLabels(DiagramFrame frame) {
+    return frame.labels().stream().filter(DiagramLabel::isOfEvent).map(DiagramLabel::text).toList();
+  }
+
+  static List<String> texts(DiagramFrame frame) {
+    return frame.labels().stream().map(DiagramLabel::text).toList();
+  }
+}
