@@ -50,7 +50,11 @@ final class NodeClocks {
   /// Records an update's correct time, and advances the clocks so that it is not in the future.
   synchronized void reach(long timeMillis) {
     lastMillis = Math.max(lastMillis, timeMillis);
-    epochMillis += Math.max(0, timeMillis - nowMillis());
+    long jumpMillis = timeMillis - nowMillis();
+    if (jumpMillis > 0) {
+      epochMillis += jumpMillis;
+      journal.clocksJumped(jumpMillis);
+    }
   }
 
   private long nowMillis() {

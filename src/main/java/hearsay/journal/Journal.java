@@ -50,6 +50,7 @@ public final class Journal {
 
   private volatile long originMillis;
   private volatile CorrectTime correctTime = CorrectTime.FROM_ZERO;
+  private volatile Jumps jumps = new Jumps(0, 0);
 
   private boolean isCompactionPending;
 
@@ -157,8 +158,19 @@ public final class Journal {
 
   /// Returns what a correct node clock shows at a time since the epoch, given the snapshot of then.
   public long clockMillis(ClusterSnapshot snapshot, long wallMillis) {
-    return correctTime.at(snapshot, wallMillis - originMillis);
+    var latest = jumps;
+    long jumpedMillis = snapshot.position() > latest.position() ? latest.totalMillis() : 0;
+    return correctTime.at(snapshot, wallMillis - originMillis + jumpedMillis);
   }
+
+  /// Notes that the node clocks jump forward before the next event. No event tells this for a
+  /// custom counter, whose timestamps are not recorded. Call it from one thread at a time.
+  public void clocksJumped(long millis) {
+    jumps = new Jumps(end(), jumps.totalMillis() + millis);
+  }
+
+  /// The sum of the clocks' jumps, and the position of the last one.
+  private record Jumps(long position, long totalMillis) {}
 
   /// Returns a snapshot of this journal with the exact time on its clocks, from which a fork
   /// continues.

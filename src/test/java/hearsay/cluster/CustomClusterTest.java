@@ -266,7 +266,8 @@ class CustomClusterTest {
   }
 
   private Cluster fork(Cluster source, ClusterSettings base) throws IOException {
-    clusters.add(ClusterFactory.branching(source.journal().latest()).start(base).asCluster());
+    var moment = source.journal().withExactClock(source.journal().latest());
+    clusters.add(ClusterFactory.branching(moment).start(base).asCluster());
     return clusters.getLast();
   }
 }

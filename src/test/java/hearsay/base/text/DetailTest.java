@@ -33,6 +33,7 @@ class DetailTest {
     unused.removeAll(findInSource("\"([\\w.]+)\""));
     unused.removeAll(ResourceBundle.getBundle("hearsay.base.text.legacy-details").keySet());
     unused.remove("topology.trace");
+    unused.remove("rule.equality"); // in recordings of version 8
     for (var topology : Topology.values()) {
       unused.remove("topology." + topology.text());
     }
