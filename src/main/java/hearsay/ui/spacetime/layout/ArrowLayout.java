@@ -66,6 +66,9 @@ final class ArrowLayout {
   /// Returns the axis coordinate at which the arrows of in-flight messages end.
   private double now() {
     var end = index.coordinate(viewport.axis(), request.filter(), index.end() - 1);
+    if (viewport.axis() == Axis.ORDER && index.isManual()) {
+      return end + 0.5; // also in history, where the latest message would otherwise be vertical
+    }
     var moment = DiagramLayout.cursorCoordinate(index, request);
     return request.isPast() ? end : Math.max(end, moment);
   }

@@ -1,0 +1,58 @@
+package hearsay.ui.spacetime;
+
+import static hearsay.base.text.Wording.SPACETIME;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.event.Topology;
+import hearsay.ui.model.settings.DetailLevel;
+import hearsay.ui.shell.LabOnScreen;
+import hearsay.ui.spacetime.layout.DiagramFrame;
+import java.util.Objects;
+import javafx.scene.control.MenuButton;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@Tag("long")
+class LabelsOnScreenTest {
+  @RegisterExtension
+  private final LabOnScreen lab =
+      new LabOnScreen(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
+
+  private DiagramFrame frame() {
+    return Objects.requireNonNull(((DiagramPane) lab.node("#diagram")).shown());
+  }
+
+  @Test
+  void theMenuLabelsEveryEventAndAClickExplainsOne() throws Exception {
+    var session = Figures.record(Rule.PN, Figures.NINE_MESSAGES);
+    var model = lab.viewModel();
+    lab.run(() -> model.sessions().show(session, "story"));
+    var journal = session.journal();
+    lab.run(() -> model.timeline().seekTo(journal.entry(journal.end() - 1)));
+    lab.click("#wholePane");
+    lab.until(() -> lab.isShown("#diagramLabels"));
+
+    lab.run(
+        () ->
+            ((MenuButton) lab.node("#diagramLabels"))
+                .getItems()
+                .get(EventLabels.VECTOR.ordinal())
+                .fire());
+    lab.until(
+        () ->
+            lab.isShown("#clockHeadline")
+                && frame().plot().height() == lab.node("#diagram").getLayoutBounds().getHeight()
+                && Figures.eventLabels(frame()).size() == 18);
+    var receive = lab.onFx(() -> frame().events().get(2));
+    lab.click(lab.onFx(() -> lab.node("#diagram").localToScreen(receive.x(), receive.y())));
+
+    lab.until(() -> lab.text("#clockHeadline").endsWith("(1, 1, 0, 0)"));
+    assertThat(lab.text("#clockHeadline")).startsWith(SPACETIME.text("clock.receives", "n2", "m1"));
+    var view = (SpaceTimeView) lab.node("#spaceTimeView");
+    assertThat(lab.onFx(view::visibleRange).options().labels()).isEqualTo(EventLabels.VECTOR);
+  }
+}
