@@ -32,12 +32,18 @@ class ClockLessonOnScreenTest {
     var lessons = lab.viewModel().lessons();
     var labels = lab.viewModel().panes().diagramLabelsProperty();
     lab.run(() -> labels.set(EventLabels.STATE));
-    lab.run(() -> lessons.start(LessonFile.read(LESSON, "small.yaml", 1).lesson().orElseThrow()));
+    lab.run(
+        () ->
+            lessons.start(
+                LessonFile.read(LESSON + "\nshow: space-time\n", "small.yaml", 1)
+                    .lesson()
+                    .orElseThrow()));
     lab.until(
         () ->
             lessons.viewProperty().get() instanceof View.Playing(_, var at)
                 && at.phase() == Phase.ASKING);
     assertThat(lab.onFx(labels::get)).isEqualTo(EventLabels.BOXES);
+    lab.until(() -> lab.isShown("#diagram"));
     lab.run(() -> labels.set(EventLabels.VECTOR));
     lab.until(() -> labels.get() == EventLabels.BOXES);
 

@@ -18,6 +18,7 @@ public final class OpenQuestion {
   private final ReadOnlyBooleanWrapper open = new ReadOnlyBooleanWrapper();
   private final ReadOnlyBooleanWrapper setupHidden = new ReadOnlyBooleanWrapper();
   private final ReadOnlyBooleanWrapper statusHidden = new ReadOnlyBooleanWrapper();
+  private final ReadOnlyBooleanWrapper historyHidden = new ReadOnlyBooleanWrapper();
   private Optional<Lesson> playing = Optional.empty();
   private int optionCount;
   private int upcomingChoices;
@@ -31,6 +32,12 @@ public final class OpenQuestion {
 
   public boolean isOpen() {
     return open.get();
+  }
+
+  /// Whether the bottom pane is hidden. It is while a question is open, unless the lesson asks
+  /// about the space–time diagram.
+  public ReadOnlyBooleanProperty historyHiddenProperty() {
+    return historyHidden.getReadOnlyProperty();
   }
 
   /// Whether the status and the verdicts on a partition's sides are hidden. They are hidden while a
@@ -86,6 +93,8 @@ public final class OpenQuestion {
         });
     playing = view instanceof View.Playing(var lesson, _) ? Optional.of(lesson) : Optional.empty();
     open.set(setupHidden.get() || page.awaitsAnswer());
+    var needsDiagram = playing.filter(it -> it.figure() == Lesson.Figure.SPACE_TIME).isPresent();
+    historyHidden.set(setupHidden.get() || (open.get() && !needsDiagram));
     statusHidden.set(open.get() || page.hidesStatus());
   }
 }

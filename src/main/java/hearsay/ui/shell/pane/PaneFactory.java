@@ -46,7 +46,7 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
     var twin = model.twin();
     frame.twinnedProperty().bind(twin.shownProperty().isNotNull().and(twin.visibleProperty()));
     frame.projectorProperty().bind(model.appearance().projectorProperty());
-    frame.predictingProperty().bind(model.question().openProperty());
+    frame.predictingProperty().bind(model.question().historyHiddenProperty());
     // Prompts and notices appear below the graph, where a maximized pane would hide them.
     var question = model.gate().confirmation().questionProperty();
     question.subscribe(text -> restoreIf(!text.isEmpty()));
