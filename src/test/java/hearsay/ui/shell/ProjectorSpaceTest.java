@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.CartNames;
 import hearsay.ui.model.setup.TwinVariant;
+import java.util.Set;
+import javafx.scene.text.Text;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,11 +33,7 @@ class ProjectorSpaceTest {
   void comparedCartsGrowAndKeepTheExpectedCart() {
     var model = lab.viewModel();
     resize(1366, 768);
-    lab.run(() -> model.choice().startOver(Rule.LWW));
-    lab.until(() -> lab.now().rule().equals(Rule.LWW) && !model.isBusy());
-    lab.run(() -> model.choice().askFor(TwinVariant.of(Rule.OR_SET)));
-    lab.confirmIfAsked();
-    lab.until(() -> lab.isShown("#twin") && !model.isBusy());
+    compareCarts();
     lab.run(
         () -> {
           model.operations().arm("n1", new Operation.Add(Item.MILK));
@@ -48,6 +47,57 @@ class ProjectorSpaceTest {
   }
 
   @Test
+  void threeCartsGrowNoticeably() {
+    resize(1280, 768);
+    startCarts(Rule.SIBLINGS);
+
+    assertThat(growthOnProjector()).isGreaterThan(1.15);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1280", "1000"})
+  void aLongHeadlineLeavesRoomForTheExpectedCart(int width) {
+    var model = lab.viewModel();
+    resize(width, 768);
+    compareCarts();
+    lab.run(() -> model.links().isolate("n1"));
+    lab.until(() -> !model.isBusy());
+    lab.run(() -> model.operations().arm("n1", new Operation.Add(Item.MILK)));
+    lab.run(() -> model.operations().arm("n2", new Operation.Add(Item.BREAD)));
+    lab.run(() -> model.operations().fireArmed());
+    lab.until(() -> lab.text("#words").contains(CartNames.items(Set.of(Item.BREAD))));
+
+    growthOnProjector();
+
+    lab.until(() -> lab.isShown("#totals") && isWhole("#totals") && isWhole("#words"));
+  }
+
+  @Test
+  void aFullExpectedCartWrapsBesideTwoLosses() {
+    var model = lab.viewModel();
+    resize(1280, 768);
+    startCarts(Rule.LWW);
+    lab.run(
+        () -> {
+          model.operations().arm("n1", new Operation.Add(Item.MILK));
+          model.operations().arm("n2", new Operation.Add(Item.EGGS));
+          model.operations().fireArmed();
+        });
+    lab.until(() -> lab.now().isAgreed() && !lab.text("#totals").isEmpty());
+    lab.run(() -> model.links().isolate("n1"));
+    lab.until(() -> !model.isBusy());
+    lab.run(() -> model.operations().arm("n1", new Operation.Add(Item.BREAD)));
+    lab.run(() -> model.operations().fireArmed());
+    lab.until(() -> lab.text("#totals").contains(CartNames.items(Set.of(Item.BREAD))));
+    lab.run(() -> model.nodes().crash("n1"));
+    lab.until(() -> lab.text("#words").contains("n1"));
+
+    growthOnProjector();
+
+    lab.until(() -> lab.isShown("#totals") && isWhole("#totals") && isWhole("#words"));
+  }
+
+  @Test
   void menusFoldBehindAButtonAndTheLegendGoes() {
     lab.click("#projector");
     lab.until(() -> !lab.isShown("#menuBar") && !lab.isShown(".graph .legend"));
@@ -56,6 +106,22 @@ class ProjectorSpaceTest {
     lab.click("#projector");
 
     lab.until(() -> !lab.isShown("#showMenus") && lab.isShown(".graph .legend"));
+  }
+
+  private void startCarts(Rule rule) {
+    lab.run(() -> lab.viewModel().choice().startOver(rule));
+    lab.until(() -> lab.now().rule().equals(rule) && !lab.viewModel().isBusy());
+  }
+
+  private void compareCarts() {
+    startCarts(Rule.LWW);
+    lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(Rule.OR_SET)));
+    lab.confirmIfAsked();
+    lab.until(() -> lab.isShown("#twin") && !lab.viewModel().isBusy());
+  }
+
+  private boolean isWhole(String label) {
+    return ((Text) lab.node(label).lookup(".text")).getText().equals(lab.text(label));
   }
 
   private void resize(int width, int height) {

@@ -142,9 +142,13 @@ class TwinOnScreenTest {
   @Test
   void theTotalsMakeWayForTheHeadlineWhereThereIsLittleRoom() {
     lab.run(() -> lab.stage().setWidth(1_400));
+    lab.run(() -> lab.viewModel().links().isolate("n1"));
+    lab.until(() -> !lab.viewModel().isBusy());
+    lab.run(() -> lab.viewModel().operations().operate("n1", 1));
     lab.until(() -> lab.isShown("#totals"));
 
     lab.run(() -> lab.stage().setWidth(LabSettings.MIN_WIDTH));
+    lab.run(() -> lab.viewModel().appearance().scaleProperty().set(1.5));
     lab.run(() -> lab.viewModel().appearance().projectorProperty().set(true));
 
     lab.until(() -> !lab.isShown("#totals"));

@@ -59,6 +59,9 @@ public final class CardLayout {
   /// The same for a message with a cart, in em. Among more than three carts, badges move aside.
   private static final double CART_MESSAGE_EMS = 7;
 
+  /// The same on a projector, where the cards matter more.
+  private static final double PROJECTOR_CART_MESSAGE_EMS = 5;
+
   /// Below this fraction of the smallest font, a cart's legibility outweighs room for messages.
   private static final double BARELY_LEGIBLE = 0.8;
 
@@ -120,7 +123,8 @@ public final class CardLayout {
   /// How much of a message fits on the shortest link, from 0 to 1.
   private static double messageRoom(CardPlan plan, TextSize text, DataType type) {
     var em = plan.metrics().em();
-    var cartEms = em < BARELY_LEGIBLE * text.smallest() ? MIN_CART_LINK_EMS : CART_MESSAGE_EMS;
+    var usualEms = text.isForProjector() ? PROJECTOR_CART_MESSAGE_EMS : CART_MESSAGE_EMS;
+    var cartEms = em < BARELY_LEGIBLE * text.smallest() ? MIN_CART_LINK_EMS : usualEms;
     var needed = type.isCounter() || plan.boxes().size() > 3 ? MESSAGE_ROOM : cartEms * em;
     return Math.min(1, Clearance.shortestLink(List.copyOf(plan.boxes().values())) / needed);
   }

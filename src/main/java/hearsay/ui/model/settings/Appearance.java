@@ -29,6 +29,8 @@ public final class Appearance {
 
   private static final double LECTURE_TEXT = 17;
   private static final double PROJECTOR_TEXT = 24;
+  private static final double PROJECTOR_BAR_TEXT = 18;
+  private static final double MAX_PROJECTOR_BAR_TEXT = 21;
   private static final double ZOOM_STEP = 1.1;
 
   private final ObjectProperty<DetailLevel> level = new SimpleObjectProperty<>();
@@ -48,6 +50,8 @@ public final class Appearance {
   private final DoubleProperty windowScale = new SimpleDoubleProperty(1);
   private final DoubleBinding textSize =
       Bindings.createDoubleBinding(this::computeTextSize, level, projector, scale, windowScale);
+  private final DoubleBinding barTextSize =
+      Bindings.createDoubleBinding(this::computeBarTextSize, level, projector, scale, windowScale);
 
   public Appearance(LabSettings settings) {
     load(settings);
@@ -202,6 +206,18 @@ public final class Appearance {
   /// The font size in pixels, derived from the detail level, projector mode and zoom.
   public DoubleBinding textSize() {
     return textSize;
+  }
+
+  /// The base font size of the message bar, in pixels. The bar's text is large anyway, so on a
+  /// projector it grows less than other text and leaves the room to the cards.
+  public DoubleBinding barTextSize() {
+    return barTextSize;
+  }
+
+  private double computeBarTextSize() {
+    var onProjector =
+        Math.clamp(PROJECTOR_BAR_TEXT * windowScale.get(), LECTURE_TEXT, MAX_PROJECTOR_BAR_TEXT);
+    return projector.get() ? onProjector * scale.get() : computeTextSize();
   }
 
   private double projectorText() {

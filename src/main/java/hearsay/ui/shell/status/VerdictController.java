@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.Observable;
-import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
@@ -50,8 +49,10 @@ public final class VerdictController {
     }
   }
 
-  /// The room that the totals need to be legible, in ems of their own font.
+  /// The least and most room that is kept for the totals, in ems of their own font.
   private static final int MIN_TOTALS_EM = 7;
+
+  private static final int MAX_TOTALS_EM = 14;
 
   private final LabViewModel viewModel;
   private final BookmarkEditor note;
@@ -60,6 +61,7 @@ public final class VerdictController {
   @FXML private Region shape;
   @FXML private HBox headline;
   @FXML private Text ruler;
+  @FXML private Text smallRuler;
   @FXML private Label words;
   @FXML private Label totals;
   @FXML private Label cost;
@@ -83,7 +85,7 @@ public final class VerdictController {
     Tooltips.install(why, () -> TEXTS.get("why.tip"));
     bindStatus();
     bindWidth();
-    shrinkLongHeadlines();
+    shareHeadlineRow();
     HBox.setHgrow(note, Priority.ALWAYS);
     messages.getChildren().add(note);
     var bookmarks = viewModel.timeline().bookmarkModel();
@@ -121,7 +123,8 @@ public final class VerdictController {
   }
 
   private void bindWidth() {
-    var em = viewModel.appearance().textSize();
+    var em = viewModel.appearance().barTextSize();
+    pill.styleProperty().bind(em.map(size -> "-fx-font-size: " + size + "px;"));
     var level = viewModel.appearance().levelProperty();
     var compared = viewModel.verdict().comparedProperty();
     var projector = viewModel.appearance().projectorProperty();
@@ -137,31 +140,56 @@ public final class VerdictController {
         };
     Stream.<Observable>of(pill.widthProperty(), em, level, compared, projector, isCounter)
         .forEach(cause -> cause.subscribe(fit));
-    totals
-        .visibleProperty()
-        .bind(
-            Bindings.createBooleanBinding(
-                () -> totals.getWidth() >= MIN_TOTALS_EM * totals.getFont().getSize(),
-                totals.widthProperty(),
-                totals.fontProperty()));
   }
 
-  /// Gives a headline a smaller font if it would not fit in the normal one. An invisible copy is
-  /// measured, so the size depends only on the text and the room, and not on earlier layouts.
-  private void shrinkLongHeadlines() {
+  /// Gives a headline a smaller font if it would not fit beside the totals in the normal one. The
+  /// totals give way only if that is not enough. Invisible copies are measured, so the result
+  /// depends only on the texts and the room, and not on earlier layouts.
+  private void shareHeadlineRow() {
     ruler.textProperty().bind(words.textProperty());
-    var room =
-        headline
-            .widthProperty()
-            .subtract(why.widthProperty())
-            .subtract(headline.spacingProperty().multiply(2));
-    ruler.wrappingWidthProperty().bind(Bindings.max(0, room));
+    smallRuler.textProperty().bind(words.textProperty());
+    smallRuler.pseudoClassStateChanged(LONG, true);
     Runnable fit =
-        () ->
-            words.pseudoClassStateChanged(
-                LONG, ruler.getLayoutBounds().getHeight() > headline.getHeight());
-    Stream.<ObservableValue<?>>of(ruler.layoutBoundsProperty(), headline.heightProperty())
+        () -> {
+          var room = headline.getWidth() - why.getWidth() - 2 * headline.getSpacing();
+          var wanted = totalsWidth();
+          var hasTotals = !totals.getText().isEmpty() && fits(smallRuler, room - wanted);
+          var reserved = hasTotals ? wanted : 0;
+          totals.setMinWidth(reserved);
+          totals.setVisible(hasTotals);
+          words.pseudoClassStateChanged(LONG, !fits(ruler, room - reserved));
+        };
+    Stream.<ObservableValue<?>>of(
+            ruler.textProperty(),
+            ruler.fontProperty(),
+            smallRuler.textProperty(),
+            smallRuler.fontProperty(),
+            totals.textProperty(),
+            totals.fontProperty(),
+            totals.lineSpacingProperty(),
+            why.widthProperty(),
+            headline.widthProperty(),
+            headline.heightProperty(),
+            headline.spacingProperty())
         .forEach(cause -> cause.subscribe((_, _) -> fit.run()));
+  }
+
+  /// Returns the width that the totals need when they wrap, in pixels.
+  private double totalsWidth() {
+    var copy = new Text(totals.getText());
+    copy.setFont(totals.getFont());
+    copy.setLineSpacing(totals.getLineSpacing());
+    var em = totals.getFont().getSize();
+    var ems = MIN_TOTALS_EM;
+    while (ems < MAX_TOTALS_EM && !fits(copy, ems * em)) {
+      ems++;
+    }
+    return Math.ceil(ems * em);
+  }
+
+  private boolean fits(Text text, double width) {
+    text.setWrappingWidth(Math.max(1, width));
+    return text.getLayoutBounds().getHeight() <= headline.getHeight();
   }
 
   private static void selectPseudoClass(Node node, Enum<?>[] values, Enum<?> present) {
