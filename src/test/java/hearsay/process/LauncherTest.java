@@ -69,6 +69,12 @@ class LauncherTest {
   }
 
   @Test
+  void startsWithNothingOnTheSearchPath() throws Exception {
+    assertThat(call(launcher, Map.of("PATH", directory.toString()), "rule"))
+        .endsWith("hearsay/hearsay.cli.Main", "rule");
+  }
+
+  @Test
   void theToolkitFindsItsVariablesSetAndNeedNotMoveTheEnvironment() throws Exception {
     assertThat(call(launcher, Map.of())).contains("toolkit x11 1");
   }
