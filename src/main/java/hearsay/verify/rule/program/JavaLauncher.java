@@ -58,6 +58,8 @@ final class JavaLauncher {
     var cache = home.resolveSibling("app").resolve("rule.aot");
     if (Files.exists(cache)) {
       command.add("-XX:AOTCache=" + cache);
+      // Replaying the cache's profiles would compile much of javac, which runs only once.
+      command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining"));
     }
     var module = JavaLauncher.class.getModule();
     if (!module.isNamed()) {
