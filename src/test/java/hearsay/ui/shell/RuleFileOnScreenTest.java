@@ -30,6 +30,29 @@ class RuleFileOnScreenTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 
   @Test
+  void ruleWithoutAWitnessGetsAWarningAndNoCross(@TempDir Path directory) throws IOException {
+    var unordered =
+        """
+        TYPE = "counter"
+        def empty(): return []
+        def apply(s, op):
+            return s + [(op.node, op.number, op.amount if op.kind == "increment" else -op.amount)]
+        def merge(a, b): return list(dict.fromkeys(a + b))
+        def value(s): return sum(update[2] for update in s)
+        """;
+    var file = Files.writeString(directory.resolve("lists.py"), unordered);
+
+    lab.run(() -> lab.viewModel().rules().askToOpen(file));
+
+    lab.until(() -> hasSign("exclamation") || hasSign("cross"));
+    assertThat(lab.onFx(() -> hasSign("cross"))).isFalse();
+  }
+
+  private boolean hasSign(String name) {
+    return lab.stage().getScene().lookup("#ruleStrip .verdict-shape:" + name) != null;
+  }
+
+  @Test
   void stripFollowsTheFileAndLeavesWithIt(@TempDir Path directory) throws IOException {
     var file = Files.writeString(directory.resolve("my_rule.py"), RULE);
     assertThat(lab.onFx(() -> lab.stage().getScene().lookup("#ruleStrip"))).isNull();

@@ -72,6 +72,11 @@ public sealed interface RuleVerdict {
     return this instanceof Checked(CheckOutcome.Passed _);
   }
 
+  /// Whether the check has neither passed the rule nor found fault with it.
+  default boolean isUndecided() {
+    return this instanceof Unchecked || this instanceof Checked(CheckOutcome.CheckByHand _);
+  }
+
   /// Whether it is worth trying to start nodes with this version.
   default boolean isLoadable() {
     return !(this instanceof Missing || this instanceof Checked(CheckOutcome.NotLoaded _));

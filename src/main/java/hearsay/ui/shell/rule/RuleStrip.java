@@ -28,11 +28,13 @@ public final class RuleStrip {
   private static final String SHEET = "/hearsay/assets/styles/rule.css";
   private static final PseudoClass GOOD = PseudoClass.getPseudoClass("good");
   private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
+  private static final PseudoClass UNDECIDED = PseudoClass.getPseudoClass("undecided");
 
   // The status bar's signs.
   private static final PseudoClass CHECK = PseudoClass.getPseudoClass("check");
   private static final PseudoClass CROSS = PseudoClass.getPseudoClass("cross");
   private static final PseudoClass PIE = PseudoClass.getPseudoClass("pie");
+  private static final PseudoClass EXCLAMATION = PseudoClass.getPseudoClass("exclamation");
 
   private final RuleFiles rules;
   private final ObservableValue<String> recording;
@@ -120,10 +122,12 @@ public final class RuleStrip {
   private void showVerdict(RuleStatus status) {
     var verdict = status.verdict();
     var isChecking = verdict instanceof RuleVerdict.Checking;
-    var isWrong = !isChecking && !verdict.isPassed();
+    var isWrong = !isChecking && !verdict.isPassed() && !verdict.isUndecided();
     headline.setText(verdict.headline(status.name()));
     strip.pseudoClassStateChanged(GOOD, verdict.isPassed());
     strip.pseudoClassStateChanged(WRONG, isWrong);
+    strip.pseudoClassStateChanged(UNDECIDED, verdict.isUndecided());
+    sign.pseudoClassStateChanged(EXCLAMATION, verdict.isUndecided());
     sign.pseudoClassStateChanged(CHECK, verdict.isPassed());
     sign.pseudoClassStateChanged(CROSS, isWrong);
     sign.pseudoClassStateChanged(PIE, isChecking);
