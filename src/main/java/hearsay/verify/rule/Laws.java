@@ -172,7 +172,7 @@ final class Laws<S> {
   private Stream<Equation<S>> broken(List<Equation<S>> equations) {
     return equations.stream()
         .filter(it -> it.left().state() != null && it.right().state() != null)
-        .filter(it -> !key(it.left()).equals(key(it.right())));
+        .filter(it -> !subject.areEqual(state(it.left()), state(it.right())));
   }
 
   private Counterexample counterexample(Equation<S> it) {

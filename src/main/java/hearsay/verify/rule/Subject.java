@@ -24,10 +24,16 @@ public interface Subject<S> extends MergeRule<S, Value> {
     return true;
   }
 
-  /// Returns the same key for all states that the rule regards as equal, as the laws require. Such
-  /// states may still differ, for example in the order of a dictionary.
+  /// Returns a key that only equal states share. Such states may still differ, for example in the
+  /// order of a dictionary.
   default Object key(S state) {
     return state;
+  }
+
+  /// Whether the rule regards two states as equal, as the laws require. A hand-written equality may
+  /// say so although their keys differ.
+  default boolean areEqual(S one, S other) {
+    return key(one).equals(key(other));
   }
 
   /// Returns the replica's own part of a state, if a node pushes only that part after an update.

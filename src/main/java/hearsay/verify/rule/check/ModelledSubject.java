@@ -105,6 +105,11 @@ final class ModelledSubject<S, M> implements Subject<ModelledSubject.Pair<S, M>>
   }
 
   @Override
+  public boolean areEqual(Pair<S, M> one, Pair<S, M> other) {
+    return rule.areEqual(one.own(), other.own());
+  }
+
+  @Override
   public boolean isAnswering() {
     return rule.isAnswering();
   }

@@ -72,4 +72,9 @@ public final class ProgramSubject implements Subject<ProgramState> {
   public Object key(ProgramState state) {
     return state.key();
   }
+
+  @Override
+  public boolean areEqual(ProgramState one, ProgramState other) {
+    return program.areEqual(one, other);
+  }
 }

@@ -94,7 +94,7 @@ public record RuleCheck(List<Property> properties, Duration timeLimit, @Nullable
       throws InterruptedException {
     RuleProgram program;
     try {
-      program = RuleProgram.start(source);
+      program = RuleProgram.startForSearch(source);
     } catch (RuleFault fault) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
@@ -204,7 +204,7 @@ public record RuleCheck(List<Property> properties, Duration timeLimit, @Nullable
       case null -> work.apply(rule);
       case Model.BuiltIn it -> work.apply(paired(rule, Subject.of(it.rule()), it.name()));
       case Model.Custom it -> {
-        try (var program = ofModel(() -> RuleProgram.start(it.source()))) {
+        try (var program = ofModel(() -> RuleProgram.startForSearch(it.source()))) {
           yield work.apply(paired(rule, ofModel(() -> new ProgramSubject(program)), it.name()));
         }
       }

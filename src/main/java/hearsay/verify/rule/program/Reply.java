@@ -43,6 +43,7 @@ record Reply(Map<String, Object> fields) {
     return switch (parser.currentToken()) {
       case VALUE_STRING -> parser.getString();
       case VALUE_NUMBER_INT -> parser.getBigIntegerValue();
+      case VALUE_TRUE -> true;
       case START_ARRAY -> {
         var elements = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
@@ -59,6 +60,10 @@ record Reply(Map<String, Object> fields) {
 
   @Nullable String text(String name) {
     return fields.get(name) instanceof String text ? text : null;
+  }
+
+  boolean isTrue(String name) {
+    return fields.get(name) instanceof Boolean it && it;
   }
 
   @Nullable BigInteger integer(String name) {

@@ -20,6 +20,19 @@ final class Requests {
     return "{\"call\":\"hello\",\"protocol\":1}\n".getBytes(UTF_8);
   }
 
+  /// Tells a runner that Hearsay will ask about the pairs of states that matter.
+  static byte[] helloForSearch() {
+    return "{\"call\":\"hello\",\"protocol\":1,\"asksEqual\":true}\n".getBytes(UTF_8);
+  }
+
+  /// Returns a request that only the runners understand.
+  static byte[] equal(ProgramState one, ProgramState other) {
+    var line = new StringBuilder("{\"call\":\"equal\"");
+    field(line, "a", one.id());
+    field(line, "b", other.id());
+    return line.append("}\n").toString().getBytes(UTF_8);
+  }
+
   /// Returns the line that a runner reads before the protocol starts.
   static byte[] settings(Path file, String source, Duration callLimit) {
     var line = new StringBuilder("{\"seconds\":").append(callLimit.toMillis() / 1000.0);

@@ -84,6 +84,19 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
 
   /// Starts the program with another time limit than [#CALL_LIMIT].
   public static RuleProgram start(RuleSource source, Duration callLimit) {
+    return start(source, callLimit, Requests.hello());
+  }
+
+  /// Starts the program for a caller that compares states with [#areEqual]. A search makes too many
+  /// states for a runner to try a hand-written equality on every pair.
+  public static RuleProgram startForSearch(RuleSource source) {
+    return start(
+        source,
+        CALL_LIMIT,
+        source.command() == null ? Requests.helloForSearch() : Requests.hello());
+  }
+
+  private static RuleProgram start(RuleSource source, Duration callLimit, byte[] hello) {
     var faults = new Faults(source.name(), true);
     var silenceLimit = callLimit.multipliedBy(SILENCE_FACTOR);
     ChildProcess child = null;
@@ -91,7 +104,7 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
     try {
       var started = Launcher.start(source, callLimit);
       child = started.child();
-      child.send(Requests.hello());
+      child.send(hello);
       var line = nextLine(child, silenceLimit, faults);
       program = new RuleProgram(source, started, silenceLimit, meaning(line, faults));
       return program;
@@ -175,6 +188,42 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
     }
   }
 
+  /// Whether the rule regards two states as equal. If their keys differ, a runner asks the rule's
+  /// own equality, and an exception there counts as no.
+  ///
+  /// @throws RuleFault only if the caller is interrupted, which ends the program
+  public boolean areEqual(ProgramState one, ProgramState other) {
+    if (one.isEqualTo(other) || source.command() != null || !one.value().equals(other.value())) {
+      return one.isEqualTo(other);
+    }
+    acquire();
+    try {
+      receive();
+      return death == null && askEqual(one, other);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private boolean askEqual(ProgramState one, ProgramState other) {
+    child.send(Requests.equal(one, other));
+    Reply reply = null;
+    try {
+      reply = parse(nextLine(child, silenceLimit, faults), faults);
+      return withoutError(reply, faults).isTrue("equal");
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      child.close(); // or the next call would get this reply
+      death = faults.stopped();
+      throw faults.stopped();
+    } catch (RuleFault fault) {
+      if (reply == null || isFatal(fault, reply)) {
+        die(new Call.Merge<>(one, other), fault);
+      }
+      return false;
+    }
+  }
+
   /// Makes the calls in one batch, which is much faster than making them one by one, and caches
   /// their results and faults.
   ///
@@ -239,12 +288,16 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
       Thread.currentThread().interrupt();
       throw faults.stopped();
     } catch (RuleFault fault) {
-      fatalCall = unanswered.element();
-      results.remove(unanswered.element());
-      death = fault;
-      unanswered.clear();
-      child.close();
+      die(unanswered.element(), fault);
     }
+  }
+
+  private void die(Call<ProgramState> call, RuleFault fault) {
+    fatalCall = call;
+    results.remove(call);
+    death = fault;
+    unanswered.clear();
+    child.close();
   }
 
   /// Caches a call's result or fault, and throws the fault if the program cannot go on.

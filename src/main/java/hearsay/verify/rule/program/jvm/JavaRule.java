@@ -36,7 +36,16 @@ final class JavaRule {
 
   Map<String, Object> answer(Map<String, String> request) throws ReflectiveOperationException {
     var name = String.valueOf(request.get("call"));
-    return name.equals("hello") ? load() : result(name, request);
+    return switch (name) {
+      case "hello" -> {
+        if (request.containsKey("asksEqual")) {
+          states.endSearchAfterTrial();
+        }
+        yield load();
+      }
+      case "equal" -> Map.of("equal", states.areEqual(request.get("a"), request.get("b")));
+      default -> result(name, request);
+    };
   }
 
   /// Returns the fields of an error reply that name the method being called.

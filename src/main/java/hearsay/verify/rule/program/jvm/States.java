@@ -19,6 +19,17 @@ final class States {
   private final Map<Content, Integer> byContent = new HashMap<>();
   private final Map<Object, List<Integer>> byValue = new HashMap<>();
   private boolean isEqualsLenient;
+  private boolean mayOutlastTrial = true;
+
+  void endSearchAfterTrial() {
+    mayOutlastTrial = false;
+  }
+
+  boolean areEqual(@Nullable String one, @Nullable String other)
+      throws ReflectiveOperationException {
+    var state = copy(one);
+    return Outline.of(state).hasOwnEquals() && Objects.equals(state, copy(other));
+  }
 
   @Nullable Object copy(@Nullable String number) throws ReflectiveOperationException {
     return Copier.copyOf(states.get(Integer.parseInt(number)));
@@ -47,9 +58,9 @@ final class States {
   }
 
   /// Asks a hand-written `equals` about every state with the same value. That is slow, so it ends
-  /// after a trial if the method has always agreed with the content.
+  /// after a trial if the method has always agreed with the content, or if Hearsay will ask.
   private int firstByOwnEquals(@Nullable Object state, Object value, int number) {
-    if (number > OWN_EQUALS_TRIAL_STATES && !isEqualsLenient) {
+    if (number > OWN_EQUALS_TRIAL_STATES && !(isEqualsLenient && mayOutlastTrial)) {
       return number;
     }
     var candidates = byValue.computeIfAbsent(value, _ -> new ArrayList<>());

@@ -57,7 +57,12 @@ class Rule:
         if name == "apply":
             op = (CartOp if self._module.TYPE == "cart" else CounterOp)(**request["op"])
             return self._result(name, (request["state"],), op)
-        return self._result(name, ()) if name == "empty" else self._load()
+        if name == "equal":
+            return {"equal": self._states.are_equal(request["a"], request["b"])}
+        if name == "empty":
+            return self._result(name, ())
+        self._states.may_outlast_trial = "asksEqual" not in request
+        return self._load()
 
     def first_line(self):
         code = getattr(getattr(self._module, self.running, None), "__code__", None)

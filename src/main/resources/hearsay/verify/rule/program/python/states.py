@@ -55,9 +55,14 @@ class States:
         self._by_content = {}  # and by value: the number of the first equal state
         self._by_value = collections.defaultdict(lambda: ([], []))  # for a hand-written __eq__
         self._is_eq_lenient = False
+        self.may_outlast_trial = True
 
     def copy(self, number):
         return self._copiers[int(number)]()
+
+    def are_equal(self, one, other):
+        state = self.copy(one)
+        return Outline(state).has_own_eq and bool(comparable(state) == comparable(self.copy(other)))
 
     def find(self, snapshot):
         return self._by_exact.get(snapshot.outline.exact)
@@ -79,8 +84,10 @@ class States:
 
     def _first_by_own_eq(self, snapshot, value, number):
         """Asks a hand-written __eq__ about every state with the same value. That is slow, so it
-        ends after a trial if the method has always agreed with the attributes."""
-        is_worth_asking = int(number) <= OWN_EQ_TRIAL or self._is_eq_lenient
+        ends after a trial if the method has always agreed with the attributes, or if Hearsay will
+        ask about the pairs that matter."""
+        is_worth_asking = int(number) <= OWN_EQ_TRIAL or (
+            self._is_eq_lenient and self.may_outlast_trial)
         if not (snapshot.outline.has_own_eq and is_worth_asking):
             return number
         states, numbers = self._by_value[str(value)]
