@@ -146,8 +146,7 @@ final class ClusterFold {
       case JournalEvent.Forked event -> forked(event);
       case JournalEvent.ConsistencyChanged _, JournalEvent.RequestEvent _ -> trackRequests();
       case JournalEvent.AmnesiaChanged event -> environment.amnesiaChanged(event.isOn());
-      case JournalEvent.DeliveryChanged event ->
-          environment.setManualSince(event.isManual() ? position + 1 : null);
+      case JournalEvent.DeliveryChanged event -> deliveryChanged(event.isManual());
       case JournalEvent.Moved _ -> {}
       case JournalEvent.DiscoveryStarted event -> environment.discoveryStarted(event);
       case JournalEvent.DiscoveryStopped _ -> environment.discoveryStopped();
@@ -394,7 +393,7 @@ final class ClusterFold {
 
   private boolean mayChangeLosses(JournalEvent.FrameDelivered event, boolean changedState) {
     if (!rule.type().hasHistory()) {
-      return changedState || operations.isAnyOnlyInFlight();
+      return changedState || operations.isAnyOnlyInFlight() || environment.environment().manualSince() != null;
     }
     return bug() == InjectedBug.NONE
         ? changedState && nodes.mayChangeLosses(event)
@@ -460,6 +459,13 @@ final class ClusterFold {
     reachability = reachability.rebuilt(nodes.localNodes(), links.links().values());
   }
 
+  private void deliveryChanged(boolean isManual) {
+    environment.setManualSince(isManual ? position + 1 : null);
+    if (!isManual) {
+      updateLosses(); // equal states will meet
+    }
+  }
+
   private void updateLosses() {
     switch (rule.type()) {
       case PN, CART, CUSTOM_COUNTER ->
@@ -468,7 +474,7 @@ final class ClusterFold {
           operations.updateLosses(
               nodes,
               flights.flights().values(),
-              environment.environment().isLogged(),
+              environment.environment(),
               reachability.groups());
     }
   }

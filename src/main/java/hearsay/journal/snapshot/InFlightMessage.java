@@ -34,6 +34,11 @@ public record InFlightMessage(
     return name != null;
   }
 
+  /// Whether the receiver has crashed, and can still get the message after a restart.
+  boolean awaitsRestartOf(@Nullable NodeSnapshot receiver) {
+    return waits() && receiver != null && receiver.isDown();
+  }
+
   /// Returns this message, or a duplicate of it, as the event describes it.
   InFlightMessage held(JournalEvent.FrameHeld event) {
     return new InFlightMessage(

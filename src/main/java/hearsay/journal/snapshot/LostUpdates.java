@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// Equal states can include different operations: two concurrent increments both produce version 1
 /// and value 1. Once connected nodes agree on a state, their most common `Lineage` is assigned to
 /// all of them, with ties broken by the earliest operation. Each side of a partition is resolved
-/// separately, because either side could still win by reaching a higher version.
+/// separately, because either side could still win by reaching a higher version. Under manual
+/// delivery, equal states may never meet, so only a lineage that all nodes have heard of can win.
 public final class LostUpdates {
   private LostUpdates() {}
 
@@ -31,15 +32,15 @@ public final class LostUpdates {
       Lineages lineages,
       Collection<NodeSnapshot> nodes,
       Collection<InFlightMessage> flights,
-      boolean isLogged,
+      Environment environment,
       List<Group> groups) {
     var agreed = lineages;
     for (var side : sides(nodes, groups)) {
-      agreed = agreed(agreed, side);
+      agreed = agreed(agreed, side, environment.manualSince() != null);
     }
     var held = OperationSet.EMPTY;
     for (var node : nodes) {
-      if (node.isRunning() || (isLogged && node.isDown()) || isAhead(node, nodes)) {
+      if (node.isRunning() || (environment.isLogged() && node.isDown()) || isAhead(node, nodes)) {
         held = held.union(agreed.heldBy(node.name()));
       }
     }
@@ -66,13 +67,20 @@ public final class LostUpdates {
         .values();
   }
 
-  private static Lineages agreed(Lineages lineages, List<NodeSnapshot> running) {
+  private static Lineages agreed(Lineages lineages, List<NodeSnapshot> running, boolean isManual) {
     var state = running.getFirst().state();
     if (!running.stream().allMatch(node -> node.state().equals(state))) {
       return lineages;
     }
     var holders = new LinkedHashMap<OperationSet, Integer>();
     running.forEach(node -> holders.merge(lineages.heldBy(node.name()), 1, Integer::sum));
+    if (isManual) {
+      running.forEach(
+          node -> holders.keySet().removeIf(it -> !lineages.causalPastOf(node.name()).containsAll(it)));
+      if (holders.isEmpty()) {
+        return lineages;
+      }
+    }
     int most = Collections.max(holders.values());
     holders.values().removeIf(count -> count < most);
     var winner =
@@ -107,7 +115,8 @@ public final class LostUpdates {
     nodes.forEach(node -> receivers.put(node.name(), node));
     var carried = OperationSet.EMPTY;
     for (var flight : flights) {
-      if (isAdoptable(flight, receivers.get(flight.link().to()))) {
+      var receiver = receivers.get(flight.link().to());
+      if (isAdoptable(flight, receiver) || flight.awaitsRestartOf(receiver)) {
         carried = carried.union(lineages.resolve(flight.lineage()).operations());
       }
     }

@@ -252,12 +252,12 @@ final class OperationFold {
 
   @SuppressWarnings("ReferenceEquality") // an unchanged value is the same instance
   void updateLosses(
-      NodeFold nodes, Collection<InFlightMessage> flights, boolean isLogged, List<Group> groups) {
+      NodeFold nodes, Collection<InFlightMessage> flights, Environment environment, List<Group> groups) {
     if (ledger.isSettling()) {
       return;
     }
     var old = ledger.lineages();
-    var reviewed = LostUpdates.recompute(old, nodes.nodes().values(), flights, isLogged, groups);
+    var reviewed = LostUpdates.recompute(old, nodes.nodes().values(), flights, environment, groups);
     if (reviewed == old) {
       return;
     }

@@ -73,7 +73,8 @@ public final class PnOperations {
     var joined = PnCounter.empty();
     var hasMergeBug = snapshot.environment().bug().affectsMerge();
     for (var flight : snapshot.flights().values()) {
-      if (snapshot.canArrive(flight) && (!hasMergeBug || snapshot.wouldChangeReceiver(flight))) {
+      if ((snapshot.canArrive(flight) && (!hasMergeBug || snapshot.wouldChangeReceiver(flight)))
+          || flight.awaitsRestartOf(snapshot.nodes().get(flight.link().to()))) {
         joined = joined.merge(carried(flight.message()));
       }
     }

@@ -237,6 +237,7 @@ public record WhyText(List<String> lines, List<String> nodes) {
             .map(node -> lineages.causalPastOf(node.name()))
             .reduce(OperationSet.EMPTY, OperationSet::union);
     if (verdict instanceof Verdict.AgreeButWrong
+        && !lineages.lost().isEmpty()
         && crashed.containsAll(lineages.lost().intersection(heardOf))) {
       return List.of(TEXTS.get("why.gone"));
     }

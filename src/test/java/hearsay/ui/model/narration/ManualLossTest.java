@@ -1,0 +1,68 @@
+package hearsay.ui.model.narration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.cluster.Cluster;
+import hearsay.cluster.Replay;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Item;
+import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.Tally;
+import hearsay.journal.event.Move;
+import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.verify.rule.StoryParser;
+import hearsay.verify.rule.StoryStepper;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Which updates count as lost under manual delivery.
+class ManualLossTest {
+  private static List<String> losers(ClusterSnapshot now) {
+    return now.nodes().values().stream()
+        .filter(node -> !node.lost().equals(Tally.ZERO))
+        .map(NodeSnapshot::name)
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "n1+1>m1 n2+1>m2, ''",
+    "n1+1>m1 n2+2 m1>n2, ''",
+    "n1+1>m1 n2+2 m1>n2 n2>n1, n1",
+    "n1+1 n2+1 n2+1 n2>n1, n1",
+    "n1+1 n2+1 n1+1 n1>n2, n2",
+    "n1+1 n2+1 n1>n2, n2",
+    "n1+1 n2+1 n2>n1, n1",
+    "n1+1 n2+1 n1>n2 n2>n1, n2",
+    "n1+1 n2+1 n3+1 n1>n2, ''"
+  })
+  void equalVersionsLoseAnUpdateOnlyOnceTheyMeet(String story, String loser) throws Exception {
+    var journal = StoryStepper.record(Rule.VERSIONED, StoryParser.parse(story), 0).journal();
+
+    assertThat(String.join(" ", losers(journal.latest()))).isEqualTo(loser);
+    assertThat(StoryLine.at(journal, journal.end()).headline())
+        .isNotInstanceOf(ManualClaim.Outdated.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0", "1", "2", "3", "4"})
+  void updateThatWaitsForACrashedNodeIsLostOnlyWhenItIsDropped(int index) throws Exception {
+    var rule = Rule.BUILT_IN.get(index);
+    var update = rule.type().isCounter() ? Operation.of(1) : new Operation.Add(Item.MILK);
+    var settings = new ClusterSettings(3, rule, Topology.MESH, 0, 1).withManual(true);
+    try (var cluster = Cluster.start(settings)) {
+      cluster.manual().play(new Move.Update("n1", update, 1, "m1", List.of("n2")));
+      Replay.play(cluster, new Move.Crash("n2"));
+      Replay.play(cluster, new Move.Crash("n1"));
+      assertThat(losers(cluster.journal().latest())).isEmpty();
+
+      cluster.manual().play(new Move.Drop("m1", "n2"));
+      assertThat(losers(cluster.journal().latest())).containsExactly("n1");
+    }
+  }
+}
