@@ -393,7 +393,9 @@ final class ClusterFold {
 
   private boolean mayChangeLosses(JournalEvent.FrameDelivered event, boolean changedState) {
     if (!rule.type().hasHistory()) {
-      return changedState || operations.isAnyOnlyInFlight() || environment.environment().manualSince() != null;
+      return changedState
+          || operations.isAnyOnlyInFlight()
+          || environment.environment().manualSince() != null;
     }
     return bug() == InjectedBug.NONE
         ? changedState && nodes.mayChangeLosses(event)
@@ -472,10 +474,7 @@ final class ClusterFold {
           nodes.lost(PnOperations.byNode(PnOperations.lost(snapshot())));
       case VERSIONED ->
           operations.updateLosses(
-              nodes,
-              flights.flights().values(),
-              environment.environment(),
-              reachability.groups());
+              nodes, flights.flights().values(), environment.environment(), reachability.groups());
     }
   }
 }

@@ -76,7 +76,8 @@ public final class LostUpdates {
     running.forEach(node -> holders.merge(lineages.heldBy(node.name()), 1, Integer::sum));
     if (isManual) {
       running.forEach(
-          node -> holders.keySet().removeIf(it -> !lineages.causalPastOf(node.name()).containsAll(it)));
+          node ->
+              holders.keySet().removeIf(it -> !lineages.causalPastOf(node.name()).containsAll(it)));
       if (holders.isEmpty()) {
         return lineages;
       }

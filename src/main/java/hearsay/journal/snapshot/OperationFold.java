@@ -252,7 +252,10 @@ final class OperationFold {
 
   @SuppressWarnings("ReferenceEquality") // an unchanged value is the same instance
   void updateLosses(
-      NodeFold nodes, Collection<InFlightMessage> flights, Environment environment, List<Group> groups) {
+      NodeFold nodes,
+      Collection<InFlightMessage> flights,
+      Environment environment,
+      List<Group> groups) {
     if (ledger.isSettling()) {
       return;
     }

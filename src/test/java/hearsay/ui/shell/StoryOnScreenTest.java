@@ -69,6 +69,20 @@ class StoryOnScreenTest {
         .isEqualTo(DetailLevel.LECTURE);
   }
 
+  @Test
+  void challengeCanBeTriedAgain() {
+    lab.run(() -> lab.viewModel().lessons().startBuiltIn("effect-before-cause"));
+    lab.until(() -> lab.isShown("#stepRetry"));
+    clickOnCard("plus", "n1");
+    untilSteps(1);
+
+    lab.click("#stepRetry");
+
+    untilSteps(0);
+    untilValues("0", "0", "0");
+    lab.until(() -> lab.isShown("#stepRetry"));
+  }
+
   private void deliver(String message, String to) {
     lab.click("#waiting-" + message + "-" + to);
   }

@@ -5,10 +5,12 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.Engine;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
+import hearsay.journal.analysis.ManualRun;
 import hearsay.journal.analysis.StepSize;
 import hearsay.journal.analysis.VisibleSteps;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Move;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.format.JournalTimes;
@@ -237,7 +239,17 @@ public final class Timeline {
         .filter(entry -> entry.event() instanceof JournalEvent.OperationClicked)
         .filter(entry -> entry.position() < position.get())
         .findFirst()
-        .ifPresentOrElse(entry -> seek(entry.position()), this::toStart);
+        .ifPresentOrElse(entry -> seek(beforeMove(entry.position())), this::toStart);
+  }
+
+  /// A manual move is journaled before its update, and would be listed as a step already made.
+  private long beforeMove(long update) {
+    return ManualRun.of(journal(), shown).stream()
+        .flatMap(run -> run.moves().stream())
+        .filter(made -> made.move() instanceof Move.Update && made.position() < update)
+        .mapToLong(ManualRun.Made::position)
+        .max()
+        .orElse(update);
   }
 
   /// Starts playback, rewinding first if the journal's end is shown. Does nothing in the live view.

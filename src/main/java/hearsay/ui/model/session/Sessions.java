@@ -260,9 +260,9 @@ public final class Sessions {
               shown.show(item.title(), session);
               recentRuns().onRestored(item, session);
             }
-            shown.ensureTimelineVisible();
             // Show the run's final state.
             timeline.backToLive();
+            shown.ensureTimelineVisible();
           };
         },
         TEXTS.get("session.lost"),

@@ -106,9 +106,13 @@ public final class ShownSession {
   }
 
   /// Switches to the Explore detail level if the current level is Lecture, which has no timeline. A
-  /// story stays there, because the timeline would give away its ending.
+  /// story, or a run that waits at its start, stays there, because the timeline would give away its
+  /// ending. An imported trace is opened for its diagram.
   void ensureTimelineVisible() {
-    if (appearance.levelProperty().get() == DetailLevel.LECTURE && !timeline.isStory()) {
+    var isPresented =
+        timeline.isStory()
+            || (timeline.isStoppedAtStart() && !timeline.journal().latest().isTraced());
+    if (appearance.levelProperty().get() == DetailLevel.LECTURE && !isPresented) {
       appearance.levelProperty().set(DetailLevel.EXPLORE);
     }
   }

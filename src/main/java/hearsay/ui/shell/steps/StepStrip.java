@@ -3,6 +3,7 @@ package hearsay.ui.shell.steps;
 import static java.util.Objects.requireNonNull;
 
 import hearsay.base.text.Texts;
+import hearsay.teach.lesson.Lesson;
 import hearsay.ui.control.Clipboards;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
@@ -77,14 +78,27 @@ public final class StepStrip {
     strip.getStylesheets().add(requireNonNull(StepStrip.class.getResource(SHEET)).toExternalForm());
   }
 
-  /// Creates the strip. During a lesson it has no buttons.
+  /// Creates the strip. During a lesson it has no buttons, except for one that restarts a
+  /// challenge.
   public static Region create(
       Steps steps, StoryPlayer player, Lessons lessons, PulseListeners pulses) {
     var view = new StepStrip(steps, player);
     steps.listProperty().subscribe((_, _) -> view.update());
     player.enteringProperty().subscribe((_, _) -> view.update());
     LocalizedBindings.onLanguageChange(view.strip, view::update);
-    lessons.viewProperty().subscribe(_ -> Visibility.set(view.commands, !lessons.isPlaying()));
+    var retry = button("retry", "retry.tip", "stepRetry", lessons::restart);
+    retry.setMinWidth(Region.USE_PREF_SIZE);
+    view.row.getChildren().add(retry);
+    lessons
+        .viewProperty()
+        .subscribe(
+            shown -> {
+              Visibility.set(view.commands, !lessons.isPlaying());
+              Visibility.set(
+                  retry,
+                  shown instanceof Lessons.View.Playing it
+                      && it.lesson().kind() == Lesson.Kind.CHALLENGE);
+            });
     pulses.add(_ -> view.undo.setDisable(!steps.canUndo()));
     return view.strip;
   }

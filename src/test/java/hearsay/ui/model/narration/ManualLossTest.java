@@ -16,7 +16,6 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.verify.rule.StoryParser;
 import hearsay.verify.rule.StoryStepper;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

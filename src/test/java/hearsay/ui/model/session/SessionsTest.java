@@ -75,7 +75,7 @@ class SessionsTest {
     lab.model().timeline().backToLive();
     lab.pulse();
     assertThat(lab.value("n3")).isEqualTo(1);
-    assertThat(lab.model().appearance().levelProperty().get()).isEqualTo(DetailLevel.EXPLORE);
+    assertThat(lab.model().appearance().levelProperty().get()).isEqualTo(DetailLevel.LECTURE);
     lab.model().operations().operate("n1", 1);
     assertThat(lab.caption().text()).isEqualTo(LAB.text("gate.recording"));
 

@@ -72,6 +72,21 @@ class StepsTest {
   }
 
   @Test
+  void rewindDoesNotListTheUpdateThatIsYetToCome() {
+    switchToManual();
+    model.operations().operate("n1", 1);
+    deliver("m1", "n2");
+    model.operations().operate("n2", -1);
+    deliver("m2", "n3");
+    lab.pulse();
+
+    model.timeline().rewind();
+    assertThat(labels()).containsExactly("n1+1>m1", "m1>n2");
+    model.timeline().rewind();
+    assertThat(labels()).isEmpty();
+  }
+
+  @Test
   void runAfterGossipIsUndoneButNotCopied() {
     model.operations().operate("n1", 1);
     lab.until(() -> lab.value("n2") == 1 && lab.value("n3") == 1);
