@@ -34,6 +34,7 @@ final class Bench {
     benchmarks.put("crowd", new Crowd(venue));
     benchmarks.put("rule", new RuleChecking(venue));
     benchmarks.put("diagram", new DiagramScrolling(venue));
+    benchmarks.put("story", new StorySteps());
     probes = new ArrayList<>(Window.probes());
     probes.add(new WindowRushProbe());
     probes.add(new DiagramProbe());

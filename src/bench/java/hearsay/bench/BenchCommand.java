@@ -28,7 +28,8 @@ final class BenchCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "NAME",
       description =
-          "Only these: visible, repair, durable, restart, recover, window, package, crowd, rule.")
+          "Only these: visible, repair, durable, restart, recover, window, package, crowd, rule,"
+              + " diagram, story.")
   private Set<String> only = Set.of();
 
   @Option(names = "--json", description = "One JSON object instead of the table.")
