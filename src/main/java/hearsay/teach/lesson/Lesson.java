@@ -87,6 +87,13 @@ public record Lesson(
             page -> page.labels() != EventLabels.NONE || page.revealedLabels() != EventLabels.NONE);
   }
 
+  /// Whether the cluster must have manual delivery from its start. Otherwise the nodes would gossip
+  /// before the first command, and the diagram would have events that the lesson does not count.
+  public boolean startsManual() {
+    return hasLabels()
+        && pages.getFirst().entryCommands().indexOf(new Command.SetManual(true)) == 0;
+  }
+
   public boolean hasExternalNodes() {
     return pages.stream()
         .flatMap(Page::commands)

@@ -175,7 +175,7 @@ public record LabOptions(
         source.ownRule == null
             ? builtInCluster(wanted)
             : ownCluster(wanted.cluster(), source.ownRule.rule());
-    return setup.isManual
+    return setup.isManual || (source.lesson != null && source.lesson.lesson().startsManual())
         ? settings
             .withNodes(Math.min(settings.nodes(), ClusterSettings.MAX_MANUAL_NODES))
             .withManual(true)

@@ -127,6 +127,14 @@ class EventLabelsTest {
   }
 
   @Test
+  void aStoredRecordingOfATraceShowsItsOwnVectors() throws Exception {
+    var file = Path.of("src/test/resources/hearsay/released/format-9/vectors.hearsay");
+
+    assertThat(labels(SessionFile.read(file, _ -> {}), EventLabels.VECTOR))
+        .containsExactly("(3, 0)", "(3, 5)", "(9, 5)");
+  }
+
+  @Test
   void anAutomaticRunCountsTheDrawnEventsAndSaysThatItHidesOthers() {
     var story = Story.of(Rule.PN, "n1", "n2", "n3").click("n1", 1).tell("n1", "n2");
     var journal = story.tell("n2", "n1").tell("n2", "n3").spread(1);
@@ -153,8 +161,24 @@ class EventLabelsTest {
     var expected = times(DiagramReader.readAll(whole.journal(), whole.journal().end()), filter);
 
     assertThat(index.begin()).isPositive();
+    assertThat(index.clocks(filter).orElseThrow().startsLate()).isFalse();
     assertThat(times(index, filter)).isNotEmpty();
     assertThat(expected).containsAllEntriesOf(times(index, filter));
+  }
+
+  @Test
+  void clocksSaySoIfTheStartOfTheRunWasDiscardedBeforeTheyCounted() throws Exception {
+    var load = new DiagramLoad(4, 2_048, 5);
+    load.goOn(5_000, 5_000_000_000L);
+    var trimmed = new Session(load.journal(), List.of(), Map.of(), 0);
+    var remark = SPACETIME.text("labels.trimmed");
+
+    assertThat(Figures.texts(Figures.frame(trimmed, EventLabels.LAMPORT)))
+        .anyMatch(text -> text.contains(remark));
+    assertThat(Figures.texts(Figures.frame(trimmed, EventLabels.STATE)))
+        .noneMatch(text -> text.contains(remark));
+    assertThat(Figures.texts(Figures.frame(Figures.record(Rule.PN, TEXTBOOK), EventLabels.LAMPORT)))
+        .noneMatch(text -> text.contains(remark));
   }
 
   private static Map<DiagramEvent.Key, String> times(DiagramIndex index, FrameFilter filter) {

@@ -28,8 +28,8 @@ public interface LessonCluster {
 
   /// Starts a fresh cluster with the lesson's setup. An implementation that lets users change the
   /// nodes or the topology must override this method.
-  default void reset(Lesson.Setup needs) {
-    perform(new Command.StartOver(needs.rule()));
+  default void reset(Lesson lesson) {
+    perform(new Command.StartOver(lesson.setup().rule()));
   }
 
   /// Whether all queued commands have finished or failed.

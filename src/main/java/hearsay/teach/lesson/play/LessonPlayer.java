@@ -76,6 +76,7 @@ public final class LessonPlayer {
     this.cluster = cluster;
     this.pulseNanos = nanos;
     this.snapshots = new Snapshots(cluster.snapshot(), Map.of()).remembering(START);
+    this.isManual = lesson.startsManual();
     restoreDelivery();
     enter(0);
   }
@@ -155,8 +156,8 @@ public final class LessonPlayer {
       }
       case Instruction.Remember(var name) -> snapshots = snapshots.remembering(name);
       case Instruction.Reset _ -> {
-        isManual = false;
-        cluster.reset(lesson.setup());
+        isManual = lesson.startsManual();
+        cluster.reset(lesson);
       }
       case Instruction.RestoreDelivery _ -> restoreDelivery();
       case Instruction.Recovered _ -> {}

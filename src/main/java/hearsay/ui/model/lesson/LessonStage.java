@@ -91,13 +91,14 @@ final class LessonStage implements LessonCluster {
   }
 
   @Override
-  public void reset(Lesson.Setup needs) {
+  public void reset(Lesson lesson) {
     trouble = "";
+    var needs = lesson.setup();
     var nodes =
         new LabSettings.Nodes(
             needs.nodes(), needs.rule(), needs.topology(), snapshot().hopNanos(), needs.isLogged());
     restartCaption = TEXTS.get("lesson.replaying");
-    isStartingOver = choice.start(nodes);
+    isStartingOver = choice.start(nodes, lesson.startsManual());
   }
 
   @Override
@@ -111,7 +112,7 @@ final class LessonStage implements LessonCluster {
   }
 
   void start(Lesson lesson) {
-    isQueued = !choice.start(LabSettings.Nodes.of(lesson.setup()));
+    isQueued = !choice.start(LabSettings.Nodes.of(lesson.setup()), lesson.startsManual());
   }
 
   /// Returns whether the running cluster was started for `lesson`. Also starts the lesson's cluster

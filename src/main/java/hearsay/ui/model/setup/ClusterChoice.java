@@ -386,6 +386,10 @@ public final class ClusterChoice {
   /// Starts a cluster that uses the current discovery server. Returns false if another cluster is
   /// already starting.
   public boolean start(LabSettings.Nodes wanted) {
+    return start(wanted, false);
+  }
+
+  public boolean start(LabSettings.Nodes wanted, boolean isManual) {
     dismissConfirmation();
     pace.setHopNanos(wanted.hopNanos());
     var settings = running.settings();
@@ -398,7 +402,8 @@ public final class ClusterChoice {
                 settings.seed())
             .withLog(wanted.isLogged() && wanted.rule().type().supportsLog())
             .withDiscovery(discoveryFor(wanted.rule()))
-            .withListenConfig(settings.listenConfig());
+            .withListenConfig(settings.listenConfig())
+            .withManual(isManual);
     return reportStart(running.replace(next, notices::failedToStart), "");
   }
 

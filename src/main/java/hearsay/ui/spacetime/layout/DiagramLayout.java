@@ -227,6 +227,10 @@ public final class DiagramLayout {
     if (request.labels() != EventLabels.NONE && areLabelsMissing) {
       remarks.add(TEXTS.get("labels.missing"));
     }
+    if (request.hasClocks()
+        && index.clocks(request.filter()).filter(DiagramClocks::startsLate).isPresent()) {
+      remarks.add(TEXTS.get("labels.trimmed"));
+    }
     if (request.hasClocks() && index.hidesDeliveries(request.filter())) {
       remarks.add(TEXTS.get("labels.hidden"));
     }

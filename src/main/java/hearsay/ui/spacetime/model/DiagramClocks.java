@@ -26,11 +26,18 @@ public final class DiagramClocks {
   private final LogicalClocks clocks = new LogicalClocks();
   private final ArrayDeque<Stamped> events = new ArrayDeque<>();
   private final Map<DiagramEvent.Key, Stamped> byKey = new HashMap<>();
+  private final boolean startsLate;
   private long changedFrom;
 
   DiagramClocks(DiagramIndex index, FrameFilter filter) {
     this.index = index;
     this.filter = filter;
+    this.startsLate = index.begin() > 0;
+  }
+
+  /// Whether the first events of the run were discarded before they could be counted.
+  public boolean startsLate() {
+    return startsLate;
   }
 
   void changedAt(long position) {
