@@ -213,7 +213,7 @@ class PythonStatesTest {
           [str(datetime.datetime.now())]             ; ['1969-12-31 23:59:59.997000']
           Tall(77)                                   ; a b?
           Unordered(9)                               ; Unordered(parts=[9])
-          defaultdict(lambda: 0, z=1)                ; defaultdict(<function <lambda>>, {'z': 1})
+          defaultdict(lambda: 0, q=7)                ; defaultdict(<function <lambda>>, {'q': 7})
           print('ş' * 99999) or 41                   ; 41
           print('x' * 99999, file=sys.stderr) or 42  ; 42
           [sys.stdin.read(), 'ş']                    ; ['', 'ş']
