@@ -71,11 +71,11 @@ class ClusterTimeTest {
 
       for (var know = 2; know <= 4; know++) {
         cluster.time().step();
-        eventually().until(() -> cluster.clock().isStopped());
+        eventually().until(() -> cluster.journal().latest().isPaused());
 
         assertThat(knowing(cluster, 1)).isEqualTo(know);
         assertThat(taught(cluster)).isEqualTo(know - 1);
-        assertThat(cluster.journal().latest().isPaused()).isTrue();
+        assertThat(cluster.clock().isStopped()).isTrue();
       }
     }
   }
@@ -117,9 +117,9 @@ class ClusterTimeTest {
 
       cluster.steps().sever(Clusters.both("n1", "n2"), "Cut n1–n2");
 
-      eventually().until(() -> cluster.clock().isStopped());
+      eventually().until(() -> cluster.journal().latest().isPaused());
       assertThat(knowing(cluster, 1)).isEqualTo(1);
-      assertThat(cluster.journal().latest().isPaused()).isTrue();
+      assertThat(cluster.clock().isStopped()).isTrue();
     }
   }
 
