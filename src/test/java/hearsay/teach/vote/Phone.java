@@ -53,6 +53,8 @@ public final class Phone implements AutoCloseable {
                 "--no-sandbox", // which needs another user than root, as builds often are
                 "--disable-gpu",
                 "--no-first-run",
+                "--disable-background-networking",
+                "--disable-component-update",
                 "--window-size=500,800",
                 "--remote-debugging-port=0",
                 "--user-data-dir=" + profile,
@@ -157,7 +159,14 @@ public final class Phone implements AutoCloseable {
   @Override
   public void close() {
     client.shutdownNow();
-    process.destroy(); // it ends its own processes, and writes no more
+    // The browser's children can outlive it and write to the profile while that is being deleted.
+    var children = process.descendants().toList();
+    process.destroy();
     await().atMost(LIMIT).until(() -> !process.isAlive());
+    children.forEach(ProcessHandle::destroyForcibly);
+    // An ended process has no command, even before it is reaped.
+    await()
+        .atMost(LIMIT)
+        .until(() -> children.stream().allMatch(child -> child.info().command().isEmpty()));
   }
 }
