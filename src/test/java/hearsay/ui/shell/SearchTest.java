@@ -34,7 +34,7 @@ class SearchTest {
         () ->
             ((ListView<?>) lab.node("#commandResults")).getSelectionModel().getSelectedItem()
                     instanceof ActionSearch.Result result
-                && result.title().startsWith("3.2"));
+                && result.title().startsWith("3.4"));
 
     lab.robot().type(KeyCode.ENTER);
 
