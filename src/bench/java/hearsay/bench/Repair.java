@@ -141,7 +141,8 @@ final class Repair implements Benchmark {
                     Message.Pull _,
                     Message.Push _ ->
                     0;
-                case Message.Whole _ -> throw new AssertionError("not a counter");
+                case Message.Whole _, Message.OfOperations _ ->
+                    throw new AssertionError("not a counter");
               };
         }
       }

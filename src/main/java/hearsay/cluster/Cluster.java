@@ -327,7 +327,7 @@ public final class Cluster implements Engine {
 
   @Override
   public CompletableFuture<ClientRequest> read(String node) {
-    if (settings.rule().type().isReplicatedWhole()) {
+    if (!settings.rule().isStateBasedCounter()) {
       throw Feature.QUORUMS.refused();
     }
     var member = members.get(node);
@@ -362,11 +362,11 @@ public final class Cluster implements Engine {
   /// @throws IllegalArgumentException if this cluster does not use the versioned counter
   /// @throws IOException if there is no discovery server or the node cannot listen
   public void startExternalNode() throws IOException {
-    switch (settings.rule().type()) {
-      case VERSIONED -> demoNodes.startNode(journal);
-      case PN -> throw CommandRefusal.because("refused.rule");
-      case CART, CUSTOM_COUNTER -> throw Feature.EXTERNAL_NODES.refused();
+    Feature.EXTERNAL_NODES.require(settings.rule());
+    if (settings.rule().type().hasHistory()) {
+      throw CommandRefusal.because("refused.rule");
     }
+    demoNodes.startNode(journal);
   }
 
   @Override
@@ -424,7 +424,7 @@ public final class Cluster implements Engine {
 
   /// Sets whether a node that has no write-ahead log wrongly reuses its replica ID after a restart.
   public void setAmnesia(boolean isOn) {
-    if (isOn && settings.rule().type().isReplicatedWhole()) {
+    if (isOn && !settings.rule().isStateBasedCounter()) {
       throw Feature.INJECTED_BUGS.refused();
     }
     commands.run(() -> members.recovery().setAmnesia(isOn));

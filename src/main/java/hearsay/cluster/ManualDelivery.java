@@ -155,6 +155,9 @@ public final class ManualDelivery {
         };
       }
       case Move.Send(var node, var name, var to) -> {
+        if (cluster.settings().rule().isOperationBased()) {
+          throw CommandRefusal.because("refused.manual.state");
+        }
         requireLinks(node, to);
         requireRunning(node);
         requireRoom(to.size());

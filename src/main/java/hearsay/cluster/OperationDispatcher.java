@@ -129,7 +129,7 @@ final class OperationDispatcher {
   private CompletableFuture<Outcome> operate(Member member, Operation operation, Batch batch) {
     journal.append(new JournalEvent.OperationClicked(member.name(), operation, batch.number()));
     return switch (operation) {
-      case Operation.OnCounter counted when !rule.type().isReplicatedWhole() ->
+      case Operation.OnCounter counted when rule.isStateBasedCounter() ->
           client.write(member, counted);
       case Operation.OnCounter _, Operation.OnCart _ ->
           member

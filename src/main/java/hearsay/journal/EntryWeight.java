@@ -30,7 +30,8 @@ final class EntryWeight {
           case JournalEvent.NodeStarted started -> bytes(started.state());
           case JournalEvent.OperationsApplied applied -> bytes(applied.after());
           case JournalEvent.FrameDelivered delivered ->
-              delivered.after() == delivered.before() ? 0 : bytes(delivered.after());
+              (delivered.after() == delivered.before() ? 0 : bytes(delivered.after()))
+                  + BASE_BYTES * (long) delivered.handlings().size();
           case JournalEvent.FrameSent sent ->
               sent.message() instanceof Message.Delta(var news)
                   ? news.bytes()

@@ -166,6 +166,7 @@ class ClusterPropertyTest {
           Verdict.LostToAmnesia _,
           Verdict.Diverged _,
           Verdict.Overcounted _,
+          Verdict.Miscounted _,
           Verdict.LostWithCrash _,
           Verdict.NoneRunning _,
           Verdict.NotChecked _,

@@ -68,7 +68,8 @@ final class ScriptedCluster {
   ScriptedCluster(int nodes, Rule rule, boolean isLogged) {
     this.rule = rule;
     this.isLogged = isLogged;
-    this.foreign = new ExternalNodes(addresses, journal, RecoveredState.empty(rule).asCounter());
+    this.foreign =
+        new ExternalNodes(addresses, journal, rule, RecoveredState.empty(rule).asCounter());
     for (var i = 1; i <= nodes; i++) {
       addresses.add(address("n" + i), "n" + i);
     }

@@ -191,7 +191,7 @@ public final class NodeCommand implements Callable<Integer> {
         "name.invisible",
         "--cluster",
         Introduction.MAX_NAME_BYTES);
-    check(bug == InjectedBug.NONE || rule.type().supportsInjectedBugs(), "mistake.rule");
+    check(bug == InjectedBug.NONE || rule.supportsInjectedBugs(), "mistake.rule");
     check(bug != InjectedBug.EARLY_ACK || dataDirectory != null, "mistake.haste");
     check(bug.appliesTo(rule, dataDirectory != null), "mistake.unlogged", bug.keyword());
     check(!isRepairing || dataDirectory != null, "repair.log");
@@ -203,7 +203,7 @@ public final class NodeCommand implements Callable<Integer> {
   }
 
   private void validateReplicas() {
-    check(rule.type().supportsQuorums(), "replicas.rule");
+    check(rule.supportsQuorums(), "replicas.rule");
     var advertised = advertise == null ? listen : advertise;
     int port = advertised.port() == 0 ? listen.port() : advertised.port();
     check(port != 0, "replicas.port");

@@ -220,13 +220,11 @@ final class CampaignOptions {
     if (nodes != null && !nodes.isWithin(1, SimulationSettings.MAX_NODES)) {
       throw Usage.error(spec, "range.lies", "--nodes", 1, SimulationSettings.MAX_NODES, nodes);
     }
-    if (bug != InjectedBug.NONE && rule != null && !rule.type().supportsInjectedBugs()) {
+    if (bug != InjectedBug.NONE && rule != null && !rule.supportsInjectedBugs()) {
       throw Usage.error(spec, "mistake.rule");
     }
     if (hasQuorums
-        && (isMinimal
-            || (rule != null && !rule.type().supportsQuorums())
-            || bug.affectsReplication())) {
+        && (isMinimal || (rule != null && !rule.supportsQuorums()) || bug.affectsReplication())) {
       throw Usage.error(spec, "simulate.quorums");
     }
     if (save != null) {

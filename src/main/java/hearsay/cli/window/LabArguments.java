@@ -13,7 +13,6 @@ import hearsay.cli.support.Usage;
 import hearsay.cluster.process.EngineHome;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.ListenConfig;
-import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Consistency;
@@ -211,7 +210,7 @@ public final class LabArguments {
         throw Usage.error(spec, "own.option", option.getKey(), named);
       }
     }
-    int maxNodes = DataType.CUSTOM_COUNTER.maxNodes();
+    int maxNodes = Rule.CUSTOM_COUNTER.maxNodes();
     if (nodes != null && nodes > maxNodes) {
       throw Usage.error(spec, "own.nodes", maxNodes, nodes);
     }
@@ -256,8 +255,8 @@ public final class LabArguments {
         throw Usage.error(spec, "cart.option", option.getKey(), chosen.keyword());
       }
     }
-    if (nodes != null && nodes > chosen.type().maxNodes()) {
-      throw Usage.error(spec, "cart.nodes", chosen.type().maxNodes(), nodes);
+    if (nodes != null && nodes > chosen.maxNodes()) {
+      throw Usage.error(spec, "cart.nodes", chosen.maxNodes(), nodes);
     }
   }
 

@@ -59,7 +59,7 @@ public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSn
             .toList();
     check(!nodes.isEmpty(), "fork.empty");
     check(!snapshot.isTraced(), "fork.traced");
-    int maxNodes = snapshot.rule().type().maxNodes();
+    int maxNodes = snapshot.rule().maxNodes();
     check(nodes.size() <= maxNodes, "refused.nodes", maxNodes);
     check(snapshot.hopNanos() >= 0 && snapshot.hopNanos() <= Pace.MAX_HOP_NANOS, "fork.hop");
     for (var node : nodes) {
@@ -67,7 +67,7 @@ public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSn
           NAME.matcher(node.name()).matches() && node.name().equals(node.actor().name()),
           "fork.name",
           node.name());
-      check(node.state().rule().equals(snapshot.rule()), "fork.rule", node.name());
+      check(snapshot.rule().accepts(node.state()), "fork.rule", node.name());
       check(
           snapshot.rule().isCustom() || RecoveredState.isUsable(node.state(), null),
           "fork.state",
@@ -81,7 +81,7 @@ public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSn
   public static ClusterSnapshot withNewIncarnations(ClusterSnapshot snapshot) {
     boolean isRenewed =
         switch (snapshot.rule().type()) {
-          case PN -> true;
+          case PN -> !snapshot.rule().isOperationBased();
           case VERSIONED, CART, CUSTOM_COUNTER -> false;
         };
     if (!isRenewed || snapshot.environment().bug() != InjectedBug.NONE) {
@@ -151,7 +151,7 @@ public record ForkPoint(ClusterSnapshot snapshot, Topology topology, List<NodeSn
   }
 
   public boolean isAmnesiac() {
-    return snapshot.environment().isAmnesiac() && !snapshot.rule().type().isReplicatedWhole();
+    return snapshot.environment().isAmnesiac() && snapshot.rule().isStateBasedCounter();
   }
 
   /// Returns the rank of a node's last-write timestamp among all nodes, or 0 if the node has none.

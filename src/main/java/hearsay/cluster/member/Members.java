@@ -78,7 +78,7 @@ public final class Members {
     this.matcher = matcher;
     this.seeds = new SplittableRandom(settings.seed());
     this.recovery = new NodeRecovery(settings, empty, journal);
-    this.externalNodes = new ExternalNodes(names, journal, empty);
+    this.externalNodes = new ExternalNodes(names, journal, settings.rule(), empty);
     this.isManual = settings.isManual();
     this.waitingMessages =
         new WaitingMessages(

@@ -72,7 +72,14 @@ public final class NodeRecovery {
       return begin(logs.open(past.name()), past.actor(), past.state().asCounter(), false);
     }
     var kind = point.isAmnesiac() ? RecoveredState.Kind.AMNESIA : RecoveredState.Kind.NONE;
-    var memory = new RecoveredState(past.state(), kind, false, point.writtenNanos(past));
+    var operations =
+        point
+            .snapshot()
+            .broadcasts()
+            .map(it -> new RecoveredState.Operations(it.buffer(past), it.delivered(past)));
+    var memory =
+        new RecoveredState(
+            past.state(), kind, false, point.writtenNanos(past), operations.orElse(null));
     return new InitialState(past.actor(), memory, null);
   }
 

@@ -3,6 +3,7 @@ package hearsay.cluster.observe;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.ReplicaState;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Journal;
@@ -44,6 +45,7 @@ public final class ExternalNodes {
 
   private final NodeAddresses names;
   private final Journal journal;
+  private final Rule rule;
   private final ReplicaState empty;
   private final Map<PeerAddress, Presence> present = new LinkedHashMap<>();
   private final Set<NewLink> newLinks = new LinkedHashSet<>();
@@ -68,8 +70,9 @@ public final class ExternalNodes {
   }
 
   /// Creates a registry in which each external node initially has the state `empty`. The registry
-  /// stays empty if the data type does not support external nodes.
-  public ExternalNodes(NodeAddresses names, Journal journal, ReplicaState empty) {
+  /// stays empty if the rule does not support external nodes.
+  public ExternalNodes(NodeAddresses names, Journal journal, Rule rule, ReplicaState empty) {
+    this.rule = rule;
     this.names = names;
     this.journal = journal;
     this.empty = empty;
@@ -155,7 +158,7 @@ public final class ExternalNodes {
   }
 
   private void addIfAbsent(PeerAddress address) {
-    if (!empty.rule().type().supportsExternalNodes()) {
+    if (!rule.supportsExternalNodes()) {
       return;
     }
     if (present.size() == MAX && !present.containsKey(address)) {

@@ -117,7 +117,9 @@ public final class FrameMatcher {
             observation.reception(),
             observation.reason(),
             observation.before(),
-            observation.after()));
+            observation.after(),
+            null,
+            observation.handled()));
     if (observation.reception() == Reception.CHANGED) {
       stateChanges.incrementAndGet();
     }

@@ -79,10 +79,11 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
               var decrements,
               var before,
               var after,
-              var update) ->
+              var update,
+              var broadcast) ->
           journal.append(
               new JournalEvent.OperationsApplied(
-                  name, increments, decrements, before, after, null, update));
+                  name, increments, decrements, before, after, null, update, broadcast));
       case NodeObservation.OperationsRefused(
               var increments,
               var decrements,

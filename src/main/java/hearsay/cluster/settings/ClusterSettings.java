@@ -144,15 +144,14 @@ public record ClusterSettings(
   }
 
   private ClusterSettings withRule(Rule other, @Nullable CustomRule code) {
-    var type = other.type();
     return copy(
         it -> {
-          it.nodes = Math.min(nodes, type.maxNodes());
+          it.nodes = Math.min(nodes, other.maxNodes());
           it.rule = other;
           it.custom = code;
-          it.isLogged = isLogged && type.supportsLog();
-          it.discovery = type.supportsExternalNodes() ? discovery : new DiscoveryChoice.None();
-          it.bug = type.supportsInjectedBugs() ? bug : InjectedBug.NONE;
+          it.isLogged = isLogged && other.supportsLog();
+          it.discovery = other.supportsExternalNodes() ? discovery : new DiscoveryChoice.None();
+          it.bug = other.supportsInjectedBugs() ? bug : InjectedBug.NONE;
         });
   }
 
@@ -235,15 +234,16 @@ public record ClusterSettings(
   }
 
   private static boolean supportsQuorums(Rule rule, InjectedBug bug) {
-    return rule.type().supportsQuorums() && !bug.affectsReplication();
+    return rule.supportsQuorums() && !bug.affectsReplication();
   }
 
   /// Returns why a cluster with this rule cannot have so many nodes, in the current language.
   public static Optional<String> nodesRefusal(Rule rule, int nodes) {
-    int max = rule.type().maxNodes();
+    int max = rule.maxNodes();
     var key =
         switch (rule.type()) {
-          case PN, VERSIONED -> "refused.nodes";
+          case PN, VERSIONED ->
+              rule.isOperationBased() ? "refused.operation_nodes" : "refused.nodes";
           case CART -> "refused.cart_nodes";
           case CUSTOM_COUNTER -> "refused.custom_nodes";
         };

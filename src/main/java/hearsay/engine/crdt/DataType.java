@@ -4,16 +4,12 @@ package hearsay.engine.crdt;
 /// questions or switches without a `default`, so that a new type is a compile error wherever it
 /// needs handling.
 public enum DataType {
+  /// Totals for each replica, whether nodes merge them or add up operations.
   PN,
   VERSIONED,
   CART,
   /// A counter that the user wrote. It has a history and is replicated whole, like a cart.
   CUSTOM_COUNTER;
-
-  private static final int MAX_COUNTER_NODES = 1_000;
-  private static final int MAX_WHOLE_STATE_NODES = 12;
-  private static final int DEFAULT_COUNTER_NODES = 5;
-  private static final int DEFAULT_CART_NODES = 3;
 
   /// Whether the state is a [CounterState], whose value is a number.
   public boolean isCounter() {
@@ -27,36 +23,6 @@ public enum DataType {
     return switch (this) {
       case PN, VERSIONED, CUSTOM_COUNTER -> operation instanceof Operation.OnCounter;
       case CART -> operation instanceof Operation.OnCart;
-    };
-  }
-
-  public boolean supportsQuorums() {
-    return switch (this) {
-      case PN -> true;
-      case VERSIONED, CART, CUSTOM_COUNTER -> false;
-    };
-  }
-
-  /// Whether nodes can have a write-ahead log.
-  public boolean supportsLog() {
-    return switch (this) {
-      case PN, VERSIONED -> true;
-      case CART, CUSTOM_COUNTER -> false;
-    };
-  }
-
-  /// Whether nodes of other processes can take part.
-  public boolean supportsExternalNodes() {
-    return switch (this) {
-      case PN, VERSIONED -> true;
-      case CART, CUSTOM_COUNTER -> false;
-    };
-  }
-
-  public boolean supportsInjectedBugs() {
-    return switch (this) {
-      case PN -> true;
-      case VERSIONED, CART, CUSTOM_COUNTER -> false;
     };
   }
 
@@ -82,20 +48,6 @@ public enum DataType {
     return switch (this) {
       case PN, VERSIONED, CUSTOM_COUNTER -> false;
       case CART -> true;
-    };
-  }
-
-  public int maxNodes() {
-    return switch (this) {
-      case PN, VERSIONED -> MAX_COUNTER_NODES;
-      case CART, CUSTOM_COUNTER -> MAX_WHOLE_STATE_NODES;
-    };
-  }
-
-  public int defaultNodes() {
-    return switch (this) {
-      case PN, VERSIONED, CUSTOM_COUNTER -> DEFAULT_COUNTER_NODES;
-      case CART -> DEFAULT_CART_NODES;
     };
   }
 }

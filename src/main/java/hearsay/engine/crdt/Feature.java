@@ -3,8 +3,8 @@ package hearsay.engine.crdt;
 import hearsay.base.text.Detail;
 import java.util.Optional;
 
-/// A feature that only some data types support. Settings enforce it, and menus and options show the
-/// same [#reason].
+/// A feature that only some rules support. Settings enforce it, and menus and options show the same
+/// [#reason].
 public enum Feature {
   QUORUMS,
   LOG,
@@ -17,18 +17,13 @@ public enum Feature {
   SIMULATOR;
 
   public boolean isSupportedBy(Rule rule) {
-    var type = rule.type();
     return switch (this) {
-      case QUORUMS -> type.supportsQuorums();
-      case LOG -> type.supportsLog();
-      case INJECTED_BUGS -> type.supportsInjectedBugs();
-      case OTHER_ENGINES ->
-          switch (type) {
-            case PN -> true;
-            case VERSIONED, CART, CUSTOM_COUNTER -> false;
-          };
-      case STANDALONE_NODES, DISCOVERY, EXTERNAL_NODES -> type.supportsExternalNodes();
-      case SIMULATOR -> !type.isReplicatedWhole();
+      case QUORUMS -> rule.supportsQuorums();
+      case LOG -> rule.supportsLog();
+      case INJECTED_BUGS -> rule.supportsInjectedBugs();
+      case OTHER_ENGINES -> rule == Rule.PN;
+      case STANDALONE_NODES, DISCOVERY, EXTERNAL_NODES -> rule.supportsExternalNodes();
+      case SIMULATOR -> rule.isStateBasedCounter();
     };
   }
 

@@ -11,6 +11,7 @@ public sealed interface ReplicaState permits CounterState, WholeState {
   /// Returns a 128-bit fingerprint of the state. The result is the same on every node and platform.
   StateHash hash();
 
+  /// Returns the rule that merges such states. The operation-based counter has [Rule#PN]'s state.
   Rule rule();
 
   /// Returns how many updates of each replica this state has seen. A PN-counter is its own history.

@@ -46,6 +46,15 @@ final class AntiEntropyRound {
     return nextNanos;
   }
 
+  /// Cancels all rounds, for a rule without anti-entropy.
+  void turnOff() {
+    nextNanos = Long.MAX_VALUE;
+  }
+
+  boolean isOff() {
+    return nextNanos == Long.MAX_VALUE;
+  }
+
   boolean isAtMaxBackoff() {
     return backoff == MAX_BACKOFF;
   }
@@ -82,7 +91,7 @@ final class AntiEntropyRound {
   }
 
   private void bringForward(long atNanos) {
-    if (atNanos >= nextNanos) {
+    if (atNanos >= nextNanos || isOff()) {
       return;
     }
     nextNanos = atNanos;

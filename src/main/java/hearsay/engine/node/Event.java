@@ -25,8 +25,8 @@ public sealed interface Event {
     }
   }
 
-  /// A request to apply one operation to a cart or a custom counter, at `timeMillis` on the node's
-  /// clock. It is answered like an [Operate].
+  /// A request to apply one operation at `timeMillis` on the node's clock, for a rule that takes no
+  /// batches. It is answered like an [Operate].
   record Apply(Operation operation, long timeMillis) implements Event {}
 
   /// A request to wait until `level` replicas have all local operations acknowledged so far.

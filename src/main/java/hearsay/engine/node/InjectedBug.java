@@ -30,9 +30,9 @@ public enum InjectedBug {
   public boolean appliesTo(Rule rule, boolean isLogged) {
     return switch (this) {
       case NONE -> true;
-      case ADDITION, SILENCE -> rule.type().supportsInjectedBugs();
-      case EARLY_ACK -> rule.type().supportsInjectedBugs() && isLogged;
-      case SUMS, CLOCK, AMNESIA -> rule.type().supportsInjectedBugs() && !isLogged;
+      case ADDITION, SILENCE -> rule.supportsInjectedBugs();
+      case EARLY_ACK -> rule.supportsInjectedBugs() && isLogged;
+      case SUMS, CLOCK, AMNESIA -> rule.supportsInjectedBugs() && !isLogged;
     };
   }
 

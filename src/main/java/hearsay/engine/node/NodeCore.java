@@ -55,8 +55,13 @@ public final class NodeCore {
     this.view = new PeerView(peers, random);
     this.bootstrap = new BootstrapPeers(peers);
     this.round = new AntiEntropyRound(settings.syncIntervalNanos(), random, outbox, nowNanos);
+    if (!settings.rule().hasAntiEntropy()) {
+      round.turnOff();
+    }
     this.replication =
         switch (settings.recovered().state()) {
+          case PnCounter state when settings.rule().isOperationBased() ->
+              new OperationReplication(settings, state, peers, round, outbox);
           case PnCounter state ->
               settings.bug().affectsReplication()
                   ? new BuggyReplication(settings, state, view, round, outbox)
@@ -220,7 +225,8 @@ public final class NodeCore {
             result.reception(),
             result.reason(),
             before,
-            replication.state()));
+            replication.state(),
+            result.handled()));
   }
 
   private ReceiveResult handle(Event.FrameReceived frame, long nowNanos) {
@@ -244,7 +250,7 @@ public final class NodeCore {
     if (peers.isForgotten(frame.sender())) {
       return ReceiveResult.ignored(Detail.of("sender.gone"));
     }
-    if (!settings.rule().type().supportsExternalNodes()) {
+    if (!settings.rule().supportsExternalNodes()) {
       return ReceiveResult.ignored(Detail.of("sender.unknown"));
     }
     var refusal = peers.refusal(frame.sender());
@@ -433,6 +439,9 @@ public final class NodeCore {
   }
 
   private void startRound(long nowNanos) {
+    if (round.isOff()) {
+      return;
+    }
     for (var peer : detector.overdue(nowNanos)) {
       recordFailure(peer, Detail.of("peer.silent"), nowNanos);
     }
@@ -459,7 +468,9 @@ public final class NodeCore {
   }
 
   private void startAntiEntropy(Peer peer, long nowNanos) {
-    replication.startAntiEntropy(peer, nowNanos);
-    detector.probeSent(peer, nowNanos);
+    if (!round.isOff()) {
+      replication.startAntiEntropy(peer, nowNanos);
+      detector.probeSent(peer, nowNanos);
+    }
   }
 }

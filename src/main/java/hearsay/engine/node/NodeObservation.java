@@ -2,8 +2,10 @@ package hearsay.engine.node;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.Handling;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.ReplicaState;
+import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.Update;
 import hearsay.engine.node.peer.PeerState;
@@ -17,17 +19,18 @@ import org.jspecify.annotations.Nullable;
 /// A report to observers of something that happened in a node.
 public sealed interface NodeObservation {
   /// Local operations were applied. A cart reports each `update` by itself, as one increment of its
-  /// history; for a counter, `update` is null.
+  /// history; for a counter, `update` is null. Only the operation-based counter has a `broadcast`.
   record OperationsApplied(
       long increments,
       long decrements,
       ReplicaState before,
       ReplicaState after,
-      @Nullable Update update)
+      @Nullable Update update,
+      @Nullable StampedOperation broadcast)
       implements NodeObservation {
     public OperationsApplied(
         long increments, long decrements, ReplicaState before, ReplicaState after) {
-      this(increments, decrements, before, after, null);
+      this(increments, decrements, before, after, null, null);
     }
   }
 
@@ -46,14 +49,27 @@ public sealed interface NodeObservation {
 
   /// The node handled an [Event.FrameReceived]. This is published exactly once per frame. `after`
   /// is the same object as `before` unless `reception` is [Reception#CHANGED].
+  ///
+  /// @param handled what became of each operation; null unless the rule is operation-based
   record FrameHandled(
       PeerAddress from,
       MessageKind kind,
       Reception reception,
       Detail reason,
       ReplicaState before,
-      ReplicaState after)
-      implements NodeObservation {}
+      ReplicaState after,
+      @Nullable List<Handling> handled)
+      implements NodeObservation {
+    public FrameHandled(
+        PeerAddress from,
+        MessageKind kind,
+        Reception reception,
+        Detail reason,
+        ReplicaState before,
+        ReplicaState after) {
+      this(from, kind, reception, reason, before, after, null);
+    }
+  }
 
   /// A custom rule failed, so the node refused an update or a message.
   record RuleFailed(Detail reason) implements NodeObservation {}

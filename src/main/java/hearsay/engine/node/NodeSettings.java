@@ -44,12 +44,12 @@ public record NodeSettings(
     require(syncIntervalNanos >= 1_000_000L, "the sync interval must be at least 1 ms");
     require(fanout >= 1, "the fanout is at least 1");
     require(maxSyncPeers >= 1, "a round must contact at least 1 peer");
-    require(recovered.state().rule().equals(rule), "the recovered state has the wrong rule");
+    require(rule.accepts(recovered.state()), "the recovered state has the wrong rule");
     require(
-        bug == InjectedBug.NONE || rule.type().supportsInjectedBugs(),
+        bug == InjectedBug.NONE || rule.supportsInjectedBugs(),
         "injected bugs require the PN-counter");
     require(
-        recovered.kind() == RecoveredState.Kind.NONE || rule.type().supportsLog(),
+        recovered.kind() == RecoveredState.Kind.NONE || rule.supportsLog(),
         "only a built-in counter keeps its replica ID across a restart");
     require(
         custom == null ? !rule.isCustom() : custom.rule() == rule,

@@ -118,7 +118,7 @@ final class PnReplication implements Replication {
         }
         yield ReceiveResult.UNCHANGED;
       }
-      case Message.Pull _, Message.Push _, Message.Whole _ ->
+      case Message.Pull _, Message.Push _, Message.Whole _, Message.OfOperations _ ->
           ReceiveResult.otherRule(message.kind(), Rule.PN);
     };
   }

@@ -242,7 +242,7 @@ final class Quorums implements LocalReplica {
   }
 
   private boolean isSupported() {
-    return settings.rule().type().supportsQuorums() && !settings.bug().affectsReplication();
+    return settings.rule().supportsQuorums() && !settings.bug().affectsReplication();
   }
 
   private boolean isSelf(PeerAddress address) {

@@ -1,11 +1,14 @@
 package hearsay.engine.node;
 
+import hearsay.engine.crdt.DeliveryBuffer;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.crdt.WholeState;
 import hearsay.engine.rule.CustomRule;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The initial state and persistence mode of a node.
@@ -13,7 +16,16 @@ import org.jspecify.annotations.Nullable;
 /// @param state the state from the log or from a forked cluster, otherwise empty
 /// @param isActorNew whether the replica ID was created for this start, so no peer has its entry
 /// @param writtenNanos time of the last update, used only by [InjectedBug#CLOCK]
-public record RecoveredState(ReplicaState state, Kind kind, boolean isActorNew, long writtenNanos) {
+/// @param operations what a forked node of the operation-based counter has besides its state
+public record RecoveredState(
+    ReplicaState state,
+    Kind kind,
+    boolean isActorNew,
+    long writtenNanos,
+    @Nullable Operations operations) {
+  /// A node's buffer, and the operations that it has delivered, each after its causes.
+  public record Operations(DeliveryBuffer buffer, List<StampedOperation> delivered) {}
+
   public enum Kind {
     /// Operations are kept in memory only, and the node takes a new replica ID on each restart.
     NONE,
@@ -21,6 +33,10 @@ public record RecoveredState(ReplicaState state, Kind kind, boolean isActorNew, 
     LOG,
     /// The node restarts with an empty state and its old replica ID; see [InjectedBug#AMNESIA].
     AMNESIA
+  }
+
+  public RecoveredState(ReplicaState state, Kind kind, boolean isActorNew, long writtenNanos) {
+    this(state, kind, isActorNew, writtenNanos, null);
   }
 
   public RecoveredState(ReplicaState state, Kind kind, boolean isActorNew) {

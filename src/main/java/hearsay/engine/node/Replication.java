@@ -11,10 +11,14 @@ import hearsay.engine.node.peer.ReceiveResult;
 import hearsay.engine.protocol.Message;
 
 /// The replica state and replication protocol of one data type. Effects go to the [Outbox]. A
-/// built-in counter implements the methods for [Event.Operate], and any other type the one for
-/// [Event.Apply].
+/// built-in state-based counter implements the methods for [Event.Operate], and any other rule the
+/// one for [Event.Apply].
 sealed interface Replication
-    permits PnReplication, VersionedReplication, BuggyReplication, WholeStateReplication {
+    permits PnReplication,
+        VersionedReplication,
+        BuggyReplication,
+        WholeStateReplication,
+        OperationReplication {
   ReplicaState state();
 
   ActorId actor();
@@ -31,12 +35,12 @@ sealed interface Replication
   /// @throws hearsay.engine.crdt.CounterLimitException if they would exceed a limit; nothing
   ///   changes
   default void apply(Event.Operate operation, long nowNanos) {
-    require(false, "only a built-in counter takes batches");
+    require(false, "only a state-based counter takes batches");
   }
 
   /// Applies, broadcasts and acknowledges one update, or refuses it.
   default void apply(Event.Apply event, long nowNanos) {
-    require(false, "a built-in counter takes its operations in batches");
+    require(false, "a state-based counter takes its operations in batches");
   }
 
   ReceiveResult receive(Peer from, Message message, long nowNanos);

@@ -81,7 +81,8 @@ final class VersionedReplication implements Replication {
           Message.Prune _,
           Message.Graft _,
           Message.Quorum _,
-          Message.Whole _ ->
+          Message.Whole _,
+          Message.OfOperations _ ->
           ReceiveResult.otherRule(message.kind(), Rule.VERSIONED);
     };
   }

@@ -103,7 +103,8 @@ final class WholeStateReplication implements Replication {
             tally.decrements(),
             before,
             state,
-            operation instanceof Operation.OnCart ? update : null));
+            operation instanceof Operation.OnCart ? update : null,
+            null));
     push(null);
     outbox.acknowledge();
     round.resetBackoff(nowNanos);

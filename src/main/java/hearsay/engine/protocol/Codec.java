@@ -39,6 +39,7 @@ public final class Codec {
       case Message.Prune(var actors) -> inBody(out, () -> actors(out, actors));
       case Message.Graft(var actors) -> inBody(out, () -> actors(out, actors));
       case Message.Whole whole -> inBody(out, () -> CartCodec.write(out, whole.state()));
+      case Message.OfOperations its -> inBody(out, () -> OperationCodec.write(out, its));
     }
     return out.toByteArray();
   }

@@ -56,7 +56,8 @@ public final class FrameFieldMap {
       case CART_PULL, CART_PUSH -> cart();
       case COUNTER_PULL, COUNTER_PUSH -> customCounter();
       case WRITE, WRITE_ACK, READ, READ_REPLY -> quorum(kind);
-      case DELTA, STATE, READ_REPAIR -> {
+      case OPERATION, RESEND -> operations(kind);
+      case DELTA, STATE, READ_REPAIR, VECTOR -> {
         bodyLength();
         entries();
       }
@@ -112,6 +113,16 @@ public final class FrameFieldMap {
     countedText("payload");
     countedText("value");
     countedText("state");
+  }
+
+  private void operations(MessageKind kind) {
+    bodyLength();
+    for (long left = kind == MessageKind.RESEND ? varint("operations") : 1; left > 0; left--) {
+      actor("author");
+      int at = position();
+      add("amount", "%+d".formatted(in.u32()), at);
+      entries();
+    }
   }
 
   private void countedText(String name) {

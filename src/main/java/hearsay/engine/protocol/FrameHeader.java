@@ -64,7 +64,10 @@ final class FrameHeader {
           WRITE_ACK,
           READ,
           READ_REPLY,
-          READ_REPAIR ->
+          READ_REPAIR,
+          OPERATION,
+          VECTOR,
+          RESEND ->
           endOfBody(bytes, offset, available, Codec.MAX_BODY_BYTES);
       case CART_PULL, CART_PUSH, COUNTER_PULL, COUNTER_PUSH ->
           endOfBody(bytes, offset, available, CartCodec.MAX_BODY_BYTES);

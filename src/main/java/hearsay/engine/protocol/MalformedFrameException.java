@@ -33,6 +33,9 @@ public final class MalformedFrameException extends RuntimeException {
     SUMMARY_RANGE,
     /// A cart has a known rule, items and basis, a UTF-8 payload, and vectors without decrements.
     CART,
+    /// An operation has an amount other than 0, and a vector without decrements that counts it and
+    /// is within the limit on operations.
+    OPERATION,
     /// An [Introduction] may only be the first frame, and must contain a valid cluster name.
     INTRODUCTION,
     /// A frame must be complete before its connection closes or times out.

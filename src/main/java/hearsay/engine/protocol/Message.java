@@ -7,6 +7,7 @@ import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.crdt.WholeState;
@@ -14,14 +15,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A protocol message. The versioned counter uses [Pull] and [Push], carts use [CartPull] and
-/// [CartPush], a custom counter uses [CounterPull] and [CounterPush], and the PN-counter uses the
-/// rest.
+/// [CartPush], a custom counter uses [CounterPull] and [CounterPush], the operation-based counter
+/// uses those [OfOperations], and the PN-counter uses the rest.
 public sealed interface Message {
   MessageKind kind();
 
   /// Whether a node that follows `rule` handles this message.
   default boolean isFor(Rule rule) {
-    return kind().type().equals(rule.type());
+    return kind().type().equals(rule.type()) && !rule.isOperationBased();
+  }
+
+  /// Returns the operations that a message of the operation-based counter carries.
+  default List<StampedOperation> operations() {
+    return List.of();
   }
 
   /// Returns the number of counter entries or replica IDs that the message lists.
@@ -35,6 +41,7 @@ public sealed interface Message {
       case Prune(var actors) -> actors.size();
       case Graft(var actors) -> actors.size();
       case Whole whole -> whole.state().history().size();
+      case OfOperations its -> its.vectors().stream().mapToInt(PnCounter::size).sum();
     };
   }
 
@@ -260,6 +267,57 @@ public sealed interface Message {
     @Override
     public MessageKind kind() {
       return MessageKind.COUNTER_PUSH;
+    }
+  }
+
+  /// A message of the operation-based counter.
+  sealed interface OfOperations extends Message {
+    default List<PnCounter> vectors() {
+      return operations().stream().map(StampedOperation::vector).toList();
+    }
+
+    @Override
+    default boolean isFor(Rule rule) {
+      return rule.isOperationBased();
+    }
+  }
+
+  /// An operation that its author sends to every peer. It is not relayed.
+  record Broadcast(StampedOperation operation) implements OfOperations {
+    @Override
+    public List<StampedOperation> operations() {
+      return List.of(operation);
+    }
+
+    @Override
+    public MessageKind kind() {
+      return MessageKind.OPERATION;
+    }
+  }
+
+  /// The start of an anti-entropy exchange: how many operations of each replica the sender has
+  /// delivered. The reply is a [Resend].
+  record VectorDigest(PnCounter vector) implements OfOperations {
+    @Override
+    public List<PnCounter> vectors() {
+      return List.of(vector);
+    }
+
+    @Override
+    public MessageKind kind() {
+      return MessageKind.VECTOR;
+    }
+  }
+
+  /// The operations that a [VectorDigest] lacked, which may be none, in their sender's order.
+  record Resend(List<StampedOperation> operations) implements OfOperations {
+    public Resend {
+      operations = List.copyOf(operations);
+    }
+
+    @Override
+    public MessageKind kind() {
+      return MessageKind.RESEND;
     }
   }
 

@@ -22,7 +22,10 @@ public enum MessageKind {
   CART_PULL(0x40, DataType.CART),
   CART_PUSH(0x41, DataType.CART),
   COUNTER_PULL(0x42, DataType.CUSTOM_COUNTER),
-  COUNTER_PUSH(0x43, DataType.CUSTOM_COUNTER);
+  COUNTER_PUSH(0x43, DataType.CUSTOM_COUNTER),
+  OPERATION(0x50, DataType.PN),
+  VECTOR(0x51, DataType.PN),
+  RESEND(0x52, DataType.PN);
 
   private static final @Nullable MessageKind[] BY_CODE = new MessageKind[256];
 

@@ -41,6 +41,9 @@ record MessageReader(ByteReader in) {
       case CART_PUSH -> new Message.CartPush(CartCodec.read(this));
       case COUNTER_PULL -> new Message.CounterPull(CartCodec.readCounter(this));
       case COUNTER_PUSH -> new Message.CounterPush(CartCodec.readCounter(this));
+      case OPERATION -> new Message.Broadcast(OperationCodec.readOperation(this));
+      case VECTOR -> new Message.VectorDigest(OperationCodec.readVector(this));
+      case RESEND -> OperationCodec.readResend(this);
     };
   }
 

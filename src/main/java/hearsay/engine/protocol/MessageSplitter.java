@@ -26,7 +26,9 @@ public final class MessageSplitter {
           Message.Digest _,
           Message.DigestAck _,
           Message.Write _,
-          Message.Whole _ ->
+          Message.Whole _,
+          Message.Broadcast _,
+          Message.VectorDigest _ ->
           List.of(message);
       case Message.Request request ->
           cut(message, request.entries().size(), pageSize, (from, to) -> part(request, from, to));
@@ -40,6 +42,12 @@ public final class MessageSplitter {
           cut(message, actors.size(), pageSize, (i, j) -> new Message.Prune(actors.subList(i, j)));
       case Message.Graft(var actors) ->
           cut(message, actors.size(), pageSize, (i, j) -> new Message.Graft(actors.subList(i, j)));
+      case Message.Resend resend -> {
+        var all = resend.operations();
+        int widest = resend.vectors().stream().mapToInt(PnCounter::size).max().orElse(0);
+        int perPage = Math.max(1, pageSize / (widest + 1)); // the author is as large as an entry
+        yield cut(message, all.size(), perPage, (i, j) -> new Message.Resend(all.subList(i, j)));
+      }
     };
   }
 

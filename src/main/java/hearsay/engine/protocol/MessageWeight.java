@@ -30,6 +30,8 @@ public final class MessageWeight {
       case Message.Graft(var actors) -> of(actors);
       case Message.Cart cart -> of(cart.state());
       case Message.CustomCounter counter -> of(counter.state());
+      case Message.OfOperations its ->
+          its.vectors().stream().mapToInt(vector -> BYTES_PER_ACTOR + of(vector)).sum();
     };
   }
 
@@ -39,7 +41,12 @@ public final class MessageWeight {
   public static int sent(Message message) {
     return switch (message) {
       case Message.Pull _, Message.Push _, Message.Digest _, Message.DigestAck _ -> 0;
-      case Message.Request _, Message.Delta _, Message.State _, Message.Graft _, Message.Quorum _ ->
+      case Message.Request _,
+          Message.Delta _,
+          Message.State _,
+          Message.Graft _,
+          Message.Quorum _,
+          Message.OfOperations _ ->
           BYTES_PER_ENTRY * message.size();
       case Message.Prune _ -> received(message);
       case Message.Cart cart -> of(cart.state());

@@ -21,7 +21,13 @@ public final class CartRules {
       case LWW -> new Encoded<>(new LastWriterWins(), new LastWriterWinsCodec());
       case SIBLINGS -> new Encoded<>(new Siblings(), new SiblingsCodec());
       case OR_SET -> new Encoded<>(new OrSet(), new OrSetCodec());
-      case PN, VERSIONED, CUSTOM_COUNTER, CUSTOM_CART ->
+      case PN,
+          VERSIONED,
+          CUSTOM_COUNTER,
+          CUSTOM_CART,
+          OPERATIONS_ARRIVAL,
+          OPERATIONS_FIFO,
+          OPERATIONS_CAUSAL ->
           throw new IllegalArgumentException(rule.keyword() + " is not a built-in rule for carts");
     };
   }

@@ -162,7 +162,7 @@ public final class NodeRunner implements AutoCloseable {
     require(settings.rule().type().accepts(operation), "the operation must suit the data type");
     var tally = operation.tally();
     var update =
-        settings.rule().type().isReplicatedWhole() ? new Event.Apply(operation, timeMillis) : null;
+        settings.rule().isStateBasedCounter() ? null : new Event.Apply(operation, timeMillis);
     return detached(
         submit(
             new QueuedOperation(
@@ -172,7 +172,7 @@ public final class NodeRunner implements AutoCloseable {
   /// Like [#operate], but the future's callbacks run on the node's event loop and must not block.
   CompletableFuture<Outcome> submit(long increments, long decrements) {
     require(increments >= 0 && decrements >= 0, "operation counts must not be negative");
-    require(!settings.rule().type().isReplicatedWhole(), "only a built-in counter takes batches");
+    require(settings.rule().isStateBasedCounter(), "only a state-based counter takes batches");
     return submit(new QueuedOperation(increments, decrements, new CompletableFuture<>()));
   }
 

@@ -94,10 +94,12 @@ final class OperationQueue {
     if (first == null) {
       return false;
     }
-    switch (rule.type()) {
-      case PN -> start(batch(first));
-      case VERSIONED -> startSeries(first);
-      case CART, CUSTOM_COUNTER -> applyAlone(first);
+    if (!rule.isStateBasedCounter()) {
+      applyAlone(first);
+    } else if (rule.type().hasHistory()) {
+      start(batch(first));
+    } else {
+      startSeries(first);
     }
     return true;
   }

@@ -51,10 +51,16 @@ public final class FrameText {
       case CHANGED ->
           switch (delivered.after()) {
             case CounterState counter ->
-                TEXTS.get("frame.taught", to, from, kind, NodeNames.number(counter.value()));
+                TEXTS.get(
+                    delivered.handled() == null ? "frame.taught" : "frame.applied",
+                    to,
+                    from,
+                    kind,
+                    NodeNames.number(counter.value()));
             case CartState cart ->
                 TEXTS.get("frame.cart", to, from, kind, CartNames.items(cart.items()));
           };
+      case BUFFERED -> TEXTS.get("frame.buffered", to, from, kind);
       case KNEW -> TEXTS.get("frame.knew", to, from, kind);
       case REFUSED ->
           EventText.withReason(TEXTS.get("frame.refused", to, from, kind), delivered.reason());
@@ -95,7 +101,11 @@ public final class FrameText {
           TEXTS.get("content.counter_pull", NodeNames.number(state.value()));
       case Message.CounterPush(var state) ->
           TEXTS.get("content.counter_push", NodeNames.number(state.value()));
-      case Message.Prune _, Message.Graft _, Message.Quorum _ -> kind(message.kind());
+      case Message.Broadcast(var operation) ->
+          TEXTS.get("content.operation", NodeNames.signed(operation.tally()));
+      case Message.Resend(var operations) -> TEXTS.get("content.resend", operations.size());
+      case Message.Prune _, Message.Graft _, Message.Quorum _, Message.VectorDigest _ ->
+          kind(message.kind());
     };
   }
 }

@@ -113,7 +113,8 @@ final class NodeSeries {
             Message.Prune _,
             Message.Graft _,
             Message.Quorum _,
-            Message.Whole _ -> {}
+            Message.Whole _,
+            Message.OfOperations _ -> {}
       }
     }
   }

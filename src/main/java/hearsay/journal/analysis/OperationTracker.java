@@ -2,6 +2,7 @@ package hearsay.journal.analysis;
 
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
+import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.InjectedBug;
@@ -25,13 +26,15 @@ sealed interface OperationTracker {
 
   boolean isCarried(JournalEvent.FrameSent sent);
 
-  /// Whether the receiver's state includes the tracked operation after the delivery.
+  /// Whether the receiver's state includes the tracked operation after the delivery. Only the
+  /// answers up to a node's first true one are reliable.
   boolean isHeldAfter(JournalEvent.FrameDelivered delivered);
 
   /// Chooses a tracker for an operation. `then` is the snapshot just before or after the operation.
   static OperationTracker of(JournalEvent.OperationsApplied applied, ClusterSnapshot then) {
     var others = then.nodes().values().stream().filter(node -> !node.name().equals(applied.node()));
     return switch (applied.after()) {
+      case PnCounter _ when applied.broadcast() != null -> new ByIdentity(applied.broadcast());
       case PnCounter _ -> {
         var entry = new ByTotals(PnOperations.totals(applied));
         var bug = then.environment().bug();
@@ -70,6 +73,25 @@ sealed interface OperationTracker {
 
     boolean isHeldBy(ReplicaState state) {
       return PnOperations.of(state).covers(totals);
+    }
+  }
+
+  /// A tracker for the operation-based counter, whose messages name their operations.
+  record ByIdentity(StampedOperation operation) implements OperationTracker {
+    @Override
+    public void accept(JournalEvent event) {
+      // Each event names its operations, so no history is needed.
+    }
+
+    @Override
+    public boolean isCarried(JournalEvent.FrameSent sent) {
+      return sent.message().operations().stream().anyMatch(operation::isSameAs);
+    }
+
+    @Override
+    public boolean isHeldAfter(JournalEvent.FrameDelivered delivered) {
+      return delivered.handlings().stream()
+          .anyMatch(it -> it.isApplied() && it.operation().isSameAs(operation));
     }
   }
 

@@ -3,9 +3,11 @@ package hearsay.journal.event;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Handling;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.Update;
 import hearsay.engine.fault.LinkFaults;
@@ -212,6 +214,7 @@ public sealed interface JournalEvent {
   ///
   /// @param update a cart's update, which counts as one increment of its history; null for a
   ///   counter
+  /// @param broadcast the update of an operation-based counter, and otherwise null
   record OperationsApplied(
       String node,
       long increments,
@@ -219,8 +222,20 @@ public sealed interface JournalEvent {
       ReplicaState before,
       ReplicaState after,
       @Nullable TraceNote note,
-      @Nullable Update update)
+      @Nullable Update update,
+      @Nullable StampedOperation broadcast)
       implements OperationEvent {
+    public OperationsApplied(
+        String node,
+        long increments,
+        long decrements,
+        ReplicaState before,
+        ReplicaState after,
+        @Nullable TraceNote note,
+        @Nullable Update update) {
+      this(node, increments, decrements, before, after, note, update, null);
+    }
+
     public OperationsApplied(
         String node, long increments, long decrements, ReplicaState before, ReplicaState after) {
       this(node, increments, decrements, before, after, null, null);
@@ -273,6 +288,9 @@ public sealed interface JournalEvent {
   }
 
   /// A node processed a frame. `after` is the same object as `before` if the state did not change.
+  ///
+  /// @param handled what an operation-based counter did with the frame's operations, and with those
+  ///   that they released from its buffer, in order; null for other rules
   record FrameDelivered(
       FrameKey frame,
       Link link,
@@ -281,8 +299,21 @@ public sealed interface JournalEvent {
       Detail reason,
       ReplicaState before,
       ReplicaState after,
-      @Nullable TraceNote note)
+      @Nullable TraceNote note,
+      @Nullable List<Handling> handled)
       implements FrameEvent {
+    public FrameDelivered(
+        FrameKey frame,
+        Link link,
+        MessageKind kind,
+        Reception reception,
+        Detail reason,
+        ReplicaState before,
+        ReplicaState after,
+        @Nullable TraceNote note) {
+      this(frame, link, kind, reception, reason, before, after, note, null);
+    }
+
     public FrameDelivered(
         FrameKey frame,
         Link link,
@@ -292,6 +323,11 @@ public sealed interface JournalEvent {
         ReplicaState before,
         ReplicaState after) {
       this(frame, link, kind, reception, reason, before, after, null);
+    }
+
+    /// Returns [#handled], or an empty list.
+    public List<Handling> handlings() {
+      return handled == null ? List.of() : handled;
     }
   }
 

@@ -23,13 +23,15 @@ import org.pcollections.TreePVector;
 /// @param isSettling whether a fork is still starting its nodes, so losses cannot be inferred yet
 /// @param cart the adds and removes, and the epoch of timestamps, which a custom counter needs too;
 ///   null for a built-in counter
+/// @param broadcasts the operations of an operation-based counter; null for other rules
 public record OperationLedger(
     PMap<ActorId, Tally> acknowledged,
     Lineages lineages,
     PVector<OperationRequest> recentRequests,
     List<Acknowledgement> recent,
     boolean isSettling,
-    @Nullable CartLedger cart) {
+    @Nullable CartLedger cart,
+    @Nullable BroadcastLedger broadcasts) {
   /// The number of user requests to retain, enough for a manually queued batch of updates.
   public static final int MAX_REQUESTS = 32;
 
@@ -38,7 +40,7 @@ public record OperationLedger(
 
   public static final OperationLedger EMPTY =
       new OperationLedger(
-          HashTreePMap.empty(), Lineages.EMPTY, TreePVector.empty(), List.of(), false, null);
+          HashTreePMap.empty(), Lineages.EMPTY, TreePVector.empty(), List.of(), false, null, null);
 
   public OperationLedger {
     recent = List.copyOf(recent);
@@ -49,13 +51,20 @@ public record OperationLedger(
   public OperationLedger forked() {
     var applied = recentRequests.stream().filter(request -> request.applied() != null).toList();
     return new OperationLedger(
-        acknowledged, lineages.forked(), TreePVector.from(applied), List.of(), true, cart);
+        acknowledged,
+        lineages.forked(),
+        TreePVector.from(applied),
+        List.of(),
+        true,
+        cart,
+        broadcasts == null ? null : broadcasts.withUnsent(HashTreePMap.empty()));
   }
 
   /// Records that all nodes of a forked cluster have started.
   public OperationLedger settled() {
     return isSettling
-        ? new OperationLedger(acknowledged, lineages, recentRequests, recent, false, cart)
+        ? new OperationLedger(
+            acknowledged, lineages, recentRequests, recent, false, cart, broadcasts)
         : this;
   }
 
@@ -63,7 +72,13 @@ public record OperationLedger(
   /// Only the last [#MAX_RECENT] acknowledgements are kept.
   public OperationLedger with(List<OperationRequest> requests, List<Acknowledgement> more) {
     return new OperationLedger(
-        acknowledged, lineages, TreePVector.from(requests), lastOf(recent, more), isSettling, cart);
+        acknowledged,
+        lineages,
+        TreePVector.from(requests),
+        lastOf(recent, more),
+        isSettling,
+        cart,
+        broadcasts);
   }
 
   /// Concatenates the lists and keeps the newest items. Copying the list once per batch is faster
@@ -148,19 +163,28 @@ public record OperationLedger(
   }
 
   public OperationLedger withCart(CartLedger changed) {
-    return new OperationLedger(acknowledged, lineages, recentRequests, recent, isSettling, changed);
+    return new OperationLedger(
+        acknowledged, lineages, recentRequests, recent, isSettling, changed, broadcasts);
+  }
+
+  public OperationLedger withBroadcasts(BroadcastLedger changed) {
+    return new OperationLedger(
+        acknowledged, lineages, recentRequests, recent, isSettling, cart, changed);
   }
 
   public OperationLedger withLineages(Lineages changed) {
-    return new OperationLedger(acknowledged, changed, recentRequests, recent, isSettling, cart);
+    return new OperationLedger(
+        acknowledged, changed, recentRequests, recent, isSettling, cart, broadcasts);
   }
 
   private OperationLedger withAcknowledged(PMap<ActorId, Tally> changed) {
-    return new OperationLedger(changed, lineages, recentRequests, recent, isSettling, cart);
+    return new OperationLedger(
+        changed, lineages, recentRequests, recent, isSettling, cart, broadcasts);
   }
 
   private OperationLedger withRequests(PVector<OperationRequest> requests) {
-    return new OperationLedger(acknowledged, lineages, requests, recent, isSettling, cart);
+    return new OperationLedger(
+        acknowledged, lineages, requests, recent, isSettling, cart, broadcasts);
   }
 
   private BigInteger sum(ToLongFunction<Tally> part) {

@@ -37,7 +37,11 @@ record SessionHeader(
   static final String KIND = "session";
 
   /// The recording format version, to be increased whenever older releases cannot read new files.
-  static final int VERSION = 9;
+  static final int VERSION = 10;
+
+  /// The version of a recording with manual delivery or a held message, and no operation-based
+  /// rule.
+  static final int MANUAL_VERSION = 9;
 
   /// The version of a recording with a custom rule, and with no manual delivery or held message.
   static final int CUSTOM_VERSION = 8;

@@ -4,8 +4,10 @@ import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CartView;
 import hearsay.engine.crdt.CustomCounterState;
+import hearsay.engine.crdt.Handling;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.Update;
 import hearsay.engine.fault.LinkFaults;
@@ -18,6 +20,7 @@ import hearsay.engine.protocol.StateDigest;
 import hearsay.journal.Bookmark;
 import hearsay.journal.RowOrder;
 import hearsay.journal.event.Acknowledgement;
+import hearsay.journal.event.BroadcastLedger;
 import hearsay.journal.event.CartLedger;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Consistency;
@@ -113,7 +116,7 @@ public final class StoredNames {
     subtype(
         JournalEvent.OperationsApplied.class,
         "OperationsApplied",
-        "node increments decrements before after note update");
+        "node increments decrements before after note update broadcast");
     subtype(
         JournalEvent.OperationsRefused.class,
         "OperationsRefused",
@@ -124,7 +127,7 @@ public final class StoredNames {
     subtype(
         JournalEvent.FrameDelivered.class,
         "FrameDelivered",
-        "frame link kind reception reason before after note");
+        "frame link kind reception reason before after note handled");
     subtype(JournalEvent.FrameLost.class, "FrameLost", "frame link reason");
     subtype(JournalEvent.TopologyChanged.class, "TopologyChanged", "topology links");
     subtype(JournalEvent.LinkFaultsChanged.class, "LinkFaultsChanged", "link faults");
@@ -163,7 +166,9 @@ public final class StoredNames {
   static {
     members(Tally.class, "increments decrements");
     members(GossipSettings.class, "fanout syncIntervalMillis maxSyncPeers");
-    members(OperationLedger.class, "acknowledged lineages recentClicks recent isSettling cart");
+    members(
+        OperationLedger.class,
+        "acknowledged lineages recentClicks recent isSettling cart broadcasts");
     members(Lineages.class, "nodes made decrements next adrift lost untracked hasForeign");
     members(NodeLineage.class, "recent heardOf");
     members(NodeLineage.Revision.class, "state lineage");
@@ -237,6 +242,19 @@ public final class StoredNames {
     subtype(Move.Duplicate.class, "Duplicate", "message to");
   }
 
+  // The operation-based counter
+  static {
+    subtype(Message.Broadcast.class, "Broadcast", "operation");
+    subtype(Message.VectorDigest.class, "VectorDigest", "vector");
+    subtype(Message.Resend.class, "Resend", "operations");
+    members(StampedOperation.class, "author amount vector");
+    members(Handling.class, "outcome operation");
+    members(Handling.Outcome.class, "DELIVERED BUFFERED RELEASED DISCARDED OVERFLOWED");
+    members(BroadcastLedger.class, "entries replicas unsent nextName");
+    members(BroadcastLedger.Entry.class, "operation seen name");
+    members(BroadcastLedger.Progress.class, "vector delivered repeated buffered");
+  }
+
   // The base snapshot
   static {
     members(
@@ -271,14 +289,17 @@ public final class StoredNames {
 
   // Enums
   static {
-    members(Rule.class, "PN PART0 LWW SIBLINGS OR_SET CUSTOM_COUNTER CUSTOM_CART");
+    members(
+        Rule.class,
+        "PN PART0 LWW SIBLINGS OR_SET CUSTOM_COUNTER CUSTOM_CART OPERATIONS_ARRIVAL OPERATIONS_FIFO"
+            + " OPERATIONS_CAUSAL");
     members(InjectedBug.class, "NONE ADDITION SUMS CLOCK SILENCE HASTE AMNESIA");
     members(
         MessageKind.class,
         "PULL PUSH DIGEST DIGEST_ACK REQUEST DELTA STATE PRUNE GRAFT "
             + "WRITE WRITE_ACK READ READ_REPLY READ_REPAIR CART_PULL CART_PUSH "
-            + "COUNTER_PULL COUNTER_PUSH");
-    members(Reception.class, "TAUGHT KNEW REFUSED IGNORED");
+            + "COUNTER_PULL COUNTER_PUSH OPERATION VECTOR RESEND");
+    members(Reception.class, "TAUGHT KNEW REFUSED IGNORED BUFFERED");
     members(PeerState.class, "ACTIVE SUSPECT GONE");
     members(JournalEvent.DiscoveryRequest.class, "REGISTER HEARTBEAT PEERS DEREGISTER");
     members(NodeSnapshot.Lifecycle.class, "RUNNING CRASHED FAILED FOREIGN TRACED");

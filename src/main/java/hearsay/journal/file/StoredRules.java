@@ -11,7 +11,10 @@ import hearsay.engine.crdt.WholeState;
 import hearsay.engine.protocol.CartCodec;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.Journal;
+import hearsay.journal.event.BroadcastLedger;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.OperationLedger;
+import hearsay.journal.event.OperationSet;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +34,10 @@ final class StoredRules {
   /// Returns the oldest format version that can hold the journal, so that older releases can read
   /// it if possible.
   static int version(Journal journal) {
-    if (journal.base().isManual() || !journal.base().waiting().isEmpty()) {
-      return SessionHeader.VERSION;
-    }
     int version = version(journal.base().rule());
+    if (journal.base().isManual() || !journal.base().waiting().isEmpty()) {
+      version = Math.max(version, SessionHeader.MANUAL_VERSION);
+    }
     for (var flight : journal.base().flights().values()) {
       version = Math.max(version, version(flight.message()));
     }
@@ -55,9 +58,9 @@ final class StoredRules {
       case JournalEvent.FrameSent sent -> version(sent.message());
       case JournalEvent.OperationsApplied applied
           when applied.note() != null && applied.note().clock() != null ->
-          SessionHeader.VERSION;
-      case JournalEvent.DeliveryChanged _, JournalEvent.Moved _ -> SessionHeader.VERSION;
-      case JournalEvent.FrameHeld held when held.name() != null -> SessionHeader.VERSION;
+          SessionHeader.MANUAL_VERSION;
+      case JournalEvent.DeliveryChanged _, JournalEvent.Moved _ -> SessionHeader.MANUAL_VERSION;
+      case JournalEvent.FrameHeld held when held.name() != null -> SessionHeader.MANUAL_VERSION;
       case JournalEvent.ClusterEvent _,
           JournalEvent.NodeEvent _,
           JournalEvent.OperationEvent _,
@@ -70,12 +73,18 @@ final class StoredRules {
   }
 
   private static int version(Message message) {
+    if (message instanceof Message.OfOperations) {
+      return SessionHeader.VERSION;
+    }
     return message instanceof Message.Whole whole
         ? version(whole.state().rule())
         : SessionHeader.COUNTER_VERSION;
   }
 
   private static int version(Rule rule) {
+    if (rule.isOperationBased()) {
+      return SessionHeader.VERSION;
+    }
     if (rule.isCustom()) {
       return SessionHeader.CUSTOM_VERSION;
     }
@@ -84,7 +93,7 @@ final class StoredRules {
 
   /// @throws MalformedValueException if a state does not suit the cluster or exceeds a limit
   static void check(ClusterSnapshot base) {
-    if (Rule.COUNTERS.contains(base.rule()) != (base.operations().cart() == null)) {
+    if (!suits(base.operations(), base.rule())) {
       throw new MalformedValueException("the recorded updates do not suit the rule");
     }
     checkName(base.rule(), base.environment().ruleName());
@@ -103,8 +112,7 @@ final class StoredRules {
       case JournalEvent.ClusterStarted started -> checkName(rule, started.ruleName());
       case JournalEvent.RuleFailed _ -> require(rule.isCustom(), rule);
       case JournalEvent.NodeStarted started -> check(started.state(), rule);
-      case JournalEvent.Forked forked ->
-          require(Rule.COUNTERS.contains(rule) == (forked.operations().cart() == null), rule);
+      case JournalEvent.Forked forked -> require(suits(forked.operations(), rule), rule);
       case JournalEvent.OperationClicked clicked ->
           require(rule.type().accepts(clicked.operation()), rule);
       case JournalEvent.OperationsApplied applied -> {
@@ -114,11 +122,13 @@ final class StoredRules {
                 ? rule.type().isCounter()
                 : !rule.type().isCounter() && rule.type().accepts(update.operation()),
             rule);
+        require(rule.isOperationBased() == (applied.broadcast() != null), rule);
         check(applied.before(), rule);
         check(applied.after(), rule);
       }
       case JournalEvent.FrameSent sent -> check(sent.message());
       case JournalEvent.FrameDelivered delivered -> {
+        require(rule.isOperationBased() || delivered.handled() == null, rule);
         check(delivered.before(), rule);
         check(delivered.after(), rule);
       }
@@ -130,6 +140,19 @@ final class StoredRules {
           JournalEvent.GossipEvent _,
           JournalEvent.DiscoveryEvent _ -> {}
     }
+  }
+
+  private static boolean suits(OperationLedger ledger, Rule rule) {
+    var broadcasts = ledger.broadcasts();
+    return rule.type().isReplicatedWhole() == (ledger.cart() != null)
+        && rule.isOperationBased() == (broadcasts != null)
+        && (broadcasts == null || namesOnlyItsOperations(broadcasts));
+  }
+
+  private static boolean namesOnlyItsOperations(BroadcastLedger ledger) {
+    var all = OperationSet.range(0, ledger.entries().size());
+    return ledger.entries().stream().allMatch(entry -> all.containsAll(entry.seen()))
+        && ledger.replicas().values().stream().allMatch(it -> all.containsAll(it.delivered()));
   }
 
   private static void checkName(Rule rule, @Nullable String name) {
@@ -148,7 +171,8 @@ final class StoredRules {
 
   private static void check(ReplicaState state, Rule rule) {
     switch (state) {
-      case PnCounter _, VersionedCounter _ -> require(Rule.COUNTERS.contains(rule), rule);
+      case PnCounter _, VersionedCounter _ ->
+          require(rule.isStateBasedCounter() || rule.accepts(state), rule);
       case WholeState whole -> {
         require(whole.rule().equals(rule), rule);
         checkSize(whole);

@@ -9,6 +9,7 @@ import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
+import hearsay.journal.event.BroadcastLedger;
 import hearsay.journal.event.CartLedger;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -82,6 +83,9 @@ final class ClusterFold {
     long beforeNanos = atNanos;
     atNanos = entry.atNanos();
     var groups = reachability.groups();
+    if (rule.isOperationBased()) {
+      operations.updateBroadcasts(entry.event(), snapshot());
+    }
     dispatch(entry);
     if (requests != null) {
       requests.accept(entry.event(), nodes);
@@ -172,7 +176,10 @@ final class ClusterFold {
     operations =
         new OperationFold(
             switch (rule.type()) {
-              case PN, VERSIONED -> OperationLedger.EMPTY;
+              case PN, VERSIONED ->
+                  rule.isOperationBased()
+                      ? OperationLedger.EMPTY.withBroadcasts(BroadcastLedger.EMPTY)
+                      : OperationLedger.EMPTY;
               case CART, CUSTOM_COUNTER -> OperationLedger.EMPTY.withCart(CartLedger.EMPTY);
             });
     reachability = Reachability.EMPTY;
@@ -369,6 +376,8 @@ final class ClusterFold {
       partitionMerge = isBeyond || reachability.groups().size() > 1 ? null : partitionMerge;
       nodes.changed(to, event.after(), NodeActivityText.received(event.link().from()), atNanos);
       environment.stateChanged(to);
+    } else if (event.reception() == Reception.BUFFERED) {
+      nodes.setActivity(to, Detail.of("card.buffered", event.link().from()), atNanos);
     } else if (event.reception() == Reception.REFUSED && !event.reason().hasKey("version.old")) {
       // An older version is routine, and reporting it would hide a tie.
       var refused = flight == null ? null : flight.message();
@@ -407,7 +416,10 @@ final class ClusterFold {
     var flight = flights.ended(event.frame());
     var sender = nodes.get(event.link().from());
     var mayBeLastCopy =
-        sender == null || sender.isDown() || (flight != null && flight.hasUpdatesFor(sender));
+        sender == null
+            || sender.isDown()
+            || rule.isOperationBased()
+            || (flight != null && flight.hasUpdatesFor(sender));
     if (operations.isAnyOnlyInFlight() || (rule.type().hasHistory() && mayBeLastCopy)) {
       updateLosses();
     }

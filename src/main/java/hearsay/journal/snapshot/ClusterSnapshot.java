@@ -266,6 +266,9 @@ public record ClusterSnapshot(
   }
 
   private boolean wouldChangeEntries(InFlightMessage flight, NodeSnapshot receiver) {
+    if (rule.isOperationBased()) {
+      return broadcasts().filter(it -> it.hasNews(flight, receiver)).isPresent();
+    }
     var carried = PnOperations.carried(flight.message());
     if (receiver.isTraced() && carried.isEmpty()) {
       return true;
@@ -324,6 +327,14 @@ public record ClusterSnapshot(
                 external().holders().stream().filter(other -> !isGone(other)))
             .filter(other -> !names.contains(other.name()))
             .toList();
+    var broadcasts = broadcasts().orElse(null);
+    if (broadcasts != null) {
+      var all = Stream.concat(holders.stream(), others.stream()).toList();
+      return PnOperations.sum(
+          PnOperations.missing(
+              broadcasts.obtainable(others, sent.stream()),
+              broadcasts.obtainable(all, sent.stream())));
+    }
     return switch (rule.type()) {
       case PN, CART, CUSTOM_COUNTER ->
           PnOperations.sum(
@@ -359,6 +370,14 @@ public record ClusterSnapshot(
   public CartLedger cartLedger() {
     var cart = operations.cart();
     return cart == null ? CartLedger.EMPTY : cart;
+  }
+
+  /// Returns the operations of an operation-based counter, or empty for another rule.
+  public Optional<Broadcasts> broadcasts() {
+    var ledger = operations.broadcasts();
+    return ledger == null
+        ? Optional.empty()
+        : rule.deliveryOrder().map(order -> new Broadcasts(this, order, ledger));
   }
 
   /// Returns a copy in which a correct node clock has reached `millis`.

@@ -149,7 +149,8 @@ public final class LostUpdates {
           Message.Prune _,
           Message.Graft _,
           Message.Quorum _,
-          Message.Whole _ ->
+          Message.Whole _,
+          Message.OfOperations _ ->
           null;
     };
   }

@@ -110,6 +110,14 @@ final class OperationFold {
     }
   }
 
+  /// Applies an event to the ledger of an operation-based counter, before the other parts do.
+  void updateBroadcasts(JournalEvent event, ClusterSnapshot before) {
+    var broadcasts = ledger.broadcasts();
+    if (broadcasts != null) {
+      ledger = ledger.withBroadcasts(new BroadcastFold(broadcasts, before).after(event));
+    }
+  }
+
   void removed(String node) {
     ledger = ledger.withLineages(ledger.lineages().removed(node));
   }

@@ -36,6 +36,7 @@ public final class PnOperations {
     return of(operation.after()).deltaSince(of(operation.before()));
   }
 
+  /// Returns the totals in a message. An operation holds no totals; see [Message#operations].
   public static PnCounter carried(Message message) {
     return switch (message) {
       case Message.Delta delta -> delta.entries();
@@ -48,7 +49,8 @@ public final class PnOperations {
           Message.Digest _,
           Message.DigestAck _,
           Message.Prune _,
-          Message.Graft _ ->
+          Message.Graft _,
+          Message.OfOperations _ ->
           PnCounter.empty();
     };
   }
@@ -69,7 +71,12 @@ public final class PnOperations {
   }
 
   /// Merges the states in all deliverable messages in flight, even if their senders have crashed.
+  /// Operations have no totals, so for them this is all that the running nodes can still deliver.
   public static PnCounter inFlight(ClusterSnapshot snapshot) {
+    var broadcasts = snapshot.broadcasts();
+    if (broadcasts.isPresent()) {
+      return broadcasts.get().obtainable(snapshot.running(), snapshot.flights().values().stream());
+    }
     var joined = PnCounter.empty();
     var hasMergeBug = snapshot.environment().bug().affectsMerge();
     for (var flight : snapshot.flights().values()) {
@@ -94,7 +101,8 @@ public final class PnOperations {
     if (acknowledged.isEmpty()) {
       return Map.of();
     }
-    var kept = stored(snapshot);
+    // In arrival order, an operation that was counted twice would hide a lost one.
+    var kept = snapshot.rule().hasAntiEntropy() ? stored(snapshot) : PnCounter.empty();
     var missing = missing(kept, acknowledged);
     return missing.isEmpty() ? missing : missing(kept.merge(inFlight(snapshot)), acknowledged);
   }

@@ -1,10 +1,15 @@
 package hearsay.journal.verdict;
 
+import hearsay.engine.crdt.Tally;
+import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.PnOperations;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The check that all replicas agree and include every acknowledged operation. The result also
 /// takes injected bugs and failed nodes into account.
@@ -26,10 +31,30 @@ final class ConvergenceCheck {
       return new Verdict.NoneRunning();
     }
     return switch (snapshot.rule().type()) {
-      case PN -> checkPn(snapshot, running);
+      case PN ->
+          snapshot
+              .broadcasts()
+              .flatMap(it -> miscounted(it, running))
+              .orElseGet(() -> checkPn(snapshot, running));
       case VERSIONED -> new VersionedConvergenceCheck(snapshot, running).check();
       case CART, CUSTOM_COUNTER -> WholeStateCheck.check(snapshot, running);
     };
+  }
+
+  private static Optional<Verdict> miscounted(Broadcasts broadcasts, List<NodeSnapshot> running) {
+    var repeated = new HashMap<String, Tally>();
+    var missed = new HashMap<String, Tally>();
+    for (var node : running) {
+      broadcasts
+          .repeated(node)
+          .forEach(it -> repeated.merge(node.name(), it.tally(), PnOperations::plus));
+      broadcasts
+          .missed(node)
+          .forEach(it -> missed.merge(node.name(), it.tally(), PnOperations::plus));
+    }
+    return repeated.isEmpty() && missed.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Verdict.Miscounted(repeated, missed));
   }
 
   private static Verdict checkPn(ClusterSnapshot snapshot, List<NodeSnapshot> running) {

@@ -132,6 +132,15 @@ public sealed interface Verdict {
   record Overcounted(BigInteger lowest, BigInteger highest, BigInteger acknowledged)
       implements Verdict {}
 
+  /// The verdict when nodes that deliver in arrival order have counted operations again, or will
+  /// never get them. Both maps are keyed by the node whose value is affected.
+  record Miscounted(Map<String, Tally> repeated, Map<String, Tally> missed) implements Verdict {
+    public Miscounted {
+      repeated = sorted(repeated);
+      missed = sorted(missed);
+    }
+  }
+
   /// The verdict when PN-counters have diverged permanently because the listed nodes reached the
   /// [ActorLimit].
   record Full(List<String> nodes) implements Verdict {

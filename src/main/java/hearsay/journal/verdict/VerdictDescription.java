@@ -51,6 +51,11 @@ final class VerdictDescription {
           TEXTS.get("differ", number(lowest), number(highest), number(acknowledged));
       case Verdict.Overcounted(var lowest, var highest, var acknowledged) ->
           TEXTS.get("overcounted", number(lowest), number(highest), number(acknowledged));
+      case Verdict.Miscounted(var repeated, var missed) ->
+          TEXTS.get(
+              missed.isEmpty() ? "repeated" : repeated.isEmpty() ? "missed" : "repeated.missed",
+              named(repeated),
+              named(missed));
       case Verdict.Full(var nodes) -> TEXTS.get("full", nodes.size(), NodeNames.list(nodes));
       case Verdict.NoneRunning(var failed) ->
           failed.isEmpty()

@@ -55,7 +55,7 @@ record CustomSections(ClusterSnapshot snapshot) {
     var receiver = merge.link().to();
     var outcome =
         switch (merge.reception()) {
-          case CHANGED, KNEW ->
+          case CHANGED, KNEW, BUFFERED ->
               List.of(
                   valued(RULE.get("after.merge", receiver), merge.after()),
                   Section.of(

@@ -295,7 +295,7 @@ record MessageInspection(
     return switch (delivery.reception()) {
       case CHANGED ->
           reason.isEmpty() ? TEXTS.get("effect.taught") : TEXTS.get("effect.taught.why", reason);
-      case KNEW -> redundant(delivery.kind(), reason);
+      case KNEW, BUFFERED -> redundant(delivery.kind(), reason);
       case REFUSED ->
           reason.isEmpty() ? TEXTS.get("effect.refused") : TEXTS.get("effect.refused.why", reason);
       case IGNORED ->
@@ -308,7 +308,7 @@ record MessageInspection(
       return TEXTS.get("effect.knew.why", reason);
     }
     return switch (kind) {
-      case DIGEST, DIGEST_ACK -> TEXTS.get("effect.equal");
+      case DIGEST, DIGEST_ACK, VECTOR -> TEXTS.get("effect.equal");
       case PRUNE, GRAFT, WRITE_ACK, READ -> TEXTS.get("effect.noted");
       case PULL,
           PUSH,
@@ -321,7 +321,9 @@ record MessageInspection(
           CART_PULL,
           COUNTER_PULL,
           CART_PUSH,
-          COUNTER_PUSH ->
+          COUNTER_PUSH,
+          OPERATION,
+          RESEND ->
           TEXTS.get("effect.knew");
     };
   }

@@ -229,7 +229,7 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
   }
 
   private Section log() {
-    if (!context.snapshot().rule().type().supportsLog()) {
+    if (!context.snapshot().rule().supportsLog()) {
       var texts =
           context.snapshot().rule().isCustom() ? Texts.of(NodeInspection.class, "rule") : CART;
       return Section.of(TEXTS.get("log"), Row.text(texts.get("log.none")));

@@ -48,6 +48,7 @@ record PayloadSection(
       case Message.Quorum quorum -> List.of(carried.entries(quorum.entries()));
       case Message.Prune(var actors) -> List.of(carried.actors(actors));
       case Message.Graft(var actors) -> List.of(carried.actors(actors));
+      case Message.OfOperations its -> its.vectors().stream().map(carried::entries).toList();
       case Message.Cart cart when !cart.state().rule().isCustom() ->
           CartMergeSections.ofMessage(snapshot, cart.state(), delivery);
       case Message.Whole whole -> new CustomSections(snapshot).message(whole.state(), delivery);

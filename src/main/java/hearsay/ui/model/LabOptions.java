@@ -6,7 +6,6 @@ import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.cluster.settings.ListenConfig;
-import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.rule.CustomRule;
@@ -183,11 +182,12 @@ public record LabOptions(
   }
 
   private ClusterSettings ownCluster(LabSettings.Nodes usual, CustomRule code) {
-    var type = code.rule().type();
+    var rule = code.rule();
     var fits =
-        usual.rule().type().isCounter() == type.isCounter() && usual.count() <= type.maxNodes();
+        usual.rule().type().isCounter() == rule.type().isCounter()
+            && usual.count() <= rule.maxNodes();
     return new ClusterSettings(
-            setup.nodes != null ? setup.nodes : fits ? usual.count() : type.defaultNodes(),
+            setup.nodes != null ? setup.nodes : fits ? usual.count() : rule.defaultNodes(),
             Rule.PN,
             setup.topology != null ? setup.topology : usual.topology(),
             usual.hopNanos(),
@@ -203,7 +203,7 @@ public record LabOptions(
             : network.discovery == null ? wanted.cluster() : LabSettings.DEFAULT.start().cluster();
     var defaults =
         usual.withRule(
-            setup.rule != null ? setup.rule : suits(usual.rule().type()) ? usual.rule() : Rule.PN);
+            setup.rule != null ? setup.rule : suits(usual.rule()) ? usual.rule() : Rule.PN);
     var settings =
         new ClusterSettings(
             setup.nodes != null ? setup.nodes : network.discovery == null ? defaults.count() : 1,
@@ -216,7 +216,7 @@ public record LabOptions(
             defaults.hopNanos(),
             setup.seed == null ? DEFAULT_SEED : setup.seed,
             defaults.isLogged(),
-            server(defaults.rule().type()),
+            server(defaults.rule()),
             network.listenConfig,
             GossipSettings.DEFAULT,
             InjectedBug.NONE);
@@ -224,17 +224,17 @@ public record LabOptions(
         .withConsistency(setup.consistency);
   }
 
-  /// Whether a saved data type supports these options. If it does not, the PN-counter runs instead.
-  private boolean suits(DataType type) {
+  /// Whether a saved rule supports these options. If it does not, the PN-counter runs instead.
+  private boolean suits(Rule rule) {
     var needsCounter =
         setup.bug != InjectedBug.NONE || source.engine != null || network.discoveryPort != null;
-    return (type.isCounter() || !needsCounter)
-        && (type.supportsQuorums() || setup.consistency.isEventual())
-        && (setup.nodes == null || setup.nodes <= type.maxNodes());
+    return (rule.isStateBasedCounter() || !needsCounter)
+        && (rule.supportsQuorums() || setup.consistency.isEventual())
+        && (setup.nodes == null || setup.nodes <= rule.maxNodes());
   }
 
-  private DiscoveryChoice server(DataType type) {
-    if (!type.supportsExternalNodes()) {
+  private DiscoveryChoice server(Rule rule) {
+    if (!rule.supportsExternalNodes()) {
       return new DiscoveryChoice.None();
     }
     return network.discovery == null

@@ -233,7 +233,8 @@ final class PnOracle implements Oracle {
           Message.Push _,
           Message.CartPull _,
           Message.CartPush _,
-          Message.CustomCounter _ ->
+          Message.CustomCounter _,
+          Message.OfOperations _ ->
           throw new CaseFailedException(
               "The node is being checked as a PN-counter, but it sent a " + message.kind() + ".");
       case Message.Prune _, Message.Graft _ -> {

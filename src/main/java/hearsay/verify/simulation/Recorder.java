@@ -95,7 +95,8 @@ final class Recorder {
               var decrements,
               var before,
               var after,
-              var update) ->
+              var update,
+              _) ->
           new JournalEvent.OperationsApplied(
               node, increments, decrements, before, after, null, update);
       case NodeObservation.OperationsRefused(

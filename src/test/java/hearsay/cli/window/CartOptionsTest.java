@@ -105,7 +105,7 @@ class CartOptionsTest {
       boolean hasServer) {
     var first = LabSettings.DEFAULT.start();
     var cluster =
-        new LabSettings.Nodes(8, saved, first.cluster().topology(), 0, saved.type().supportsLog());
+        new LabSettings.Nodes(8, saved, first.cluster().topology(), 0, saved.supportsLog());
     var start =
         new LabSettings.Start(first.level(), null, false, first.size(), cluster, first.sight());
 

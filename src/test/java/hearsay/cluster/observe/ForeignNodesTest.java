@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
@@ -22,7 +23,8 @@ class ForeignNodesTest {
 
   private final Journal journal = new Journal(() -> 0);
   private final NodeAddresses names = new NodeAddresses();
-  private final ExternalNodes foreign = new ExternalNodes(names, journal, PnCounter.empty());
+  private final ExternalNodes foreign =
+      new ExternalNodes(names, journal, Rule.PN, PnCounter.empty());
 
   /// Who came and went.
   private List<JournalEvent> events() {

@@ -53,6 +53,9 @@ public final class Frames {
       case COUNTER_PULL -> new Message.CounterPull(CustomSamples.counter(random));
       case COUNTER_PUSH -> new Message.CounterPush(CustomSamples.counter(random));
       case CART_PUSH -> new Message.CartPush(CartSamples.any(random));
+      case OPERATION -> new Message.Broadcast(OperationSamples.any(random));
+      case VECTOR -> new Message.VectorDigest(OperationSamples.any(random).vector());
+      case RESEND -> new Message.Resend(OperationSamples.some(random));
     };
   }
 

@@ -119,7 +119,7 @@ class FirstDemoTest {
         now ->
             now.rule().equals(rule)
                 && now.groups().size() == 1
-                && now.running().size() == rule.type().defaultNodes());
+                && now.running().size() == rule.defaultNodes());
   }
 
   private void click(String id) {

@@ -10,5 +10,7 @@ public enum Reception {
   /// version is not higher (versioned counter) or the replica ID limit is reached (PN-counter).
   REFUSED,
   /// The message is for another rule, or its sender is not allowed as a peer.
-  IGNORED
+  IGNORED,
+  /// The message's operation arrived too early, and waits in the receiver's buffer.
+  BUFFERED
 }

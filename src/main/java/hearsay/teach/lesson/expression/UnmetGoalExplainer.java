@@ -78,6 +78,7 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
           Verdict.Diverged _,
           Verdict.CartDiverged _,
           Verdict.CounterDiverged _,
+          Verdict.Miscounted _,
           Verdict.MergeFailed _ ->
           "stuck";
       case Verdict.Overcounted _ -> "overcounted";

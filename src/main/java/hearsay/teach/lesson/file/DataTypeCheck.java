@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 /// what-if scenarios.
 record DataTypeCheck(Lesson lesson, ParseContext context) {
   void run() {
-    require(!lesson.setup().isLogged() || type().supportsLog(), lesson.setup(), "log: on");
+    require(
+        !lesson.setup().isLogged() || lesson.setup().rule().supportsLog(),
+        lesson.setup(),
+        "log: on");
     require(
         lesson.figure() != Lesson.Figure.ENTRIES || type().isCounter(), lesson, "show: entries");
     lesson.pages().forEach(this::checkPage);
@@ -53,7 +56,10 @@ record DataTypeCheck(Lesson lesson, ParseContext context) {
 
   private void checkScenario(AlternativeSetup scenario) {
     checkRule(scenario, scenario.rule());
-    require(!Boolean.TRUE.equals(scenario.isLogged()) || type().supportsLog(), scenario, "log: on");
+    require(
+        !Boolean.TRUE.equals(scenario.isLogged()) || lesson.setup().rule().supportsLog(),
+        scenario,
+        "log: on");
     scenario.commands().forEach(this::checkCommand);
   }
 
@@ -79,8 +85,9 @@ record DataTypeCheck(Lesson lesson, ParseContext context) {
       case Command.Operate _, Command.Together _, Command.StoryStep _ ->
           command.updates().stream().allMatch(update -> type().accepts(update.operation()));
       case Command.SetClock _ -> type().hasClocks();
-      case Command.StartExternalNode _ -> type().supportsExternalNodes();
-      case Command.Read _, Command.SetConsistency _, Command.Amnesia _ -> type().isCounter();
+      case Command.StartExternalNode _ -> lesson.setup().rule().supportsExternalNodes();
+      case Command.Read _, Command.SetConsistency _, Command.Amnesia _ ->
+          lesson.setup().rule().isStateBasedCounter();
       case Command.Cut _,
           Command.Split _,
           Command.Isolate _,

@@ -1,7 +1,6 @@
 package hearsay.teach.lesson.file;
 
 import hearsay.base.text.Quantities;
-import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.AlternativeSetup;
@@ -159,20 +158,18 @@ final class LessonReader {
 
   private Lesson.Setup needs(YamlSection lesson) {
     var defaults =
-        new Lesson.Setup(
-            Rule.PN, DataType.PN.defaultNodes(), Topology.MESH, false, DEFAULT_HOP_NANOS);
+        new Lesson.Setup(Rule.PN, Rule.PN.defaultNodes(), Topology.MESH, false, DEFAULT_HOP_NANOS);
     return lesson.get(
         "needs",
         defaults,
         value -> {
           var needs = value.section(KnownKeys.NEEDS);
           var rule = needs.get("rule", defaults.rule(), LessonReader::rule);
-          int maxNodes = Math.min(MAX_NODES, rule.type().maxNodes());
+          int maxNodes = Math.min(MAX_NODES, rule.maxNodes());
           var setup =
               new Lesson.Setup(
                   rule,
-                  needs.get(
-                      "nodes", rule.type().defaultNodes(), nodes -> nodes.integer(1, maxNodes)),
+                  needs.get("nodes", rule.defaultNodes(), nodes -> nodes.integer(1, maxNodes)),
                   needs.get("topology", defaults.topology(), LessonReader::topology),
                   needs.isOn("log"),
                   needs.get("hop", DEFAULT_HOP_NANOS, this::hopNanos));

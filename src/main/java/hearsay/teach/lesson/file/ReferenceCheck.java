@@ -183,18 +183,18 @@ final class ReferenceCheck {
 
   private void join(Command command, int count) {
     nodes += count;
-    if (nodes - removedNodes.size() > rule.type().maxNodes()) {
+    if (nodes - removedNodes.size() > rule.maxNodes()) {
       context.failAt(
           command,
           "'rule: %s' allows at most %d nodes: add fewer"
-              .formatted(rule.keyword(), rule.type().maxNodes()));
+              .formatted(rule.keyword(), rule.maxNodes()));
     }
   }
 
   private void checkConsistency(Command command, Consistency consistency) {
     int replicas = nodes - removedNodes.size();
     int required = Math.max(consistency.write().count(), consistency.read().count());
-    if (rule.type().isCounter() && !rule.type().supportsQuorums() && !consistency.isEventual()) {
+    if (rule.type().isCounter() && !rule.supportsQuorums() && !consistency.isEventual()) {
       context.failAt(command, "the versioned counter does not support quorums: use 'rule: pn'");
     } else if (required > replicas) {
       context.failAt(

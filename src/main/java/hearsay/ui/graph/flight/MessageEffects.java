@@ -138,7 +138,7 @@ public final class MessageEffects {
     return switch (frame.reception()) {
       case CHANGED ->
           changesState(frame) ? MessageEffect.Kind.APPLIED : MessageEffect.Kind.REDUNDANT;
-      case KNEW -> MessageEffect.Kind.REDUNDANT;
+      case KNEW, BUFFERED -> MessageEffect.Kind.REDUNDANT;
       case REFUSED, IGNORED -> MessageEffect.Kind.REJECTED;
     };
   }

@@ -36,9 +36,9 @@ public enum MessageShape {
 
   public static MessageShape of(MessageKind kind) {
     return switch (kind) {
-      case DELTA, PUSH, CART_PUSH, COUNTER_PUSH -> DELTA;
-      case STATE, REQUEST -> STATE;
-      case DIGEST, PULL, CART_PULL, COUNTER_PULL -> DIGEST;
+      case DELTA, PUSH, CART_PUSH, COUNTER_PUSH, OPERATION -> DELTA;
+      case STATE, REQUEST, RESEND -> STATE;
+      case DIGEST, PULL, CART_PULL, COUNTER_PULL, VECTOR -> DIGEST;
       case WRITE, READ, READ_REPAIR -> REQUEST;
       case WRITE_ACK, READ_REPLY -> REPLY;
       case DIGEST_ACK, PRUNE, GRAFT -> CONTROL;

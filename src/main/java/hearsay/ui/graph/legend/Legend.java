@@ -93,7 +93,7 @@ public final class Legend extends Pane {
       case VERSION -> type == null ? null : version(type);
       case MESSAGE -> type != null && hasBadges ? badge(type) : new Item("message", "");
       case LOST -> new Item("lost", "");
-      case REPLY -> type != null && type.supportsQuorums() ? new Item("reply", "✓") : null;
+      case REPLY -> type != null && hasDigests(type) ? new Item("reply", "✓") : null;
       case DIGEST -> type == null ? null : new Item(hasDigests(type) ? "digest" : "pull", "");
       case REDUNDANT -> new Item("old", "");
       case UNCHANGED -> hasBadges || type == null ? new Item("unchanged", "=") : null;

@@ -58,6 +58,6 @@ public final class Amnesia {
     if (snapshot.environment().isLogged()) {
       return TEXTS.get("amnesia.log");
     }
-    return snapshot.rule().type().supportsInjectedBugs() ? "" : TEXTS.get("amnesia.part0");
+    return snapshot.rule().supportsInjectedBugs() ? "" : TEXTS.get("amnesia.part0");
   }
 }

@@ -49,6 +49,7 @@ final class Mentions {
               Verdict.Stuck _,
               Verdict.Diverged _,
               Verdict.Overcounted _,
+              Verdict.Miscounted _,
               Verdict.NotChecked _,
               Verdict.OfCart _,
               Verdict.CounterDiverged _ ->

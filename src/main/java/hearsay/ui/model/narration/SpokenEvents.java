@@ -182,7 +182,7 @@ public final class SpokenEvents {
     return switch (event) {
       case JournalEvent.FrameDelivered delivered ->
           switch (delivered.reception()) {
-            case CHANGED, REFUSED -> true;
+            case CHANGED, REFUSED, BUFFERED -> true;
             case KNEW, IGNORED -> false;
           };
       // Failures repeat with every heartbeat, and the graph shows them.

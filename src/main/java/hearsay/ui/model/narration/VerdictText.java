@@ -88,7 +88,7 @@ public record VerdictText(Kind kind, String text, String detail, List<Link> heal
           case Verdict.Overcounted _, Verdict.Diverged _ -> lost(lost);
           case Verdict.Full _ -> TEXTS.get("verdict.full");
           case Verdict.NotChecked _ -> TEXTS.get("verdict.traced");
-          case Verdict.OfCart _, Verdict.CounterDiverged _ -> "";
+          case Verdict.OfCart _, Verdict.CounterDiverged _, Verdict.Miscounted _ -> "";
           case Verdict.MergeFailed(_, var reason) -> reason.text();
         };
     return of(verdict, detail);
@@ -109,6 +109,7 @@ public record VerdictText(Kind kind, String text, String detail, List<Link> heal
           Verdict.LostWithCrash _,
           Verdict.LostToAmnesia _,
           Verdict.Overcounted _,
+          Verdict.Miscounted _,
           Verdict.CartLostWithCrash _ ->
           Kind.WRONG_RESULT;
       case Verdict.Stuck _,

@@ -293,7 +293,8 @@ public record WhyText(List<String> lines, List<String> nodes) {
       case Verdict.HeldOnlyByCrashed _ -> TEXTS.get("why.held");
       case Verdict.LostWithCrash _ -> TEXTS.get("why.gone");
       case Verdict.LostToAmnesia _ -> amnesia(snapshot);
-      case Verdict.Overcounted _, Verdict.Diverged _ -> TEXTS.get("why.differ");
+      case Verdict.Overcounted _, Verdict.Miscounted _, Verdict.Diverged _ ->
+          TEXTS.get("why.differ");
       case Verdict.Full _ -> TEXTS.get("why.full", ActorLimit.MAX_ACTORS);
       case Verdict.NoneRunning _ ->
           TEXTS.get(isAnyLost(snapshot) ? "why.nobody.lost" : "why.nobody");

@@ -152,7 +152,10 @@ public final class RuleFiles implements AutoCloseable {
   private void startFresh(LoadedRule loaded) {
     var type = loaded.rule().rule().type();
     var isSameType = type.equals(running.settings().rule().type());
-    var shape = isSameType ? ownShape() : new Shape(type.defaultNodes(), ownShape().topology());
+    var shape =
+        isSameType
+            ? ownShape()
+            : new Shape(loaded.rule().rule().defaultNodes(), ownShape().topology());
     start(loaded, shape, () -> {});
   }
 

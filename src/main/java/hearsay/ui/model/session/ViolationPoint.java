@@ -40,7 +40,8 @@ record ViolationPoint(Journal journal, long position) {
           Verdict.Stuck _,
           Verdict.LostToAmnesia _,
           Verdict.Diverged _,
-          Verdict.Overcounted _ ->
+          Verdict.Overcounted _,
+          Verdict.Miscounted _ ->
           true;
       default -> false;
     };

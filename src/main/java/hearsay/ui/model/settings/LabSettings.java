@@ -123,19 +123,18 @@ public record LabSettings(
       check(
           hopNanos >= 0 && hopNanos <= PaceScale.SLOWEST_NANOS,
           "the message delay must be from 0 to 5 s");
-      var type = rule.type();
       check(
-          count >= 1 && count <= type.maxNodes(),
-          "the node count must be from 1 to " + type.maxNodes());
-      check(!isLogged || type.supportsLog(), "the write-ahead log requires a counter");
+          count >= 1 && count <= rule.maxNodes(),
+          "the node count must be from 1 to " + rule.maxNodes());
+      check(!isLogged || rule.supportsLog(), "the write-ahead log requires a counter");
     }
 
-    /// Returns this cluster under another rule. A change between a counter and a cart also resets
-    /// the size and the storage.
+    /// Returns this cluster under another rule. A change of the kind of rule also resets the size
+    /// and the storage.
     public Nodes withRule(Rule other) {
-      return other.type().isCounter() == rule.type().isCounter()
+      return other.isAlternativeTo(rule)
           ? new Nodes(count, other, topology, hopNanos, isLogged)
-          : new Nodes(other.type().defaultNodes(), other, topology, hopNanos, false);
+          : new Nodes(other.defaultNodes(), other, topology, hopNanos, false);
     }
   }
 

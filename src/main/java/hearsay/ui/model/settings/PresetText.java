@@ -159,14 +159,14 @@ record PresetText(Map<String, Line> entries) {
 
   private Nodes nodes(Nodes first) {
     var usual = first.withRule(find("rule").map(Line::rule).orElse(first.rule()));
-    var type = usual.rule().type();
+    var rule = usual.rule();
     var count = find("nodes").map(Line::nodes).orElse(usual.count());
-    if (count > type.maxNodes()) {
+    if (count > rule.maxNodes()) {
       throw unsupported(
-          "nodes", TEXTS.get("preset.nodes", usual.rule().keyword(), type.maxNodes()));
+          "nodes", TEXTS.get("preset.nodes", usual.rule().keyword(), rule.maxNodes()));
     }
     var isLogged = isOn("log", usual.isLogged());
-    if (isLogged && !type.supportsLog()) {
+    if (isLogged && !rule.supportsLog()) {
       throw unsupported("log", TEXTS.get("preset.log", usual.rule().keyword()));
     }
     return new Nodes(

@@ -90,7 +90,7 @@ final class SettingsJson {
     if (!file.path("start").path("cluster").hasNonNull("count")) {
       var cluster = tree.withObject("/start/cluster");
       Rule.parse(cluster.path("rule").asString(""))
-          .ifPresent(rule -> cluster.put("count", rule.type().defaultNodes()));
+          .ifPresent(rule -> cluster.put("count", rule.defaultNodes()));
     }
     tree.withObject("/looks/keys/changed")
         .retain(Stream.of(KeyCommand.values()).map(Enum::name).toList())

@@ -6,7 +6,6 @@ import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Replay;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
-import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.rule.CustomRule;
@@ -147,19 +146,18 @@ public final class ClusterChoice {
   }
 
   private RuleSetup setupOf(Rule wanted) {
-    return new RuleSetup(
-        wanted, wanted.type().supportsLog() && lastCounter.isLogged(), InjectedBug.NONE);
+    return new RuleSetup(wanted, wanted.supportsLog() && lastCounter.isLogged(), InjectedBug.NONE);
   }
 
   private String question(Rule wanted) {
     var question =
         switch (wanted.type()) {
           case PN, VERSIONED, CUSTOM_COUNTER -> TEXTS.get("choice.restart", name(wanted));
-          case CART -> TEXTS.get("choice.cart", name(wanted), nodeCount(wanted.type()));
+          case CART -> TEXTS.get("choice.cart", name(wanted), nodeCount(wanted));
         };
     var hasExternalNodes =
         running.latest().nodes().values().stream().anyMatch(NodeSnapshot::isExternal);
-    return hasExternalNodes && !wanted.type().supportsExternalNodes()
+    return hasExternalNodes && !wanted.supportsExternalNodes()
         ? TEXTS.get("choice.external", question)
         : question;
   }
@@ -400,7 +398,7 @@ public final class ClusterChoice {
                 wanted.topology(),
                 wanted.hopNanos(),
                 settings.seed())
-            .withLog(wanted.isLogged() && wanted.rule().type().supportsLog())
+            .withLog(wanted.isLogged() && wanted.rule().supportsLog())
             .withDiscovery(discoveryFor(wanted.rule()))
             .withListenConfig(settings.listenConfig())
             .withManual(isManual);
@@ -430,14 +428,14 @@ public final class ClusterChoice {
 
   public ClusterSettings settings(RuleSetup wanted) {
     var settings = running.settings();
-    var count = nodeCount(wanted.rule().type());
+    var count = nodeCount(wanted.rule());
     if (wanted.rule().isCustom()) {
       var code = Objects.requireNonNull(settings.custom());
       return settings(code, count, shape.topologyProperty().get());
     }
     return new ClusterSettings(
             count, wanted.rule(), shape.topologyProperty().get(), pace.hopNanos(), settings.seed())
-        .withLog(wanted.isLogged() && wanted.rule().type().supportsLog())
+        .withLog(wanted.isLogged() && wanted.rule().supportsLog())
         .withDiscovery(discoveryFor(wanted.rule()))
         .withListenConfig(settings.listenConfig())
         .withGossip(settings.gossip())
@@ -447,28 +445,19 @@ public final class ClusterChoice {
 
   /// Returns the size of a new cluster. After a change of data type, a built-in counter returns to
   /// the size that it last had, and any other type starts at its default size.
-  private int nodeCount(DataType wanted) {
-    var present = running.settings().rule().type();
-    if (wanted != present && !(isBuiltInCounter(wanted) && isBuiltInCounter(present))) {
-      return isBuiltInCounter(wanted) ? lastCounter.nodes() : wanted.defaultNodes();
+  private int nodeCount(Rule wanted) {
+    var present = running.settings().rule();
+    if (!wanted.isAlternativeTo(present)) {
+      return wanted.isStateBasedCounter() ? lastCounter.nodes() : wanted.defaultNodes();
     }
     var nodes = shape.nodesProperty().get();
     return nodes == 0 ? running.settings().nodes() : Math.min(nodes, wanted.maxNodes());
   }
 
-  private static boolean isBuiltInCounter(DataType type) {
-    return switch (type) {
-      case PN, VERSIONED -> true;
-      case CART, CUSTOM_COUNTER -> false;
-    };
-  }
-
   /// Returns the discovery server for a new cluster: that of the latest counter, if `wanted` can
   /// have one.
   public DiscoveryChoice discoveryFor(Rule wanted) {
-    return wanted.type().supportsExternalNodes()
-        ? lastCounter.discovery()
-        : new DiscoveryChoice.None();
+    return wanted.supportsExternalNodes() ? lastCounter.discovery() : new DiscoveryChoice.None();
   }
 
   /// Restarts the nodes with new gossip settings, keeping their state. A restart drops in-flight

@@ -159,7 +159,7 @@ public final class ClusterShape {
 
   /// The most nodes that the running data type allows.
   public int maxNodes() {
-    return running.settings().rule().type().maxNodes();
+    return running.settings().rule().maxNodes();
   }
 
   public void addOne() {

@@ -1,7 +1,6 @@
 package hearsay.ui.model.setup;
 
 import hearsay.cluster.settings.DiscoveryChoice;
-import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Rule;
 import hearsay.ui.model.command.RunningCluster;
 import java.net.URI;
@@ -11,7 +10,7 @@ import java.net.URI;
 /// Application thread only.
 final class LastCounter {
   private final RunningCluster running;
-  private int nodes = DataType.PN.defaultNodes();
+  private int nodes = Rule.PN.defaultNodes();
   private boolean isLogged;
   private DiscoveryChoice discovery = new DiscoveryChoice.Embedded(0);
 

@@ -176,7 +176,7 @@ public final class Arrow {
           StateChange.isMadeBy(delivery)
               ? Outcome.CHANGED
               : StateChange.holds(delivery.before(), payload) ? Outcome.REDUNDANT : Outcome.REFUSED;
-      case KNEW -> Outcome.REDUNDANT;
+      case KNEW, BUFFERED -> Outcome.REDUNDANT;
       case REFUSED, IGNORED -> Outcome.REFUSED;
     };
   }

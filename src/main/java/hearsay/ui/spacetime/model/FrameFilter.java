@@ -55,9 +55,12 @@ public enum FrameFilter {
           WRITE_ACK,
           READ,
           READ_REPLY,
-          READ_REPAIR ->
+          READ_REPAIR,
+          OPERATION,
+          RESEND ->
           true;
-      case PULL, CART_PULL, COUNTER_PULL, DIGEST, DIGEST_ACK, REQUEST, PRUNE, GRAFT -> false;
+      case PULL, CART_PULL, COUNTER_PULL, DIGEST, DIGEST_ACK, REQUEST, PRUNE, GRAFT, VECTOR ->
+          false;
     };
   }
 }

@@ -1,0 +1,27 @@
+package hearsay.engine.crdt;
+
+import java.util.Locale;
+
+/// When a node of the operation-based counter applies an operation that has arrived.
+public enum DeliveryOrder {
+  /// At once, every time it arrives. This is best-effort broadcast, which repairs nothing.
+  ARRIVAL,
+  /// Once, after its author's earlier operations.
+  FIFO,
+  /// Once, after all operations that its author had delivered.
+  CAUSAL;
+
+  /// Returns the name that users type.
+  public String keyword() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /// Returns the operation-based counter that delivers in this order.
+  public Rule rule() {
+    return switch (this) {
+      case ARRIVAL -> Rule.OPERATIONS_ARRIVAL;
+      case FIFO -> Rule.OPERATIONS_FIFO;
+      case CAUSAL -> Rule.OPERATIONS_CAUSAL;
+    };
+  }
+}
