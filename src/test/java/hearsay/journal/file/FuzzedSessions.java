@@ -34,6 +34,9 @@ public final class FuzzedSessions implements FuzzedReader {
   public List<byte[]> examples() throws IOException {
     var examples = new ArrayList<byte[]>();
     for (var rule : Rule.values()) {
+      if (rule.isOperationBased()) {
+        continue;
+      }
       var story =
           rule.isCustom()
               ? CustomJournal.sample(rule).entries()
@@ -45,6 +48,9 @@ public final class FuzzedSessions implements FuzzedReader {
         var text = String.join("\n", SessionFixtures.lines(session));
         examples.add(text.getBytes(StandardCharsets.UTF_8));
       }
+    }
+    for (var name : List.of("causal", "compacted", "resent")) {
+      examples.add(OperationRecordingTest.text(name).getBytes(StandardCharsets.UTF_8));
     }
     return examples;
   }
