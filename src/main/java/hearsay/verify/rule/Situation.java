@@ -16,7 +16,8 @@ import java.util.function.Function;
 /// The nodes and the network after some steps of a story. Immutable, so keeping an earlier
 /// situation undoes a step. Nodes are numbered from 1.
 public final class Situation<S> {
-  /// What a node holds or a message carries: a state, and the updates that went into it.
+  /// What a node holds or a message carries: a state, and the updates that went into it. The latter
+  /// mean nothing unless the subject [sends states][Subject#sendsStates].
   private record Content<S>(S state, UpdateIds seen) {
     Content<Object> map(Function<S, Object> key) {
       return new Content<>(key.apply(state), seen);
@@ -175,7 +176,9 @@ public final class Situation<S> {
         return Refusal.of(key, Step.nodeName(node), shown(node));
       }
     }
-    return story.refusal(step);
+    return subject.sendsStates()
+        ? story.refusal(step)
+        : story.refusal(step).or(() -> story.refusalOfState(step));
   }
 
   /// Returns the call that [#after] would make.

@@ -1,5 +1,6 @@
 package hearsay.verify.rule;
 
+import hearsay.engine.crdt.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +78,39 @@ public record Story(List<Step> steps) {
       }
     }
     return Optional.empty();
+  }
+
+  /// Refuses a next step that sends a whole state, and suggests how to send an operation instead.
+  Optional<Refusal> refusalOfState(Step next) {
+    return switch (next) {
+      case Step.Send(int from, int message) ->
+          Refusal.of("step.state", sending(latestUpdate(from), message));
+      case Step.Merge(int from, int to) -> {
+        var update = latestUpdate(from);
+        var delivery = new Step.Deliver(update.sent().orElse(unusedMessage()), to);
+        yield Refusal.of(
+            "step.state",
+            update.sent().isPresent()
+                ? delivery
+                : new Story(List.of(sending(update, delivery.message()), delivery)));
+      }
+      case Step.Apply _, Step.Deliver _, Step.Restart _ -> Optional.empty();
+    };
+  }
+
+  /// Returns the node's latest update, or an example if it has made none.
+  private Step.Apply latestUpdate(int node) {
+    for (var step : steps.reversed()) {
+      if (step instanceof Step.Apply update && update.node() == node) {
+        return update;
+      }
+    }
+    return new Step.Apply(node, Operation.of(1));
+  }
+
+  private static Step sending(Step.Apply update, int message) {
+    return new Step.Apply(
+        update.node(), update.operation(), update.timeMillis(), OptionalInt.of(message));
   }
 
   @Override

@@ -6,7 +6,6 @@ import hearsay.base.text.Detail;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.Replay;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.Reception;
@@ -47,12 +46,19 @@ public final class StoryStepper {
     this.played = played;
   }
 
-  /// Refuses a story with an update for another data type, without calling any rule.
-  public static void check(Story story, DataType type) throws StoryException {
+  /// Refuses a story with an update for another data type, or one that sends a whole state under an
+  /// operation-based rule. It calls no user's rule.
+  public static void check(Story story, Rule rule) throws StoryException {
+    var type = rule.type();
     for (int i = 0; i < story.steps().size(); i++) {
       if (story.steps().get(i) instanceof Step.Apply step && !type.accepts(step.operation())) {
         var key = type.isCounter() ? "step.counter" : "step.cart";
         throw new StoryException(key, i + 1, step.toString());
+      }
+      var next = story.steps().get(i);
+      var refusal = new Story(story.steps().subList(0, i)).refusalOfState(next);
+      if (rule.isOperationBased() && refusal.isPresent()) {
+        throw refusal.get().at(i + 1, next.toString());
       }
     }
   }

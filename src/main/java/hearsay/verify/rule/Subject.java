@@ -42,6 +42,11 @@ public interface Subject<S> extends MergeRule<S, Value> {
     return Optional.empty();
   }
 
+  /// Whether a node can send its whole state, as in `n1>n2` and `n1>m1`.
+  default boolean sendsStates() {
+    return true;
+  }
+
   /// Offers calls that are about to be made, so that a rule in another process can make them in one
   /// batch. It changes no result.
   default void prefetch(List<Call<S>> calls) {}
@@ -65,7 +70,8 @@ public interface Subject<S> extends MergeRule<S, Value> {
   static Subject<?> of(Rule rule) {
     return switch (rule.type()) {
       case CUSTOM_COUNTER -> throw new IllegalArgumentException("not a built-in rule");
-      case PN -> CounterRules.pn();
+      case PN ->
+          rule.deliveryOrder().<Subject<?>>map(OperationModel::new).orElseGet(CounterRules::pn);
       case VERSIONED ->
           ofCounter(new CounterRules.Versioned(), Meaning.UNSIGNED_COUNTER, StateText::of);
       case CART -> {

@@ -162,6 +162,26 @@ class StoryStepperTest {
     return random.nextBoolean() ? new Operation.Add(item) : new Operation.Remove(item);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "n1+5 n1>n2, 2, n1+5>m1 m1>n2",
+    "n1+5>m1 n2-1>m2 n1>n3, 3, m1>n3",
+    "n1-2 n1>m2, 2, n1-2>m2",
+    "n1+1>m1 n2>n3, 2, n2+1>m2 m2>n3"
+  })
+  void wholeStateIsRefusedWithTheStepToWriteInstead(String text, int position, String instead)
+      throws Exception {
+    var story = StoryParser.parse(text);
+    var step = story.steps().getLast().toString();
+    var message = new StoryException("step.state", position, step, instead).getMessage();
+
+    StoryStepper.check(story, Rule.PN);
+    for (var rule : Rule.OPERATIONS) {
+      assertThatThrownBy(() -> StoryStepper.check(story, rule)).hasMessage(message);
+      assertThatThrownBy(() -> Situation.play(Subject.of(rule), story)).hasMessage(message);
+    }
+  }
+
   @Test
   void customRulePlaysNamedMessagesAndRestarts() throws Exception {
     var story = StoryParser.parse("n1+1>m1 n1:restart n1+10 m1>n2 n1>n2");

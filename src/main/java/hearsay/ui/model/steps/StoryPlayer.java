@@ -77,7 +77,10 @@ public final class StoryPlayer {
   public Optional<String> open(String text) {
     try {
       var wanted = StoryParser.parse(text);
-      StoryStepper.check(wanted, running.settings().rule().type());
+      StoryStepper.check(wanted, running.settings().rule());
+      for (var side : running.engines()) {
+        StoryStepper.check(wanted, side.settings().rule());
+      }
       open(wanted);
       return Optional.empty();
     } catch (StoryException wrong) {
