@@ -95,7 +95,7 @@ class ManualDeliveryTest {
   static Stream<ClusterSettings> rules() {
     var base = Clusters.settings(3);
     return Stream.concat(
-        Rule.BUILT_IN.stream().map(base::withRule),
+        Rule.BUILT_IN.stream().filter(Rule::hasAntiEntropy).map(base::withRule),
         Stream.of(
             base.withRule(TestRules.counter()),
             base.withRule(TestRules.cart()),

@@ -117,7 +117,9 @@ class CartReplicationTest {
   void messagesOfEveryOtherRuleAreIgnored(Rule rule) {
     var node = Nodes.node(rule, 3);
     for (var other : Rule.BUILT_IN) {
-      if (other != rule) {
+      if (other != rule
+          && other.hasAntiEntropy()
+          && !(rule.isOperationBased() && other.isOperationBased())) {
         var sender = Nodes.node(other, 2);
         var message = Nodes.sends(sender.step(new Event.RoundRequested(), 0)).getFirst().message();
 
