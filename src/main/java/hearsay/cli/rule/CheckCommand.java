@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -46,6 +47,10 @@ final class CheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (Stream.concat(words.stream(), Stream.ofNullable(like))
+        .anyMatch(word -> Rule.parse(word).filter(Rule::isOperationBased).isPresent())) {
+      throw RuleTexts.usage(spec, "rule.operations");
+    }
     try {
       return run(new RuleCheck(isLawsOnly ? Property.LAWS : Property.ALL, timeLimit, model()));
     } catch (ModelException e) {

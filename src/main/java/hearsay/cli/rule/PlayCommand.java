@@ -1,11 +1,13 @@
 package hearsay.cli.rule;
 
+import hearsay.cli.option.DeliveryOption;
 import hearsay.cli.option.PathConverter;
 import hearsay.cli.option.ProgramOptions;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.ConsoleWriter;
 import hearsay.engine.net.http.Json;
 import hearsay.engine.rule.RuleFault;
+import hearsay.verify.rule.DeliveryReport;
 import hearsay.verify.rule.FailedCall;
 import hearsay.verify.rule.Situation;
 import hearsay.verify.rule.Step;
@@ -50,6 +52,7 @@ final class PlayCommand implements Callable<Integer> {
   @Option(names = "--clocks")
   private boolean hasClocks;
 
+  @Mixin private DeliveryOption delivery;
   @Mixin private ProgramOptions program;
   @Mixin private OutputOptions output;
 
@@ -62,6 +65,11 @@ final class PlayCommand implements Callable<Integer> {
     } else {
       rule = NamedRule.ofCommand(spec, program);
       Optional.ofNullable(first).ifPresent(words::addFirst);
+    }
+    if (rule instanceof NamedRule.BuiltIn(var named)) {
+      rule = new NamedRule.BuiltIn(delivery.applyTo(spec, named));
+    } else {
+      delivery.refuse(spec, rule.name());
     }
     if (words.isEmpty()) {
       throw RuleTexts.usage(spec, "story.missing");
@@ -105,7 +113,9 @@ final class PlayCommand implements Callable<Integer> {
   private Optional<CheckOutcome> play(NamedRule rule, Story story) throws StoryException {
     return switch (rule) {
       case NamedRule.BuiltIn it -> {
-        print(Situation.play(Subject.of(it.rule()), story), story);
+        var order = it.rule().deliveryOrder();
+        var report = order.isPresent() ? new DeliveryReport(order.get(), story) : null;
+        print(Situation.play(Subject.of(it.rule()), story), report);
         yield Optional.empty();
       }
       case NamedRule.Custom it -> {
@@ -121,7 +131,7 @@ final class PlayCommand implements Callable<Integer> {
   private Optional<CheckOutcome> play(RuleProgram running, Story story) throws StoryException {
     FailedCall call;
     try {
-      print(Situation.play(new ProgramSubject(running), story), story);
+      print(Situation.play(new ProgramSubject(running), story), null);
       return Optional.empty();
     } catch (RuleFault fault) {
       call = FailedCall.ofEmpty(fault);
@@ -131,10 +141,14 @@ final class PlayCommand implements Callable<Integer> {
     return Optional.of(new CheckOutcome.Faulted(1, running.meaning(), call));
   }
 
-  private void print(Situation<?> end, Story story) {
+  private void print(Situation<?> end, @Nullable DeliveryReport report) {
+    var story = end.story();
     var out = spec.commandLine().getOut();
     if (output.isJson()) {
       var json = json(end);
+      if (report != null) {
+        addBuffers(json.putObject("buffered"), report, end.size());
+      }
       if (hasClocks) {
         ClockTable.addTo(json, StoryClocks.of(story));
       }
@@ -152,6 +166,18 @@ final class PlayCommand implements Callable<Integer> {
           end.shown(node).equals(expected)
               ? line
               : RuleTexts.get("play.unexpected", line, expected.text()));
+      if (report != null) {
+        report.details(node).forEach(detail -> out.println("  " + detail));
+      }
+    }
+  }
+
+  private static void addBuffers(ObjectNode buffers, DeliveryReport report, int nodes) {
+    for (int node = 1; node <= nodes; node++) {
+      var messages = report.buffered(node);
+      if (!messages.isEmpty()) {
+        messages.forEach(buffers.putArray(Step.nodeName(node))::add);
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package hearsay.cli.window;
 
 import hearsay.cli.option.ConsistencyConverter;
+import hearsay.cli.option.DeliveryOption;
 import hearsay.cli.option.EngineOptions;
 import hearsay.cli.option.HostConverter;
 import hearsay.cli.option.HttpUrlConverter;
@@ -34,6 +35,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -51,6 +53,8 @@ public final class LabArguments {
 
   @Option(names = "--rule", paramLabel = "RULE")
   private @Nullable Rule rule;
+
+  @Mixin private DeliveryOption delivery;
 
   @Option(names = "--rule-file", paramLabel = "FILE")
   private @Nullable Path ruleFile;
@@ -157,6 +161,9 @@ public final class LabArguments {
     if (ruleFile != null || program.command() != null) {
       return openRule(spec, opening);
     }
+    if (delivery.isGiven()) { // only one rule has an order, so it need not be named
+      rule = delivery.applyTo(spec, Objects.requireNonNullElse(rule, Rule.OPERATIONS_CAUSAL));
+    }
     checkDataType(spec, opening);
     if (bug != InjectedBug.NONE && (!isPnCounter() || lesson != null)) {
       throw Usage.error(spec, "mistake.lesson");
@@ -199,6 +206,7 @@ public final class LabArguments {
   /// Opens the window with the user's rule. Every option is checked before any of its code runs.
   private int openRule(CommandSpec spec, Opening opening) throws IOException, InterruptedException {
     var named = ruleFile == null ? "--command" : "--rule-file";
+    delivery.refuse(spec, ruleFile == null ? named : ruleFile.toString());
     if (rule != null) {
       throw Usage.error(spec, "own.rule", named);
     }
@@ -229,7 +237,7 @@ public final class LabArguments {
   private boolean isPnCounter() {
     return rule == null
         || switch (rule.type()) {
-          case PN -> true;
+          case PN -> !rule.isOperationBased();
           case VERSIONED, CART, CUSTOM_COUNTER -> false;
         };
   }
@@ -243,24 +251,29 @@ public final class LabArguments {
       if (chosen != null && chosen.type().isCounter() != needed.type().isCounter()) {
         throw Usage.error(spec, "cart.lesson", chosen.keyword(), needed.keyword());
       }
+      if (chosen != null && chosen.isOperationBased() != needed.isOperationBased()) {
+        throw Usage.error(spec, "operations.lesson", needed.keyword());
+      }
       chosen = chosen == null ? needed : chosen;
     } else if (chosen == null && preset != null) {
       chosen = preset.start().cluster().rule();
     }
-    if (chosen == null || chosen.type().isCounter()) {
+    if (chosen == null || chosen.isStateBasedCounter()) {
       return;
     }
     for (var option : counterOptions().entrySet()) {
       if (option.getValue()) {
-        throw Usage.error(spec, "cart.option", option.getKey(), chosen.keyword());
+        var key = chosen.isOperationBased() ? "operations.option" : "cart.option";
+        throw Usage.error(spec, key, option.getKey(), chosen.keyword());
       }
     }
     if (nodes != null && nodes > chosen.maxNodes()) {
-      throw Usage.error(spec, "cart.nodes", chosen.maxNodes(), nodes);
+      var key = chosen.isOperationBased() ? "operations.nodes" : "cart.nodes";
+      throw Usage.error(spec, key, chosen.maxNodes(), nodes);
     }
   }
 
-  /// The options that require a built-in counter, and whether each was given.
+  /// The options that require a built-in state-based counter, and whether each was given.
   private Map<String, Boolean> counterOptions() {
     var options = new LinkedHashMap<String, Boolean>();
     options.put("--bug", bug != InjectedBug.NONE);
