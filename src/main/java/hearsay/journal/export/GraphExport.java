@@ -92,7 +92,15 @@ final class GraphExport {
     return bug != InjectedBug.NONE
         ? "injected bug: " + InjectedBugText.name(bug)
         : switch (snapshot.rule().type()) {
-          case PN -> "";
+          case PN ->
+              snapshot
+                  .rule()
+                  .deliveryOrder()
+                  .map(
+                      it ->
+                          "operation-based counter, delivery: "
+                              + it.name().toLowerCase(Locale.ROOT))
+                  .orElse("");
           case VERSIONED -> "versioned counter";
           case CART -> "cart: " + ruleName(snapshot);
           case CUSTOM_COUNTER -> "counter: " + ruleName(snapshot);

@@ -22,6 +22,7 @@ record ArrowPainter(Surface surface, StrokeStyles strokes, Palette colors) {
     if (radius > 0) {
       switch (arrow.outcome()) {
         case CHANGED, REDUNDANT -> course = head(course, strokes.eventRadius(), radius, color);
+        case BUFFERED -> course = head(course, strokes.bufferRadius(), radius, color);
         case IN_FLIGHT, STALE -> course = head(course, 0, radius, color);
         case REFUSED -> surface.fill(end.x() - 1, end.y() - 2 * radius, 2, 4 * radius, color);
         case LOST ->

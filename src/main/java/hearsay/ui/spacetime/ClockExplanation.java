@@ -53,9 +53,24 @@ record ClockExplanation(String headline, String detail) {
                 Optional.<Stamped>empty();
           };
       var rule = TEXTS.get(isVector ? "clock.rule.vector" : "clock.rule.lamport");
+      var buffers = index.waits().isEmpty() ? "" : " " + TEXTS.get("clock.rule.buffer");
+      var vectors =
+          isVector && index.hasOperations() ? " " + TEXTS.get("clock.rule.operation") : "";
       return selected
-          .map(it -> new ClockExplanation(action(it) + ": " + text(it.time()), arithmetic(it)))
-          .orElseGet(() -> new ClockExplanation(TEXTS.get("clock.hint"), rule));
+          .map(
+              it ->
+                  new ClockExplanation(
+                      action(it) + ": " + text(it.time()), arithmetic(it) + followUps(it)))
+          .orElseGet(() -> new ClockExplanation(TEXTS.get("clock.hint"), rule + buffers + vectors));
+    }
+
+    /// Gives the times of the events that an arrival causes, which are selected together with it.
+    private String followUps(Stamped arrival) {
+      var later =
+          clocks.followUps(arrival).stream()
+              .map(it -> action(it) + ": " + text(it.time()))
+              .toList();
+      return later.isEmpty() ? "" : " " + TEXTS.get("clock.follow_ups", String.join("; ", later));
     }
 
     private String action(Stamped stamped) {

@@ -8,6 +8,7 @@ import hearsay.ui.control.Visibility;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.spacetime.model.Axis;
+import hearsay.ui.spacetime.model.DiagramIndex;
 import hearsay.ui.spacetime.model.FrameFilter;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,9 +45,7 @@ final class DiagramControls extends HBox {
   private final Button fit = new Button();
   private final Button follow = new Button();
   private final IntegerProperty hiddenCount = new SimpleIntegerProperty();
-  private boolean hasQuorums;
-  private boolean isManual;
-  private FrameFilter legendFilter = FrameFilter.UPDATES;
+  private List<Sign> signs = List.of();
   private SelectionState.Highlight legendHighlight = SelectionState.Highlight.NONE;
 
   DiagramControls(
@@ -141,13 +140,8 @@ final class DiagramControls extends HBox {
     // There is no room for a button that clears the measurement; any click clears it.
     Visibility.set(zoomIn, !(selectionState.measureProperty().get() instanceof Measure.None));
     Visibility.set(clearHighlight, !(light instanceof SelectionState.Highlight.None));
-    if (!light.equals(legendHighlight)
-        || legendFilter != viewModel.filter()
-        || hasQuorums != viewModel.hasQuorums()
-        || isManual != viewModel.isManual()) {
-      isManual = viewModel.isManual();
-      hasQuorums = viewModel.hasQuorums();
-      legendFilter = viewModel.filter();
+    if (!light.equals(legendHighlight) || !signs.equals(viewModel.legend())) {
+      signs = viewModel.legend();
       legendHighlight = light;
       updateLegend(light);
     }
@@ -165,7 +159,7 @@ final class DiagramControls extends HBox {
     var entries = legend.getChildren();
     switch (light) {
       case SelectionState.Highlight.None _ -> {
-        entries.setAll(defaultLegend(legendFilter, hasQuorums, isManual));
+        entries.setAll(signs.stream().map(Sign::label).toList());
         entries.forEach(sign -> hideIfClipped((Region) sign));
       }
       case SelectionState.Highlight.Cone _ ->
@@ -180,19 +174,32 @@ final class DiagramControls extends HBox {
     }
   }
 
-  static List<Label> defaultLegend(FrameFilter filter, boolean hasQuorums, boolean isManual) {
-    var entries = new ArrayList<Label>();
-    var arrow = isManual ? "legend.message" : hasQuorums ? "legend.request" : "legend.taught";
-    entries.add(legendEntry(TEXTS.get(arrow), "news"));
-    if (hasQuorums) {
-      entries.add(legendEntry(TEXTS.get("legend.reply"), "reply"));
+  /// An entry of the legend.
+  record Sign(String key, String styleClass) {
+    Label label() {
+      return legendEntry(TEXTS.get(key), styleClass);
     }
-    if (filter == FrameFilter.ALL && !isManual) {
-      entries.add(legendEntry(TEXTS.get("legend.old"), "quiet"));
+  }
+
+  /// Returns the legend of a diagram without a highlight.
+  static List<Sign> signs(FrameFilter filter, DiagramIndex index) {
+    var signs = new ArrayList<Sign>();
+    var automatic = index.hasQuorums() ? "legend.request" : "legend.taught";
+    var arrow = index.isManual() ? "legend.message" : automatic;
+    signs.add(new Sign(index.hasOperations() ? "legend.operation" : arrow, "news"));
+    if (!index.waits().isEmpty()) {
+      signs.add(new Sign("legend.buffered", "news"));
+      signs.add(new Sign("legend.released", "news"));
     }
-    entries.add(legendEntry(TEXTS.get("legend.ignored"), "quiet"));
-    entries.add(legendEntry(TEXTS.get("legend.lost"), "cut"));
-    return entries;
+    if (index.hasQuorums()) {
+      signs.add(new Sign("legend.reply", "reply"));
+    }
+    if (filter == FrameFilter.ALL && !index.isManual()) {
+      signs.add(new Sign("legend.old", "quiet"));
+    }
+    signs.add(new Sign("legend.ignored", "quiet"));
+    signs.add(new Sign("legend.lost", "cut"));
+    return signs;
   }
 
   private static Label legendEntry(String text, String styleClass) {

@@ -59,6 +59,8 @@ public final class DiagramPainter {
         }
       }
     }
+    var dot = 0.5 * strokes.markRadius();
+    frame.waits().forEach(it -> arrows.line(it.course(), 0.8 * dot, strokes.color(it), 1.5 * dot));
     frame.looseEnds().forEach(this::looseEnd);
     frame.leaders().forEach(leader -> arrows.line(leader, 1, colors.muted(), 2));
     frame.events().forEach(this::event);
@@ -241,10 +243,12 @@ public final class DiagramPainter {
   }
 
   private void event(EventShape shape) {
-    if (shape.isSelected() || shape.emphasis() == Emphasis.TRACED) {
+    var mark = shape.event().mark();
+    var isRinged = shape.isSelected() || shape.emphasis() == Emphasis.TRACED;
+    if (isRinged && (mark == null || mark.step() == null)) {
       surface.ring(shape.x(), shape.y(), strokes.markRadius() + 3.5, 2, colors.ink());
     }
-    if (shape.event().mark() == null) {
+    if (mark == null) {
       surface.disc(shape.x(), shape.y(), strokes.eventRadius(), strokes.color(shape));
     }
   }
@@ -253,11 +257,17 @@ public final class DiagramPainter {
     var color = strokes.color(shape);
     var radius = strokes.markRadius();
     if (shape.isSelected() || shape.emphasis() == Emphasis.TRACED) {
-      surface.ring(shape.x(), shape.y(), radius + 3.5, 2, colors.ink());
+      var size = shape.mark().step() == null ? radius : 1.2 * strokes.bufferRadius();
+      surface.ring(shape.x(), shape.y(), size + 3.5, 2, colors.ink());
     }
     switch (shape.mark().kind()) {
       case OPERATION -> surface.disc(shape.x(), shape.y(), radius, color);
-      case SEND -> surface.disc(shape.x(), shape.y(), 0.72 * radius, color);
+      case SEND, DELIVERED -> surface.disc(shape.x(), shape.y(), 0.72 * radius, color);
+      case BUFFERED -> {
+        surface.disc(shape.x(), shape.y(), strokes.bufferRadius(), colors.diagramBackground());
+        surface.ring(shape.x(), shape.y(), strokes.bufferRadius(), 0.45 * radius, color);
+      }
+      case RELEASED -> surface.diamond(shape.x(), shape.y(), 1.2 * strokes.bufferRadius(), color);
       case READ_STARTED -> surface.ring(shape.x(), shape.y(), radius, 1.6, color);
       case CLOCK_CHANGED -> clock(shape.x(), shape.y(), 1.5 * radius, color);
       case CONFIRMED -> surface.square(shape.x(), shape.y(), radius, color);

@@ -81,16 +81,12 @@ final class DiagramViewModel {
     labels = chosen;
   }
 
-  boolean isManual() {
-    return index != null && index.isManual();
-  }
-
   /// Whether the journal entry at `position` stands for an event of a manual run.
   boolean isManualEvent(long position) {
     if (index == null || !index.isManual()) {
       return false;
     }
-    var order = index.coordinate(Axis.ORDER, filter, position);
+    var order = index.firstOrder(filter, position);
     return DiagramEvent.between(index, filter, order, order).stream()
         .anyMatch(event -> event.position() == position);
   }
@@ -322,8 +318,8 @@ final class DiagramViewModel {
     return index != null && !index.idlePeriods(filter).all().isEmpty();
   }
 
-  boolean hasQuorums() {
-    return index != null && index.hasQuorums();
+  List<DiagramControls.Sign> legend() {
+    return index == null ? List.of() : DiagramControls.signs(filter, index);
   }
 
   void moveLine(String node, double y) {

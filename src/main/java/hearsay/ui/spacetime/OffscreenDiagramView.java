@@ -129,7 +129,10 @@ public final class OffscreenDiagramView {
     legend.getStyleClass().add("diagram-legend");
     legend
         .getChildren()
-        .setAll(DiagramControls.defaultLegend(filter, index.hasQuorums(), index.isManual()));
+        .setAll(
+            DiagramControls.signs(filter, index).stream()
+                .map(DiagramControls.Sign::label)
+                .toList());
     return legend;
   }
 }

@@ -73,6 +73,7 @@ final class PageData {
   private final PageEntries entries = new PageEntries();
   private final PageStates states = new PageStates(entries, this::nodeIndex);
   private final PageRequests requests = new PageRequests();
+  private final PageBuffers buffers = new PageBuffers();
   private final PageMessages frames;
   private final PageCaptions captions;
   private final ArrayNode clock = page.putArray("clock");
@@ -125,6 +126,7 @@ final class PageData {
     var shown = journal.snapshotAt(first);
     page.put("begin", time.millis()).put("start", 0);
     sample(shown);
+    buffers.sample(shown, time);
     long sampledMillis = time.millis();
     long start = at == null ? Playback.start(journal) : Math.min(at.positionIn(journal), last);
     var isChanged = false;
@@ -149,6 +151,7 @@ final class PageData {
         time.advanceTo(entry, now, shown);
         shown = shown.with(entry);
         addEntry(entry);
+        buffers.sample(shown, time);
         addBookmarks(marks, shown.position());
         isChanged |=
             shown.nodes().size() <= MAX_EXACT_NODES
@@ -345,6 +348,7 @@ final class PageData {
       }
       card.set("states", states.of(node));
       card.set("requests", requests.of(node));
+      card.set("buffered", buffers.of(node));
     }
     var pairs = page.putArray("links");
     links.forEach(

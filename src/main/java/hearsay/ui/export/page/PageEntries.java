@@ -5,9 +5,11 @@ import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LostUpdates;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -107,6 +109,10 @@ final class PageEntries {
     if (replicas.style() == EntryStyle.DOT || message instanceof Message.Pull) {
       return NO_ROW;
     }
+    var broadcasts = snapshot.broadcasts();
+    if (broadcasts.isPresent()) {
+      return row(message.operations(), broadcasts.get());
+    }
     if (message instanceof Message.Cart cart) {
       return index(PageCarts.message(CartBadge.of(cart.state().view(), replicas, false)));
     }
@@ -122,6 +128,23 @@ final class PageEntries {
     }
     var pair = LostUpdates.carried(message);
     return pair == null ? row(replicas.entries(message)) : row(pair);
+  }
+
+  /// Writes one operation with its vector, and several as their number.
+  private int row(List<StampedOperation> operations, Broadcasts broadcasts) {
+    if (operations.isEmpty()) {
+      return NO_ROW;
+    }
+    var message = JsonNodeFactory.instance.objectNode();
+    var line = message.putArray("lines").addArray();
+    if (operations.size() == 1) {
+      var operation = operations.getFirst();
+      line.add(NodeNames.signed(operation.tally())).add(broadcasts.text(operation.vector()));
+      message.put("colour", PageBuffers.colour(operation));
+    } else {
+      line.add(TEXTS.get("operations", operations.size())).add("");
+    }
+    return index(message);
   }
 
   private int row(List<Entry> entries) {

@@ -28,9 +28,35 @@ public final class PageExport {
 
   private static final List<String> TEXT_KEYS =
       List.of(
-          "play", "pause", "speed", "theme", "time", "graph", "diagram", "values", "taught",
-          "nothing", "lost", "crashed", "failed", "foreign", "keys", "made", "node", "linked",
-          "severed", "left", "cut", "half", "worn", "slowed", "digest", "reply");
+          "play",
+          "pause",
+          "speed",
+          "theme",
+          "time",
+          "graph",
+          "diagram",
+          "values",
+          "taught",
+          "nothing",
+          "lost",
+          "crashed",
+          "failed",
+          "foreign",
+          "keys",
+          "made",
+          "node",
+          "linked",
+          "severed",
+          "left",
+          "cut",
+          "half",
+          "worn",
+          "slowed",
+          "digest",
+          "reply",
+          "buffer",
+          "buffered",
+          "released");
 
   private PageExport() {}
 
@@ -64,6 +90,7 @@ public final class PageExport {
     var rule = end.rule();
     data.put("title", ClusterChoice.titled(title, end))
         .put("hasValues", rule.type().isCounter())
+        .put("hasVectors", rule.isOperationBased())
         .put("language", Language.current().toLanguageTag());
     var texts = data.putObject("texts");
     TEXT_KEYS.forEach(key -> texts.put(key, TEXTS.get(key)));
@@ -88,6 +115,7 @@ public final class PageExport {
                 + resource("entries.js")
                 + resource("carts.js")
                 + resource("printed.js")
+                + resource("buffers.js")
                 + resource("graph.js")
                 + resource("charts.js")
                 + resource("page.js"))

@@ -1,6 +1,8 @@
 package hearsay.ui.export.page;
 
 import hearsay.engine.node.peer.Reception;
+import hearsay.engine.protocol.Message;
+import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -65,7 +67,7 @@ final class PageMessages {
               new SentMessage(
                   nodeIndex.applyAsInt(from),
                   nodeIndex.applyAsInt(to),
-                  MessageShape.of(message.kind()).ordinal(),
+                  shape(message).ordinal(),
                   ticks,
                   ticks,
                   UNKNOWN,
@@ -89,6 +91,12 @@ final class PageMessages {
     }
   }
 
+  /// An empty resend only answers a digest.
+  private static MessageShape shape(Message message) {
+    var isAnswer = message instanceof Message.Resend(var operations) && operations.isEmpty();
+    return MessageShape.of(isAnswer ? MessageKind.DIGEST_ACK : message.kind());
+  }
+
   private void addWaiting(FrameKey frame, String name, Link link, int row) {
     var item = JsonNodeFactory.instance.arrayNode().add(name).add(row);
     item.add(nodeIndex.applyAsInt(link.from())).add(nodeIndex.applyAsInt(link.to()));
@@ -105,7 +113,9 @@ final class PageMessages {
     if (delivered.reception() == Reception.REFUSED && delivered.after().rule().isCustom()) {
       return MERGE_FAILED;
     }
-    return delivered.reception() == Reception.CHANGED || delivered.kind().isQuorum()
+    return delivered.reception() == Reception.CHANGED
+            || delivered.reception() == Reception.BUFFERED
+            || delivered.kind().isQuorum()
         ? APPLIED
         : REDUNDANT;
   }

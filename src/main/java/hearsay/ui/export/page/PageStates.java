@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /// What each node's card shows over time. Every change appends the playback time, name, value,
-/// version, index in [PageEntries], lifecycle, number for the chart and lost updates.
+/// version or vector, index in [PageEntries], lifecycle, number for the chart and lost updates.
 final class PageStates {
   /// @param number the value to plot; null if there is none
   private record Shown(String value, @Nullable BigInteger number, String lost) {}
@@ -33,6 +33,7 @@ final class PageStates {
   private final Map<String, ArrayNode> states = new HashMap<>();
   private final Map<String, NodeSnapshot> seen = new HashMap<>();
   private final Map<String, Integer> rows = new HashMap<>();
+  private final Map<String, String> versions = new HashMap<>();
   private final Set<String> left = new HashSet<>();
 
   /// @param register receives the name of each node that has a state
@@ -57,13 +58,15 @@ final class PageStates {
       var hasComeOrGone = isGone ? left.add(node.name()) : left.remove(node.name());
       Integer row = entries.row(node);
       var isNewRow = !row.equals(rows.put(node.name(), row));
-      if (before == null || hasComeOrGone || isNewRow || !isSame(before, node)) {
+      var version = version(node, snapshot);
+      var isNewVersion = !version.equals(versions.put(node.name(), version));
+      if (before == null || hasComeOrGone || isNewRow || isNewVersion || !isSame(before, node)) {
         var shown = shown(node);
         of(node.name())
             .add(millis)
             .add(snapshot.displayName(node.name()))
             .add(shown.value())
-            .add(node.isTraced() ? "" : NodeNames.number(node.shownVersion()))
+            .add(version)
             .add(row)
             .add(isGone ? "left" : node.lifecycle().name().toLowerCase(Locale.ROOT))
             .add(node.isDown() || isGone ? null : shown.number())
@@ -84,6 +87,13 @@ final class PageStates {
             .add("");
       }
     }
+  }
+
+  private static String version(NodeSnapshot node, ClusterSnapshot snapshot) {
+    return snapshot
+        .broadcasts()
+        .map(it -> it.text(it.buffer(node).vector()))
+        .orElseGet(() -> node.isTraced() ? "" : NodeNames.number(node.shownVersion()));
   }
 
   private static Shown shown(NodeSnapshot node) {

@@ -73,6 +73,10 @@ final class ArrowLayout {
     return request.isPast() ? end : Math.max(end, moment);
   }
 
+  double nowX() {
+    return plot.x(viewport, now);
+  }
+
   List<ArrowShape> shapes() {
     return shapes;
   }
@@ -121,7 +125,7 @@ final class ArrowLayout {
     var x = arrow.isInFlight() ? plot.x(viewport, now) : endX(arrow);
     var kind =
         switch (arrow.outcome()) {
-          case CHANGED -> Density.Kind.CHANGED;
+          case CHANGED, BUFFERED -> Density.Kind.CHANGED;
           case LOST -> Density.Kind.LOST;
           case REDUNDANT, REFUSED, IN_FLIGHT, STALE, UNKNOWN -> Density.Kind.OTHER;
         };
@@ -148,7 +152,10 @@ final class ArrowLayout {
 
   private double endX(Arrow arrow) {
     var at =
-        index.coordinate(viewport.axis(), request.filter(), arrow.endPosition(), arrow.endNanos());
+        viewport.axis() == Axis.ORDER
+            ? index.firstOrder(request.filter(), arrow.endPosition())
+            : index.coordinate(
+                viewport.axis(), request.filter(), arrow.endPosition(), arrow.endNanos());
     if (arrow.outcome() == Arrow.Outcome.UNKNOWN && viewport.axis() == Axis.ORDER) {
       at = Math.min(at, sentAt(arrow) + UNKNOWN_STEPS);
     }
@@ -239,7 +246,7 @@ final class ArrowLayout {
   /// soon as it was sent.
   private double drawnFraction(Arrow arrow) {
     return switch (arrow.outcome()) {
-      case CHANGED, REDUNDANT, REFUSED, UNKNOWN -> 1;
+      case CHANGED, BUFFERED, REDUNDANT, REFUSED, UNKNOWN -> 1;
       case IN_FLIGHT, STALE -> {
         var nanos = index.nanos(index.end() - 1);
         yield Math.min(

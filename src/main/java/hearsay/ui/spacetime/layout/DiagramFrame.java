@@ -36,7 +36,8 @@ public record DiagramFrame(
     double dimFromX,
     @Nullable Bracket bracket,
     List<DiagramLabel> labels,
-    List<Polyline> leaders) {
+    List<Polyline> leaders,
+    List<WaitShape> waits) {
 
   /// The relation of a diagram element to the current highlight.
   public enum Emphasis {
@@ -91,6 +92,9 @@ public record DiagramFrame(
     }
   }
 
+  /// The line from an operation's arrival to its delivery from the buffer.
+  public record WaitShape(Polyline course, String author, Emphasis emphasis) {}
+
   public record EventShape(
       DiagramEvent event, double x, double y, Emphasis emphasis, boolean isSelected) {}
 
@@ -108,6 +112,7 @@ public record DiagramFrame(
     arrows = List.copyOf(arrows);
     marks = List.copyOf(marks);
     events = List.copyOf(events);
+    waits = List.copyOf(waits);
     leaders = List.copyOf(leaders);
     tickXs = List.copyOf(tickXs);
     bookmarkXs = List.copyOf(bookmarkXs);

@@ -13,11 +13,13 @@ import hearsay.ui.spacetime.layout.DiagramFrame.EventShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.GapShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.MarkShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.Rail;
+import hearsay.ui.spacetime.layout.DiagramFrame.WaitShape;
 import hearsay.ui.spacetime.model.Axis;
 import hearsay.ui.spacetime.model.DiagramClocks;
 import hearsay.ui.spacetime.model.DiagramEvent;
 import hearsay.ui.spacetime.model.DiagramIndex;
 import hearsay.ui.spacetime.model.Interval;
+import hearsay.ui.spacetime.model.NodeMark;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -134,9 +136,11 @@ public final class DiagramLayout {
     words.bracket(bracket);
     words.flags(flags);
     words.gaps(gaps);
+    var waits = arrows.density() == null ? waits(arrows.nowX()) : List.<WaitShape>of();
     var beside =
         new EventLabelLayout(
             words, plot, lanes.pitch(), step, points, isDetailed ? arrows.shapes() : List.of());
+    waits.forEach(wait -> beside.avoid(wait.course()));
     int dropped = label(events, beside);
     beside.captions(events, request.labels() == EventLabels.NONE);
     beside.names(lanes);
@@ -167,7 +171,8 @@ public final class DiagramLayout {
         veil,
         bracket,
         words.placed(veil),
-        beside.leaders());
+        beside.leaders(),
+        waits);
   }
 
   /// Whether the marker is the start of one of the first nodes, which needs no label.
@@ -177,15 +182,15 @@ public final class DiagramLayout {
 
   private List<EventShape> events() {
     var filter = request.filter();
-    var from = index.coordinate(Axis.ORDER, filter, first) - 1;
-    var to = index.coordinate(Axis.ORDER, filter, last) + 1;
+    var from = index.coordinate(Axis.ORDER, filter, first - 1) - 1;
+    var to = index.coordinate(Axis.ORDER, filter, last + 1) + 1;
     var selected = request.selection() instanceof Selection.Event(var position) ? position : -1;
     var shapes = new ArrayList<EventShape>();
     for (var event : DiagramEvent.between(index, filter, from, to)) {
       var x =
           viewport.axis() == Axis.ORDER
               ? x(event.key().order())
-              : x(event.first(), index.nanos(event.first()));
+              : x(event.first(), index.nanos(event.first())) + shift(event.mark());
       var row = lanes.row(event.node());
       if (isVisible(x) && lanes.isVisible(row) && event.first() >= index.begin()) {
         var emphasis = highlight.of(event.node(), event.position());
@@ -234,6 +239,12 @@ public final class DiagramLayout {
     if (request.hasClocks() && index.hidesDeliveries(request.filter())) {
       remarks.add(TEXTS.get("labels.hidden"));
     }
+    if (request.hasClocks() && !index.waits().isEmpty()) {
+      remarks.add(TEXTS.get("labels.buffer"));
+    }
+    if (request.labels() == EventLabels.VECTOR && index.hasOperations()) {
+      remarks.add(TEXTS.get("labels.operations"));
+    }
     if (request.labels() == EventLabels.VECTOR && !nodes.equals(lanes.nodes())) {
       var titles = nodes.stream().map(index::title).toList();
       remarks.add(TEXTS.get("labels.order", Timestamp.text(titles)));
@@ -253,6 +264,47 @@ public final class DiagramLayout {
 
   private double x(long position, long nanos) {
     return x(index.coordinate(viewport.axis(), request.filter(), position, nanos));
+  }
+
+  private double x(NodeMark mark) {
+    return viewport.axis() == Axis.ORDER
+        ? x(index.order(request.filter(), mark))
+        : x(mark.position(), mark.atNanos()) + shift(mark);
+  }
+
+  /// Returns the offset that sets the first few deliveries of one instant apart on a time axis.
+  private double shift(@Nullable NodeMark mark) {
+    var step = mark == null ? null : mark.step();
+    return step == null ? 0 : Math.min(step.index(), 4) * plot.em();
+  }
+
+  /// Lays out the waits in buffers. Each runs beside its node's line, where the fewest arrows are.
+  private List<WaitShape> waits(double nowX) {
+    var shapes = new ArrayList<WaitShape>();
+    for (var wait : index.waits().between(first, last + 1)) {
+      var arrival = wait.arrival();
+      var row = lanes.row(arrival.node());
+      if (!lanes.isVisible(row)) {
+        continue;
+      }
+      var end = wait.end();
+      var from = new Point(x(arrival), lanes.y(row));
+      var toX = end == null ? Math.max(nowX, from.x() + plot.em()) : x(end);
+      var height =
+          (1.5 + 0.7 * (wait.level() % 3)) * StrokeStyles.markRadius(plot.em(), lanes.pitch());
+      var y = from.y() + (2 * row + 1 < lanes.nodes().size() ? -height : height);
+      var turn = Math.min(height, (toX - from.x()) / 2);
+      var to = new Point(toX, end != null && end.isEvent() ? from.y() : y);
+      var course =
+          Polyline.of(from, new Point(from.x() + turn, y), new Point(toX - turn, y), to)
+              .rounded()
+              .clippedTo(plot);
+      if (course != null) {
+        var author = arrival.requireStep().operation().author().name();
+        shapes.add(new WaitShape(course, author, highlight.of(arrival)));
+      }
+    }
+    return shapes;
   }
 
   private double clampToPlot(double x) {
@@ -301,7 +353,12 @@ public final class DiagramLayout {
     var futureX =
         future == Long.MAX_VALUE
             ? to
-            : Math.clamp(x(future, index.nanos(future)), from, Math.max(from, to));
+            : Math.clamp(
+                viewport.axis() == Axis.ORDER
+                    ? x(index.firstOrder(request.filter(), future))
+                    : x(future, index.nanos(future)),
+                from,
+                Math.max(from, to));
     rail(rails, row, interval, from, pastX, Emphasis.PAST);
     rail(rails, row, interval, pastX, futureX, Emphasis.FADED);
     rail(rails, row, interval, futureX, to, highlight.after());
@@ -353,9 +410,9 @@ public final class DiagramLayout {
     var selected = request.selection() instanceof Selection.Event(var position) ? position : -1;
     index.marks(
         first,
-        last,
+        last + 1, // an arrival may be in view although its last delivery is not
         mark -> {
-          var x = x(mark.position(), mark.atNanos());
+          var x = x(mark);
           var row = lanes.row(mark.node());
           if (isVisible(x) && lanes.isVisible(row) && shapes.size() < plot.span()) {
             var isSelected = mark.position() == selected;

@@ -7,6 +7,7 @@ import hearsay.ui.spacetime.layout.DiagramFrame.Emphasis;
 import hearsay.ui.spacetime.layout.DiagramFrame.EventShape;
 import hearsay.ui.spacetime.layout.DiagramLabel.Role;
 import hearsay.ui.spacetime.model.DiagramEvent;
+import hearsay.ui.spacetime.model.NodeMark;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +33,7 @@ final class EventLabelLayout {
   private final double radius;
   private final List<Point> points;
   private final List<ArrowShape> arrows;
-  private final List<Profile> profiles;
+  private final List<Profile> profiles = new ArrayList<>();
 
   /// The side of each labelled event that has its label: -1 above the line, and 1 below.
   private final Map<DiagramEvent.Key, Integer> sides = new HashMap<>();
@@ -77,7 +78,12 @@ final class EventLabelLayout {
     this.points = points;
     this.arrows = arrows;
     radius = StrokeStyles.markRadius(plot.em(), pitch);
-    profiles = arrows.stream().map(arrow -> new Profile(arrow.course(), plot)).toList();
+    arrows.forEach(arrow -> avoid(arrow.course()));
+  }
+
+  /// Keeps labels off a line where possible.
+  void avoid(Polyline line) {
+    profiles.add(new Profile(line, plot));
   }
 
   /// Returns the lines that join distant labels to their events.
@@ -101,12 +107,35 @@ final class EventLabelLayout {
 
   /// Writes what happened at each event, such as an update or the text of a trace's event.
   void captions(List<EventShape> events, boolean isBold) {
+    // The markers of a buffer are often neighbours. If space is short, they only name the
+    // operation.
+    var widest =
+        events.stream()
+            .filter(it -> bufferStep(it) != null)
+            .mapToDouble(it -> DiagramLabel.width(caption(it.event()), 1))
+            .max()
+            .orElse(0);
+    var fitting = Math.min(0.85 * plot.em(), step / (widest + 0.4));
+    var isTight = fitting < Math.max(SMALLEST_PIXELS, 0.6 * plot.em());
     for (var shape : events) {
       var text = caption(shape.event());
-      if (!text.isEmpty() && shape.emphasis() != Emphasis.FADED) {
+      if (text.isEmpty() || shape.emphasis() == Emphasis.FADED) {
+        continue;
+      }
+      var handled = bufferStep(shape);
+      if (handled == null) {
         beside(shape, text, Role.ACCENT, size((isBold ? 1 : 0.85) * plot.em()), isBold);
+      } else if (isTight) {
+        beside(shape, handled.label(), Role.ACCENT, size(0.85 * plot.em()), isBold);
+      } else {
+        beside(shape, text, Role.ACCENT, size(fitting), isBold);
       }
     }
+  }
+
+  private static NodeMark.@Nullable Step bufferStep(EventShape shape) {
+    var mark = shape.event().mark();
+    return mark == null ? null : mark.step();
   }
 
   private static String caption(DiagramEvent event) {
@@ -125,7 +154,7 @@ final class EventLabelLayout {
 
   private boolean beside(EventShape shape, String text, Role role, double size, boolean isBold) {
     var half = DiagramLabel.width(text, size) / 2;
-    var near = radius + 0.8 * size;
+    var near = (bufferStep(shape) == null ? radius : 2.6 * radius) + 0.8 * size; // clears the waits
     var far = near + 1.45 * size;
     // The upper lines have most room above, and the lower ones below.
     var outwards = shape.y() < (plot.top() + plot.bottom()) / 2 ? -1 : 1;
@@ -190,7 +219,7 @@ final class EventLabelLayout {
   void names(Lanes lanes) {
     var size = size(0.85 * plot.em());
     for (var shape : arrows) {
-      var name = shape.arrow().name();
+      var name = shape.arrow().label();
       if (name.isEmpty() || shape.emphasis() == Emphasis.FADED) {
         continue;
       }

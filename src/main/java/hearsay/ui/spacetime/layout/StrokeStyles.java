@@ -8,6 +8,7 @@ import hearsay.ui.spacetime.layout.DiagramFrame.Emphasis;
 import hearsay.ui.spacetime.layout.DiagramFrame.EventShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.MarkShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.Rail;
+import hearsay.ui.spacetime.layout.DiagramFrame.WaitShape;
 import hearsay.ui.spacetime.model.Arrow;
 import hearsay.ui.spacetime.model.Interval;
 
@@ -56,11 +57,11 @@ public final class StrokeStyles {
 
   /// Whether the message changed its receiver's state, may still change that state, or was lost. A
   /// message with an unknown outcome is prominent if it carries an update. Quorum messages and
-  /// those that the user delivers always are.
+  /// those that the user delivers are too, except for a discarded duplicate.
   public static boolean isProminent(ArrowShape arrow) {
-    return arrow.arrow().isManual()
+    return (arrow.arrow().isManual() && !arrow.arrow().isDiscarded())
         || switch (arrow.outcome()) {
-          case CHANGED, IN_FLIGHT, LOST -> true;
+          case CHANGED, BUFFERED, IN_FLIGHT, LOST -> true;
           case UNKNOWN -> arrow.arrow().carriesUpdate();
           case STALE, REDUNDANT, REFUSED -> arrow.arrow().isQuorum();
         };
@@ -109,7 +110,7 @@ public final class StrokeStyles {
     }
     return switch (arrow.outcome()) {
       case LOST -> 3.2 * scale;
-      case CHANGED, REDUNDANT, REFUSED, IN_FLIGHT, STALE, UNKNOWN -> 0;
+      case CHANGED, BUFFERED, REDUNDANT, REFUSED, IN_FLIGHT, STALE, UNKNOWN -> 0;
     };
   }
 
@@ -143,6 +144,8 @@ public final class StrokeStyles {
     var plain =
         switch (shape.mark().kind()) {
           case OPERATION, SEND, READ_STARTED, CLOCK_CHANGED -> nodeColor(shape.mark().node());
+          case BUFFERED, DELIVERED, RELEASED ->
+              nodeColor(shape.mark().requireStep().operation().author().name());
           case CONFIRMED -> colors.good();
           case REFUSED, IN_DOUBT, UNCONFIRMED, CRASHED, FAILED, GONE -> colors.cut();
           case STARTED, REMOVED -> colors.muted();
@@ -150,6 +153,15 @@ public final class StrokeStyles {
     return shape.emphasis() == Emphasis.FADED && !shape.isSelected()
         ? Argb.faded(plain, 2 * FAINT)
         : plain;
+  }
+
+  public int color(WaitShape shape) {
+    return Argb.faded(nodeColor(shape.author()), shape.emphasis() == Emphasis.FADED ? FAINT : 1);
+  }
+
+  /// Returns the radius of the marker at which an operation enters or leaves a buffer.
+  public double bufferRadius() {
+    return 1.4 * markRadius();
   }
 
   public double railThickness(Rail rail) {

@@ -1,17 +1,23 @@
 package hearsay.ui.spacetime.model;
 
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.model.entry.StateChange;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A message in the space–time diagram. The arrow's end point is set when the journal records the
 /// message's outcome.
 public final class Arrow {
+  private static final Texts TEXTS = Texts.of(Arrow.class);
+
   /// The value used as the arrow's end position while the message is still in flight.
   static final long OPEN = Long.MAX_VALUE;
 
@@ -20,6 +26,8 @@ public final class Arrow {
     /// The message is in flight, but the receiver already has its content.
     STALE,
     CHANGED,
+    /// The message arrived, and its operation had to wait in the receiver's buffer.
+    BUFFERED,
     /// The message was delivered but changed nothing.
     REDUNDANT,
     /// The message was delivered but rejected or ignored.
@@ -30,7 +38,7 @@ public final class Arrow {
 
     public boolean isDelivered() {
       return switch (this) {
-        case CHANGED, REDUNDANT, REFUSED -> true;
+        case CHANGED, BUFFERED, REDUNDANT, REFUSED -> true;
         case IN_FLIGHT, STALE, LOST, UNKNOWN -> false;
       };
     }
@@ -53,6 +61,7 @@ public final class Arrow {
   private boolean isManual;
   private @Nullable String origin;
   private @Nullable String payload;
+  private List<StampedOperation> operations = List.of();
 
   /// Creates a message in flight.
   ///
@@ -102,16 +111,41 @@ public final class Arrow {
     copy.isManual = isManual;
     copy.origin = origin;
     copy.payload = payload;
+    copy.operations = operations;
     return copy;
   }
 
   void setSource(Message message) {
     var entries = PnOperations.carried(message);
-    origin = entries.size() == 1 ? entries.actorAt(0).name() : null;
+    operations = message.operations();
+    var authors = operations.stream().map(it -> it.author().name()).distinct().toList();
+    origin =
+        entries.size() == 1
+            ? entries.actorAt(0).name()
+            : authors.size() == 1 ? authors.getFirst() : null;
     payload = StateChange.payload(message);
+    if (kind == MessageKind.RESEND && operations.isEmpty()) {
+      setCarriesUpdate(false);
+    }
   }
 
-  /// Returns the node whose entry the message carries, or null unless it carries exactly one entry.
+  /// Whether the receiver already had all the operations in the message.
+  public boolean isDiscarded() {
+    return outcome == Outcome.REDUNDANT && !operations.isEmpty();
+  }
+
+  /// Returns the text beside the arrow: its name and its operations, if it has any.
+  public String label() {
+    if (operations.isEmpty()) {
+      return name;
+    }
+    var amount = NodeNames.signed(operations.getFirst().tally());
+    var content =
+        kind == MessageKind.RESEND ? TEXTS.get("arrow.resend", operations.size(), amount) : amount;
+    return name.isEmpty() ? content : name + ": " + content;
+  }
+
+  /// Returns the node whose entry or operations the message carries, or null unless there is one.
   public @Nullable String origin() {
     return origin;
   }
@@ -138,8 +172,11 @@ public final class Arrow {
     name = NodeMark.shortened(text);
   }
 
-  /// Returns a trace's text for the receive, or an empty string if it only repeats the name.
+  /// Returns the text for the receive, or an empty string if it has none or only repeats the name.
   public String arrivalText() {
+    if (isDiscarded()) {
+      return TEXTS.get("mark.discarded");
+    }
     return arrivalText.equals(name) ? "" : arrivalText;
   }
 
@@ -176,7 +213,8 @@ public final class Arrow {
           StateChange.isMadeBy(delivery)
               ? Outcome.CHANGED
               : StateChange.holds(delivery.before(), payload) ? Outcome.REDUNDANT : Outcome.REFUSED;
-      case KNEW, BUFFERED -> Outcome.REDUNDANT;
+      case BUFFERED -> Outcome.BUFFERED;
+      case KNEW -> Outcome.REDUNDANT;
       case REFUSED, IGNORED -> Outcome.REFUSED;
     };
   }

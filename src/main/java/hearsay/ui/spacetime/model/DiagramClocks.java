@@ -6,6 +6,7 @@ import hearsay.journal.analysis.Timestamp;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -48,7 +49,7 @@ public final class DiagramClocks {
     if (changedFrom == Long.MAX_VALUE) {
       return;
     }
-    var from = index.coordinate(Axis.ORDER, filter, Math.max(changedFrom, index.begin()));
+    var from = index.firstOrder(filter, Math.max(changedFrom, index.begin()));
     changedFrom = Long.MAX_VALUE;
     while (!events.isEmpty() && events.getLast().event().key().order() >= from) {
       var undone = events.removeLast();
@@ -84,15 +85,25 @@ public final class DiagramClocks {
     return Optional.ofNullable(byKey.get(key));
   }
 
-  /// Returns the event that includes the journal entry at `position`, if it is shown.
+  /// Returns the first event that includes the journal entry at `position`, if it is shown.
   public Optional<Stamped> at(long position) {
     for (var stamped : events.reversed()) {
       var event = stamped.event();
-      if (event.first() <= position && position <= event.last() && event.includes(position)) {
+      if (!event.isFollowUp()
+          && event.first() <= position
+          && position <= event.last()
+          && event.includes(position)) {
         return Optional.of(stamped);
       }
     }
     return Optional.empty();
+  }
+
+  /// Returns the further events that an arrival causes, in order.
+  public List<Stamped> followUps(Stamped arrival) {
+    return events.stream()
+        .filter(it -> it.event().isFollowUp() && it.event().first() == arrival.event().first())
+        .toList();
   }
 
   /// Returns the causal past and future of an event along the arrows that are shown.

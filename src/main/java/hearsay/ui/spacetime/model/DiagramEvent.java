@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A point on a node's line that logical clocks count: an update, a send or a receive. Events are
-/// derived from the markers and arrows that a filter shows, so they can be counted in the picture.
+/// A point on a node's line that logical clocks count: an update, a send, a receive or a delivery
+/// from the buffer. Events are derived from the markers and arrows that a filter shows, so they can
+/// be counted in the picture.
 ///
 /// @param position the journal position that stands for the event when it is selected
 /// @param first the position of the event's first journal entry
@@ -45,6 +46,10 @@ public record DiagramEvent(
     return key.node();
   }
 
+  boolean isFollowUp() {
+    return mark != null && mark.isFollowUp();
+  }
+
   /// Whether the journal entry at `position` is a part of this event.
   public boolean includes(long position) {
     return position == first
@@ -58,7 +63,8 @@ public record DiagramEvent(
       DiagramIndex index, FrameFilter filter, double from, double to) {
     var points = new TreeMap<Key, Builder>();
     long first = index.firstAt(Axis.ORDER, filter, Math.floor(from));
-    long last = index.firstAt(Axis.ORDER, filter, Math.nextUp(to)) - 1;
+    long last =
+        index.firstAt(Axis.ORDER, filter, Math.nextUp(to)); // its first events may be in range
     index.arrows(
         first,
         last,
@@ -70,7 +76,7 @@ public record DiagramEvent(
             send.first = Math.min(send.first, arrow.startPosition());
           }
           if (filter.isShown(arrow) && arrow.outcome().isDelivered()) {
-            var order = index.coordinate(Axis.ORDER, filter, arrow.endPosition());
+            var order = index.firstOrder(filter, arrow.endPosition());
             var end = points.computeIfAbsent(new Key(order, arrow.link().to()), _ -> new Builder());
             end.received.add(arrow);
             end.add(arrow.endPosition());
@@ -80,7 +86,7 @@ public record DiagramEvent(
         first,
         last,
         mark -> {
-          var key = new Key(index.coordinate(Axis.ORDER, filter, mark.position()), mark.node());
+          var key = new Key(index.order(filter, mark), mark.node());
           if (mark.isEvent() || points.containsKey(key)) {
             var point = points.computeIfAbsent(key, _ -> new Builder());
             point.mark = mark;

@@ -5,6 +5,7 @@ import static hearsay.base.contract.Contract.require;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.entry.StateChange;
 import java.util.ArrayList;
@@ -48,6 +49,8 @@ public final class DiagramIndex {
   private final NodeLifetimes lifetimes;
   private final DepartureTracker departures;
   private final Bands bands;
+  private final BufferWaits waits = new BufferWaits();
+  private final LongFunction<ClusterSnapshot> snapshotAt;
   private final IdlePeriods updateIdlePeriods = new IdlePeriods();
   private final IdlePeriods allIdlePeriods = new IdlePeriods();
   private final long baseNanos;
@@ -69,6 +72,7 @@ public final class DiagramIndex {
   private boolean isIgnoredUpdate;
 
   private boolean hasQuorums;
+  private boolean hasOperations;
   private long updateSteps;
   private long allSteps;
   private long classifiedAt = -1;
@@ -81,6 +85,9 @@ public final class DiagramIndex {
     bands = new Bands(base, at -> Bands.groups(snapshotAt.apply(at)));
     grouping = new EventGrouping(base.nodes().isEmpty());
     states = new NodeStates(base);
+    this.snapshotAt = snapshotAt;
+    waits.inherit(base);
+    hasOperations = base.rule().isOperationBased();
     isManual = base.isManual();
     baseNanos = base.atNanos();
     hopNanos = base.hopNanos();
@@ -124,6 +131,15 @@ public final class DiagramIndex {
     return hasQuorums;
   }
 
+  /// Whether the nodes broadcast operations instead of states.
+  public boolean hasOperations() {
+    return hasOperations;
+  }
+
+  public BufferWaits waits() {
+    return waits;
+  }
+
   /// Whether delivery is manual after the last indexed entry.
   public boolean isManual() {
     return isManual;
@@ -148,7 +164,9 @@ public final class DiagramIndex {
 
   /// Returns the value or cart that a node shows after one of its events.
   public String stateText(DiagramEvent event) {
-    return NodeMark.shortened(state(event.last()).text());
+    var step = event.mark() == null ? null : event.mark().step();
+    return NodeMark.shortened(
+        step == null ? state(event.last()).text() : NodeNames.number(step.value()));
   }
 
   NodeStates.State state(long position) {
@@ -184,7 +202,10 @@ public final class DiagramIndex {
     var start = grouping.accept(entry, isManual);
     updateSteps += !isRedundant && recordActivity(entry, start, FrameFilter.UPDATES) ? 1 : 0;
     allSteps += recordActivity(entry, start, FrameFilter.ALL) ? 1 : 0;
-    blocks.getLast().add(entry, updateSteps, allSteps, states.accept(entry.event()));
+    int followUps = Math.max(0, BufferWaits.marked(entry.event()).size() - 1);
+    updateSteps += followUps;
+    allSteps += followUps;
+    blocks.getLast().add(entry, updateSteps, allSteps, followUps, states.accept(entry.event()));
     end++;
     clocks.values().forEach(counted -> counted.changedAt(entry.position()));
     apply(entry, start);
@@ -225,7 +246,10 @@ public final class DiagramIndex {
 
   private void apply(JournalEntry entry, EventGrouping.Start start) {
     switch (entry.event()) {
-      case JournalEvent.ClusterStarted event -> hopNanos = event.hopNanos();
+      case JournalEvent.ClusterStarted event -> {
+        hopNanos = event.hopNanos();
+        hasOperations = event.rule().isOperationBased();
+      }
       case JournalEvent.PaceChanged event -> hopNanos = event.hopNanos();
       case JournalEvent.DeliveryChanged event -> isManual = event.isManual();
       case JournalEvent.FrameSent event -> sent(entry, event, start);
@@ -246,6 +270,7 @@ public final class DiagramIndex {
             arrow.setArrivalText(event.note().text());
           }
         }
+        waits.arrived(entry, event, arrow == null ? "" : arrow.name()).forEach(this::add);
       }
       case JournalEvent.FrameLost event -> ended(event.frame(), Arrow.Outcome.LOST, entry);
       case JournalEvent.ClusterEvent _,
@@ -263,10 +288,18 @@ public final class DiagramIndex {
         }
         lifetimes.accept(entry);
         departures.accept(entry).ifPresent(blocks.getLast()::add);
-        NodeMark.of(entry).ifPresent(blocks.getLast()::add);
+        NodeMark.of(entry).ifPresent(this::add);
       }
     }
     bands.accept(entry);
+  }
+
+  private void add(NodeMark mark) {
+    blocks.getLast().add(mark);
+    waits.accept(mark);
+    if (hasOperations && mark.kind() == NodeMark.Kind.STARTED) {
+      waits.inherit(snapshotAt.apply(mark.position() + 1));
+    }
   }
 
   private void hold(Arrow arrow, @Nullable String name) {
@@ -396,6 +429,7 @@ public final class DiagramIndex {
       earlierArrows.clear();
       lifetimes.forgetBefore(begin());
       bands.forgetBefore(begin());
+      waits.forgetBefore(begin());
       updateIdlePeriods.forgetBefore(nanos(begin()));
       allIdlePeriods.forgetBefore(nanos(begin()));
     }
@@ -437,7 +471,8 @@ public final class DiagramIndex {
   }
 
   /// Returns an event's axis coordinate. On the event-order axis, a journal position outside the
-  /// indexed range maps to the nearer end of that range.
+  /// indexed range maps to the nearer end of that range, and an arrival maps to the last of the
+  /// deliveries that it causes.
   public double coordinate(Axis axis, FrameFilter filter, long position, long nanos) {
     return switch (axis) {
       case TIME -> (double) nanos;
@@ -458,12 +493,24 @@ public final class DiagramIndex {
         : rank(filter, start.after()) + PARTIAL_STEP;
   }
 
+  /// Returns the coordinate on the event-order axis of a journal entry's first event.
+  public double firstOrder(FrameFilter filter, long position) {
+    var block = blockAt(position);
+    return rank(filter, position) - (block == null ? 0 : block.followUps(position));
+  }
+
+  /// Returns a marker's coordinate on the event-order axis.
+  public double order(FrameFilter filter, NodeMark mark) {
+    var step = mark.step();
+    return firstOrder(filter, mark.position()) + (step == null ? 0 : step.index());
+  }
+
   private double rank(FrameFilter filter, long position) {
     if (blocks.isEmpty()) {
       return 0;
     }
     if (position < begin()) {
-      return blocks.getFirst().rank(begin(), filter) - 1.0;
+      return firstOrder(filter, begin()) - 1;
     }
     var kept = Math.min(position, end - 1);
     return (double) blocks.get((int) ((kept - begin()) / IndexBlock.SIZE)).rank(kept, filter);

@@ -15,7 +15,7 @@ public enum FrameFilter {
     return this == ALL
         || arrow.isManual()
         || switch (arrow.outcome()) {
-          case CHANGED, IN_FLIGHT -> true;
+          case CHANGED, BUFFERED, IN_FLIGHT -> true;
           case LOST, REFUSED, UNKNOWN -> arrow.carriesUpdate();
           case REDUNDANT, STALE -> arrow.isQuorum();
         };

@@ -14,6 +14,7 @@ final class IndexBlock {
   private final long[] wallMillis = new long[SIZE];
   private final long[] updateRank = new long[SIZE];
   private final long[] anyRank = new long[SIZE];
+  private final int[] followUps = new int[SIZE];
   private final NodeStates.State[] states = new NodeStates.State[SIZE];
   private final List<Arrow> arrows = new ArrayList<>();
   private final List<NodeMark> marks = new ArrayList<>();
@@ -26,7 +27,13 @@ final class IndexBlock {
   }
 
   /// Appends an entry with its coordinates on the event-order axis, one for each [FrameFilter].
-  void add(JournalEntry entry, long updateSteps, long allSteps, NodeStates.State state) {
+  void add(
+      JournalEntry entry,
+      long updateSteps,
+      long allSteps,
+      int followUpCount,
+      NodeStates.State state) {
+    followUps[size] = followUpCount;
     states[size] = state;
     nanos[size] = entry.atNanos();
     wallMillis[size] = entry.wallMillis();
@@ -80,6 +87,10 @@ final class IndexBlock {
 
   long rank(long position, FrameFilter filter) {
     return (filter == FrameFilter.UPDATES ? updateRank : anyRank)[(int) (position - first)];
+  }
+
+  int followUps(long position) {
+    return followUps[(int) (position - first)];
   }
 
   List<Arrow> arrows() {

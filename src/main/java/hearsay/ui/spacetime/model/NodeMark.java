@@ -2,6 +2,7 @@ package hearsay.ui.spacetime.model;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.ClientRequest;
@@ -12,6 +13,7 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.TraceNote;
 import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.narration.RequestText;
+import java.math.BigInteger;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param clockOffsetMillis the offset to which the clock was set
 /// @param note the annotation from an imported trace or the name of a sent message, or null
 /// @param request the read or quorum write that the marker belongs to, or null
+/// @param step the operation that the node buffers or delivers here, or null
 public record NodeMark(
     long position,
     long atNanos,
@@ -32,7 +35,8 @@ public record NodeMark(
     @Nullable Operation operation,
     long clockOffsetMillis,
     @Nullable TraceNote note,
-    @Nullable ClientRequest request) {
+    @Nullable ClientRequest request,
+    @Nullable Step step) {
   private static final Texts TEXTS = Texts.of(NodeMark.class);
 
   private static final int MAX_CHARACTERS = 24;
@@ -54,7 +58,38 @@ public record NodeMark(
     STARTED,
     REMOVED,
     /// An external node's last socket has closed.
-    GONE
+    GONE,
+    /// An operation arrived too early.
+    BUFFERED,
+    /// An operation was delivered without waiting, by an arrival that also involves the buffer.
+    DELIVERED,
+    /// An operation was delivered from the buffer.
+    RELEASED
+  }
+
+  /// One of the events that an arrival causes. They share a journal position.
+  ///
+  /// @param name the name of the operation's message, or empty
+  /// @param index the event's place among them, which is 0 for the arrival itself
+  /// @param value the node's value after the event
+  public record Step(StampedOperation operation, String name, int index, BigInteger value) {
+    /// Returns the operation's name or, if it has none, its amount.
+    public String label() {
+      return name.isEmpty() ? NodeNames.signed(operation.tally()) : name;
+    }
+  }
+
+  static NodeMark of(long position, long atNanos, String node, Kind kind, Step step) {
+    return new NodeMark(position, atNanos, node, kind, Tally.ZERO, null, 0, null, null, step);
+  }
+
+  public Step requireStep() {
+    return Objects.requireNonNull(step);
+  }
+
+  /// Whether the marker follows another one of the same arrival.
+  public boolean isFollowUp() {
+    return step != null && step.index() > 0;
   }
 
   static Optional<NodeMark> of(JournalEntry entry) {
@@ -97,6 +132,7 @@ public record NodeMark(
                   null,
                   offsetMillis,
                   null,
+                  null,
                   null));
       case JournalEvent.Moved(Move.Send send) ->
           ofUpdates(entry, send.node(), Kind.SEND, Tally.ZERO, null, TraceNote.of(send.message()));
@@ -133,7 +169,8 @@ public record NodeMark(
         null,
         0,
         null,
-        request);
+        request,
+        null);
   }
 
   static boolean isMark(JournalEvent event) {
@@ -165,7 +202,7 @@ public record NodeMark(
       @Nullable TraceNote note) {
     return Optional.of(
         new NodeMark(
-            entry.position(), entry.atNanos(), node, kind, tally, operation, 0, note, null));
+            entry.position(), entry.atNanos(), node, kind, tally, operation, 0, note, null, null));
   }
 
   private String updates() {
@@ -183,7 +220,7 @@ public record NodeMark(
 
   /// Whether logical clocks count the marker even if no arrow starts or ends at it.
   public boolean isEvent() {
-    return kind == Kind.OPERATION || kind == Kind.SEND;
+    return kind == Kind.OPERATION || kind == Kind.SEND || step != null;
   }
 
   public boolean isDown() {
@@ -203,6 +240,8 @@ public record NodeMark(
       case STARTED -> TEXTS.get("mark.started");
       case REMOVED -> TEXTS.get("mark.removed");
       case GONE -> TEXTS.get("mark.gone");
+      case BUFFERED -> TEXTS.get("mark.buffered", requireStep().label());
+      case DELIVERED, RELEASED -> TEXTS.get("mark.delivered", requireStep().label());
     };
   }
 }

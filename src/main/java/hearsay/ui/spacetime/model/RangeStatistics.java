@@ -29,7 +29,8 @@ public record RangeStatistics(
             counts[0]++;
             switch (arrow.outcome()) {
               case LOST -> counts[1]++;
-              case CHANGED, REDUNDANT, REFUSED -> hops.add(flightNanos(index, arrow, pauses));
+              case CHANGED, BUFFERED, REDUNDANT, REFUSED ->
+                  hops.add(flightNanos(index, arrow, pauses));
               case IN_FLIGHT, STALE, UNKNOWN -> {}
             }
           }

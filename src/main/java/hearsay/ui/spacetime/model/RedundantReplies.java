@@ -21,7 +21,7 @@ import java.util.Set;
 
 /// A detector for messages that carry state but are redundant and may repeat indefinitely:
 ///
-/// - the reply to a pull from a node that is up to date;
+/// - the reply to a pull or a vector from a node that is up to date;
 /// - state sent to an external node that has already reported the same state;
 /// - the full state that an external node sends whenever a reply is late.
 final class RedundantReplies {
@@ -66,7 +66,10 @@ final class RedundantReplies {
   private boolean isRedundant(JournalEvent.FrameSent sent) {
     var kind = sent.message().kind();
     return switch (kind.type()) {
-      case PN -> areEntriesRedundant(sent);
+      case PN ->
+          sent.message() instanceof Message.Resend(var operations)
+              ? operations.isEmpty()
+              : areEntriesRedundant(sent);
       case VERSIONED ->
           isPairRedundant(sent, Objects.requireNonNull(LostUpdates.carried(sent.message())));
       case CART, CUSTOM_COUNTER -> PUSHES.contains(kind) && expectedReplies.remove(sent.link());

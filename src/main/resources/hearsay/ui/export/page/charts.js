@@ -116,6 +116,7 @@ function drawDiagram(now) {
     else for (const angle of [back - 0.42, back + 0.42]) line(pen, tipX, tipY, tipX + 9 * Math.cos(angle), tipY + 9 * Math.sin(angle));
   }
   pen.setLineDash([]);
+  drawWaits(pen, x, y, now);
   const written = []; // the end of the last label, by node
   for (const [made, at, number, amount, isClock] of data.operations) {
     if (at < begin || made > time) continue;

@@ -1,7 +1,7 @@
 // Draws counter entries on cards and messages. A row is [isBar, ...cell indexes]; a cell is [label, text, colour, weight].
 const cellsOf = row => (Array.isArray(data.rows[row]) ? data.rows[row].slice(1) : []).map(index => data.cells[index]);
 const isBar = row => data.rows[row]?.[0];
-const originColour = row => cellsOf(row).length === 1 ? cellsOf(row)[0][2] : 'ink';
+const originColour = row => cellsOf(row).length === 1 ? cellsOf(row)[0][2] : data.rows[row]?.colour ?? 'ink';
 // The estimated width of a character, in ems. Measuring text on every frame would be slow.
 const CHARACTER = 0.62;
 

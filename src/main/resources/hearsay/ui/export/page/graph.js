@@ -55,7 +55,7 @@ const HIGHLIGHT = 1200;
 
 function showNode(node, time) {
   const [, , status = '', tone = 'ink'] = node.requests.findLast(([at]) => at <= time) ?? [];
-  const state = { ...stateOf(node, time), status, before: stateOf(node, time - HIGHLIGHT).row };
+  const state = { ...stateOf(node, time), status, buffer: bufferOf(node, time), before: stateOf(node, time - HIGHLIGHT).row };
   node.card.style.display = state.life === 'gone' || !node.box ? 'none' : '';
   if (node.shown === JSON.stringify(state) || !node.box) return state;
   node.shown = JSON.stringify(state);
@@ -70,10 +70,12 @@ function showNode(node, time) {
   node.value.textContent = !cart ? state.value : node.isDot ? cart.initials : '';
   node.value.setAttribute('font-size', node.size);
   node.value.setAttribute('font-size', node.size * Math.min(1, node.valueRoom / node.value.getComputedTextLength()));
-  node.version.textContent = state.version && 'v' + (state.version.length > 6 ? brief(Number(state.version.replace(/\D/g, ''))) : state.version);
+  node.version.textContent = data.hasVectors ? state.version : state.version && 'v' + (state.version.length > 6 ? brief(Number(state.version.replace(/\D/g, ''))) : state.version);
   node.life.textContent = state.life === 'running' || data.card !== 'full' ? '' : say[state.life];
   node.chip.setAttribute('width', node.label.getComputedTextLength() + 0.8 * em);
   node.entries.replaceChildren();
+  if (data.hasVectors) placeVector(node, em);
+  drawBuffer(node.entries, state.buffer, node.box, em);
   if (cart && !node.isDot) drawCart(node.entries, cart, cartOf(state.before) ?? cart, node.box, em, data.card === 'full');
   else if (node.rowBox && printed) drawPrinted(node.entries, printed, node.rowBox, em);
   else if (node.rowBox) drawEntries(node.entries, state.row, node.rowBox, state.before);
@@ -214,6 +216,7 @@ function showWords(time, states) {
     const linked = others(false), severed = others(true);
     const cart = cartOf(states[number].row), printed = printedOf(states[number].row);
     return [filled(say.node, states[number].title, states[number].value), cart?.details, cart?.clock, states[number].status,
+      data.hasVectors && states[number].version, bufferText(states[number].buffer),
       printed?.correction, printed?.tip, linked && filled(say.linked, linked), severed && filled(say.severed, severed)].filter(Boolean).join(', ');
   });
   graph.setAttribute('aria-label', say.graph + ': ' + described.filter(Boolean).join('; '));

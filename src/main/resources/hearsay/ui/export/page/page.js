@@ -32,7 +32,7 @@ function play(isOn) {
   if (isOn) { before = performance.now(); requestAnimationFrame(tick); } else show(time);
 }
 
-const steps = [...new Set(nodes.flatMap(node => node.states.filter((_, at) => at % STATES === 0)))].sort((one, other) => one - other);
+const steps = [...new Set(nodes.flatMap(node => [...node.states.filter((_, at) => at % STATES === 0), ...node.buffered.map(wait => wait.since)]))].sort((one, other) => one - other);
 const jump = moment => { play(false); show(moment); };
 const keys = {
   ' ': () => play(!isPlaying),
@@ -56,6 +56,7 @@ const hasWay = test => links.some(link => link.states.some((way, at) => at % 3 =
 const MESSAGE = data.rows.length && data.card !== 'dot' ? 'M-9-6H3L9 0L3 6H-9Z' : 'M-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0';
 [['frame', 'taught', MESSAGE], ['frame old', 'nothing', MESSAGE], ['frame old', 'digest', 'M0-6L6 0L0 6L-6 0Z'], ['frame lost', 'lost', 'M-7-7L7 7M7-7L-7 7'],
   data.frames.some((kind, at) => at % FRAME === 5 && kind === REPLY) && ['frame reply', 'reply', MESSAGE],
+  ...nodes.some(node => node.buffered.length) ? [['wait', 'buffered', 'M-6 0a6 6 0 1 0 12 0a6 6 0 1 0-12 0'], ['frame', 'released', 'M0-8L8 0L0 8L-8 0Z']] : [],
   hasWay(way => way & 12 && !isHalf(way)) && ['frame lost', 'cut', 'M-10 0h7m6 0h7'], hasWay(isHalf) && ['frame lost', 'half', 'M-10 0H7m0-8v16'],
   hasWay(way => way & 16) && ['frame old', 'worn', 'M-10 0h13m4 0h3']].filter(Boolean).forEach(([style, key, d]) => {
   const entry = byId('legend').appendChild(document.createElement('span'));

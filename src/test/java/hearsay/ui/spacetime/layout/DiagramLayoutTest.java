@@ -231,7 +231,8 @@ class DiagramLayoutTest {
   }
 
   private static DiagramFrame.MarkShape crash(String node, double x, double y) {
-    var mark = new NodeMark(0, 0, node, NodeMark.Kind.CRASHED, Tally.ZERO, null, 0, null, null);
+    var mark =
+        new NodeMark(0, 0, node, NodeMark.Kind.CRASHED, Tally.ZERO, null, 0, null, null, null);
     return new DiagramFrame.MarkShape(mark, x, y, DiagramFrame.Emphasis.PLAIN, false);
   }
 

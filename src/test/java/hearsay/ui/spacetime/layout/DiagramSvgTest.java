@@ -124,6 +124,7 @@ class DiagramSvgTest {
             Double.NaN,
             null,
             List.of(word),
+            List.of(),
             List.of());
     var svg = new SvgSurface(900, 250, "");
     DiagramPainter.paint(svg, frame, Palette.of(false));
