@@ -36,6 +36,8 @@ final class CardLayer {
   final AnswerPane answers;
   final NameTags tags;
 
+  private boolean isAnimating;
+
   /// @param refresh calls [#show] with the current arguments
   CardLayer(
       LabViewModel model,
@@ -106,6 +108,11 @@ final class CardLayer {
     return card;
   }
 
+  /// Whether a buffer is emptying, so that the cards change with every frame.
+  boolean isAnimating() {
+    return isAnimating;
+  }
+
   /// Updates the cards, and returns whether they are shown as converged.
   boolean show(ShownMoment now, CardPlan plan, List<Group> groups, Highlights highlights) {
     var journal = model.timeline().journal();
@@ -123,8 +130,14 @@ final class CardLayer {
                         now.snapshot(),
                         now.timerNanos(),
                         new ShownPage(model.lessons().viewProperty().get()).highlightedEntries())
-                    .withClock(journal.clockMillis(now.snapshot(), now.wallNanos() / 1_000_000)),
+                    .withClock(journal.clockMillis(now.snapshot(), now.wallNanos() / 1_000_000))
+                    .withReleases(
+                        journal,
+                        now.snapshot(),
+                        now.wallNanos(),
+                        model.appearance().reducedMotionProperty().get()),
             model.badges().getValue());
+    isAnimating = !uiState.marks().releases().isEmpty();
     var models =
         CardModels.of(
             now.snapshot(), groups, plan.collapsed(), uiState, highlights, now.timerNanos());

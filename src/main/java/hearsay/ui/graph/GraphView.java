@@ -208,6 +208,7 @@ public final class GraphView extends Region {
     var before = now.snapshot();
     var wasLive = now.isLive();
     var isLater = now.second() != showing.second();
+    var isAnimating = nodes.isAnimating() && now.wallNanos() != showing.wallNanos();
     var next = showing.snapshot();
     var fresh = showing.fresh();
     now = showing;
@@ -240,6 +241,8 @@ public final class GraphView extends Region {
         isLater && (plan.metrics().size() != CardSize.DOT || !nodes.popover.node().isEmpty());
     if (isStale
         || isCounting
+        || isAnimating
+        || before.operations().broadcasts() != next.operations().broadcasts()
         || highlights != Highlights.NONE
         || before.nodes() != next.nodes()
         || before.requests() != next.requests()) {

@@ -5,9 +5,11 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Handling;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.Update;
 import hearsay.engine.fault.LinkFaults;
@@ -61,6 +63,8 @@ final class EventFields {
   private static final List<String> COUNTER_FIELDS = List.of("increments", "decrements");
   private static final List<String> CART_FIELDS = List.of("update", "operation");
 
+  private static final List<String> OPERATION_FIELDS = List.of("broadcast", "handled");
+
   private EventFields() {}
 
   static List<Row> of(InspectionContext context, JournalEvent event) {
@@ -72,6 +76,7 @@ final class EventFields {
           && !(event instanceof JournalEvent.FrameHeld held
               && held.name() == null
               && storedName(component).equals("name"))
+          && (rule.isOperationBased() || !OPERATION_FIELDS.contains(storedName(component)))
           && (rule.isCustom() || !storedName(component).equals("ruleName"))) {
         rows.add(Row.labelled(name(component), value(context, component, event)));
       }
@@ -137,6 +142,12 @@ final class EventFields {
       case Long millis when name.equals("offsetMillis") -> NodeCommands.clockName(millis);
       case OperationLedger ledger -> text(context, name, PnOperations.sum(ledger.acknowledged()));
       case Move move -> MoveText.of(move);
+      case StampedOperation operation ->
+          OperationSections.of(context.snapshot())
+              .map(it -> it.label(operation).text())
+              .orElse("–");
+      case Handling(var outcome, var operation) ->
+          text(context, "", operation) + ": " + constantName(outcome);
       case Operation operation -> CartNames.operation(operation);
       case Update update ->
           CART.get(
@@ -197,7 +208,9 @@ final class EventFields {
   }
 
   private static String list(InspectionContext context, Collection<?> many) {
-    var all = many.stream().map(one -> text(context, "", one)).sorted(NodeNames.ORDER).toList();
+    var texts = many.stream().map(one -> text(context, "", one));
+    var isInOrder = many.stream().allMatch(Handling.class::isInstance);
+    var all = (isInOrder ? texts : texts.sorted(NodeNames.ORDER)).toList();
     return many.isEmpty() ? TEXTS.get("value.none") : NodeNames.joinTruncated(all, MAX_LISTED);
   }
 }

@@ -37,6 +37,10 @@ final class MergeSection {
   private MergeSection() {}
 
   static List<Section> all(ClusterSnapshot snapshot, NodeSnapshot one, NodeSnapshot other) {
+    var operations = OperationSections.of(snapshot);
+    if (operations.isPresent()) {
+      return List.of(operations.get().comparison(title(one.name(), other.name()), one, other));
+    }
     return snapshot.rule().isCustom()
         ? new CustomSections(snapshot).comparison(title(one.name(), other.name()), one, other)
         : List.of(of(snapshot, one, other, snapshot.environment().bug()));

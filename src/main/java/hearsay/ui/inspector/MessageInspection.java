@@ -2,6 +2,7 @@ package hearsay.ui.inspector;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.protocol.FrameFieldMap;
+import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.analysis.FrameHistory;
 import hearsay.journal.event.FrameKey;
@@ -47,7 +48,8 @@ record MessageInspection(
   /// Matches the index in a field name such as "entry 2 name".
   private static final Pattern NUMBER = Pattern.compile("\\d+");
 
-  /// A cart's history is encoded like a PN-counter, but these fields mean something else in it.
+  /// A cart's history and a vector are encoded like a PN-counter, but these fields differ in
+  /// meaning.
   private static final List<String> HISTORY_FIELDS =
       List.of("part.entries", "part.entry_n_increments", "part.entry_n_decrements");
 
@@ -275,7 +277,9 @@ record MessageInspection(
   private String fieldName(String name) {
     var number = NUMBER.matcher(name);
     var key = "part." + number.replaceAll("n").replace(' ', '_');
-    var isHistory = !sent.message().kind().type().isCounter() && HISTORY_FIELDS.contains(key);
+    var isCounting =
+        !sent.message().kind().type().isCounter() || sent.message() instanceof Message.OfOperations;
+    var isHistory = isCounting && HISTORY_FIELDS.contains(key);
     var texts = isHistory ? CART : TEXTS;
     return number.reset().find() ? texts.get(key, number.group()) : texts.get(key);
   }
@@ -295,7 +299,8 @@ record MessageInspection(
     return switch (delivery.reception()) {
       case CHANGED ->
           reason.isEmpty() ? TEXTS.get("effect.taught") : TEXTS.get("effect.taught.why", reason);
-      case KNEW, BUFFERED -> redundant(delivery.kind(), reason);
+      case KNEW -> redundant(delivery.kind(), reason);
+      case BUFFERED -> TEXTS.get("value.buffered");
       case REFUSED ->
           reason.isEmpty() ? TEXTS.get("effect.refused") : TEXTS.get("effect.refused.why", reason);
       case IGNORED ->
@@ -309,6 +314,7 @@ record MessageInspection(
     }
     return switch (kind) {
       case DIGEST, DIGEST_ACK, VECTOR -> TEXTS.get("effect.equal");
+      case OPERATION -> TEXTS.get("value.discarded");
       case PRUNE, GRAFT, WRITE_ACK, READ -> TEXTS.get("effect.noted");
       case PULL,
           PUSH,
@@ -322,7 +328,6 @@ record MessageInspection(
           COUNTER_PULL,
           CART_PUSH,
           COUNTER_PUSH,
-          OPERATION,
           RESEND ->
           TEXTS.get("effect.knew");
     };

@@ -54,6 +54,7 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
     if (fault != null) {
       sections.add(CustomSections.fault(fault));
     }
+    OperationSections.of(context.snapshot()).ifPresent(it -> sections.add(it.node(node)));
     sections.addAll(state());
     requests().ifPresent(sections::add);
     var other = context.snapshot().nodes().get(compared);
@@ -203,7 +204,9 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
       rows.add(Row.text(TEXTS.get("peers.none")));
     }
     // A node without peers runs no rounds.
-    if (node.isRunning() && node.peers().keySet().stream().anyMatch(this::isStillPeer)) {
+    if (node.isRunning()
+        && context.snapshot().rule().hasAntiEntropy()
+        && node.peers().keySet().stream().anyMatch(this::isStillPeer)) {
       rows.add(Row.labelled(TEXTS.get("peers.round"), rounds()));
     }
     return Section.of(TEXTS.get("peers"), SectionColumn.FACTS, rows);
@@ -229,6 +232,9 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
   }
 
   private Section log() {
+    if (context.snapshot().rule().isOperationBased()) {
+      return Section.of(TEXTS.get("log"), Row.text(TEXTS.get("log.operations")));
+    }
     if (!context.snapshot().rule().supportsLog()) {
       var texts =
           context.snapshot().rule().isCustom() ? Texts.of(NodeInspection.class, "rule") : CART;

@@ -48,7 +48,13 @@ record PayloadSection(
       case Message.Quorum quorum -> List.of(carried.entries(quorum.entries()));
       case Message.Prune(var actors) -> List.of(carried.actors(actors));
       case Message.Graft(var actors) -> List.of(carried.actors(actors));
-      case Message.OfOperations its -> its.vectors().stream().map(carried::entries).toList();
+      case Message.OfOperations its -> {
+        var handlings = delivery.map(JournalEvent.FrameDelivered::handlings).orElse(List.of());
+        yield OperationSections.of(snapshot)
+            .map(it -> it.message(its, handlings, carried.title("carried.did")))
+            .stream()
+            .toList();
+      }
       case Message.Cart cart when !cart.state().rule().isCustom() ->
           CartMergeSections.ofMessage(snapshot, cart.state(), delivery);
       case Message.Whole whole -> new CustomSections(snapshot).message(whole.state(), delivery);

@@ -42,7 +42,11 @@ final class TwinSection {
         Row.cells(Cell.quiet(""), Cell.quiet(hereName), Cell.quiet(thereName), Cell.quiet("")));
     // Double-counted operations must not be reported as missing from the other cluster.
     var isInflated =
-        Stream.of(here, there).anyMatch(side -> side.environment().bug() == InjectedBug.ADDITION);
+        Stream.of(here, there)
+            .anyMatch(
+                side ->
+                    side.environment().bug() == InjectedBug.ADDITION
+                        || !side.rule().hasAntiEntropy());
     for (var name : NodeNames.sorted(names)) {
       var one = here.node(name).orElse(null);
       var other = there.node(name).orElse(null);

@@ -57,7 +57,10 @@ final class VectorSection {
         .map(NodeSnapshot::writtenNanos)
         .ifPresent(nanos -> section.rows.add(PayloadSection.timestampRow(nanos)));
     return new Section(
-        TEXTS.get("vector"), section.copy.toString(), SectionColumn.VECTOR, section.rows);
+        TEXTS.get(snapshot.rule().isOperationBased() ? "vector.applied" : "vector"),
+        section.copy.toString(),
+        SectionColumn.VECTOR,
+        section.rows);
   }
 
   private static Row sum(PnCounter state) {

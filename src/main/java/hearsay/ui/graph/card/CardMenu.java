@@ -78,11 +78,13 @@ public final class CardMenu {
     var menu = new ContextMenu();
     switch (lifecycle) {
       case RUNNING -> {
-        if (snapshot.isManual()) {
+        if (snapshot.isManual() && !snapshot.rule().isOperationBased()) {
           menu.getItems().add(messageMenu.send(node));
         }
         menu.getItems().add(lockable(Control.CRASH, crash(node, menu)));
-        if (engine.can(Capability.GOSSIP) && !snapshot.isManual()) {
+        if (engine.can(Capability.GOSSIP)
+            && !snapshot.isManual()
+            && snapshot.rule().hasAntiEntropy()) {
           menu.getItems()
               .add(
                   lockable(

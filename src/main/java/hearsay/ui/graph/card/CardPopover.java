@@ -71,7 +71,8 @@ public final class CardPopover extends Pane {
       close();
       return;
     }
-    var metrics = shown.cart() == null ? CardMetrics.full(em) : CardMetrics.cart(em, CardFit.ROOMY);
+    var counter = shown.buffer() == null ? CardMetrics.full(em) : CardMetrics.full(em).withBuffer();
+    var metrics = shown.cart() == null ? counter : CardMetrics.cart(em, CardFit.ROOMY);
     card.show(shown, metrics);
     var isLeft = disc.right() + 10 + metrics.width() > getWidth() - 8;
     var x = isLeft ? disc.x() - 10 - metrics.width() : disc.right() + 10;

@@ -14,17 +14,24 @@ final class FittedText extends Text {
   /// The distance from the middle of a line to its baseline, in em.
   private static final double BASELINE = 0.36;
 
+  private final double width;
+
   /// @param middle the y coordinate of the middle of the line
   /// @param size the font size if there is enough room, in pixels
   FittedText(String text, boolean isBold, double x, double middle, double size, double maxWidth) {
     super(text);
     // Whole sizes limit the number of fonts that JavaFX has to cache.
     var fitted = Math.max(1, Math.min(Math.rint(size), Math.floor(maxWidth / ems(text, isBold))));
+    width = fitted * ems(text, isBold);
     getStyleClass().add("cart-text");
     setStyle(Styles.fontSize(fitted) + (isBold ? "-fx-font-weight: bold;" : ""));
     setManaged(false);
     setLayoutX(Math.rint(x));
     setLayoutY(Math.rint(middle + BASELINE * fitted));
+  }
+
+  double width() {
+    return width;
   }
 
   private static Text ruler(FontWeight weight) {

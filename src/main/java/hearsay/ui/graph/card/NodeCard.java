@@ -53,6 +53,7 @@ public final class NodeCard extends Region {
   private final Region highlight = Styles.styled(new Region(), "light");
   private final Label highlightBadge = Styles.styled(new Label(), "light-badge");
   private @Nullable CardFace face;
+  private @Nullable BufferBox buffer;
   private @Nullable CardModel shown;
   private @Nullable CardMetrics metrics;
 
@@ -123,6 +124,7 @@ public final class NodeCard extends Region {
       setStyle(Styles.fontSize(size.em()));
       needsCss = true;
     }
+    showBuffer(next, size, isSameLanguage && size.equals(metrics));
     needsCss |=
         shown == null
             || !shown.state().equals(next.state())
@@ -173,6 +175,21 @@ public final class NodeCard extends Region {
     getChildren().addFirst(next.node());
   }
 
+  private void showBuffer(CardModel next, CardMetrics size, boolean isSameLook) {
+    var content = size.size() == CardSize.DOT ? null : next.buffer();
+    if (content == null) {
+      getChildren().remove(buffer);
+      buffer = null;
+    } else if (buffer == null || shown == null || !isSameLook || !content.equals(shown.buffer())) {
+      if (buffer == null) {
+        buffer = new BufferBox(name);
+        getChildren().addFirst(buffer);
+      }
+      buffer.show(content, size);
+      needsCss = true;
+    }
+  }
+
   private void style(CardModel next, CardMetrics size) {
     Styles.toggle(this, "tight", size.fit() == CardFit.TIGHT);
     Styles.toggle(this, "dense", size.fit() == CardFit.DENSE);
@@ -193,7 +210,8 @@ public final class NodeCard extends Region {
     StateCell.colour(this, Replicas.colour(next.title()));
     var isDot = size.size() == CardSize.DOT;
     if (isDot) {
-      badge.setText(next.armed() == null ? "" : CartNames.operation(next.armed()));
+      var buffered = next.buffer() == null ? "" : next.buffer().countText();
+      badge.setText(next.armed() == null ? buffered : CartNames.operation(next.armed()));
     } else if (next.armed() == null && !next.correction().isEmpty()) {
       badge.setText(next.correction());
     } else if (next.armed() != null || next.hasLost()) {
@@ -258,7 +276,8 @@ public final class NodeCard extends Region {
       return;
     }
     var em = metrics.em();
-    face.node().resizeRelocate(0, 0, getWidth(), getHeight());
+    var below = buffer == null ? 0 : Math.rint(metrics.bufferHeight());
+    face.node().resizeRelocate(0, 0, getWidth(), getHeight() - below);
     // Children added since the last CSS pass need styles; text changes alone do not.
     if (needsCss || line.isVisible() || badge.isVisible() || highlightBadge.isVisible()) {
       applyCss();

@@ -120,7 +120,7 @@ public final class BadgePainter {
   private void lines(
       Surface surface, MessageContent content, boolean hasNewState, Box frame, double em) {
     if (hasNewState) {
-      box(surface, frame, (CORNER + FRAME) * em, 0, palette.ink());
+      box(surface, frame, (CORNER + FRAME) * em, 0, content.cells().getFirst().argb(palette));
     }
     var ink = hasNewState ? palette.onNode() : palette.muted();
     var inner = frame.grown(-CELL_PADDING * em);

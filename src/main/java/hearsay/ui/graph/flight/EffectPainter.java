@@ -4,6 +4,7 @@ import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
@@ -55,7 +56,8 @@ final class EffectPainter {
     var segment = Segment.between(from, to);
     switch (effect.kind()) {
       case APPLIED -> pulse(surface, to, age);
-      case REDUNDANT -> unchanged(surface, effect.shape(), segment, age);
+      case REDUNDANT, DISCARDED -> unchanged(surface, effect.shape(), segment, age);
+      case BUFFERED -> dots.paintBuffered(surface, end(segment), fading(age));
       case LOST ->
           LossSign.paint(surface, palette, segment.at(effect.fraction()), dots.radius(), age);
       case REJECTED -> bounce(surface, effect.shape(), segment, age);
@@ -82,9 +84,16 @@ final class EffectPainter {
 
   private void unchanged(Surface surface, MessageShape kind, Segment segment, double age) {
     if (cardSize != CardSize.DOT && kind.transfersState()) {
-      var at = segment.at(Math.max(0.5, 1 - 1.6 * dots.radius() / Math.max(1, segment.length())));
-      dots.paintUnchanged(surface, at, isMotionReduced ? 1 : 3 * (1 - age));
+      dots.paintUnchanged(surface, end(segment), fading(age));
     }
+  }
+
+  private Point end(Segment segment) {
+    return segment.at(Math.max(0.5, 1 - 1.6 * dots.radius() / Math.max(1, segment.length())));
+  }
+
+  private double fading(double age) {
+    return isMotionReduced ? 1 : 3 * (1 - age);
   }
 
   private void bounce(Surface surface, MessageShape kind, Segment segment, double age) {

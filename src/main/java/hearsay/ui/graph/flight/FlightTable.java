@@ -160,7 +160,7 @@ public final class FlightTable {
   }
 
   private static boolean transfersState(Message message) {
-    return MessageShape.of(message.kind()).transfersState();
+    return MessageShape.of(message).transfersState();
   }
 
   private static Function<Message, MessageContent> contents(
@@ -186,7 +186,7 @@ public final class FlightTable {
         dots.add(
             new Dot(
                 flight.link(),
-                MessageShape.of(flight.message().kind()),
+                MessageShape.of(flight.message()),
                 1,
                 haveNewState,
                 flight.isExternal(),

@@ -8,12 +8,14 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.graph.style.NumberText;
 import hearsay.ui.model.entry.CustomState;
 import hearsay.ui.model.entry.Entry;
+import hearsay.ui.model.entry.OperationLabel;
 import hearsay.ui.model.entry.Replicas;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 
 /// What a message's badge shows: PN-counter entries, a versioned counter's version and value, a
-/// cart, the state of a user's own rule, or the purpose of a quorum message.
+/// cart, the state of a user's own rule, broadcast operations, or the purpose of a quorum message.
 public record MessageContent(List<Cell> cells, Form form) {
   /// The content of a message that is drawn as a dot.
   public static final MessageContent NONE = new MessageContent(List.of(), Form.GRID);
@@ -47,6 +49,7 @@ public record MessageContent(List<Cell> cells, Form form) {
   private static final Texts BADGES = Texts.of(MessageContent.class, "badges");
   private static final int MAX_LABEL_LENGTH = 7;
   private static final int MAX_PRINTED_LENGTH = 16;
+  private static final int MAX_OPERATION_LINES = 3;
 
   public MessageContent {
     cells = List.copyOf(cells);
@@ -70,6 +73,9 @@ public record MessageContent(List<Cell> cells, Form form) {
     if (message instanceof Message.CustomCounter custom) {
       return ofCustom(custom.state(), maxCells < Replicas.MAX_ROW_ENTRIES);
     }
+    if (message instanceof Message.OfOperations operations) {
+      return ofOperations(operations, replicas, maxCells);
+    }
     var pair = LostUpdates.carried(message);
     var cells =
         pair == null
@@ -78,6 +84,33 @@ public record MessageContent(List<Cell> cells, Form form) {
                 new Cell(
                     "v" + NumberText.of(pair.version()), number(pair.counter()), Cell.NEUTRAL, 1));
     return new MessageContent(cells, cells.size() > maxCells ? Form.BAR : Form.GRID);
+  }
+
+  /// Shows each amount with its vector. Only a resend names its operations, because a broadcast has
+  /// its operation's name.
+  private static MessageContent ofOperations(
+      Message.OfOperations message, Replicas replicas, int maxCells) {
+    var all = replicas.broadcasts().orElse(null);
+    var operations = message.operations();
+    if (all == null || operations.isEmpty()) {
+      return NONE;
+    }
+    var hasVectors = maxCells >= Replicas.MAX_ROW_ENTRIES || all.columns().size() <= maxCells;
+    var listed =
+        operations.size() > MAX_OPERATION_LINES ? MAX_OPERATION_LINES - 1 : operations.size();
+    var lines = new ArrayList<Cell>();
+    for (var operation : operations.subList(0, listed)) {
+      var label = OperationLabel.of(operation, all, replicas);
+      var vector = hasVectors ? label.vector() : "";
+      lines.add(
+          message instanceof Message.Resend
+              ? new Cell(vector, label.title(), Cell.NEUTRAL, 1)
+              : new Cell(vector, label.amount(), label.colour(), 1));
+    }
+    if (listed < operations.size()) {
+      lines.add(new Cell(BADGES.get("more", operations.size() - listed), "", Cell.NEUTRAL, 1));
+    }
+    return new MessageContent(lines, Form.LINES);
   }
 
   /// Returns the badge for a user's own counter. A brief badge has only the value.

@@ -22,6 +22,10 @@ public record MessageEffect(
     APPLIED(700),
     /// A fading equals sign at the receiver's card, shown when a message is redundant.
     REDUNDANT(600),
+    /// A labelled equals sign, shown when the receiver discards a duplicate of an operation.
+    DISCARDED(2_200),
+    /// A pause sign at the receiver's card, shown when it buffers an operation.
+    BUFFERED(1_200),
     /// A ✕ at the point where a message was lost.
     LOST(1_600),
     /// A bounce off the receiver's card, shown when a message is rejected.

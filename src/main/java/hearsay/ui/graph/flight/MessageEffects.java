@@ -1,5 +1,7 @@
 package hearsay.ui.graph.flight;
 
+import hearsay.base.text.Texts;
+import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// The active [MessageEffect] animations, derived from journal entries. Each animation starts at
 /// its journal entry's timestamp, so the live view and a replay look the same.
 public final class MessageEffects {
+  private static final Texts BADGES = Texts.of(MessageEffects.class, "badges");
+
   /// The fault of a user's own rule is cut to fit a link. The inspector shows all of it.
   private static final int MAX_FAULT_LENGTH = 40;
 
@@ -104,7 +108,7 @@ public final class MessageEffects {
       JournalEntry entry,
       ClusterSnapshot at,
       Map<FrameKey, Long> sentAtNanos) {
-    var shape = MessageShape.of(frame.kind());
+    var shape = MessageShape.of(frame);
     if (changesState(frame)
         && flownNanos(frame.frame(), entry, at, sentAtNanos)
             < FlightTable.SHORTEST_SHOWN_NANOS * at.clockRate()) {
@@ -115,7 +119,8 @@ public final class MessageEffects {
     var reason = kind == MessageEffect.Kind.REJECTED ? frame.reason().text() : "";
     var text =
         frame.after().rule().isCustom() ? CustomState.line(reason, MAX_FAULT_LENGTH) : reason;
-    addArrival(kind, frame.link(), shape, text, entry);
+    var isDiscarded = kind == MessageEffect.Kind.DISCARDED;
+    addArrival(kind, frame.link(), shape, isDiscarded ? BADGES.get("discarded") : text, entry);
   }
 
   private void addArrival(
@@ -138,14 +143,18 @@ public final class MessageEffects {
     return switch (frame.reception()) {
       case CHANGED ->
           changesState(frame) ? MessageEffect.Kind.APPLIED : MessageEffect.Kind.REDUNDANT;
-      case KNEW, BUFFERED -> MessageEffect.Kind.REDUNDANT;
+      case KNEW ->
+          frame.kind() == MessageKind.OPERATION
+              ? MessageEffect.Kind.DISCARDED
+              : MessageEffect.Kind.REDUNDANT;
+      case BUFFERED -> MessageEffect.Kind.BUFFERED;
       case REFUSED, IGNORED -> MessageEffect.Kind.REJECTED;
     };
   }
 
   private void lost(
       JournalEvent.FrameLost lost, JournalEntry entry, @Nullable InFlightMessage flight) {
-    var shape = flight == null ? MessageShape.CONTROL : MessageShape.of(flight.message().kind());
+    var shape = flight == null ? MessageShape.CONTROL : MessageShape.of(flight.message());
     // A message lost on sending or while waiting is marked in the middle of the link.
     var fraction =
         flight != null && !flight.waits() && entry.atNanos() > flight.sentAtNanos()

@@ -85,6 +85,16 @@ public final class MessagePainter {
     }
   }
 
+  /// Draws the pause sign of a buffered operation.
+  public void paintBuffered(Surface surface, Point at, double opacity) {
+    surface.disc(at.x(), at.y(), radius, Argb.faded(palette.ink(), opacity));
+    var color = Argb.faded(palette.surface(), opacity);
+    for (var side = -1; side <= 1; side += 2) {
+      var x = at.x() + 0.25 * side * radius;
+      surface.line(x, at.y() - 0.4 * radius, x, at.y() + 0.4 * radius, 0.25 * radius, color);
+    }
+  }
+
   /// A dot that carries one new entry has the colour of that entry's origin.
   private int color(FlightTable flights, int dot) {
     if (flights.kind(dot) == MessageShape.REPLY) {

@@ -1,6 +1,8 @@
 package hearsay.ui.graph.flight;
 
+import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.model.entry.StateChange;
@@ -32,6 +34,19 @@ public enum MessageShape {
   /// Whether the purpose of such a message is to deliver state.
   public boolean transfersState() {
     return this == DELTA || this == STATE;
+  }
+
+  public static MessageShape of(Message message) {
+    return of(message.kind(), message.operations().isEmpty());
+  }
+
+  public static MessageShape of(JournalEvent.FrameDelivered delivery) {
+    return of(delivery.kind(), delivery.handlings().isEmpty());
+  }
+
+  /// A resend without operations only answers a digest.
+  private static MessageShape of(MessageKind kind, boolean hasNoOperations) {
+    return kind == MessageKind.RESEND && hasNoOperations ? CONTROL : of(kind);
   }
 
   public static MessageShape of(MessageKind kind) {

@@ -35,7 +35,7 @@ final class ReasonLayout {
     for (var effect : effects) {
       var from = plan.find(effect.link().from());
       var to = plan.find(effect.link().to());
-      var isRefusal = effect.kind() == MessageEffect.Kind.REJECTED;
+      var isRefusal = effect.kind() != MessageEffect.Kind.LOST;
       var subject = isRefusal ? "at " + effect.link().to() : effect.text();
       if (from != null && to != null && !effect.text().isEmpty() && seen.add(subject)) {
         var fraction = isRefusal ? BOUNCE_AT : effect.fraction();

@@ -54,7 +54,7 @@ public final class GroupText {
 
   private static boolean addsUp(ClusterSnapshot snapshot) {
     return switch (snapshot.rule().type()) {
-      case PN -> true;
+      case PN -> snapshot.rule().hasAntiEntropy();
       case VERSIONED, CART, CUSTOM_COUNTER -> false;
     };
   }

@@ -1,6 +1,6 @@
 package hearsay.ui.graph.layout;
 
-import hearsay.engine.crdt.DataType;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.NodeNames;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
@@ -47,6 +47,12 @@ public final class CardLayout {
 
   private static final double SMALLEST_NAME = 12;
   private static final double MIN_LECTURE_EM = 16;
+
+  /// The smallest fonts of cards with a buffer, in pixels. They are low because a disc has none.
+  private static final double MIN_BUFFER_EM = 14;
+
+  private static final double MIN_SMALL_BUFFER_EM = 11;
+
   private static final double SMALLEST_DISC = 5;
   private static final double MARGIN = 14;
 
@@ -78,7 +84,7 @@ public final class CardLayout {
       String topology,
       Map<String, double[]> positions,
       TextSize text) {
-    return plan(width, height, nodes, topology, positions, text, DataType.PN);
+    return plan(width, height, nodes, topology, positions, text, Rule.PN);
   }
 
   /// Lays out the nodes in an area of `width` × `height` pixels.
@@ -91,14 +97,14 @@ public final class CardLayout {
       String topology,
       Map<String, double[]> positions,
       TextSize text,
-      DataType type) {
+      Rule rule) {
     var names = NodeNames.sorted(nodes);
     var area = new Box(0, 0, Math.max(1, width), Math.max(1, height));
     var shape = topology.toLowerCase(Locale.ROOT);
-    var sizes = sizes(names.size(), area.width() * area.height(), text, type).toList();
+    var sizes = sizes(names.size(), area.width() * area.height(), text, rule).toList();
     var isSmallMesh = names.size() <= FEW && (shape.equals("mesh") || shape.equals("random"));
     return sizes.stream()
-        .skip(isSmallMesh ? sizesHidingLinks(sizes, area, names, text, type) : 0)
+        .skip(isSmallMesh ? sizesHidingLinks(sizes, area, names, text, rule) : 0)
         .map(metrics -> place(area, names, shape, positions, metrics))
         .flatMap(Optional::stream)
         .findFirst()
@@ -109,31 +115,32 @@ public final class CardLayout {
   /// possible, each link has room for a message. The check ignores where the user has dragged
   /// cards, so dragging never resizes them.
   private static int sizesHidingLinks(
-      List<CardMetrics> sizes, Box area, List<String> names, TextSize text, DataType type) {
+      List<CardMetrics> sizes, Box area, List<String> names, TextSize text, Rule rule) {
     return sizes.stream()
         .filter(metrics -> metrics.size() == CardSize.FULL)
         .flatMap(metrics -> place(area, names, "mesh", Map.of(), metrics).stream())
         .filter(
             plan -> Clearance.haveLineOfSight(List.copyOf(plan.boxes().values()), LINK_CLEARANCE))
-        .max(Comparator.comparingDouble(plan -> messageRoom(plan, text, type)))
+        .max(Comparator.comparingDouble(plan -> messageRoom(plan, text, rule)))
         .map(plan -> sizes.indexOf(plan.metrics()))
         .orElse(0);
   }
 
   /// How much of a message fits on the shortest link, from 0 to 1.
-  private static double messageRoom(CardPlan plan, TextSize text, DataType type) {
+  private static double messageRoom(CardPlan plan, TextSize text, Rule rule) {
     var em = plan.metrics().em();
     var usualEms = text.isForProjector() ? PROJECTOR_CART_MESSAGE_EMS : CART_MESSAGE_EMS;
     var cartEms = em < BARELY_LEGIBLE * text.smallest() ? MIN_CART_LINK_EMS : usualEms;
-    var needed = type.isCounter() || plan.boxes().size() > 3 ? MESSAGE_ROOM : cartEms * em;
+    var needed = rule.type().isCounter() || plan.boxes().size() > 3 ? MESSAGE_ROOM : cartEms * em;
     return Math.min(1, Clearance.shortestLink(List.copyOf(plan.boxes().values())) / needed);
   }
 
   /// The sizes to try for `count` cards in an area of `pixels` square pixels, best first.
-  static Stream<CardMetrics> sizes(int count, double pixels, TextSize text, DataType type) {
+  static Stream<CardMetrics> sizes(int count, double pixels, TextSize text, Rule rule) {
     var cards =
-        switch (type) {
-          case PN, VERSIONED, CUSTOM_COUNTER -> counterCards(text, count);
+        switch (rule.type()) {
+          case PN, VERSIONED, CUSTOM_COUNTER ->
+              rule.isOperationBased() ? bufferCards(text) : counterCards(text, count);
           case CART -> CartSizes.of(text, count);
         };
     return Stream.concat(cards, discs(text, count))
@@ -166,6 +173,16 @@ public final class CardLayout {
         Stream.of(CardMetrics.small(smallestOfFew(text)))
             .filter(metrics -> count <= MAX_ALWAYS_NAMED && metrics.em() < text.smallest());
     return Stream.of(full, tight, dense, small, least).flatMap(sizes -> sizes);
+  }
+
+  private static Stream<CardMetrics> bufferCards(TextSize text) {
+    var least = text.smallest();
+    var roomy = Math.min(text.largest(), 1.25 * least);
+    return Stream.of(
+            steps(text.largest(), roomy, 0.96).mapToObj(CardMetrics::full),
+            steps(roomy, Math.min(least, MIN_BUFFER_EM), 0.96).mapToObj(CardMetrics::dense),
+            steps(least, Math.min(least, MIN_SMALL_BUFFER_EM), 0.96).mapToObj(CardMetrics::small))
+        .flatMap(sizes -> sizes.map(CardMetrics::withBuffer));
   }
 
   /// The minimum font size in a small cluster. It is low so that cards with a + button still fit.

@@ -1,6 +1,6 @@
 package hearsay.ui.graph.layout;
 
-import hearsay.engine.crdt.DataType;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.draw.TextSize;
@@ -42,7 +42,7 @@ public final class CardPositions {
       NodePlacement placement,
       Map<String, double[]> positions,
       TextSize text,
-      DataType type) {}
+      Rule rule) {}
 
   private record ZoomKey(CardPlan whole, double zoom, TextSize text) {}
 
@@ -72,7 +72,7 @@ public final class CardPositions {
       metrics =
           zoom == 1
               ? whole.metrics()
-              : SemanticZoom.metrics(whole, zoom, graphBounds, text, snapshot.rule().type());
+              : SemanticZoom.metrics(whole, zoom, graphBounds, text, snapshot.rule());
     }
     return SemanticZoom.transform(isMotionReduced() ? whole : animated, metrics, zoom, graphBounds);
   }
@@ -103,7 +103,7 @@ public final class CardPositions {
             placement,
             Map.copyOf(positions),
             text,
-            snapshot.rule().type());
+            snapshot.rule());
     if (!wanted.equals(layoutKey)) {
       layoutKey = wanted;
       whole = layout.plan(area, snapshot, positions, text);

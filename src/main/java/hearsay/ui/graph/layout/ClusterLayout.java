@@ -125,7 +125,7 @@ public final class ClusterLayout {
 
   private CardPlan placed(Collection<String> names, Map<String, double[]> dragged) {
     return CardLayout.plan(
-        width, height, names, snapshot.topology(), dragged, text, snapshot.rule().type());
+        width, height, names, snapshot.topology(), dragged, text, snapshot.rule());
   }
 
   private CardPlan withCollapsedCard(CardPlan own, CollapsedNodes collapsed) {

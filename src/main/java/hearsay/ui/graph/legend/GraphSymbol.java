@@ -50,6 +50,9 @@ public enum GraphSymbol {
   RESTARTED,
   UNCONFIRMED,
   DISCS,
+  DELIVERED,
+  BUFFERED,
+  OPERATION,
   DELTA,
   PAIR,
   CART,
@@ -83,19 +86,21 @@ public enum GraphSymbol {
     var own =
         switch (rule.type()) {
           case PN ->
-              Set.of(
-                  STATE,
-                  CHANGED,
-                  RESTARTED,
-                  UNCONFIRMED,
-                  DISCS,
-                  DELTA,
-                  REPAIR,
-                  BAR,
-                  CONTROL,
-                  REQUEST,
-                  REPLY,
-                  TREE);
+              rule.isOperationBased()
+                  ? Set.of(STATE, CHANGED, RESTARTED, DELIVERED, BUFFERED, OPERATION, CONTROL)
+                  : Set.of(
+                      STATE,
+                      CHANGED,
+                      RESTARTED,
+                      UNCONFIRMED,
+                      DISCS,
+                      DELTA,
+                      REPAIR,
+                      BAR,
+                      CONTROL,
+                      REQUEST,
+                      REPLY,
+                      TREE);
           case VERSIONED -> Set.of(DISCS, PAIR);
           case CART ->
               rule.isCustom()
@@ -140,6 +145,8 @@ public enum GraphSymbol {
             CHANGED,
             RESTARTED,
             UNCONFIRMED,
+            DELIVERED,
+            BUFFERED,
             DISCS)
         .contains(this)) {
       new LinkPainter(palette, em)
@@ -157,6 +164,8 @@ public enum GraphSymbol {
       }
       case TIMESTAMP -> paintWord(surface, CartNames.time(9_250), middle, em, palette.ink());
       case DOT -> paintWord(surface, "n1·2", middle, em, palette.node(0));
+      case DELIVERED -> paintWord(surface, "(1, 1, 0)", middle, em, palette.ink());
+      case BUFFERED -> dots.paintBuffered(surface, middle, 1);
       case PRINTED -> paintWord(surface, "{…}", middle, em, palette.ink());
       case LETTER -> {
         surface.box(middle.x(), middle.y(), 0.7 * em, 0.85 * em, 0.3 * em, 0, palette.ink());
@@ -170,7 +179,7 @@ public enum GraphSymbol {
         surface.ring(middle.x(), middle.y(), 0.55 * em, 1.5, palette.link());
         surface.disc(middle.x() + 1.5 * em, middle.y(), 0.6 * em, palette.good());
       }
-      case DELTA, PAIR, CART, WHOLE, REPAIR, BAR, OLD, REQUEST, REPLY -> {
+      case OPERATION, DELTA, PAIR, CART, WHOLE, REPAIR, BAR, OLD, REQUEST, REPLY -> {
         var bounds = badges.bounds(content(), this != OLD, middle);
         badges.paint(surface, content(), this != OLD, bounds);
         badges.paintArrowhead(surface, this != OLD, bounds, segment);
@@ -225,6 +234,9 @@ public enum GraphSymbol {
       return MessageContent.ofQuorum(
           this == REPLY ? new Message.WriteAck(0) : new Message.Read(0, PnCounter.empty()),
           Replicas.of(ClusterSnapshot.EMPTY));
+    }
+    if (this == OPERATION) {
+      return new MessageContent(List.of(new Cell("", "+1", 0, 1)), MessageContent.Form.LINES);
     }
     if (this == CART || this == WHOLE) {
       var value = new Cell("", this == CART ? CartNames.item(Item.MILK) : "3", Cell.NEUTRAL, 1);

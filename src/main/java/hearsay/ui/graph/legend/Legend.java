@@ -8,6 +8,7 @@ import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.DataType;
+import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.event.CartNames;
@@ -57,6 +58,12 @@ public final class Legend extends Pane {
     if (cluster.trackedRequests() == null) {
       symbols.remove(Symbol.REPLY);
     }
+    if (cluster.broadcasts().filter(it -> it.order() != DeliveryOrder.ARRIVAL).isEmpty()) {
+      symbols.remove(Symbol.BUFFERED);
+    }
+    if (!cluster.rule().hasAntiEntropy()) {
+      symbols.removeAll(Set.of(Symbol.DIGEST, Symbol.REDUNDANT, Symbol.UNCHANGED));
+    }
     var legend = new Legend();
     legend.show(symbols, cluster, false, false);
     return Styles.styled(new StackPane(legend), "legend-row");
@@ -69,13 +76,15 @@ public final class Legend extends Pane {
       Set<Symbol> seen, ClusterSnapshot cluster, boolean isSetupHidden, boolean hasServer) {
     var type = isSetupHidden || cluster.isTraced() ? null : cluster.rule().type();
     var hasBadges = !isSetupHidden && Replicas.of(cluster).style() != EntryStyle.DOT;
+    var hasOperations = type != null && cluster.rule().isOperationBased();
     var items =
         Stream.of(Symbol.values())
             .filter(symbol -> symbol == Symbol.DISCOVERY ? hasServer : seen.contains(symbol))
             .flatMap(
                 symbol ->
                     Stream.concat(
-                        Stream.ofNullable(item(symbol, type, hasBadges)),
+                        Stream.ofNullable(
+                            hasOperations ? operationItem(symbol) : item(symbol, type, hasBadges)),
                         symbol == Symbol.VERSION && type != null
                             ? basisItems(cluster)
                             : Stream.empty()))
@@ -92,6 +101,7 @@ public final class Legend extends Pane {
     return switch (symbol) {
       case VERSION -> type == null ? null : version(type);
       case MESSAGE -> type != null && hasBadges ? badge(type) : new Item("message", "");
+      case BUFFERED -> type == null ? null : new Item("buffered", "");
       case LOST -> new Item("lost", "");
       case REPLY -> type != null && hasDigests(type) ? new Item("reply", "✓") : null;
       case DIGEST -> type == null ? null : new Item(hasDigests(type) ? "digest" : "pull", "");
@@ -99,6 +109,15 @@ public final class Legend extends Pane {
       case UNCHANGED -> hasBadges || type == null ? new Item("unchanged", "=") : null;
       case STATE -> type != null && hasDigests(type) && !hasBadges ? new Item("state", "") : null;
       case DISCOVERY -> new Item("discovery", "");
+    };
+  }
+
+  private static @Nullable Item operationItem(Symbol symbol) {
+    return switch (symbol) {
+      case VERSION -> new Item("delivered", "count", "(1, 0, 0)");
+      case MESSAGE -> new Item("operation", "entry", "+1");
+      case BUFFERED, LOST, REPLY, DIGEST, REDUNDANT, UNCHANGED, STATE, DISCOVERY ->
+          item(symbol, DataType.PN, true);
     };
   }
 

@@ -22,6 +22,7 @@ public final class SeenSymbols {
   public enum Symbol {
     VERSION,
     MESSAGE,
+    BUFFERED,
     LOST,
     REPLY,
     DIGEST,
@@ -69,7 +70,7 @@ public final class SeenSymbols {
 
   private static List<Symbol> symbols(JournalEvent event) {
     if (event instanceof JournalEvent.FrameSent sent) {
-      return switch (MessageShape.of(sent.message().kind())) {
+      return switch (MessageShape.of(sent.message())) {
         case DELTA -> List.of(Symbol.MESSAGE);
         case STATE -> List.of(Symbol.MESSAGE, Symbol.STATE);
         case DIGEST -> List.of(Symbol.DIGEST);
@@ -78,10 +79,13 @@ public final class SeenSymbols {
       };
     }
     if (event instanceof JournalEvent.FrameDelivered frame) {
+      if (frame.reception() == Reception.BUFFERED) {
+        return List.of(Symbol.BUFFERED);
+      }
       if (frame.reception() == Reception.CHANGED) {
         return List.of(Symbol.VERSION, Symbol.MESSAGE);
       }
-      return frame.reception() == Reception.KNEW && MessageShape.of(frame.kind()).transfersState()
+      return frame.reception() == Reception.KNEW && MessageShape.of(frame).transfersState()
           ? List.of(Symbol.REDUNDANT, Symbol.UNCHANGED)
           : List.of();
     }

@@ -68,7 +68,7 @@ public record BroadcastPaths(String origin, Set<Link> eager, Map<String, String>
 
   private static boolean hasTrees(ClusterSnapshot snapshot) {
     return switch (snapshot.rule().type()) {
-      case PN -> true;
+      case PN -> !snapshot.rule().isOperationBased();
       case VERSIONED, CART, CUSTOM_COUNTER -> false;
     };
   }

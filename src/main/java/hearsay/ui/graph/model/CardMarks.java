@@ -7,6 +7,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.entry.Replicas;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -17,11 +18,13 @@ import java.util.Set;
 /// @param pointedAt the nodes whose entries a lesson points at
 /// @param isStateHidden whether cards omit the state, whose form reveals the counter type
 /// @param clockMillis the time on a correct clock; empty if cards show no running clock
+/// @param releases the buffers that are emptying, by node
 public record CardMarks(
     Map<String, ReplicaState> earlierStates,
     Set<String> pointedAt,
     boolean isStateHidden,
-    OptionalLong clockMillis) {
+    OptionalLong clockMillis,
+    Map<String, BufferRelease> releases) {
   public static final CardMarks NONE = new CardMarks(Map.of(), Set.of(), false);
   public static final CardMarks STATE_HIDDEN = new CardMarks(Map.of(), Set.of(), true);
 
@@ -33,11 +36,22 @@ public record CardMarks(
 
   public CardMarks(
       Map<String, ReplicaState> earlierStates, Set<String> pointedAt, boolean isStateHidden) {
-    this(earlierStates, pointedAt, isStateHidden, OptionalLong.empty());
+    this(earlierStates, pointedAt, isStateHidden, OptionalLong.empty(), Map.of());
   }
 
   public CardMarks withClock(long millis) {
-    return new CardMarks(earlierStates, pointedAt, isStateHidden, OptionalLong.of(millis));
+    return new CardMarks(
+        earlierStates, pointedAt, isStateHidden, OptionalLong.of(millis), releases);
+  }
+
+  /// Adds the operations that are leaving their buffers. They do not slide if `isStill`.
+  public CardMarks withReleases(
+      Journal journal, ClusterSnapshot snapshot, long wallNanos, boolean isStill) {
+    if (!snapshot.rule().isOperationBased()) {
+      return this;
+    }
+    var now = BufferRelease.of(recent(journal, snapshot), wallNanos, isStill);
+    return new CardMarks(earlierStates, pointedAt, isStateHidden, clockMillis, now);
   }
 
   /// Reads the recent changes from the journal, so that history and exports match the live view.
@@ -45,17 +59,21 @@ public record CardMarks(
   public static CardMarks of(
       Journal journal, ClusterSnapshot snapshot, long clusterNanos, Set<String> pointedAt) {
     var earlier = new HashMap<String, ReplicaState>();
-    var from = Math.max(journal.begin(), snapshot.position() - MAX_SEARCHED);
-    var to = Math.min(journal.end(), snapshot.position());
-    if (from < to && snapshot.nodes().size() <= Replicas.MAX_BAR_NODES) {
+    if (snapshot.nodes().size() <= Replicas.MAX_BAR_NODES) {
       var sinceNanos = clusterNanos - (long) (HIGHLIGHT_NANOS * snapshot.clockRate());
-      for (var entry : journal.read(from, (int) (to - from))) {
+      for (var entry : recent(journal, snapshot)) {
         if (entry.atNanos() >= sinceNanos) {
           collect(entry, earlier);
         }
       }
     }
     return new CardMarks(earlier, pointedAt, false);
+  }
+
+  private static List<JournalEntry> recent(Journal journal, ClusterSnapshot snapshot) {
+    var from = Math.max(journal.begin(), snapshot.position() - MAX_SEARCHED);
+    var to = Math.min(journal.end(), snapshot.position());
+    return from < to ? journal.read(from, (int) (to - from)) : List.of();
   }
 
   private static void collect(JournalEntry entry, Map<String, ReplicaState> earlier) {

@@ -21,6 +21,9 @@ public record CardMetrics(CardSize size, double em, CardFit fit, double width, d
   /// The minimum font size at which a dense card is easier to read than a small card.
   private static final double SMALLEST_DENSE_EM = 16;
 
+  /// The height of a node's vector, and of each line of its buffer, in em.
+  public static final double BUFFER_LINE_EMS = 1.5;
+
   public static CardMetrics full(double em) {
     return new CardMetrics(CardSize.FULL, em, CardFit.ROOMY, 12.25 * em, 8.5 * em);
   }
@@ -63,6 +66,19 @@ public record CardMetrics(CardSize size, double em, CardFit fit, double width, d
             : 0.36 * diameter;
     var fit = isTight ? CardFit.TIGHT : CardFit.ROOMY;
     return new CardMetrics(CardSize.DOT, em, fit, diameter, diameter);
+  }
+
+  /// Returns a card that is taller by the vector and the buffer of an operation-based counter.
+  public CardMetrics withBuffer() {
+    return new CardMetrics(size, em, fit, width, height + bufferHeight());
+  }
+
+  public int bufferLines() {
+    return size != CardSize.FULL ? 1 : fit == CardFit.ROOMY ? 3 : 2;
+  }
+
+  public double bufferHeight() {
+    return (bufferLines() + 1) * Math.rint(BUFFER_LINE_EMS * em) + 0.25 * em;
   }
 
   public double area() {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param state the entries; without cells if they are unknown or the counter has none
 /// @param cart the cart; null on the card of a counter
 /// @param custom the state of a user's own rule; null for a built-in rule or a node that is down
+/// @param buffer the vector and the buffer; null unless an operation-based counter is running
 /// @param slices the updates that this node has and another running node lacks
 /// @param unconfirmed the updates in the node's state that are on fewer than W replicas
 /// @param line the latest request, event or rejection, or the time until the next round
@@ -40,6 +41,7 @@ public record CardModel(
     CardState state,
     @Nullable CartContent cart,
     @Nullable CustomContent custom,
+    @Nullable BufferContent buffer,
     List<Slice> slices,
     Tally unconfirmed,
     String line,
@@ -99,6 +101,7 @@ public record CardModel(
         hasConclusions || state.form() != CardState.Form.PROGRESS ? state : CardState.NONE,
         hasConclusions || cart == null ? cart : cart.withoutAnomalies(),
         hasConclusions || custom == null ? custom : custom.withoutCorrection(),
+        hasConclusions || buffer == null ? buffer : buffer.withoutAwaited(),
         hasConclusions ? slices : List.of(),
         unconfirmed,
         newLine.text(),
@@ -203,6 +206,7 @@ public record CardModel(
                 cart == null ? "" : String.join("; ", cart.details()),
                 cart == null ? "" : cart.clock(),
                 state.form() == CardState.Form.SUM ? state.entriesText() : "",
+                buffer == null ? "" : buffer.description(),
                 accessibleState(),
                 group < 0 ? "" : TEXTS.get("spoken.side", Group.letter(group)),
                 armedText(),

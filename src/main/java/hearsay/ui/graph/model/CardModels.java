@@ -136,6 +136,7 @@ public final class CardModels {
               CardState.of(node, replicas, unconfirmed, slices, uiState.marks()),
               cart,
               custom.get(node.name()),
+              BufferContent.of(node, replicas, uiState.marks()),
               slices,
               node.isRunning() ? unconfirmed.in(node.state()) : Tally.ZERO,
               line.text(),
@@ -288,7 +289,9 @@ public final class CardModels {
     boolean isSumRight =
         switch (own.state()) {
           case PnCounter _, VersionedCounter _ ->
-              own.shownValue().equals(snapshot.operations().value())
+              // A duplicate and a loss of operations can cancel out.
+              !snapshot.rule().isOperationBased()
+                  && own.shownValue().equals(snapshot.operations().value())
                   && snapshot.nodes().values().stream()
                       .allMatch(node -> node.lost().equals(Tally.ZERO));
           case CartState _, CustomCounterState _ -> false;

@@ -96,6 +96,7 @@ public record CollapsedNodes(Set<String> members) {
         CardState.NONE,
         null,
         null,
+        null,
         List.of(),
         Tally.ZERO,
         TEXTS.get("crowd.click"),

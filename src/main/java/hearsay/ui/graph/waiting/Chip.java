@@ -39,7 +39,12 @@ record Chip(
 
   String contentText() {
     return content.cells().stream()
-        .map(cell -> (cell.label() + " " + cell.figure()).strip())
+        .map(
+            cell ->
+                content.form() == MessageContent.Form.LINES
+                    ? cell.figure() + " " + cell.label()
+                    : cell.label() + " " + cell.figure())
+        .map(String::strip)
         .collect(Collectors.joining(", "));
   }
 

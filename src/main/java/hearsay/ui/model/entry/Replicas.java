@@ -9,6 +9,7 @@ import hearsay.engine.protocol.Message;
 import hearsay.journal.event.CartLedger;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -40,11 +42,14 @@ public final class Replicas {
 
   private final List<ActorId> columns;
   private final EntryStyle style;
-  private final CartLedger ledger;
+  private final ClusterSnapshot snapshot;
 
   private Replicas(
-      Map<ActorId, Integer> incarnations, Set<ActorId> shown, EntryStyle style, CartLedger ledger) {
-    this.ledger = ledger;
+      Map<ActorId, Integer> incarnations,
+      Set<ActorId> shown,
+      EntryStyle style,
+      ClusterSnapshot snapshot) {
+    this.snapshot = snapshot;
     this.incarnations = incarnations;
     this.style = style;
     columns = style == EntryStyle.ROW ? shown.stream().sorted(order()).toList() : List.of();
@@ -55,7 +60,7 @@ public final class Replicas {
     if (nodes.size() > MAX_BAR_NODES
         || snapshot.isTraced()
         || nodes.stream().anyMatch(it -> PnOperations.of(it.state()).size() > MAX_BAR_ENTRIES)) {
-      return new Replicas(Map.of(), Set.of(), EntryStyle.DOT, snapshot.cartLedger());
+      return new Replicas(Map.of(), Set.of(), EntryStyle.DOT, snapshot);
     }
     var updated = new HashSet<>(snapshot.operations().acknowledged().keySet());
     var current = new HashSet<ActorId>();
@@ -75,7 +80,7 @@ public final class Replicas {
         incarnations(snapshot, all, current),
         shown,
         shown.size() <= MAX_ROW_ENTRIES ? EntryStyle.ROW : EntryStyle.BAR,
-        snapshot.cartLedger());
+        snapshot);
   }
 
   /// Incarnation numbers are random, so their order is inferred from the acknowledged updates.
@@ -116,6 +121,10 @@ public final class Replicas {
     return style;
   }
 
+  public Optional<Broadcasts> broadcasts() {
+    return snapshot.broadcasts();
+  }
+
   public String label(ActorId actor) {
     int index = incarnations.getOrDefault(actor, 0);
     return NodeNames.printable(actor.name())
@@ -131,7 +140,7 @@ public final class Replicas {
   /// second. They do not if one replica made those updates in the order of their timestamps.
   public String time(long millis) {
     var close =
-        ledger.entries().stream()
+        snapshot.cartLedger().entries().stream()
             .map(CartLedger.Entry::update)
             .filter(it -> Math.floorDiv(it.timeMillis(), 1_000) == Math.floorDiv(millis, 1_000))
             .toList();
